@@ -366,9 +366,7 @@ impl Inner {
         }
         let (voters, joint) = self.voters();
         if voters.contains(&id) && !joint {
-            // One that is down for a moment is a member all the same.
-            let wiped = self.introduce(id, &member.peer).await;
-            if wiped.is_ok_and(|there| there.storage != member.storage) {
+            if self.is_wiped(id, &member).await {
                 return refuse(format!(
                     "node {id} is a member, but has lost its data: give it a new number"
                 ));
@@ -391,6 +389,16 @@ impl Inner {
             .map_err(|error| refused(&error))
             .map_err(|error| if begun { half_done(error) } else { error })?;
         Ok(())
+    }
+
+    /// Whether a member answers from another disk than it joined with. One that is down for a moment is a member all the same.
+    async fn is_wiped(&self, id: NodeId, member: &Member) -> bool {
+        // A newcomer may have come to lead before its operator asks again.
+        if id == self.peers.identity.party.node {
+            return false;
+        }
+        let there = self.introduce(id, &member.peer).await;
+        there.is_ok_and(|there| there.storage != member.storage)
     }
 
     /// Waits until a learner has everything that was in the log when it came. A learner that is promoted before would

@@ -229,6 +229,8 @@ async fn members_come_and_go_and_a_removed_id_never_returns() {
         .add_node(4, place(4))
         .await
         .expect("it is a voter already");
+    let itself = cluster.nodes[&leader].add_node(leader, place(leader)).await;
+    assert_eq!(itself, Ok(()), "who leads is a voter already");
     let back = cluster.nodes[&leader].add_node(gone, place(gone)).await;
     assert!(matches!(back, Err(ControlError::Refused(_))), "{back:?}");
 }

@@ -98,6 +98,7 @@ impl Transport for End {
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Bytes, TransportError>> {
         Box::pin(async move {
+            assert_ne!(address, place(self.from).peer, "no node calls itself");
             self.wires.frames.fetch_add(1, Ordering::SeqCst);
             let lost = || TransportError::Lost(address.to_owned());
             let travel = async {
