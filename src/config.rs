@@ -174,10 +174,24 @@ pub struct RaftSettings {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct StorageSettings {
-    /// Memory for the store's page cache.
+    /// Memory for what was read from the store lately.
     pub cache_mb: u64,
     /// Memory for recent log records, kept for followers and for apply.
     pub log_cache_mb: u64,
+}
+
+impl StorageSettings {
+    /// The quarter of `cache_mb` that is for the pages of the database.
+    #[must_use]
+    pub fn page_cache_bytes(&self) -> u64 {
+        (self.cache_mb << 20) / 4
+    }
+
+    /// The rest, which is for what the state has read from them.
+    #[must_use]
+    pub fn state_cache_bytes(&self) -> usize {
+        usize::try_from(3 * self.page_cache_bytes()).unwrap_or(usize::MAX)
+    }
 }
 
 /// `[http]`.

@@ -417,7 +417,7 @@ impl Room {
 
     /// Takes in the stored state of `remains`.
     async fn copy(&self, remains: &Remains) -> Result<(), RefoundError> {
-        let image = remains.state.image()?;
+        let image = remains.state.image();
         let copy = Copy {
             import: Some(self.state.import()?),
             image,

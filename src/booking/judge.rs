@@ -519,8 +519,8 @@ impl<'a> Case<'a> {
         for day in self.days_touched() {
             let sheet = keys::desk_sheet::get(self.store, self.desk.space, day, self.desk.id);
             let in_the_way = sheet
-                .iter()
-                .find(|taken| taken.interval.overlaps(interval) && self.is_other(taken.booking));
+                .overlapping(interval)
+                .find(|taken| self.is_other(taken.booking));
             if let Some(taken) = in_the_way {
                 return Verdict::Broken(Refusal::SlotTaken {
                     taken: taken.interval,
@@ -539,11 +539,11 @@ impl<'a> Case<'a> {
         let around = interval.widened(u64::from(minutes) * MINUTE_MS);
         for day in around.days().take(MAX_DAYS_TOUCHED + 2) {
             let sheet = keys::desk_sheet::get(self.store, self.desk.space, day, self.desk.id);
-            let near = sheet.iter().filter(|taken| {
-                taken.hinders(interval, minutes) && !taken.interval.overlaps(interval)
-            });
+            let near = sheet
+                .overlapping(around)
+                .filter(|taken| !taken.interval.overlaps(interval));
             for taken in near.filter(|taken| self.is_other(taken.booking)) {
-                if !self.is_the_users(taken) {
+                if !self.is_the_users(&taken) {
                     let taken = taken.interval;
                     return Verdict::Broken(Refusal::BufferRequired { taken, minutes });
                 }
@@ -555,7 +555,7 @@ impl<'a> Case<'a> {
     fn is_the_users(&self, taken: &Taken) -> bool {
         let day = taken.interval.starts().day();
         let stays = keys::user_sheet::get(self.store, self.wish.user, day);
-        stays.iter().any(|stay| stay.booking == taken.booking)
+        stays.lines().any(|stay| stay.booking == taken.booking)
     }
 
     fn user_free(&self) -> Verdict {
@@ -563,8 +563,8 @@ impl<'a> Case<'a> {
         for day in self.days_touched() {
             let sheet = keys::user_sheet::get(self.store, self.wish.user, day);
             let in_the_way = sheet
-                .iter()
-                .find(|stay| stay.interval.overlaps(interval) && self.is_other(stay.booking));
+                .overlapping(interval)
+                .find(|stay| self.is_other(stay.booking));
             if let Some(stay) = in_the_way {
                 return Verdict::Broken(Refusal::UserAlreadyBooked {
                     booking: stay.booking,

@@ -69,6 +69,7 @@ pub mod rules;
 pub mod second_factor;
 pub mod secret;
 pub mod settings;
+pub mod sheet;
 pub mod statistics;
 mod store;
 pub mod text;
@@ -86,7 +87,7 @@ pub use store::{MemoryStore, Order, Pair, Store, StoreMut};
 /// The number of everything that is stored, sent through the log and decided here. Nodes of one cluster must agree on it, and a
 /// node opens no data of another one. Whoever changes any of the three so that two builds would come to different states raises
 /// it with that change: people run what is on the main branch, too.
-pub const FORMAT: u32 = 5;
+pub const FORMAT: u32 = 6;
 
 /// The longest that a session lasts without a refresh, in milliseconds (90 days).
 pub const MAX_SESSION_TTL_MS: u64 = 90 * instant::DAY_MS;

@@ -160,10 +160,7 @@ pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
     let mut row: Vec<Stay> = Vec::new();
     for day in span.days() {
         let sheet = keys::user_sheet::get(store, user, day);
-        for stay in sheet
-            .into_iter()
-            .filter(|stay| stay.interval.overlaps(span))
-        {
+        for stay in sheet.overlapping(span) {
             if row.last() != Some(&stay) {
                 row.push(stay);
             }

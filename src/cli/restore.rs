@@ -208,7 +208,7 @@ fn settings(config: &Config, id: u64) -> anyhow::Result<&NodeSettings> {
 
 fn options(config: &Config) -> DataDirOptions {
     DataDirOptions {
-        cache_bytes: config.storage.cache_mb << 20,
+        cache_bytes: config.storage.page_cache_bytes(),
         ..DataDirOptions::default()
     }
 }

@@ -107,6 +107,11 @@ impl Collector for NodeMetrics {
             state.persisted_index,
         )?;
         gauge(
+            "mesto_state_tables",
+            "Sorted tables that the stored state consists of",
+            state.tables as u64,
+        )?;
+        gauge(
             "mesto_store_disk_bytes",
             "Bytes of the store on disk",
             store.bytes_on_disk,

@@ -228,7 +228,7 @@ mod tests {
         Blocking, ClusterKey, Lane, NodeParts, StorageId, Transport, TransportError, Tuning,
     };
     use mesto_storage::{
-        Engine, EngineLayer, LogOptions, MemoryDisk, StateOptions, StorageError, Tree,
+        Digest, Engine, EngineLayer, LogOptions, MemoryDisk, StateOptions, StorageError, Tree,
     };
 
     use super::*;
@@ -317,6 +317,17 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_reader_that_meets_damage_goes_no_further_and_the_node_ends() {
         let (replica, unreadable) = alone().await;
+        let state = replica.node.state();
+        let (mut import, mut digest) = (state.import().expect("it begins"), Digest::EMPTY);
+        for key in [&b"a key"[..], b"some other key"] {
+            digest.add(key, &[]);
+            import
+                .put_page(vec![(key.to_vec(), vec![])])
+                .expect("it is written");
+        }
+        import
+            .finish(state.applied(), digest)
+            .expect("both are on the disk");
         let read = |key: &[u8]| {
             let mut went_on = false;
             let outcome = replica.view(&mut |store, _| {
@@ -329,7 +340,10 @@ mod tests {
         unreadable.store(true, Ordering::Relaxed);
         // What was read before is known, and does not meet the damage.
         assert_eq!(read(b"a key"), (Ok(()), true));
-        assert_eq!(read(b"another key"), (Err(ReadError::Unavailable), false));
+        assert_eq!(
+            read(b"some other key"),
+            (Err(ReadError::Unavailable), false)
+        );
         let ended = tokio::time::timeout(SOON, replica.node.failed()).await;
         assert!(ended.is_ok_and(|why| why.contains("a place of the state")));
     }

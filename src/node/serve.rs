@@ -53,7 +53,7 @@ pub async fn serve(config: Config, id: u64, consensus: &Handle) -> anyhow::Resul
         .clone();
     let folder = config.data_dir(&settings);
     let options = DataDirOptions {
-        cache_bytes: config.storage.cache_mb << 20,
+        cache_bytes: config.storage.page_cache_bytes(),
         ..DataDirOptions::default()
     };
     let data = DataDir::open(&folder, &options).context("cannot open the node's data")?;
@@ -208,6 +208,7 @@ fn parts(
             ..LogOptions::default()
         },
         state_options: StateOptions {
+            cache_bytes: config.storage.state_cache_bytes(),
             mark: Some(booking::mark),
             ..StateOptions::default()
         },

@@ -215,7 +215,7 @@ fn state(c: &mut Criterion) {
     });
     group.bench_function("image of all", |bencher| {
         bencher.iter(|| {
-            let mut image = state.image().expect("no other image is alive");
+            let mut image = state.image();
             while let Some(page) = image.next_page(256 * 1024).expect("a page is read") {
                 black_box(page);
             }

@@ -55,7 +55,7 @@ const SEAL_KEY: &[u8] = b"storage.seal";
 const MARKER_TITLE: &str = "mesto storage ";
 /// The number of the format in which everything in a data directory is stored, its layout included. The bytes of the layers above
 /// have a number of their own, which they check themselves.
-const FORMAT: u32 = 1;
+const FORMAT: u32 = 2;
 
 /// What the marker file says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -76,13 +76,7 @@ impl TryFrom<Vec<u8>> for Value {
     type Error = StorageError;
 
     fn try_from(bytes: Vec<u8>) -> Result<Value, StorageError> {
-        if bytes.len() > MAX_VALUE_BYTES {
-            return Err(StorageError::TooLarge {
-                what: "value",
-                bytes: bytes.len(),
-                limit_bytes: MAX_VALUE_BYTES,
-            });
-        }
+        StorageError::check_length("value", &bytes, MAX_VALUE_BYTES)?;
         Ok(Value(bytes))
     }
 }
@@ -331,12 +325,5 @@ impl<L: EngineLayer> Engine for L {
 }
 
 pub(crate) fn check_key(key: &[u8]) -> Result<(), StorageError> {
-    if key.len() > MAX_KEY_BYTES {
-        return Err(StorageError::TooLarge {
-            what: "key",
-            bytes: key.len(),
-            limit_bytes: MAX_KEY_BYTES,
-        });
-    }
-    Ok(())
+    StorageError::check_length("key", key, MAX_KEY_BYTES)
 }

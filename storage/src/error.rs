@@ -55,16 +55,10 @@ pub enum StorageError {
         /// The directory.
         path: Arc<str>,
     },
-    /// The caller broke the contract of a call (a gap in the log, a second image, ...).
+    /// The caller broke the contract of a call (a gap in the log, a stale transaction, ...).
     #[error("misuse of the store: {reason}")]
     Misuse {
         /// Which rule was broken.
-        reason: Arc<str>,
-    },
-    /// An image was given up; the live data is untouched and a new image may be begun.
-    #[error("the image was given up: {reason}")]
-    ImageLost {
-        /// Why.
         reason: Arc<str>,
     },
     /// The log writer is gone, so nothing more can become durable.
@@ -102,10 +96,21 @@ impl StorageError {
         }
     }
 
-    pub(crate) fn image_lost(reason: impl Into<String>) -> StorageError {
-        StorageError::ImageLost {
-            reason: Arc::from(reason.into()),
+    /// Refuses `what` where it is longer than it may be.
+    pub(crate) fn check_length(
+        what: &'static str,
+        bytes: &[u8],
+        limit_bytes: usize,
+    ) -> Result<(), StorageError> {
+        let bytes = bytes.len();
+        if bytes > limit_bytes {
+            return Err(StorageError::TooLarge {
+                what,
+                bytes,
+                limit_bytes,
+            });
         }
+        Ok(())
     }
 
     /// Whether there was no room on the disk.

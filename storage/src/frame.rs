@@ -1,4 +1,4 @@
-//! The frame around each small stored fact (vote, purge mark, storage id, the state's head).
+//! The frame around each small stored fact (vote, purge mark, storage id, the state's head), and each piece of a table.
 //!
 //! ```text
 //! 0      version, 1
@@ -19,13 +19,7 @@ pub(crate) const MAX_CONTENT_BYTES: usize = MAX_VALUE_BYTES - HEADER_BYTES;
 
 /// Wraps `content` for storing under `key`.
 pub(crate) fn frame(key: &[u8], content: &[u8]) -> Result<Value, StorageError> {
-    if content.len() > MAX_CONTENT_BYTES {
-        return Err(StorageError::TooLarge {
-            what: "stored fact",
-            bytes: content.len(),
-            limit_bytes: MAX_CONTENT_BYTES,
-        });
-    }
+    StorageError::check_length("stored fact", content, MAX_CONTENT_BYTES)?;
     let mut bytes = Vec::with_capacity(HEADER_BYTES + content.len());
     bytes.push(VERSION);
     bytes.extend_from_slice(&checksum(key, content).to_le_bytes());

@@ -22,7 +22,7 @@ pub const TARGETS: [(&str, Target); 7] = [
     ("undo_record", undo_record),
     ("stored_fact", stored_fact),
     ("state_head", state::fuzzing::head),
-    ("state_layer", state::fuzzing::layer),
+    ("state_block", state::fuzzing::block),
     ("journal_segment", journal::fuzzing::segment),
     ("snapshot_file", snapshot_file),
 ];
@@ -50,7 +50,7 @@ pub fn examples(name: &str) -> Vec<Vec<u8>> {
             .map(|value| vec![value.into_bytes()])
             .unwrap_or_default(),
         "state_head" => state::fuzzing::head_examples(),
-        "state_layer" => state::fuzzing::layer_examples(),
+        "state_block" => state::fuzzing::block_examples(),
         "journal_segment" => vec![journal::fuzzing::example()],
         "snapshot_file" => snapshot::fuzzing::examples(),
         _ => Vec::new(),

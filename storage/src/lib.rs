@@ -21,11 +21,11 @@
 //!    memory, and what a crash leaves of the state is a commit that was. Two replicas that
 //!    applied the same index have the same digest, or differ.
 //! 4. **Damage is noticed, and never taken for an empty store.** Log chunks, small facts, the
-//!    state's head and pieces, and snapshot pages carry checksums; the log must be contiguous;
+//!    state's head and tables, and snapshot pages carry checksums; the log must be contiguous;
 //!    the pairs must have their digest; the database must be whole up to its last seal
 //!    ([`DataDir::seal`]). [`verify`] checks all of it on a stopped node.
-//! 5. **Memory is bounded**, whatever is stored: recent records, queues, layers of the state, an
-//!    image's old values and the database's cache each by an option.
+//! 5. **Memory is bounded**, whatever is stored: recent records, queues, layers of the state
+//!    and caches each by an option. sled evicts late, and may hold some hundred megabytes more than it is told.
 //!
 //! The log lies in a journal of its own (`journal/`), one `fdatasync` away from whoever waits for
 //! it. The state lies in sled 0.34, whose own flush does not reach the disk on Linux; how that is

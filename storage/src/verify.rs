@@ -19,6 +19,7 @@ use std::fmt;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use crate::data_dir::{
     Marker, check_belongs, database_path, is_unfinished, lock, read_marker, snapshots_path,
@@ -184,7 +185,7 @@ fn check_database(
     visit: &mut dyn FnMut(&[u8], &[u8]),
 ) {
     let engine = match catching(|| DiskEngine::open(copy, CACHE_BYTES, SEGMENT_BYTES)) {
-        Ok(Ok(engine)) => engine,
+        Ok(Ok(engine)) => Arc::new(engine),
         Ok(Err(error)) => {
             report
                 .damages
@@ -212,7 +213,7 @@ fn check_database(
 }
 
 fn check_contents(
-    engine: &DiskEngine,
+    engine: &Arc<DiskEngine>,
     marker: Option<Marker>,
     report: &mut VerifyReport,
     visit: &mut dyn FnMut(&[u8], &[u8]),
@@ -264,11 +265,11 @@ fn check_log(engine: &DiskEngine, report: &mut VerifyReport) {
 }
 
 fn check_state(
-    engine: &DiskEngine,
+    engine: &Arc<DiskEngine>,
     report: &mut VerifyReport,
     visit: &mut dyn FnMut(&[u8], &[u8]),
 ) {
-    match state::recompute(engine, visit) {
+    match state::recompute(&(Arc::clone(engine) as _), visit) {
         Ok(found) => {
             report.applied_index = found.applied.index;
             report.pairs = found.pairs;

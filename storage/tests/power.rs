@@ -221,7 +221,9 @@ type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 /// What entry `index` does to the state.
 fn effect(index: u64) -> (Vec<u8>, Option<Vec<u8>>) {
     let key = format!("desk/{}", index.wrapping_mul(0x9e37_79b9) % 400).into_bytes();
-    let value = (!index.is_multiple_of(7)).then(|| index.to_le_bytes().repeat(12));
+    // Some are so long that blocks have several pieces, and pages of the database are as large as they get.
+    let words = if index.is_multiple_of(11) { 880 } else { 12 };
+    let value = (!index.is_multiple_of(7)).then(|| index.to_le_bytes().repeat(words));
     (key, value)
 }
 
@@ -244,7 +246,7 @@ fn live(directory: &DataDir, told: &Arc<Mutex<Told>>, stop: &AtomicBool, mut dic
     };
     let (log, writer) = Log::open(directory.engine(), options).expect("the log opens");
     let layers = StateOptions {
-        max_layer_bytes: 4_000 + 30_000 * usize::try_from(dice.below(2)).expect("0 or 1"),
+        max_layer_bytes: 4_000 + 120_000 * usize::try_from(dice.below(2)).expect("0 or 1"),
         portion_pairs: 8,
         ..StateOptions::default()
     };

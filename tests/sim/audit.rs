@@ -14,6 +14,7 @@ use mesto::booking::ledger::Head;
 use mesto::booking::outbox::Preferences;
 use mesto::booking::query::{Blocked, Stay, Taken};
 use mesto::booking::reservation::Booking;
+use mesto::booking::sheet::Sheet;
 use mesto::booking::statistics::Counts;
 use mesto::booking::text::Email;
 use mesto::booking::waiting::Wait;
@@ -211,7 +212,7 @@ impl Books {
             }
             DESK_SHEET => {
                 let (day, desk) = (day(9), DeskId::from_number(number(13)));
-                for taken in codec::decode::<Vec<Taken>>(value)? {
+                for taken in Sheet::<Taken>::decode(value.to_vec())?.lines() {
                     let (from, to) = (
                         taken.interval.starts().as_ms(),
                         taken.interval.ends().as_ms(),
@@ -222,7 +223,7 @@ impl Books {
             }
             USER_SHEET => {
                 let (user, day) = (UserId::from_number(number(1)), day(9));
-                for stay in codec::decode::<Vec<Stay>>(value)? {
+                for stay in Sheet::<Stay>::decode(value.to_vec())?.lines() {
                     let (from, to) = (stay.interval.starts().as_ms(), stay.interval.ends().as_ms());
                     self.user_sheets.insert((user, day, from, to, stay.booking));
                 }

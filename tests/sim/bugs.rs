@@ -88,12 +88,15 @@ impl Bug {
         }
     }
 
+    /// The kind of keys that images of the state leave out.
+    pub(crate) fn left_out(self) -> Option<u8> {
+        (self == Self::SnapshotWithoutSessions).then_some(SESSION)
+    }
+
     /// Plants it between a node and its disk.
     pub(crate) fn engine(self, engine: Arc<dyn Engine>) -> Arc<dyn Engine> {
         match self {
-            Self::VoteForgotten | Self::PurgeTooFar | Self::SnapshotWithoutSessions => {
-                Arc::new(BadEngine { engine, bug: self })
-            }
+            Self::VoteForgotten | Self::PurgeTooFar => Arc::new(BadEngine { engine, bug: self }),
             _ => engine,
         }
     }
@@ -148,22 +151,6 @@ struct BadEngine {
 impl EngineLayer for BadEngine {
     fn below(&self) -> &dyn Engine {
         self.engine.as_ref()
-    }
-
-    fn scan(
-        &self,
-        tree: Tree,
-        from: &[u8],
-        to: &[u8],
-        order: mesto_storage::Order,
-        limit: usize,
-    ) -> Result<Vec<mesto_storage::Pair>, StorageError> {
-        let mut pairs = self.engine.scan(tree, from, to, order, limit)?;
-        if self.bug == Bug::SnapshotWithoutSessions && tree == Tree::State {
-            // A session's key: the generation, then its kind.
-            pairs.retain(|(key, _)| key.get(1) != Some(&0x04));
-        }
-        Ok(pairs)
     }
 
     fn insert(&self, tree: Tree, key: &[u8], value: Value) -> Result<(), StorageError> {
@@ -251,6 +238,7 @@ impl App for BadApp {
 }
 
 /// The kinds of keys that planted bugs forget, as their first byte says.
+const SESSION: u8 = 0x04;
 const ZONE_RULES: u8 = 0x16;
 const BLOCK_SHEET: u8 = 0x25;
 

@@ -19,7 +19,7 @@ pub(crate) struct Sickness {
 }
 
 impl Sickness {
-    /// From now on the pair under this key of the state cannot be read.
+    /// From now on the piece under this key of the state cannot be read.
     pub(crate) fn spoil(&self, key: Vec<u8>) {
         *self.unreadable.lock() = Some(key);
     }
@@ -43,7 +43,7 @@ impl Sickness {
             Some(key) if tree == Tree::State && hit(key) => {
                 self.met.store(true, Ordering::Relaxed);
                 Err(StorageError::Corruption {
-                    what: Arc::from("a pair of the state, by a fault of the simulation"),
+                    what: Arc::from("a piece of the state, by a fault of the simulation"),
                 })
             }
             _ => Ok(()),

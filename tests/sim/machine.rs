@@ -212,11 +212,11 @@ impl Machine {
                 ..LogOptions::default()
             },
             state_options: StateOptions {
-                max_image_bytes: tuning.max_image_bytes,
-                cache_bytes: 16 * 1024,
+                cache_bytes: tuning.state_cache_bytes,
                 max_layer_bytes: tuning.max_layer_bytes,
                 portion_pairs: tuning.portion_pairs,
                 mark: Some(mesto::booking::mark),
+                planted_bug_image_without: bug.and_then(Bug::left_out),
             },
             transport: Arc::new(Wire {
                 from: self.id,

@@ -20,9 +20,6 @@ use crate::log_store::completed;
 use crate::peers::OwnCluster;
 use crate::types::{SnapshotMeta, Types};
 
-/// How often an image is begun again, when more changed than may be kept aside for it.
-const SNAPSHOT_TRIES: usize = 3;
-
 /// A snapshot as openraft knows it.
 pub(crate) type BuiltSnapshot = openraft::alias::SnapshotOf<Types, SnapshotFile>;
 
@@ -95,7 +92,7 @@ pub(crate) struct Builder {
     pub(super) current: Arc<Mutex<Option<(SnapshotMeta, String)>>>,
     pub(super) suspicion: Arc<Suspicion>,
     pub(super) cluster: OwnCluster,
-    /// Held by who builds one: the state has one image at a time.
+    /// Held by who builds one: two at once might write the same file.
     pub(super) building: Arc<AsyncMutex<()>>,
     pub(super) format: u32,
     /// Whether a node cannot start without it: its log is purged, and it has no other.
@@ -105,8 +102,6 @@ pub(crate) struct Builder {
 /// How a try to build a snapshot ended, if not with the node.
 enum Attempt {
     Built(SnapshotMeta, String),
-    /// So much changed meanwhile that the image was given up.
-    Lost,
     /// The disk is full. What was written of the file is gone again, so log and state may still have room.
     NoRoom,
 }
@@ -114,10 +109,7 @@ enum Attempt {
 impl Builder {
     async fn try_build(&self) -> Result<Attempt, io::Error> {
         // The image is what the state is now; from here on it is read while entries are applied.
-        let image = match self.state.image() {
-            Ok(image) => image,
-            Err(error) => return given_up(error),
-        };
+        let image = self.state.image();
         let meta = AppliedRecord::decode(image.applied())?.snapshot_meta()?;
         let name = snapshot_name(&meta);
         let from = codec::encode(&Provenance::of(*self.cluster.read(), self.format));
@@ -143,19 +135,13 @@ impl Builder {
     }
 }
 
-/// A lost image and a file without room are no failures of the node; everything else is.
+/// A file without room is no failure of the node; everything else is.
 fn given_up(error: StorageError) -> Result<Attempt, io::Error> {
-    match error {
-        StorageError::ImageLost { .. } => {
-            tracing::warn!(%error, "a snapshot has to be begun again");
-            Ok(Attempt::Lost)
-        }
-        error if error.is_full() => {
-            tracing::error!(%error, "there is no room for a snapshot; make some, or the log will fill the disk");
-            Ok(Attempt::NoRoom)
-        }
-        other => Err(io::Error::other(other)),
+    if !error.is_full() {
+        return Err(io::Error::other(error));
     }
+    tracing::error!(%error, "there is no room for a snapshot; make some, or the log will fill the disk");
+    Ok(Attempt::NoRoom)
 }
 
 impl RaftSnapshotBuilder<Types> for Builder {
@@ -169,30 +155,22 @@ impl RaftSnapshotBuilder<Types> for Builder {
             // What comes of the one that is being built will do.
             return none;
         };
-        for _ in 0..SNAPSHOT_TRIES {
-            match self.try_build().await? {
-                Attempt::Built(meta, name) => {
-                    let progress = &self.progress;
-                    let loser = make_current(&self.current, progress, meta.clone(), name.clone());
-                    remove_later(self.blocking, &self.files, loser);
-                    return Ok(self.built(meta, name));
-                }
-                Attempt::Lost => {}
-                Attempt::NoRoom if self.is_needed => {
-                    return Err(io::Error::new(
-                        io::ErrorKind::StorageFull,
-                        "there is no room for a snapshot, and no other that could be sent",
-                    ));
-                }
-                Attempt::NoRoom => {
-                    let without_room = &self.progress.snapshots_without_room;
-                    without_room.fetch_add(1, Ordering::Relaxed);
-                    break;
-                }
+        match self.try_build().await? {
+            Attempt::Built(meta, name) => {
+                let loser = make_current(&self.current, &self.progress, meta.clone(), name.clone());
+                remove_later(self.blocking, &self.files, loser);
+                Ok(self.built(meta, name))
+            }
+            Attempt::NoRoom if self.is_needed => Err(io::Error::new(
+                io::ErrorKind::StorageFull,
+                "there is no room for a snapshot, and no other that could be sent",
+            )),
+            Attempt::NoRoom => {
+                let without_room = &self.progress.snapshots_without_room;
+                without_room.fetch_add(1, Ordering::Relaxed);
+                none
             }
         }
-        tracing::error!("no snapshot was built; the log stays longer than it should until one is");
-        none
     }
 }
 

@@ -3,7 +3,7 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
-use futures_util::stream;
+use futures_util::{FutureExt, stream};
 use mesto_storage::{
     DataDir, DataDirOptions, Engine, Log, LogOptions, MemoryDisk, SnapshotFiles, State,
     StateOptions,
@@ -17,7 +17,7 @@ use super::harness::REGISTER;
 use crate::blocking::Blocking;
 use crate::log_store::LogStore;
 use crate::machine::Machine;
-use crate::types::{Entry, StoredLogId, Types};
+use crate::types::{Command, Entry, StoredLogId, Types};
 
 fn open(engine: Arc<dyn Engine>, snapshots: Arc<dyn SnapshotFiles>) -> (LogStore, Machine) {
     open_with(engine, snapshots, Blocking::Threads)
@@ -129,6 +129,40 @@ async fn snapshots_on(disk: &MemoryDisk, entries: u64) -> Vec<(String, Vec<u8>)>
         built.push((name, bytes));
     }
     built
+}
+
+/// The log is purged behind the one that was installed, so nothing older may take its place.
+#[tokio::test]
+async fn a_snapshot_that_was_overtaken_while_it_was_built_is_thrown_away() {
+    let (leaders, disk) = (MemoryDisk::new(), MemoryDisk::new());
+    snapshots_on(&leaders, 6).await;
+    let (_log, mut leader) = open_with(leaders.engine(), leaders.snapshots(), Blocking::Inline);
+    let sent = leader.get_current_snapshot().await.expect("it is found");
+    let sent = sent.expect("there is one");
+    let (mut log, mut machine) = open_with(disk.engine(), disk.snapshots(), Blocking::Inline);
+    let mut entry = blanks(1).next().expect("one entry");
+    entry.payload = EntryPayload::Normal(Command {
+        stamp_ms: 0,
+        bytes: "desk=x".into(),
+    });
+    log.blocking_append([entry.clone()])
+        .await
+        .expect("it is appended");
+    machine
+        .apply(stream::iter([Ok((entry, None))]))
+        .await
+        .expect("it is applied");
+    let mut builder = machine.get_snapshot_builder().await;
+    let mut building = Box::pin(builder.build_snapshot());
+    assert!(building.as_mut().now_or_never().is_none(), "it has begun");
+    machine
+        .install_snapshot(&sent.meta, sent.snapshot)
+        .await
+        .expect("it is installed");
+    building.await.expect("it is built");
+    let current = machine.get_current_snapshot().await.expect("it is found");
+    assert_eq!(current.map(|it| it.meta), Some(sent.meta));
+    assert_eq!(disk.snapshots().list().ok(), Some(vec![]));
 }
 
 /// A crash can leave several files: the newest that the state has reached is the current one, and the others go.

@@ -71,7 +71,7 @@ impl Entry<'_> {
         for day in interval.days() {
             for desk in &draft.desks {
                 let sheet = keys::desk_sheet::get(self.store, space, day, *desk);
-                let overlapping = sheet.iter().filter(|t| t.interval.overlaps(interval));
+                let overlapping = sheet.overlapping(interval);
                 found.extend(overlapping.map(|taken| InTheWay {
                     interval: taken.interval,
                     desk: *desk,

@@ -124,7 +124,11 @@ impl Entry<'_> {
     ) -> (usize, Vec<Vec<Taken>>) {
         match desks {
             Some(desks) if desks.len() <= crate::clearing::MAX_CLEARED_DESKS => {
-                let get = |desk: &DeskId| keys::desk_sheet::get(self.store, space, day, *desk);
+                let get = |desk: &DeskId| {
+                    keys::desk_sheet::get(self.store, space, day, *desk)
+                        .lines()
+                        .collect()
+                };
                 (desks.len(), desks.iter().map(get).collect())
             }
             _ => {

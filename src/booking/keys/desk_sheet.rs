@@ -1,6 +1,6 @@
 //! Desk sheets: when a desk is taken on one UTC day.
 //!
-//! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a sheet of [`Taken`], sorted by start: the
+//! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a [`Sheet`] of [`Taken`]: the
 //! bookings, not cancelled, that touch the day, each with its whole interval. A booking across
 //! midnight stands on both days' sheets. A desk without bookings on a day has no sheet.
 //!
@@ -9,13 +9,13 @@
 
 use super::super::ids::{BookingId, DeskId, SpaceId};
 use super::super::instant::{Interval, MINUTE_MS, UtcDay};
-use super::super::store::{Order, Store, StoreMut};
-use serde::{Deserialize, Serialize};
+use super::super::sheet::{Line, Sheet};
+use super::super::store::{Order, Pair, Store, StoreMut};
 
 pub(super) const KIND: u8 = 0x22;
 
 /// A desk is taken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Taken {
     /// From when to when.
     pub interval: Interval,
@@ -29,6 +29,23 @@ impl Taken {
     pub fn hinders(&self, interval: Interval, buffer_minutes: u16) -> bool {
         let buffer_ms = u64::from(buffer_minutes) * MINUTE_MS;
         self.interval.overlaps(interval.widened(buffer_ms))
+    }
+}
+
+impl Line for Taken {
+    const NUMBERS: usize = 1;
+
+    fn interval(&self) -> Interval {
+        self.interval
+    }
+
+    fn numbers(&self) -> impl IntoIterator<Item = u64> {
+        [self.booking.number()]
+    }
+
+    fn from_parts(interval: Interval, number: impl Fn(usize) -> u64) -> Taken {
+        let booking = BookingId::from_number(number(0));
+        Taken { interval, booking }
     }
 }
 
@@ -52,8 +69,8 @@ pub(crate) fn day_prefix(space: SpaceId, day: UtcDay) -> Vec<u8> {
 }
 
 /// The sheet of a desk, in order of start.
-pub(crate) fn get(store: &dyn Store, space: SpaceId, day: UtcDay, desk: DeskId) -> Vec<Taken> {
-    super::get(store, &key(space, day, desk)).unwrap_or_default()
+pub(crate) fn get(store: &dyn Store, space: SpaceId, day: UtcDay, desk: DeskId) -> Sheet<Taken> {
+    super::get_sheet(store, &key(space, day, desk))
 }
 
 /// The sheets of all desks of a space that are taken at some time of the day, in order of desk.
@@ -65,13 +82,11 @@ pub(crate) fn of_day(store: &dyn Store, space: SpaceId, day: UtcDay) -> Vec<(Des
         Order::Ascending,
         usize::MAX,
     );
-    let row = |key: &[u8], value: &[u8]| {
-        (
-            DeskId::from_number(super::number_at(key, 13)),
-            super::read(key, value),
-        )
+    let row = |(key, value): Pair| {
+        let desk = DeskId::from_number(super::number_at(&key, 13));
+        (desk, super::read_sheet(&key, value).lines().collect())
     };
-    pairs.iter().map(|(key, value)| row(key, value)).collect()
+    pairs.into_iter().map(row).collect()
 }
 
 /// The first day from `first` on that has a sheet of the space at all.
@@ -105,18 +120,14 @@ pub(crate) fn days(
 /// that sees that must stop rather than confirm it.
 pub(crate) fn insert(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, taken: Taken) {
     for day in taken.interval.days() {
-        let mut sheet = get(store, space, day, desk);
-        assert!(
-            sheet
-                .iter()
-                .all(|other| !other.interval.overlaps(taken.interval)),
-            "{desk} would be booked twice, by {} and another, on UTC day {}",
-            taken.booking,
-            day.number()
-        );
-        let at = sheet.partition_point(|other| other.interval < taken.interval);
-        sheet.insert(at, taken);
-        super::put(store, &key(space, day, desk), &sheet);
+        super::change_sheet(store, &key(space, day, desk), |sheet| {
+            assert!(
+                sheet.insert(taken),
+                "{desk} would be booked twice, by {} and another, on UTC day {}",
+                taken.booking,
+                day.number()
+            );
+        });
     }
 }
 
@@ -126,14 +137,11 @@ pub(crate) fn insert(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, tak
 /// It isn't there: sheets and bookings have come apart.
 pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, taken: Taken) {
     for day in taken.interval.days() {
-        let key = key(space, day, desk);
-        let mut sheet = get(store, space, day, desk);
-        let at = sheet.iter().position(|other| *other == taken);
-        sheet.remove(at.expect("a booking that isn't cancelled stands on its desk's sheets"));
-        if sheet.is_empty() {
-            store.delete(&key);
-        } else {
-            super::put(store, &key, &sheet);
-        }
+        super::change_sheet(store, &key(space, day, desk), |sheet| {
+            assert!(
+                sheet.remove(taken),
+                "a booking that isn't cancelled stands on its desk's sheets"
+            );
+        });
     }
 }

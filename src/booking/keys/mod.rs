@@ -2,7 +2,7 @@
 //!
 //! Every key starts with one byte for its kind. Numbers are big-endian, so that bytes sort as
 //! numbers do; the only variable part (an address, a slug) comes last. Every value goes through
-//! [`codec`](super::codec), except where a key alone says everything and the value is empty.
+//! [`codec`](super::codec), except [sheets](super::sheet), and where a key alone says everything and the value is empty.
 //!
 //! | byte | record | layout of the key |
 //! |---|---|---|
@@ -107,6 +107,7 @@ pub(crate) mod webhook_key;
 pub(crate) mod zone_rules;
 
 use super::codec;
+use super::sheet::{Line, Sheet};
 use super::store::{Store, StoreMut};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -178,6 +179,28 @@ pub(super) fn readable<T>(key: &[u8], read: Result<T, codec::DecodeError>) -> T 
             "the state holds an unreadable value of kind {:#04x}: {error}",
             key[0]
         ),
+    }
+}
+
+/// The sheet under a key; an empty one where there is none.
+fn get_sheet<L: Line>(store: &dyn Store, key: &[u8]) -> Sheet<L> {
+    store
+        .get(key)
+        .map_or_else(Sheet::default, |bytes| read_sheet(key, bytes))
+}
+
+/// The sheet in these stored bytes.
+fn read_sheet<L: Line>(key: &[u8], bytes: Vec<u8>) -> Sheet<L> {
+    readable(key, Sheet::decode(bytes))
+}
+
+/// Changes the sheet under a key; one that is empty then is removed.
+fn change_sheet<L: Line>(store: &mut dyn StoreMut, key: &[u8], change: impl FnOnce(&mut Sheet<L>)) {
+    let mut sheet = get_sheet(store, key);
+    change(&mut sheet);
+    match sheet.into_bytes() {
+        Some(bytes) => put_bytes(store, key, bytes),
+        None => store.delete(key),
     }
 }
 

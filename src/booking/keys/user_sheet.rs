@@ -1,6 +1,6 @@
 //! User sheets: where a user is expected on one UTC day.
 //!
-//! Key: `0x23`, user 8, UTC day 4. Value: a sheet of [`Stay`], sorted by start: the user's
+//! Key: `0x23`, user 8, UTC day 4. Value: a [`Sheet`] of [`Stay`]: the user's
 //! bookings, not cancelled, that touch the day, each with its whole interval.
 //!
 //! So whether a user is somewhere else is one read for each day that the interval touches, and
@@ -8,13 +8,13 @@
 
 use super::super::ids::{BookingId, SpaceId, UserId, ZoneId};
 use super::super::instant::{Interval, UtcDay};
+use super::super::sheet::{Line, Sheet};
 use super::super::store::{Order, Store, StoreMut};
-use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x23;
 
 /// A user is expected in a space.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stay {
     /// From when to when.
     pub interval: Interval,
@@ -26,6 +26,31 @@ pub struct Stay {
     pub zone: Option<ZoneId>,
 }
 
+/// Stands for no zone. No id has it: the first entry of a log is no command.
+const NO_ZONE: u64 = 0;
+
+impl Line for Stay {
+    const NUMBERS: usize = 3;
+
+    fn interval(&self) -> Interval {
+        self.interval
+    }
+
+    fn numbers(&self) -> impl IntoIterator<Item = u64> {
+        let zone = self.zone.map_or(NO_ZONE, ZoneId::number);
+        [self.booking.number(), self.space.number(), zone]
+    }
+
+    fn from_parts(interval: Interval, number: impl Fn(usize) -> u64) -> Stay {
+        Stay {
+            interval,
+            booking: BookingId::from_number(number(0)),
+            space: SpaceId::from_number(number(1)),
+            zone: (number(2) != NO_ZONE).then(|| ZoneId::from_number(number(2))),
+        }
+    }
+}
+
 fn key(user: UserId, day: UtcDay) -> Vec<u8> {
     super::key(
         KIND,
@@ -34,8 +59,8 @@ fn key(user: UserId, day: UtcDay) -> Vec<u8> {
 }
 
 /// The sheet of a day, in order of start.
-pub(crate) fn get(store: &dyn Store, user: UserId, day: UtcDay) -> Vec<Stay> {
-    super::get(store, &key(user, day)).unwrap_or_default()
+pub(crate) fn get(store: &dyn Store, user: UserId, day: UtcDay) -> Sheet<Stay> {
+    super::get_sheet(store, &key(user, day))
 }
 
 /// The stays on at most `max_days` sheets from a day on, in order, each once.
@@ -53,9 +78,8 @@ pub(crate) fn from_day(
         max_days,
     );
     let mut stays: Vec<Stay> = Vec::new();
-    for (key, value) in &pairs {
-        let sheet: Vec<Stay> = super::read(key, value);
-        for stay in sheet {
+    for (key, value) in pairs {
+        for stay in super::read_sheet(&key, value).lines() {
             // A stay across midnight is the last of one sheet and the first of the next.
             if stays.last() != Some(&stay) {
                 stays.push(stay);
@@ -71,18 +95,14 @@ pub(crate) fn from_day(
 /// Another booking of the user overlaps: rule 7 is broken.
 pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, stay: Stay) {
     for day in stay.interval.days() {
-        let mut sheet = get(store, user, day);
-        assert!(
-            sheet
-                .iter()
-                .all(|other| !other.interval.overlaps(stay.interval)),
-            "{user} would be in two places at once, by {} and another, on UTC day {}",
-            stay.booking,
-            day.number()
-        );
-        let at = sheet.partition_point(|other| other.interval < stay.interval);
-        sheet.insert(at, stay);
-        super::put(store, &key(user, day), &sheet);
+        super::change_sheet(store, &key(user, day), |sheet| {
+            assert!(
+                sheet.insert(stay),
+                "{user} would be in two places at once, by {} and another, on UTC day {}",
+                stay.booking,
+                day.number()
+            );
+        });
     }
 }
 
@@ -92,13 +112,11 @@ pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, stay: Stay) {
 /// It isn't there: sheets and bookings have come apart.
 pub(crate) fn remove(store: &mut dyn StoreMut, user: UserId, stay: Stay) {
     for day in stay.interval.days() {
-        let mut sheet = get(store, user, day);
-        let at = sheet.iter().position(|other| *other == stay);
-        sheet.remove(at.expect("a booking that isn't cancelled stands on its user's sheets"));
-        if sheet.is_empty() {
-            store.delete(&key(user, day));
-        } else {
-            super::put(store, &key(user, day), &sheet);
-        }
+        super::change_sheet(store, &key(user, day), |sheet| {
+            assert!(
+                sheet.remove(stay),
+                "a booking that isn't cancelled stands on its user's sheets"
+            );
+        });
     }
 }

@@ -167,7 +167,11 @@ fn sheets(
     day: crate::instant::UtcDay,
 ) -> Vec<Vec<Taken>> {
     match filter.desk {
-        Some(desk) => vec![keys::desk_sheet::get(store, space, day, desk)],
+        Some(desk) => vec![
+            keys::desk_sheet::get(store, space, day, desk)
+                .lines()
+                .collect(),
+        ],
         None => {
             let sheets = keys::desk_sheet::of_day(store, space, day).into_iter();
             sheets.map(|(_, sheet)| sheet).collect()

@@ -9,7 +9,7 @@ use crate::desk_code::DeskCode;
 use crate::ids::{BlockId, DeskId, HallId, SpaceId, ZoneId};
 use crate::instant::{Instant, Interval, MINUTE_MS};
 use crate::keys;
-use crate::layout::{Desk, Hall, MAX_BUFFER_MINUTES, Space, ZoneRules};
+use crate::layout::{Desk, Hall, Space, ZoneRules};
 use crate::store::Store;
 use crate::text::Slug;
 /// A space.
@@ -143,10 +143,7 @@ pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Take
     let mut row: Vec<Taken> = Vec::new();
     for day in span.days() {
         let sheet = keys::desk_sheet::get(store, desk.space, day, desk.id);
-        for taken in sheet
-            .into_iter()
-            .filter(|taken| taken.interval.overlaps(span))
-        {
+        for taken in sheet.overlapping(span) {
             if row.last() != Some(&taken) {
                 row.push(taken);
             }
@@ -227,25 +224,18 @@ pub fn alternatives(store: &dyn Store, desk: &Desk, interval: Interval, limit: u
             .and_then(|own| own.buffer_minutes)
             .unwrap_or(space.details.rules.buffer_minutes)
     };
-    let around = interval.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
-    let occupied = occupied(store, desk.space, around);
-    let blocked = blocked(store, desk.space);
     let is_free = |other: &Desk| {
-        let mut blocks = blocked.get(&other.id).into_iter().flatten();
-        if blocks.any(|blocked| blocked.interval.overlaps(interval)) {
-            return false;
-        }
-        let mut row = occupied.get(&other.id).into_iter().flatten();
-        row.all(|taken| !taken.hinders(interval, buffer_minutes(other)))
+        let blocks = keys::block_sheet::get(store, other.space, other.id);
+        let around = interval.widened(u64::from(buffer_minutes(other)) * MINUTE_MS);
+        blocks
+            .iter()
+            .all(|blocked| !blocked.interval.overlaps(interval))
+            && desk_occupied(store, other, around).is_empty()
     };
-    let mut free: Vec<Desk> = desks_of_hall(store, &hall)
-        .into_iter()
-        .filter(|other| other.active && other.id != desk.id)
-        .filter(|other| hours(other) == hours(desk) && is_free(other))
-        .collect();
-    free.sort_by_key(|other| (distance_squared(desk, other), other.id));
-    free.truncate(limit);
-    free
+    let mut near = desks_of_hall(store, &hall);
+    near.retain(|other| other.active && other.id != desk.id && hours(other) == hours(desk));
+    near.sort_by_key(|other| (distance_squared(desk, other), other.id));
+    near.into_iter().filter(is_free).take(limit).collect()
 }
 
 fn distance_squared(a: &Desk, b: &Desk) -> u64 {

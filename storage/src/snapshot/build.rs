@@ -2,10 +2,10 @@
 
 use super::SnapshotWriter;
 use super::format::{Footer, Kind, MAGIC, SnapshotHeader, block, encode_header, encode_page};
-use crate::{Digest, Image, Pair, StorageError};
+use crate::{Digest, Image, StorageError};
 
 /// The size that a page aims at, in bytes.
-const PAGE_BYTES: usize = 256 * 1024;
+const PAGE_BYTES: usize = 64 * 1024;
 
 /// A snapshot file being built. Dropped before it is complete, the file disappears.
 pub struct SnapshotBuild {
@@ -51,18 +51,17 @@ impl SnapshotBuild {
     /// Writes one page. `true` once the file is complete, durable and visible.
     ///
     /// # Errors
-    /// `ImageLost`: give this build up and begin another later. `Corruption` when the pairs do
+    /// `Corruption` when the pairs do
     /// not have the digest that was kept with them; `Io`. After an error there is no file, or
     /// a complete one of which a power cut may leave nothing.
     pub fn step(&mut self) -> Result<bool, StorageError> {
         if self.writer.is_none() {
             return Ok(true);
         }
-        let pairs = self.gather()?;
-        if pairs.is_empty() {
+        let Some(pairs) = self.image.next_page(PAGE_BYTES)? else {
             self.complete()?;
             return Ok(true);
-        }
+        };
         for (key, value) in &pairs {
             self.digest.add(key, value);
         }
@@ -88,24 +87,6 @@ impl SnapshotBuild {
     #[must_use]
     pub fn pairs(&self) -> u64 {
         self.footer.pairs
-    }
-
-    /// Pairs for one page of the file. Taken in small pages of the image, between which commits
-    /// get their turn.
-    fn gather(&mut self) -> Result<Vec<Pair>, StorageError> {
-        let mut pairs = Vec::new();
-        let mut bytes = 0;
-        while bytes < PAGE_BYTES {
-            let Some(page) = self.image.next_page(PAGE_BYTES - bytes)? else {
-                break;
-            };
-            bytes += page
-                .iter()
-                .map(|(key, value)| 4 + key.len() + value.len())
-                .sum::<usize>();
-            pairs.extend(page);
-        }
-        Ok(pairs)
     }
 
     fn complete(&mut self) -> Result<(), StorageError> {

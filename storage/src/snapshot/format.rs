@@ -3,7 +3,9 @@
 use super::SnapshotReader;
 use crate::{Applied, Digest, Pair, StorageError};
 
-pub(super) const MAGIC: &[u8; 8] = b"MESTOSN1";
+pub(super) const MAGIC: &[u8; 8] = b"MESTOSN2";
+/// Of files whose digest was made with another hash.
+const MAGIC_BEFORE: &[u8; 8] = b"MESTOSN1";
 /// The largest payload of a block, in bytes.
 pub(super) const MAX_BLOCK_BYTES: usize = 4 * 1024 * 1024;
 const BLOCK_HEADER_BYTES: usize = 9;
@@ -189,6 +191,11 @@ impl BlockReader {
             ));
         }
         reader.read_at(0, &mut magic)?;
+        if &magic == MAGIC_BEFORE {
+            return Err(StorageError::refused(
+                "the file is a snapshot of version 1, and this build reads version 2: use the build that wrote it",
+            ));
+        }
         if &magic != MAGIC {
             return Err(StorageError::corruption(
                 "a file is not a snapshot of a known version",

@@ -2,7 +2,7 @@
 //!
 //! # Format
 //! ```text
-//! 0..8     "MESTOSN1"
+//! 0..8     "MESTOSN2"
 //! 8..      blocks, each:
 //!          0       kind: 1 header, 2 page, 3 footer
 //!          1..5    length of the payload (u32, little-endian), at most 4 MiB

@@ -6,7 +6,7 @@ use super::SnapshotReader;
 use super::format::{BlockReader, Footer, Kind, SnapshotHeader, decode_page};
 use crate::{Digest, Import, Pair, State, StorageError};
 
-/// A snapshot being read into the next generation of a state, one page a step. The live state
+/// A snapshot being read into a state, one page a step. The live state
 /// is untouched until the last step, and for good when this is dropped before.
 pub struct SnapshotRestore {
     reader: Arc<dyn SnapshotReader>,

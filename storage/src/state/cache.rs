@@ -1,91 +1,72 @@
-//! Pairs as the engine has them, so that what is read often is not looked up there each time.
-//!
-//! A decision reads some twenty keys, and most are the same from one to the next: who books, the desk, its space, that a
-//! zone has no rules of its own. A look into the engine costs microseconds; one in here a fraction of one.
-//!
-//! # Invariant
-//! What this says of a key is what the engine has, for every key that no layer holds. Only such keys are asked for, by
-//! readers that hold the live state shared, so nothing changes between their look into the engine and their note in here.
-//! And only keys of a layer change in the engine: the writer notes each change here before it lets go of the layer.
+//! What was read lately, within a bound in bytes: pairs, blocks, filters.
 
-use std::hash::{BuildHasherDefault, DefaultHasher};
-use std::sync::Arc;
+use std::hash::Hash;
 
-use quick_cache::sync::{Cache as Pairs, DefaultLifecycle};
+use quick_cache::sync::DefaultLifecycle;
 use quick_cache::{OptionsBuilder, Weighter};
+use rustc_hash::FxBuildHasher;
 
 use crate::StorageError;
 
-/// What an entry costs besides its bytes: two allocations, and its places in the map and in the order of eviction.
+/// What an entry costs besides its weight: its allocation, and its places in the map and in the order of eviction.
 const ENTRY_OVERHEAD_BYTES: usize = 96;
-/// What an entry is taken to cost when the map is laid out.
-const TYPICAL_ENTRY_BYTES: usize = 256;
+/// Parts with a lock each. Few, because nothing is kept that is larger than one of them.
+const SHARDS: usize = 4;
 
-/// `None`: the engine has no such key.
-type Stored = Option<Arc<[u8]>>;
-/// The same in each process, so that a simulation can be repeated.
-type Hasher = BuildHasherDefault<DefaultHasher>;
+/// What can be kept under keys of the type `K`.
+pub(super) trait Weight<K>: Clone {
+    /// Its bytes, and those of its key.
+    fn weight(&self, key: &K) -> usize;
+}
 
 #[derive(Clone)]
-struct Cost;
+struct Scales;
 
-impl Weighter<Box<[u8]>, Stored> for Cost {
-    fn weight(&self, key: &Box<[u8]>, value: &Stored) -> u64 {
-        let bytes = key.len() + value.as_ref().map_or(0, |value| value.len());
-        u64::try_from(ENTRY_OVERHEAD_BYTES + bytes).expect("keys and values are short")
+impl<K, V: Weight<K>> Weighter<K, V> for Scales {
+    fn weight(&self, key: &K, value: &V) -> u64 {
+        (ENTRY_OVERHEAD_BYTES + value.weight(key)) as u64
     }
 }
 
-/// Pairs that were read lately.
-pub(super) struct Cache {
-    pairs: Pairs<Box<[u8]>, Stored, Cost, Hasher>,
-}
+/// It forgets the same in each process, so that a simulation can be repeated.
+pub(super) struct Cache<K, V>(quick_cache::sync::Cache<K, V, Scales, FxBuildHasher>);
 
-impl Cache {
-    /// A cache of some `max_bytes`.
-    pub(super) fn new(max_bytes: usize) -> Cache {
+impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
+    /// A cache of some `max_bytes`, laid out for entries of `typical_bytes`.
+    pub(super) fn new(max_bytes: usize, typical_bytes: usize) -> Self {
         let options = OptionsBuilder::new()
-            .estimated_items_capacity(max_bytes / TYPICAL_ENTRY_BYTES)
-            .weight_capacity(u64::try_from(max_bytes).expect("a size fits 64 bits"))
+            .shards(SHARDS)
+            .estimated_items_capacity(max_bytes / typical_bytes)
+            .weight_capacity(max_bytes as u64)
             .build()
             .expect("both capacities are given");
-        Cache {
-            pairs: Pairs::with_options(
-                options,
-                Cost,
-                Hasher::default(),
-                DefaultLifecycle::default(),
-            ),
-        }
+        let lifecycle = DefaultLifecycle::default();
+        Cache(quick_cache::sync::Cache::with_options(
+            options,
+            Scales,
+            FxBuildHasher,
+            lifecycle,
+        ))
     }
 
-    /// The value of a key that no layer holds; `read` asks the engine.
-    ///
-    /// # Errors
-    /// Those of `read`.
+    /// What is kept under `key`, else what `read` gives.
     pub(super) fn get(
         &self,
-        key: &[u8],
-        read: impl FnOnce() -> Result<Option<Vec<u8>>, StorageError>,
-    ) -> Result<Option<Vec<u8>>, StorageError> {
-        if let Some(known) = self.pairs.get(key) {
-            return Ok(known.map(|value| value.to_vec()));
+        key: &K,
+        read: impl FnOnce() -> Result<V, StorageError>,
+    ) -> Result<V, StorageError> {
+        if let Some(known) = self.0.get(key) {
+            return Ok(known);
         }
         let value = read()?;
-        self.pairs
-            .insert(Box::from(key), value.as_deref().map(Arc::from));
+        self.0.insert(key.clone(), value.clone());
         Ok(value)
     }
 
-    /// The engine has been given another value, and a layer still holds the key.
-    pub(super) fn note(&self, key: &[u8], value: Option<&[u8]>) {
-        if self.pairs.contains_key(key) {
-            self.pairs.insert(Box::from(key), value.map(Arc::from));
+    /// Replaces what is kept under `key`, if anything is.
+    pub(super) fn refresh(&self, key: &K, value: &V) {
+        if self.0.contains_key(key) {
+            self.0.insert(key.clone(), value.clone());
         }
-    }
-
-    /// Another generation lives now.
-    pub(super) fn clear(&self) {
-        self.pairs.clear();
     }
 }

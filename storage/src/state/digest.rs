@@ -1,7 +1,7 @@
 //! One number for the whole content, kept up to date with each change.
 //!
 //! The digest is the sum, in two wrapping 64-bit halves, of a 128-bit hash of every pair
-//! (BLAKE3 of the key's length, the key and the value, cut to 16 bytes). A sum does not depend
+//! (XXH3 of the value, seeded with the hash of the key). A sum does not depend
 //! on the order, so a put adds and a delete subtracts, and whoever reads all pairs again gets
 //! the same number. This is the additive multiset hash of Clarke et al. (Asiacrypt 2003); it
 //! finds accidents and divergence, not forgers, who could craft colliding sums.
@@ -51,35 +51,8 @@ fn number(half: &[u8]) -> u64 {
     u64::from_le_bytes(half.try_into().expect("chunks of eight bytes"))
 }
 
-/// Most pairs fit here: hashed in one piece, which takes half as long as part by part.
-const SHORT_PAIR_BYTES: usize = 512;
-
 fn pair_hash(key: &[u8], value: &[u8]) -> [u8; 16] {
-    let length = u32::try_from(key.len()).expect("keys are at most a kibibyte");
-    let parts = [&length.to_le_bytes(), key, value];
-    let mut short = [0; SHORT_PAIR_BYTES];
-    let hash = match gathered(&parts, &mut short) {
-        Some(pair) => blake3::hash(pair),
-        None => {
-            let mut hasher = blake3::Hasher::new();
-            for part in parts {
-                hasher.update(part);
-            }
-            hasher.finalize()
-        }
-    };
-    let (hash, _) = hash.as_bytes().split_first_chunk().expect("32 bytes");
-    *hash
-}
-
-/// The parts one behind the other, if there is room for them.
-fn gathered<'a>(parts: &[&[u8]], room: &'a mut [u8]) -> Option<&'a [u8]> {
-    let mut end = 0;
-    for part in parts {
-        room.get_mut(end..end + part.len())?.copy_from_slice(part);
-        end += part.len();
-    }
-    Some(&room[..end])
+    xxhash_rust::xxh3::xxh3_128_with_seed(value, super::key::hash(key)).to_le_bytes()
 }
 
 /// 32 hexadecimal digits.
@@ -99,15 +72,17 @@ impl fmt::Debug for Digest {
 mod tests {
     use super::*;
 
+    /// The hash treats short, middling and long values differently.
     #[test]
-    fn a_pair_has_one_hash_whatever_its_length() {
-        for bytes in [0, 1, 63, SHORT_PAIR_BYTES - 7, SHORT_PAIR_BYTES - 6, 5_000] {
-            let value = vec![7; bytes];
-            let whole = [&3_u32.to_le_bytes()[..], b"key", &value].concat();
-            assert_eq!(
-                pair_hash(b"key", &value),
-                blake3::hash(&whole).as_bytes()[..16]
-            );
+    fn it_counts_which_key_has_which_value_whatever_its_length() {
+        for bytes in [1, 4, 9, 17, 129, 241, 5_000] {
+            let digest = |keys: [&[u8]; 2]| {
+                let mut digest = Digest::EMPTY;
+                digest.add(keys[0], &vec![0; bytes]);
+                digest.add(keys[1], &vec![1; bytes]);
+                digest
+            };
+            assert_ne!(digest([b"a", b"b"]), digest([b"b", b"a"]), "{bytes}");
         }
     }
 }

@@ -1,27 +1,33 @@
-//! For fuzzing: the head of the state, and the layer that it names.
+//! For fuzzing: the head of the state, its manifest and the blocks of its tables.
 
-use super::head::{self, Head};
-use super::redo;
-use crate::frame::unframe;
+use super::head::{Head, StoredHead};
+use super::tables::block::{Block, BlockWriter};
+use super::tables::manifest;
 use crate::fuzzing::same;
-use crate::{Applied, Tree};
+use crate::{Applied, Digest};
 
 pub(crate) fn head(bytes: &[u8]) -> Result<(), String> {
-    let Some(head) = Head::decode(bytes) else {
-        return Ok(());
-    };
-    // A record above its limit is never written.
-    let Ok(value) = head.encode() else {
-        return Ok(());
-    };
-    let content = unframe(Tree::State, head::KEY, value.as_bytes());
-    let content = content.map_err(|error| error.to_string())?;
-    same(&Some(head), &Head::decode(&content))
+    StoredHead::decode(bytes).map_or(Ok(()), |head| same(&head.encode().as_slice(), &bytes))
 }
 
-pub(crate) fn layer(bytes: &[u8]) -> Result<(), String> {
-    drop(redo::decode_stream(bytes));
-    Ok(())
+/// A manifest is a block, too.
+pub(crate) fn block(bytes: &[u8]) -> Result<(), String> {
+    let Some(block) = Block::decode(bytes.to_vec()) else {
+        return Ok(());
+    };
+    let mut writer = BlockWriter::default();
+    block.changes().for_each(|change| writer.add(change));
+    let again = Block::decode(writer.bytes().to_vec()).ok_or("what was written cannot be read")?;
+    same(
+        &Vec::from_iter(block.changes()),
+        &Vec::from_iter(again.changes()),
+    )?;
+    match manifest::decode(bytes.to_vec()) {
+        Some(listed) if manifest::decode(manifest::encode(&listed)).as_ref() != Some(&listed) => {
+            Err("a manifest comes back as another".to_owned())
+        }
+        _ => Ok(()),
+    }
 }
 
 pub(crate) fn head_examples() -> Vec<Vec<u8>> {
@@ -31,24 +37,16 @@ pub(crate) fn head_examples() -> Vec<Vec<u8>> {
             now_ms: 1_700_000_000_000,
             record: b"record".to_vec(),
         },
-        ..Head::fresh()
+        digest: Digest::EMPTY,
     };
-    let heads = [Head::fresh(), head.clone(), head.with_pieces(3)];
-    let contents = heads.iter().filter_map(|head| {
-        let value = head.encode().ok()?;
-        unframe(Tree::State, head::KEY, value.as_bytes()).ok()
-    });
-    contents.collect()
+    let heads = [StoredHead::Blank, StoredHead::Of { head, manifest: 3 }];
+    heads.iter().map(StoredHead::encode).collect()
 }
 
-pub(crate) fn layer_examples() -> Vec<Vec<u8>> {
-    let mut stream = Vec::new();
-    for (key, value) in [(&b"key"[..], Some(&b"value"[..])), (b"gone", None)] {
-        let length = |bytes: &[u8]| u16::try_from(bytes.len()).unwrap_or_default();
-        stream.extend_from_slice(&length(key).to_le_bytes());
-        stream.extend_from_slice(&value.map_or(u16::MAX, length).to_le_bytes());
-        stream.extend_from_slice(key);
-        stream.extend_from_slice(value.unwrap_or_default());
-    }
-    vec![stream]
+pub(crate) fn block_examples() -> Vec<Vec<u8>> {
+    let mut block = BlockWriter::default();
+    block.add((b"key", Some(b"\x03kez\x07\x40\x02\x01")));
+    let manifest = block.bytes().to_vec();
+    block.add((b"key that is gone", None));
+    vec![manifest, block.bytes().to_vec()]
 }

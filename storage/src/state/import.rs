@@ -1,58 +1,43 @@
-//! Replacing the whole state: a new generation is filled beside the live one and then becomes
-//! the live one in one atomic step.
+//! Replacing the whole state: new tables are written beside the live ones, and then take their place in one atomic step.
 //!
-//! Until the flip nothing of it can be seen, and commits to the live generation go on. After a
-//! crash half-way, or when the import is dropped, what was filled is left over and removed
-//! bit by bit.
+//! Until then nothing of them can be seen, and commits go on. After a crash half-way, or when the import is dropped, what was
+//! written is left over and removed bit by bit.
 
 use std::sync::Arc;
 
-use super::head::{self, FIRST_GENERATION, Head, LAST_GENERATION, stored_key};
+use super::head::{self, Head, StoredHead};
+use super::layer::Live;
+use super::tables::{Filler, Tables};
 use super::writer::answer;
-use super::{Applied, Digest, Inner};
-use crate::engine::MAX_KEY_BYTES;
-use crate::{Pair, StorageError, Tree, Value};
+use super::{Applied, Digest, Inner, Tenant, check_change};
+use crate::{Pair, StorageError};
 
-/// A generation being filled. One at a time; dropped before [`Import::finish`] it is discarded.
+/// Another state being written. One at a time; dropped before [`Import::finish`] it is discarded.
 pub struct Import {
-    inner: Arc<Inner>,
-    generation: u8,
+    filler: Filler,
     digest: Digest,
     pairs: u64,
     last_key: Option<Vec<u8>>,
-}
-
-impl Drop for Import {
-    fn drop(&mut self) {
-        let mut leftovers = self.inner.leftovers.lock();
-        leftovers.importing = None;
-        if self.inner.live.read().head.generation != self.generation {
-            leftovers.dead.insert(self.generation);
-        }
-        drop(leftovers);
-        self.inner.notify();
-    }
+    _turn: Arc<()>,
+    into: Tenant,
 }
 
 impl Import {
     pub(super) fn begin(inner: &Arc<Inner>) -> Result<Import, StorageError> {
-        let live = inner.live.read().head.generation;
-        let mut leftovers = inner.leftovers.lock();
-        if leftovers.importing.is_some() {
+        inner.ensure_head()?;
+        let mut importing = inner.importing.lock();
+        if importing.strong_count() > 0 {
             return Err(StorageError::misuse("an import is going on already"));
         }
-        let generation = (live + 1..=LAST_GENERATION)
-            .chain(FIRST_GENERATION..live)
-            .find(|generation| !leftovers.dead.contains(generation))
-            .ok_or_else(|| StorageError::misuse("no generation is free; remove leftovers first"))?;
-        leftovers.importing = Some(generation);
-        drop(leftovers);
+        let turn = Arc::new(());
+        *importing = Arc::downgrade(&turn);
         Ok(Import {
-            inner: Arc::clone(inner),
-            generation,
+            filler: Filler::new(&inner.options),
             digest: Digest::EMPTY,
             pairs: 0,
             last_key: None,
+            _turn: turn,
+            into: Tenant(Arc::clone(inner)),
         })
     }
 
@@ -68,21 +53,10 @@ impl Import {
                     crate::hex(&key)
                 )));
             }
-            if key.len() >= MAX_KEY_BYTES {
-                let (bytes, limit_bytes) = (key.len(), MAX_KEY_BYTES - 1);
-                return Err(StorageError::TooLarge {
-                    what: "key",
-                    bytes,
-                    limit_bytes,
-                });
-            }
+            check_change((&key, Some(&value)))?;
+            self.filler.add(&self.into.0.shelf, (&key, Some(&value)))?;
             self.digest.add(&key, &value);
             self.pairs += 1;
-            // No batch: until the flip nothing of this counts, and rising keys go in fastest.
-            let stored = stored_key(self.generation, &key);
-            self.inner
-                .engine
-                .insert(Tree::State, &stored, Value::try_from(value)?)?;
             self.last_key = Some(key);
         }
         Ok(())
@@ -109,40 +83,27 @@ impl Import {
     }
 
     /// Makes what was imported the live state, atomically and durably; what was not carried of
-    /// the old one is forgotten. A living image is lost; a transaction begun before cannot be
-    /// committed any more.
+    /// the old one is forgotten. A transaction begun before cannot be committed any more.
     ///
     /// # Errors
     /// `Corruption` when the pairs do not have `digest` (nothing changes then); `TooLarge` for
     /// the applied record; `Io` or `Poisoned` of the engine, which are final.
     pub fn finish(self, applied: Applied, digest: Digest) -> Result<(), StorageError> {
         self.check(digest)?;
-        let head = Head {
-            generation: self.generation,
-            digest,
-            applied,
-            redo_pieces: 0,
-        };
-        let value = head.encode()?;
-        let engine = self.inner.engine.as_ref();
+        head::check_record(&applied)?;
+        let inner = &self.into.0;
+        let engine = inner.engine.as_ref();
+        let (tables, manifest) = Tables::write(&inner.shelf, self.filler.finish(&inner.shelf)?)?;
+        let head = Head { digest, applied };
+        let imported = Live::new(Some(head.clone()), tables, &inner.options);
         engine.flush()?;
-        {
-            let mut image = self.inner.image.lock();
-            if let Some(image) = image.as_mut() {
-                image.give_up(StorageError::image_lost(
-                    "the state was replaced by an import",
-                ));
-            }
-            let mut live = self.inner.live.write();
-            engine.insert(Tree::State, head::KEY, value)?;
-            let dead = live.head.generation;
-            live.replace(head);
-            drop(live);
-            self.inner.leftovers.lock().dead.insert(dead);
-        }
+        let turn = inner.head_turn.lock();
+        StoredHead::Of { head, manifest }.write(engine)?;
+        let old = inner.live.write().replace(imported);
+        drop((turn, old));
         engine.flush()?;
         // Whatever was waited for is part of the past now.
-        let waiting = self.inner.waiting.lock().take_all();
+        let waiting = inner.waiting.lock().take_all();
         answer(waiting, &Ok(()));
         Ok(())
     }

@@ -1,103 +1,85 @@
 //! Changes that are not in the engine yet: sorted, in memory, newest first when read.
 //!
 //! ```text
-//!   commit ──► active ──(full, or asked for)──► frozen, frozen ──► engine
-//!   get:       active, then frozen from the newest to the oldest, then what is known of the engine
+//!   commit ──► active ──(full, or asked for)──► frozen, frozen ──► tables
+//!   get:       active, then frozen from the newest to the oldest, then what is known of the tables
 //! ```
 //!
-//! Only the active layer changes. A frozen one never does, so that a writer and an image share
-//! it. A key that a frozen layer holds is never looked up in the engine, which is why readers
-//! need not wait while the writer is half-way through carrying it there.
+//! Only the active layer changes. A frozen one never does, so that a writer and an image share it.
+//!
+//! # What is known of the tables
+//! A decision reads some twenty keys, and most are the same from one to the next, so pairs that were read are kept. What is kept
+//! of a key is what the tables say, for every key that no layer holds. Only such keys are asked for, by readers that hold the live
+//! state shared, so nothing changes between their look into the tables and their note. And only keys of a layer change in the
+//! tables: the writer refreshes each before it lets go of the layer.
 
-use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, VecDeque};
-use std::ops::Bound;
 use std::sync::Arc;
 
-use super::cache::Cache;
-use super::head::{Head, stored_key};
+use super::StateOptions;
+use super::cache::{Cache, Weight};
+use super::filter::Filter;
+use super::head::Head;
+use super::key::{Key, hash};
 use super::marks::Marks;
 use super::merge::{Changes, Range};
-use crate::{Engine, Order, StorageError, Tree};
+use super::tables::{Shelf, Tables};
+use crate::{Pair, StorageError};
 
 /// What a pair in a sorted map costs besides its bytes: its place in a node that is two thirds
-/// full, and what two allocations are rounded up by.
-const ENTRY_OVERHEAD_BYTES: usize = 96;
+/// full, and the allocation of its value.
+const ENTRY_OVERHEAD_BYTES: usize = 80;
+/// What a pair is taken to cost where room for many is laid out.
+const TYPICAL_ENTRY_BYTES: usize = 192;
 
 /// The most layers that wait for the writer before commits wait, too.
 const MAX_FROZEN: usize = 4;
 
-/// A key and its value; `None`: removed.
-pub(super) type Change = (Vec<u8>, Option<Vec<u8>>);
+/// The value of a key, if it has one.
+pub(super) type Held = Option<Arc<[u8]>>;
 
-/// What a pair costs in memory.
-pub(super) fn cost(key: &[u8], value: Option<&Vec<u8>>) -> usize {
-    ENTRY_OVERHEAD_BYTES + key.len() + value.map_or(0, Vec::capacity)
-}
-
-/// The changes of `pairs` in `range`, which must not be empty.
-pub(super) fn changes_of<'a>(
-    pairs: &'a BTreeMap<Vec<u8>, Option<Vec<u8>>>,
-    range: Range<'_>,
-) -> Changes<'a> {
-    let upper = if range.to.is_empty() {
-        Bound::Unbounded
-    } else {
-        Bound::Excluded(range.to)
-    };
-    let found = pairs
-        .range::<[u8], _>((Bound::Included(range.from), upper))
-        .map(|(key, value)| (key.as_slice(), value.as_deref()));
-    match range.order {
-        Order::Ascending => Box::new(found),
-        Order::Descending => Box::new(found.rev()),
+impl Weight<Key> for Held {
+    fn weight(&self, key: &Key) -> usize {
+        key.len() + self.as_deref().map_or(0, <[u8]>::len)
     }
 }
 
 /// Keys with their values; `None`: removed.
-#[derive(Default)]
 pub(super) struct Layer {
-    pairs: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
+    pairs: BTreeMap<Key, Held>,
+    filter: Filter,
     bytes: usize,
 }
 
 impl Layer {
-    pub(super) fn set(&mut self, key: Vec<u8>, value: Option<Vec<u8>>) {
-        self.bytes += cost(&key, value.as_ref());
-        match self.pairs.entry(key) {
-            Entry::Vacant(place) => {
-                place.insert(value);
-            }
-            Entry::Occupied(mut place) => {
-                self.bytes -= cost(place.key(), place.get().as_ref());
-                place.insert(value);
-            }
+    fn new(max_bytes: usize) -> Layer {
+        Layer {
+            pairs: BTreeMap::new(),
+            filter: Filter::with_capacity(max_bytes / TYPICAL_ENTRY_BYTES),
+            bytes: 0,
         }
     }
 
-    /// `Some(None)`: removed here.
-    pub(super) fn get(&self, key: &[u8]) -> Option<Option<&[u8]>> {
-        self.pairs.get(key).map(Option::as_deref)
+    pub(super) fn set(&mut self, key: &Key, value: Held) {
+        self.filter.add(hash(key));
+        self.bytes += value.weight(key);
+        match self.pairs.insert(key.clone(), value) {
+            Some(old) => self.bytes -= old.weight(key),
+            None => self.bytes += ENTRY_OVERHEAD_BYTES,
+        }
     }
 
-    pub(super) fn holds(&self, key: &[u8]) -> bool {
-        self.pairs.contains_key(key)
+    /// What the layer says of a key with this hash, if anything.
+    fn get(&self, key: &Key, hash: u64) -> Option<&Held> {
+        self.filter.may_hold(hash).then(|| self.pairs.get(key))?
     }
 
-    /// The changes in `range`, which must not be empty.
     pub(super) fn changes<'a>(&'a self, range: Range<'_>) -> Changes<'a> {
-        changes_of(&self.pairs, range)
+        range.of(&self.pairs, Option::as_deref)
     }
 
-    /// The changes after `key` (`None`: all), upwards.
-    pub(super) fn after<'a>(
-        &'a self,
-        key: Option<&[u8]>,
-    ) -> impl Iterator<Item = (&'a [u8], Option<&'a [u8]>)> + use<'a> {
-        let from = key.map_or(Bound::Unbounded, Bound::Excluded);
-        self.pairs
-            .range::<[u8], _>((from, Bound::Unbounded))
-            .map(|(key, value)| (key.as_slice(), value.as_deref()))
+    pub(super) fn pairs(&self) -> impl ExactSizeIterator<Item = (&Key, &Held)> {
+        self.pairs.iter()
     }
 }
 
@@ -107,20 +89,23 @@ pub(super) struct Frozen {
     pub(super) head: Head,
 }
 
-/// The live generation: its head, and what of it is not in the engine yet.
+/// The state as it is: its head, its tables, and what is not in them yet.
 pub(super) struct Live {
     pub(super) head: Head,
     /// Whether anything was ever applied.
     pub(super) begun: bool,
-    /// Grows with each commit and flip; a transaction must have seen the last.
+    /// Grows with each commit and import; a transaction must have seen the last.
     pub(super) commits: u64,
     /// What the engine would come back with: the index of its head.
     pub(super) persisted: Option<u64>,
     pub(super) active: Layer,
     /// The oldest first.
     pub(super) frozen: VecDeque<Arc<Frozen>>,
-    /// What the engine has of this generation, as far as it was read lately.
-    pub(super) cache: Arc<Cache>,
+    max_layer_bytes: usize,
+    /// Those that the engine's head names.
+    pub(super) tables: Arc<Tables>,
+    /// What the tables say, as far as it was read lately.
+    pub(super) known: Arc<Cache<Key, Held>>,
     /// When groups of keys last changed.
     pub(super) marks: Marks,
     /// The failure that ended the writer.
@@ -128,22 +113,47 @@ pub(super) struct Live {
 }
 
 impl Live {
-    /// The value of `key`, if any.
-    pub(super) fn get(
-        &self,
-        engine: &dyn Engine,
-        key: &[u8],
-    ) -> Result<Option<Vec<u8>>, StorageError> {
-        match self.layers().find_map(|layer| layer.get(key)) {
-            Some(value) => Ok(value.map(<[u8]>::to_vec)),
-            None => self.cache.get(key, || {
-                engine.get(Tree::State, &stored_key(self.head.generation, key))
-            }),
+    /// The state that the engine has; without a head, one to which nothing was applied.
+    pub(super) fn new(head: Option<Head>, tables: Tables, options: &StateOptions) -> Live {
+        let persisted = head.as_ref().map(|head| head.applied.index);
+        Live {
+            head: head.unwrap_or_default(),
+            begun: persisted.is_some(),
+            commits: 0,
+            persisted,
+            active: Layer::new(options.max_layer_bytes),
+            frozen: VecDeque::new(),
+            max_layer_bytes: options.max_layer_bytes,
+            tables: Arc::new(tables),
+            known: Arc::new(Cache::new(options.pair_cache_bytes(), TYPICAL_ENTRY_BYTES)),
+            marks: Marks::new(options.mark, persisted.unwrap_or(0)),
+            failed: None,
         }
     }
 
+    pub(super) fn get(&self, shelf: &Shelf, key: &Key) -> Result<Held, StorageError> {
+        let hash = hash(key);
+        match self.layers().find_map(|layer| layer.get(key, hash)) {
+            Some(held) => Ok(held.clone()),
+            None => self.known.get(key, || self.tables.get(shelf, key, hash)),
+        }
+    }
+
+    /// The first `limit` pairs in `range`, with the changes `above` the last commit.
+    pub(super) fn scan<'a>(
+        &'a self,
+        shelf: &Shelf,
+        above: Option<Changes<'a>>,
+        range: Range<'_>,
+        limit: usize,
+    ) -> Result<Vec<Pair>, StorageError> {
+        let layers = self.layers().map(|layer| layer.changes(range));
+        let above = above.into_iter().chain(layers).collect();
+        self.tables.scan(shelf, above, range, limit)
+    }
+
     /// Every layer, the newest first.
-    pub(super) fn layers(&self) -> impl Iterator<Item = &Layer> {
+    fn layers(&self) -> impl Iterator<Item = &Layer> {
         let frozen = self.frozen.iter().rev().map(|frozen| &frozen.layer);
         std::iter::once(&self.active).chain(frozen)
     }
@@ -156,14 +166,14 @@ impl Live {
             return;
         }
         self.frozen.push_back(Arc::new(Frozen {
-            layer: std::mem::take(&mut self.active),
+            layer: std::mem::replace(&mut self.active, Layer::new(self.max_layer_bytes)),
             head: self.head.clone(),
         }));
     }
 
     /// Closes the active layer if it is full and nothing waits for the writer.
-    pub(super) fn freeze_if_full(&mut self, max_layer_bytes: usize) -> bool {
-        let full = self.active.bytes >= max_layer_bytes && self.frozen.is_empty();
+    pub(super) fn freeze_if_full(&mut self) -> bool {
+        let full = self.active.bytes >= self.max_layer_bytes && self.frozen.is_empty();
         if full {
             self.freeze();
         }
@@ -171,23 +181,18 @@ impl Live {
     }
 
     /// Whether commits may go on.
-    pub(super) fn has_room(&self, max_layer_bytes: usize) -> bool {
-        self.frozen.len() < MAX_FROZEN && self.bytes() < 2 * max_layer_bytes
+    pub(super) fn has_room(&self) -> bool {
+        self.frozen.len() < MAX_FROZEN && self.bytes() < 2 * self.max_layer_bytes
     }
 
     pub(super) fn bytes(&self) -> usize {
         self.layers().map(|layer| layer.bytes).sum()
     }
 
-    /// Forgets every layer, because another generation takes over.
-    pub(super) fn replace(&mut self, head: Head) {
-        self.persisted = Some(head.applied.index);
-        self.marks.forget(head.applied.index);
-        self.head = head;
-        self.begun = true;
-        self.commits += 1;
-        self.active = Layer::default();
-        self.frozen.clear();
-        self.cache.clear();
+    /// Makes way for what was imported, and gives what was here: to let go of that takes a while.
+    pub(super) fn replace(&mut self, mut imported: Live) -> Live {
+        imported.commits = self.commits + 1;
+        imported.failed = self.failed.take();
+        std::mem::replace(self, imported)
     }
 }

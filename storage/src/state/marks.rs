@@ -32,7 +32,7 @@ impl Marks {
     }
 
     /// Anything may have changed at `index`.
-    pub(super) fn forget(&mut self, index: u64) {
+    fn forget(&mut self, index: u64) {
         self.changed.clear();
         self.others = index;
     }

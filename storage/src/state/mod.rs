@@ -4,10 +4,10 @@
 //!   transaction() ─► gets and puts in an overlay ─► commit() ─► a layer in memory
 //!                                                                │ when it is full, or asked
 //!   StateWriter (one thread) ◄───────────────────────────────────┘ for by persist_to()
-//!     └─► engine: the layer as pieces, the head that names them, then pair by pair
-//!   read(|view| ..) ─► many gets and scans that see one commit: layers, then the engine
+//!     └─► engine: the layer as sorted tables (`tables/`), then the head that names them
+//!   read(|view| ..) ─► many gets and scans that see one commit: layers, then tables
 //!   image()         ─► page by page, as of one commit, while commits go on
-//!   import()        ─► page by page into the next generation, then one atomic flip
+//!   import()        ─► page by page into new tables, then one atomic flip
 //! ```
 //!
 //! The log makes everything durable that is applied, so the state is *written behind*: a commit
@@ -17,68 +17,64 @@
 //!
 //! # Invariants
 //! - In memory, each commit is one step: pairs, applied record and digest. In the engine each
-//!   layer is one step (`redo.rs`), so what a crash leaves is a commit that was.
+//!   layer is one step (`head.rs`), so what a crash leaves is a commit that was.
 //! - The engine is never given what the log has not made durable: the writer waits for
 //!   [`crate::Log::when_durable`]. Records may be purged only as far as the state is persisted
 //!   ([`State::persist_to`]), and a purge flushes the state first.
 //! - One writer of commits: a transaction that did not see the last cannot be committed.
-//! - Each pair lies under a generation; only the live one is ever read. An import fills the
-//!   next, and what is left of others is removed bit by bit.
+//! - A table is written once, and removed only when neither the head nor an image needs it.
 //!
 //! # Bounds
 //! Layers hold some [`StateOptions::max_layer_bytes`] twice; whoever commits waits for
-//! [`State::when_room`] first. Replay after a crash is bounded by the same.
+//! [`State::when_room`] first. Replay after a crash is bounded by the same, and so are the layers that an image
+//! keeps. Only the list of tables grows with the data, by some hundred bytes a megabyte.
 //!
 //! # Locks
-//! `image`, then `live`, then `waiting`, never the other way round. Readers hold `live` shared,
+//! `head_turn`, then `live`, then `waiting`, never the other way round. Readers hold `live` shared,
 //! so they must not read inside a read. A commit holds it for a moment, the writer only to
-//! exchange layers. `image` is held while the live generation's pairs change in the engine.
+//! exchange layers.
 //!
 //! # Not here
 //! What keys and values mean; values above [`crate::MAX_VALUE_BYTES`], which are refused.
 
 mod cache;
 mod digest;
+mod filter;
 pub(crate) mod fuzzing;
 mod head;
 mod image;
 mod import;
+mod key;
 mod layer;
 mod marks;
 mod merge;
-mod redo;
 mod stored;
+mod tables;
 mod transaction;
 mod writer;
 
 use std::cell::OnceCell;
-use std::collections::{BTreeSet, VecDeque};
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 
 use parking_lot::{Condvar, Mutex, RwLock};
 
-use self::cache::Cache;
 pub use self::digest::Digest;
-use self::head::{stored_end, stored_key};
 pub use self::image::Image;
-use self::image::Tracking;
 pub use self::import::Import;
-use self::layer::{Change, Layer, Live};
+use self::key::Key;
+use self::layer::{Held, Live};
 pub use self::marks::Mark;
-use self::marks::Marks;
-use self::merge::Range;
+use self::merge::{Change, Range};
 pub(crate) use self::stored::{gap, recompute};
+use self::tables::Shelf;
 pub use self::transaction::Transaction;
 use self::transaction::{Overlay, Slot};
 pub use self::writer::StateWriter;
 use self::writer::{Counts, Waiting};
-use crate::{Done, Engine, Log, Order, Pair, StorageError, Tree};
+use crate::{Done, Engine, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Pair, StorageError};
 
 /// The largest [`Applied::record`], in bytes.
 pub const MAX_APPLIED_RECORD_BYTES: usize = 4 * 1024;
-
-/// Leftover pairs removed in one go.
-const REMOVE_PAIRS: usize = 128;
 
 /// How far the state has been applied.
 #[derive(Clone, PartialEq, Eq, Default)]
@@ -106,28 +102,34 @@ impl std::fmt::Debug for Applied {
 /// Limits of the state's memory, and of one step of its writer.
 #[derive(Debug, Clone)]
 pub struct StateOptions {
-    /// Most bytes of old values kept while an image is read. Beyond this the image is given up
-    /// (its next page is `ImageLost`) rather than the writer held up; begin a new one later.
-    pub max_image_bytes: usize,
     /// Bytes of changes after which they are carried into the engine. Twice as much may be in
     /// memory, and is to be applied again from the log after a crash.
     pub max_layer_bytes: usize,
-    /// Bytes of pairs that are kept in memory after they were read from the engine.
+    /// Bytes that are kept in memory after they were read: a third each of pairs, blocks and filters.
     pub cache_bytes: usize,
     /// Pairs that the writer handles in one step.
     pub portion_pairs: usize,
     /// Which keys belong together, for [`View::changed_at`], if anybody is to ask that.
     pub mark: Option<Mark>,
+    /// Images leave out the keys that begin with this byte. It exists so that a simulation can show that it would notice;
+    /// production never sets it.
+    pub planted_bug_image_without: Option<u8>,
+}
+
+impl StateOptions {
+    fn pair_cache_bytes(&self) -> usize {
+        self.cache_bytes / 3
+    }
 }
 
 impl Default for StateOptions {
     fn default() -> StateOptions {
         StateOptions {
-            max_image_bytes: 64 * 1024 * 1024,
             max_layer_bytes: 8 * 1024 * 1024,
-            cache_bytes: 16 * 1024 * 1024,
-            portion_pairs: 128,
+            cache_bytes: 48 * 1024 * 1024,
+            portion_pairs: 256,
             mark: None,
+            planted_bug_image_without: None,
         }
     }
 }
@@ -139,6 +141,8 @@ pub struct StateStats {
     pub layers: usize,
     /// Their bytes, the map's own included.
     pub layer_bytes: usize,
+    /// Tables in the engine.
+    pub tables: usize,
     /// The index that a crash would come back with.
     pub persisted_index: u64,
     /// Layers carried into the engine.
@@ -162,14 +166,16 @@ pub struct State {
 struct Inner {
     engine: Arc<dyn Engine>,
     options: StateOptions,
-    /// Held while the live generation's pairs change in the engine, and for a page of an image.
-    image: Mutex<Option<Tracking>>,
+    shelf: Shelf,
+    /// Held from before the engine's head is written until `live` agrees with it.
+    head_turn: Mutex<()>,
     live: RwLock<Live>,
     waiting: Mutex<Waiting>,
     work: Condvar,
     wake: Mutex<Option<Arc<dyn Fn() + Send + Sync>>>,
     counts: Counts,
-    leftovers: Mutex<Leftovers>,
+    /// Alive while an import is.
+    importing: Mutex<Weak<()>>,
 }
 
 /// Dropped with the last handle.
@@ -181,11 +187,13 @@ impl Drop for Alive {
     }
 }
 
-/// Generations that are not live.
-#[derive(Default)]
-struct Leftovers {
-    dead: BTreeSet<u8>,
-    importing: Option<u8>,
+/// The last field of whatever holds tables: when those before it are dropped, it wakes the writer to remove what is left over.
+struct Tenant(Arc<Inner>);
+
+impl Drop for Tenant {
+    fn drop(&mut self) {
+        self.0.notify();
+    }
 }
 
 impl State {
@@ -193,45 +201,31 @@ impl State {
     /// state is applied from, in the same engine.
     ///
     /// # Errors
-    /// `Corruption` when pairs are there but no head, a piece of a layer is damaged, or the log has
+    /// `Corruption` when head or manifest is damaged, one of them or a table is missing, or the log has
     /// purged entries that the state lacks; `Io` or `Poisoned` of the engine.
     pub fn open(
         engine: Arc<dyn Engine>,
         log: &Log,
         options: StateOptions,
     ) -> Result<(State, StateWriter), StorageError> {
-        let stored = stored::open(engine.as_ref())?;
-        if let Some(gap) = gap(stored.head.applied.index, log.purged_index()) {
+        let stored = stored::open(&engine, options.cache_bytes - options.pair_cache_bytes())?;
+        let live = Live::new(stored.head, stored.tables, &options);
+        if let Some(gap) = gap(live.head.applied.index, log.purged_index()) {
             return Err(StorageError::corruption(gap));
         }
-        let unfinished = stored.unfinished.map(Arc::new);
-        let live = Live {
-            persisted: stored.begun.then_some(stored.head.applied.index),
-            marks: Marks::new(options.mark, stored.head.applied.index),
-            head: stored.head,
-            begun: stored.begun,
-            commits: 0,
-            active: Layer::default(),
-            frozen: VecDeque::from_iter(unfinished.clone()),
-            cache: Arc::new(Cache::new(options.cache_bytes)),
-            failed: None,
-        };
-        let leftovers = Leftovers {
-            dead: stored.dead,
-            importing: None,
-        };
         let inner = Arc::new(Inner {
             engine,
             options,
-            image: Mutex::new(None),
+            shelf: stored.shelf,
+            head_turn: Mutex::new(()),
             live: RwLock::new(live),
             waiting: Mutex::default(),
             work: Condvar::new(),
             wake: Mutex::new(None),
             counts: Counts::default(),
-            leftovers: Mutex::new(leftovers),
+            importing: Mutex::default(),
         });
-        let writer = StateWriter::new(Arc::clone(&inner), log.clone(), unfinished);
+        let writer = StateWriter::new(Arc::clone(&inner), log.clone());
         let alive = Arc::new(Alive(Arc::clone(&inner)));
         let state = State {
             inner,
@@ -246,7 +240,7 @@ impl State {
     pub fn read<T>(&self, f: impl FnOnce(&View<'_>) -> T) -> T {
         let live = self.inner.live.read();
         let view = View {
-            engine: self.inner.engine.as_ref(),
+            shelf: &self.inner.shelf,
             live: &live,
             failed: OnceCell::new(),
         };
@@ -317,13 +311,13 @@ impl State {
         }
         for (key, value) in changed {
             live.marks.note(&key, applied.index);
-            live.active.set(key, value);
+            live.active.set(&key, value);
         }
         live.head.digest = digest;
         live.head.applied = applied;
         live.begun = true;
         live.commits += 1;
-        let frozen = live.freeze_if_full(self.inner.options.max_layer_bytes);
+        let frozen = live.freeze_if_full();
         drop(live);
         if frozen {
             self.inner.notify();
@@ -339,7 +333,7 @@ impl State {
         let live = self.inner.live.read();
         let outcome = match &live.failed {
             Some(failed) => Err(failed.clone()),
-            None if live.has_room(self.inner.options.max_layer_bytes) => Ok(()),
+            None if live.has_room() => Ok(()),
             None => {
                 self.inner.waiting.lock().for_room(done);
                 return;
@@ -396,53 +390,23 @@ impl State {
     }
 
     /// An image of the state as it is now, to be read page by page while commits go on.
-    ///
-    /// # Errors
-    /// `Misuse` while another image is alive.
-    pub fn image(&self) -> Result<Image, StorageError> {
+    #[must_use]
+    pub fn image(&self) -> Image {
         Image::begin(&self.inner)
     }
 
-    /// Begins to fill the next generation beside the live one.
+    /// Begins to write another state beside the live one.
     ///
     /// # Errors
-    /// `Misuse` while another import is alive.
+    /// `Misuse` while another import is alive; `Io` or `Poisoned` of the engine.
     pub fn import(&self) -> Result<Import, StorageError> {
         Import::begin(&self.inner)
-    }
-
-    /// Removes some pairs of generations that are not live. `true` while there may be more.
-    /// The writer does this too, when it has nothing else to do.
-    ///
-    /// # Errors
-    /// `Io`, `Corruption` or `Poisoned` of the engine; final.
-    pub fn remove_leftovers(&self) -> Result<bool, StorageError> {
-        self.inner.remove_leftovers()
-    }
-}
-
-impl Inner {
-    fn remove_leftovers(&self) -> Result<bool, StorageError> {
-        let mut leftovers = self.leftovers.lock();
-        let Some(generation) = leftovers.dead.first().copied() else {
-            return Ok(false);
-        };
-        let engine = self.engine.as_ref();
-        let (from, to) = (stored_key(generation, &[]), stored_end(generation, &[]));
-        let pairs = engine.scan(Tree::State, &from, &to, Order::Ascending, REMOVE_PAIRS)?;
-        if pairs.len() < REMOVE_PAIRS {
-            leftovers.dead.remove(&generation);
-        }
-        for (key, _) in pairs {
-            engine.remove(Tree::State, &key)?;
-        }
-        Ok(!leftovers.dead.is_empty())
     }
 }
 
 /// One consistent view of the state.
 pub struct View<'a> {
-    engine: &'a dyn Engine,
+    shelf: &'a Shelf,
     live: &'a Live,
     /// The first failure of a read.
     failed: OnceCell<StorageError>,
@@ -454,7 +418,8 @@ impl View<'_> {
     /// # Errors
     /// `Io`, `Corruption` or `Poisoned` of the engine.
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
-        self.noted(self.live.get(self.engine, key))
+        let held = self.noted(self.live.get(self.shelf, &Key::from(key)))?;
+        Ok(held.map(|value| value.to_vec()))
     }
 
     /// At most `limit` pairs with keys in `[from, to)`, in `order`; an empty `to` means no bound.
@@ -469,13 +434,7 @@ impl View<'_> {
         limit: usize,
     ) -> Result<Vec<Pair>, StorageError> {
         let range = Range { from, to, order };
-        if range.is_empty() {
-            return Ok(Vec::new());
-        }
-        let layers = self.live.layers();
-        let changes = layers.map(|layer| layer.changes(range)).collect();
-        let generation = self.live.head.generation;
-        self.noted(merge::scan(self.engine, generation, changes, range, limit))
+        self.noted(self.live.scan(self.shelf, None, range, limit))
     }
 
     fn noted<T>(&self, read: Result<T, StorageError>) -> Result<T, StorageError> {
@@ -505,18 +464,17 @@ impl View<'_> {
     }
 }
 
+/// Refuses a key or a value above its limit.
+fn check_change((key, value): Change<'_>) -> Result<(), StorageError> {
+    StorageError::check_length("key", key, MAX_KEY_BYTES)?;
+    StorageError::check_length("value", value.unwrap_or_default(), MAX_VALUE_BYTES)
+}
+
 /// The pairs that an overlay changes, and the digest after them.
-fn changes(overlay: Overlay, mut digest: Digest) -> (Vec<Change>, Digest) {
+fn changes(overlay: Overlay, mut digest: Digest) -> (Vec<(Key, Held)>, Digest) {
     let mut changed = Vec::with_capacity(overlay.len());
-    for (key, slot) in overlay {
-        let Slot {
-            before,
-            after: Some(after),
-        } = slot
-        else {
-            continue;
-        };
-        if before == after {
+    for (key, Slot { before, after }) in overlay {
+        if before.as_deref() == after.as_deref() {
             continue;
         }
         if let Some(before) = &before {
@@ -525,7 +483,7 @@ fn changes(overlay: Overlay, mut digest: Digest) -> (Vec<Change>, Digest) {
         if let Some(after) = &after {
             digest.add(&key, after);
         }
-        changed.push((key, after));
+        changed.push((key, after.map(Arc::from)));
     }
     (changed, digest)
 }

@@ -1,48 +1,38 @@
 //! Changes on top of the last commit, kept in memory until they are committed.
 //!
-//! Each key is fetched from the state at most once: the overlay remembers what was before (also
-//! that nothing was), which the digest needs anyway. A commit moves what changed, and copies
-//! nothing.
+//! The overlay has the keys that were changed, each with what was there before, which the digest needs.
 //!
 //! The face is infallible on purpose: the domain's decision cannot handle a failed disk. The
 //! first storage error is latched, every later `get` answers `None`, and the commit refuses.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::ops::Bound;
 use std::sync::Arc;
 
 use super::head::Head;
-use super::layer::Live;
-use super::merge::{self, Changes, Range};
-use super::{Applied, Inner};
-use crate::engine::{MAX_KEY_BYTES, MAX_VALUE_BYTES};
+use super::key::Key;
+use super::layer::{Held, Live};
+use super::merge::Range;
+use super::{Applied, Inner, check_change};
 use crate::{Order, Pair, StorageError};
 
 /// A key's value at the last commit, and what this transaction makes of it.
 pub(super) struct Slot {
-    pub(super) before: Option<Vec<u8>>,
-    /// `None`: unchanged; `Some(None)`: deleted.
-    pub(super) after: Option<Option<Vec<u8>>>,
+    pub(super) before: Held,
+    pub(super) after: Option<Vec<u8>>,
 }
 
-impl Slot {
-    fn now(&self) -> Option<&Vec<u8>> {
-        self.after.as_ref().unwrap_or(&self.before).as_ref()
-    }
-}
-
-pub(super) type Overlay = BTreeMap<Vec<u8>, Slot>;
+pub(super) type Overlay = BTreeMap<Key, Slot>;
 
 /// Finds out what was there before a change.
-type Before = fn(&Transaction, &[u8]) -> Option<Vec<u8>>;
+type Before = fn(&Transaction, &Key) -> Held;
 
 /// A group of changes. Sees its own writes. Dropped without a commit it leaves no trace.
 pub struct Transaction {
     inner: Arc<Inner>,
     base: Head,
     commits: u64,
-    overlay: RefCell<Overlay>,
+    overlay: Overlay,
     error: RefCell<Option<StorageError>>,
 }
 
@@ -52,7 +42,7 @@ impl Transaction {
             inner,
             base,
             commits,
-            overlay: RefCell::new(Overlay::new()),
+            overlay: Overlay::new(),
             error: RefCell::new(None),
         }
     }
@@ -60,7 +50,7 @@ impl Transaction {
     pub(super) fn into_parts(self) -> Result<(Overlay, Head, u64), StorageError> {
         match self.error.into_inner() {
             Some(error) => Err(error),
-            None => Ok((self.overlay.into_inner(), self.base, self.commits)),
+            None => Ok((self.overlay, self.base, self.commits)),
         }
     }
 
@@ -73,71 +63,34 @@ impl Transaction {
     /// The value of `key`, if any. `None` also after a storage error.
     #[must_use]
     pub fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        if let Some(slot) = self.overlay.borrow().get(key) {
-            return slot.now().cloned();
+        let key = Key::from(key);
+        match self.overlay.get(&key) {
+            Some(slot) => slot.after.clone(),
+            None => self.fetch(&key).map(|value| value.to_vec()),
         }
-        let before = self.fetch(key);
-        let slot = Slot {
-            before: before.clone(),
-            after: None,
-        };
-        self.overlay.borrow_mut().insert(key.to_vec(), slot);
-        before
     }
 
     /// At most `limit` pairs with keys in `[from, to)`, in `order`; an empty `to` means no
     /// bound. Nothing after a storage error.
     #[must_use]
     pub fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
-        if (!to.is_empty() && from >= to) || limit == 0 || self.error.borrow().is_some() {
-            return Vec::new();
-        }
-        let overlay = self.overlay.borrow();
-        let upper = if to.is_empty() {
-            Bound::Unbounded
-        } else {
-            Bound::Excluded(to)
-        };
         let range = Range { from, to, order };
         let found = self.below(|live| {
-            let changed = overlay
-                .range::<[u8], _>((Bound::Included(from), upper))
-                .filter(|(_, slot)| slot.after.is_some())
-                .map(|(key, slot)| (key.as_slice(), slot.now().map(Vec::as_slice)));
-            let own: Changes<'_> = match order {
-                Order::Ascending => Box::new(changed),
-                Order::Descending => Box::new(changed.rev()),
-            };
-            let layers = live.layers().map(|layer| layer.changes(range));
-            let changes = std::iter::once(own).chain(layers).collect();
-            let engine = self.inner.engine.as_ref();
-            merge::scan(engine, self.base.generation, changes, range, limit)
+            let own = range.of(&self.overlay, |slot| slot.after.as_deref());
+            live.scan(&self.inner.shelf, Some(own), range, limit)
         });
         found.unwrap_or_default()
     }
 
     /// Sets `key` to `value`. A key or value above its limit is a storage error.
     pub fn put(&mut self, key: &[u8], value: Vec<u8>) {
-        self.write(key, value, Transaction::fetch);
+        self.change(key, Some(value), Transaction::fetch);
     }
 
     /// As [`Transaction::put`], for a key that has no value for certain: nothing is read. If it had one, the digest would
     /// count both, and the next check of the stored state would say that it is damaged.
     pub fn put_new(&mut self, key: &[u8], value: Vec<u8>) {
-        self.write(key, value, |_, _| None);
-    }
-
-    fn write(&mut self, key: &[u8], value: Vec<u8>, before: Before) {
-        if value.len() > MAX_VALUE_BYTES {
-            let bytes = value.len();
-            self.latch(StorageError::TooLarge {
-                what: "value",
-                bytes,
-                limit_bytes: MAX_VALUE_BYTES,
-            });
-            return;
-        }
-        self.change(key, Some(value), before);
+        self.change(key, Some(value), |_, _| None);
     }
 
     /// Removes `key`, if it is there.
@@ -151,39 +104,28 @@ impl Transaction {
         self.error.borrow().clone()
     }
 
-    fn change(&mut self, key: &[u8], value: Option<Vec<u8>>, before: Before) {
-        // The generation byte stands in front of the key.
-        if key.len() >= MAX_KEY_BYTES {
-            let (bytes, limit_bytes) = (key.len(), MAX_KEY_BYTES - 1);
-            self.latch(StorageError::TooLarge {
-                what: "key",
-                bytes,
-                limit_bytes,
-            });
+    fn change(&mut self, key: &[u8], after: Option<Vec<u8>>, before: Before) {
+        if let Err(error) = check_change((key, after.as_deref())) {
+            return self.latch(error);
+        }
+        let key = Key::from(key);
+        if let Some(slot) = self.overlay.get_mut(&key) {
+            slot.after = after;
             return;
         }
-        if let Some(slot) = self.overlay.get_mut().get_mut(key) {
-            slot.after = Some(value);
-            return;
-        }
-        let before = before(self, key);
-        let slot = Slot {
-            before,
-            after: Some(value),
-        };
-        self.overlay.get_mut().insert(key.to_vec(), slot);
+        let before = before(self, &key);
+        self.overlay.insert(key, Slot { before, after });
     }
 
-    fn fetch(&self, key: &[u8]) -> Option<Vec<u8>> {
-        if self.error.borrow().is_some() {
-            return None;
-        }
-        self.below(|live| live.get(self.inner.engine.as_ref(), key))
-            .flatten()
+    fn fetch(&self, key: &Key) -> Held {
+        self.below(|live| live.get(&self.inner.shelf, key))?
     }
 
     /// Reads the last commit; its failure is latched.
     fn below<T>(&self, read: impl FnOnce(&Live) -> Result<T, StorageError>) -> Option<T> {
+        if self.error.borrow().is_some() {
+            return None;
+        }
         let live = self.inner.live.read();
         let outcome = if live.commits == self.commits {
             read(&live)

@@ -2,8 +2,8 @@
 //!
 //! ```text
 //!   oldest frozen layer ──► what it was decided from is durable in the log
-//!                       ──► its pieces, then the head that names them    (persisted)
-//!                       ──► its pairs, then the head without pieces      (carried, forgotten)
+//!                       ──► new tables, their manifest, then the head that names it
+//!                       ──► the tables that they replace are removed
 //! ```
 //! It works in small portions and pauses between them, so that it takes no more than half of a
 //! processor and of the engine's attention, unless commits are about to run out of room.
@@ -14,11 +14,11 @@ use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
 
-use super::head::{self, stored_key};
+use super::head::StoredHead;
 use super::layer::Frozen;
-use super::redo::RedoWriter;
+use super::tables::{Carry, Partition, Tables};
 use super::{Inner, StateStats};
-use crate::{Done, Log, StorageError, Tree, Value};
+use crate::{Done, Log, StorageError};
 
 /// The longest pause between two portions, whatever the last one took.
 const LONGEST_PAUSE: Duration = Duration::from_millis(20);
@@ -99,6 +99,15 @@ impl Inner {
         answer(waiting, &Err(error.clone()));
     }
 
+    /// To be called before tables are written.
+    pub(super) fn ensure_head(&self) -> Result<(), StorageError> {
+        let _turn = self.head_turn.lock();
+        if self.live.read().persisted.is_some() {
+            return Ok(());
+        }
+        StoredHead::Blank.write(self.engine.as_ref())
+    }
+
     fn is_oldest(&self, layer: &Arc<Frozen>) -> bool {
         let live = self.live.read();
         let oldest = live.frozen.front();
@@ -110,6 +119,7 @@ impl Inner {
         StateStats {
             layers: live.frozen.len() + 1,
             layer_bytes: live.bytes(),
+            tables: live.tables.count(),
             persisted_index: live.persisted.unwrap_or(0),
             carried_layers: self.counts.layers.load(Ordering::Relaxed),
             carried_pairs: self.counts.pairs.load(Ordering::Relaxed),
@@ -126,10 +136,7 @@ enum Task {
     Idle,
     /// The log has been asked to say when the layer's entries are durable.
     Wait(Arc<Frozen>, Answer),
-    /// Pieces are being written; the key is the last that was added.
-    Redo(Arc<Frozen>, RedoWriter, Option<Vec<u8>>),
-    /// Pairs are being carried; the key is the last that was.
-    Carry(Arc<Frozen>, Option<Vec<u8>>),
+    Carry(Arc<Frozen>, Box<Carry>),
 }
 
 /// Carries what [`super::State`] commits into the engine. There is exactly one, and dropping it
@@ -147,12 +154,8 @@ impl Drop for StateWriter {
 }
 
 impl StateWriter {
-    /// `unfinished`: a layer that the engine's head names already, but that was not carried.
-    pub(super) fn new(inner: Arc<Inner>, log: Log, unfinished: Option<Arc<Frozen>>) -> StateWriter {
-        let task = match unfinished {
-            Some(layer) => Task::Carry(layer, None),
-            None => Task::Idle,
-        };
+    pub(super) fn new(inner: Arc<Inner>, log: Log) -> StateWriter {
+        let task = Task::Idle;
         StateWriter { inner, log, task }
     }
 
@@ -220,9 +223,16 @@ impl StateWriter {
         }
     }
 
+    /// Leftovers have their turn in every step, or they would pile up while layers keep coming.
     fn advance(&mut self) -> Result<bool, StorageError> {
+        let had_leftovers = self.inner.shelf.has_leftovers();
+        self.inner.shelf.remove_leftovers()?;
+        Ok(self.advance_task()? || had_leftovers)
+    }
+
+    fn advance_task(&mut self) -> Result<bool, StorageError> {
         match std::mem::replace(&mut self.task, Task::Idle) {
-            Task::Idle => self.begin(),
+            Task::Idle => Ok(self.begin()),
             Task::Wait(layer, answer) => {
                 let answered = answer.lock().take();
                 match answered {
@@ -232,22 +242,28 @@ impl StateWriter {
                     }
                     Some(written) => {
                         written?;
-                        let redo = RedoWriter::new(&layer.head);
-                        self.task = Task::Redo(layer, redo, None);
+                        self.inner.ensure_head()?;
+                        let carry = Carry::new(&self.inner.live.read().tables, &self.inner.options);
+                        self.task = Task::Carry(layer, Box::new(carry));
                         Ok(true)
                     }
                 }
             }
-            Task::Redo(layer, redo, last) => self.redo(layer, redo, last),
-            Task::Carry(layer, last) => self.carry(layer, last.as_deref()),
+            Task::Carry(layer, mut carry) => {
+                match carry.step(&self.inner.shelf, &layer.layer)? {
+                    Some(partitions) => self.finish(&layer, partitions)?,
+                    None => self.task = Task::Carry(layer, carry),
+                }
+                Ok(true)
+            }
         }
     }
 
-    /// Takes up the oldest frozen layer; without one, removes some of what imports left over.
-    fn begin(&mut self) -> Result<bool, StorageError> {
+    /// Takes up the oldest frozen layer, if there is one.
+    fn begin(&mut self) -> bool {
         let oldest = self.inner.live.read().frozen.front().cloned();
         let Some(layer) = oldest else {
-            return self.inner.remove_leftovers();
+            return false;
         };
         let answer = Answer::default();
         let (place, inner) = (Arc::clone(&answer), Arc::downgrade(&self.inner));
@@ -261,106 +277,40 @@ impl StateWriter {
             }),
         );
         self.task = Task::Wait(layer, answer);
-        Ok(true)
+        true
     }
 
-    /// Writes some of the pieces; after the last of them the head that names them.
-    fn redo(
-        &mut self,
-        layer: Arc<Frozen>,
-        mut redo: RedoWriter,
-        mut last: Option<Vec<u8>>,
-    ) -> Result<bool, StorageError> {
-        let engine = self.inner.engine.as_ref();
-        let portion = self.inner.options.portion_pairs;
-        let mut count = 0;
-        let changes = layer.layer.after(last.as_deref());
-        let mut newest = None;
-        for (key, value) in changes.take(portion) {
-            redo.add(engine, key, value)?;
-            newest = Some(key);
-            count += 1;
+    /// Makes `partitions`, which contain the layer, the stored state, and forgets the layer.
+    fn finish(&self, layer: &Arc<Frozen>, partitions: Vec<Partition>) -> Result<(), StorageError> {
+        let inner = &self.inner;
+        let turn = inner.head_turn.lock();
+        if !inner.is_oldest(layer) {
+            // An import took over meanwhile; nothing names the new tables.
+            return Ok(());
         }
-        if count == portion {
-            last = newest.map(<[u8]>::to_vec);
-            self.task = Task::Redo(layer, redo, last);
-            return Ok(true);
+        let (tables, manifest) = Tables::write(&inner.shelf, partitions)?;
+        let head = layer.head.clone();
+        StoredHead::Of { head, manifest }.write(inner.engine.as_ref())?;
+        let known = Arc::clone(&inner.live.read().known);
+        for (key, value) in layer.layer.pairs() {
+            known.refresh(key, value);
         }
-        let pieces = redo.finish(engine)?;
-        let head = layer.head.with_pieces(pieces).encode()?;
         let index = layer.head.applied.index;
-        {
-            let _base = self.inner.image.lock();
-            if !self.inner.is_oldest(&layer) {
-                // An import took over meanwhile; nothing names the pieces.
-                return Ok(true);
-            }
-            engine.insert(Tree::State, head::KEY, head)?;
-            self.inner.live.write().persisted = Some(index);
+        let mut live = inner.live.write();
+        let replaced = std::mem::replace(&mut live.tables, Arc::new(tables));
+        live.persisted = Some(index);
+        live.frozen.pop_front();
+        live.freeze_if_full();
+        let mut waiting = inner.waiting.lock();
+        let mut answered = waiting.take_up_to(index);
+        if live.has_room() {
+            answered.append(&mut waiting.room);
         }
-        let waiting = self.inner.waiting.lock().take_up_to(index);
-        answer(waiting, &Ok(()));
-        self.task = Task::Carry(layer, None);
-        Ok(true)
-    }
-
-    /// Writes some of the pairs; after the last of them the head without pieces.
-    fn carry(&mut self, layer: Arc<Frozen>, last: Option<&[u8]>) -> Result<bool, StorageError> {
-        let inner = Arc::clone(&self.inner);
-        let engine = inner.engine.as_ref();
-        let portion = inner.options.portion_pairs;
-        let mut image = inner.image.lock();
-        if !inner.is_oldest(&layer) {
-            return Ok(true);
-        }
-        let cache = Arc::clone(&inner.live.read().cache);
-        let mut count = 0;
-        let mut newest = None;
-        for (key, value) in layer.layer.after(last).take(portion) {
-            if let Some(image) = image.as_mut() {
-                image.save(engine, key, inner.options.max_image_bytes)?;
-            }
-            let stored = stored_key(layer.head.generation, key);
-            match value {
-                Some(value) => {
-                    engine.insert(Tree::State, &stored, Value::try_from(value.to_vec())?)?;
-                }
-                None => engine.remove(Tree::State, &stored)?,
-            }
-            cache.note(key, value);
-            newest = Some(key);
-            count += 1;
-        }
-        self.inner.counts.pairs.fetch_add(
-            u64::try_from(count).expect("a count fits 64 bits"),
-            Ordering::Relaxed,
-        );
-        if count == portion {
-            let last = newest.map(<[u8]>::to_vec);
-            self.task = Task::Carry(layer, last);
-            return Ok(true);
-        }
-        engine.insert(Tree::State, head::KEY, layer.head.encode()?)?;
-        // Still under the image's lock, so that no import can have put another layer in its place.
-        let waiting = self.carried();
-        drop(image);
-        answer(waiting, &Ok(()));
-        Ok(true)
-    }
-
-    /// Forgets the oldest layer, and returns the commits that may go on.
-    fn carried(&self) -> Vec<Done> {
-        let waiting = {
-            let mut live = self.inner.live.write();
-            live.frozen.pop_front();
-            live.freeze_if_full(self.inner.options.max_layer_bytes);
-            if live.has_room(self.inner.options.max_layer_bytes) {
-                std::mem::take(&mut self.inner.waiting.lock().room)
-            } else {
-                Vec::new()
-            }
-        };
-        self.inner.counts.layers.fetch_add(1, Ordering::Relaxed);
-        waiting
+        drop((waiting, live, turn, replaced));
+        let pairs = layer.layer.pairs().len() as u64;
+        inner.counts.pairs.fetch_add(pairs, Ordering::Relaxed);
+        inner.counts.layers.fetch_add(1, Ordering::Relaxed);
+        answer(answered, &Ok(()));
+        Ok(())
     }
 }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use mesto_storage::{
-    Batch, Engine, EngineLayer, Log, LogOptions, MemoryDisk, Order, State, StateOptions,
-    StorageError, Tree, Value,
+    Batch, Engine, Log, LogOptions, MemoryDisk, Order, State, StateOptions, StorageError, Tree,
+    Value,
 };
 use proptest::prelude::{
     Just, ProptestConfig, Strategy, any, prop, prop_assert_eq, prop_oneof, proptest,
@@ -376,7 +376,8 @@ fn rubbish_key() -> impl Strategy<Value = Vec<u8>> {
 /// any more. What was there before is there after the next open.
 #[test]
 fn a_layer_that_cannot_be_written_ends_the_state() {
-    for writes in 0..4 {
+    // Two tables of three pieces, the manifest, the head; then the old manifest is removed.
+    for writes in 0..=8 {
         let disk = filled();
         let mut state = Kept::open(disk.engine());
         let digest = state.digest();
@@ -388,7 +389,7 @@ fn a_layer_that_cannot_be_written_ends_the_state() {
             .expect("a commit is memory only");
         disk.fail_write_after(writes);
         let persisted = state.carry();
-        let expected = writes >= 2;
+        let expected = writes == 8;
         assert_eq!(persisted.is_ok(), expected, "{writes}: {persisted:?}");
         assert!(state.stats().failed);
         let again = state.commit(state.transaction(), applied(5));
@@ -411,38 +412,26 @@ fn a_layer_that_cannot_be_written_ends_the_state() {
     }
 }
 
-/// An engine that cannot read a pair of the state any more.
-struct Unreadable(Arc<dyn Engine>);
-
-impl EngineLayer for Unreadable {
-    fn below(&self) -> &dyn Engine {
-        self.0.as_ref()
-    }
-
-    fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
-        if tree == Tree::State && key.ends_with(b"a") {
-            let what = Arc::from("the pair a");
-            return Err(StorageError::Corruption { what });
-        }
-        self.0.get(tree, key)
-    }
-}
-
 /// Who cannot read all of the state must not decide by it, though the read was only somebody's question.
 #[test]
 fn a_pair_that_cannot_be_read_ends_the_state() {
-    let state = Kept::open(Arc::new(Unreadable(filled().engine())));
+    let disk = filled();
+    let state = Kept::open(disk.engine());
+    let (block, _) = pairs(&disk, Tree::State).swap_remove(1);
+    disk.engine()
+        .remove(Tree::State, &block)
+        .expect("a removal succeeds");
     assert!(matches!(state.read(|view| view.get(b"b")), Ok(None)));
     assert!(state.failure().is_none());
     let read = state.read(|view| view.get(b"a"));
     assert!(matches!(read, Err(StorageError::Corruption { .. })));
     let why = state.failure().expect("the state has ended");
-    assert!(why.to_string().contains("the pair a"));
+    assert!(why.to_string().contains("of the state is missing"));
     let commit = state.commit(state.transaction(), applied(4));
     assert!(matches!(commit, Err(StorageError::Poisoned { .. })));
 }
 
-/// Whatever of a layer's pieces is damaged while the head names them, the open is refused.
+/// Whatever of tables and manifest is damaged or gone, that is said at the open or by the read that needs it.
 #[test]
 fn every_flipped_bit_in_a_piece_is_noticed() {
     let disk = filled();
@@ -455,22 +444,18 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
     state
         .commit(transaction, applied(4))
         .expect("a commit succeeds");
-    let (done, receiver) = answer();
-    state.persist(done);
-    while receiver.try_recv().is_err() {
-        assert!(state.writer.step());
-    }
+    state.carry().expect("all is carried");
     drop(state);
-    let sound = pairs(&disk, Tree::State);
-    let pieces: Vec<_> = sound
-        .iter()
-        .filter(|(key, _)| key.len() == 5 && key[0] == 0)
-        .collect();
-    assert_eq!(pieces.len(), 3);
+    let pieces = &pairs(&disk, Tree::State)[1..];
     assert_eq!(
-        open_state(&disk).expect("it is sound").applied(),
-        applied(4)
+        pieces.len(),
+        3 * 2 + 3,
+        "three blocks, index, filter, manifest"
     );
+    let read_all = || {
+        open_state(&disk)?
+            .read(|view| (0..3).try_for_each(|number| view.get(&[b'b', number]).map(drop)))
+    };
     let put = |key: &[u8], bytes: Vec<u8>| {
         let value = Value::try_from(bytes).expect("as long as before");
         disk.engine()
@@ -482,7 +467,7 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
             let mut damaged = value.clone();
             damaged[bit / 8] ^= 1 << (bit % 8);
             put(key, damaged);
-            let opened = open_state(&disk).map(drop);
+            let opened = read_all();
             assert!(
                 matches!(opened, Err(StorageError::Corruption { .. })),
                 "bit {bit}"
@@ -491,14 +476,14 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
         disk.engine()
             .remove(Tree::State, key)
             .expect("a removal succeeds");
-        let opened = open_state(&disk).map(drop);
+        let opened = read_all();
         assert!(
             matches!(opened, Err(StorageError::Corruption { .. })),
             "a piece is missing"
         );
         put(key, value.clone());
     }
-    assert!(open_state(&disk).is_ok());
+    assert!(read_all().is_ok());
 }
 
 pub(crate) fn pairs(disk: &MemoryDisk, tree: Tree) -> Vec<(Vec<u8>, Vec<u8>)> {

@@ -31,7 +31,7 @@ fn fill(path: &Path) {
             .commit(transaction, applied(index))
             .expect("a commit succeeds");
     }
-    let image = state.image().expect("no other image is alive");
+    let image = state.image();
     let writer = directory
         .snapshots()
         .create("snap-100")
@@ -140,13 +140,13 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
     );
 
     let newer = String::from_utf8(id.clone()).expect("a marker is a text");
-    let newer = newer.replace("storage 1\n", "storage 2\nsomething else\n");
+    let newer = newer.replace("storage 2\n", "storage 3\nsomething else\n");
     fs::write(one.join("mesto.marker"), newer).expect("a file is written");
     let Err(error @ StorageError::Refused { .. }) = open(&one) else {
         panic!("it is another format's")
     };
     assert!(
-        error.to_string().contains("use a build of format 2"),
+        error.to_string().contains("use a build of format 3"),
         "{error}"
     );
 

@@ -10,3 +10,4 @@ mod power_cuts;
 mod snapshots;
 mod state_images;
 mod state_model;
+mod state_tables;

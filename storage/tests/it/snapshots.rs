@@ -23,7 +23,7 @@ fn grown_state(disk: &Disk, seed: u64) -> (crate::disks::Opened, Kept, Model) {
 }
 
 fn build(files: &dyn SnapshotFiles, state: &State, name: &str) {
-    let image = state.image().expect("no other image is alive");
+    let image = state.image();
     let writer = files.create(name).expect("a file is created");
     let mut build =
         SnapshotBuild::new(image, writer, b"the caller's".to_vec()).expect("a build begins");
@@ -84,7 +84,7 @@ fn an_empty_state_has_a_snapshot_too() {
 #[test]
 fn every_damage_is_noticed() {
     let disk = MemoryDisk::new();
-    let state = Kept::open(disk.engine());
+    let mut state = Kept::open(disk.engine());
     let mut model = Model::new();
     random_commit(&state, &mut model, &Dice::new(9), 1);
     let directory = tempfile::tempdir().expect("a temporary directory");
@@ -92,7 +92,7 @@ fn every_damage_is_noticed() {
     build(&files, &state, "snap");
     let path = directory.path().join("snap");
     let sound = std::fs::read(&path).expect("the file can be read");
-    let damaged = |bytes: &[u8]| {
+    let mut damaged = |bytes: &[u8]| {
         std::fs::write(&path, bytes).expect("the file can be written");
         let reader = files.open("snap").expect("the file is there");
         assert!(check(reader.as_ref()).is_err());
@@ -102,7 +102,7 @@ fn every_damage_is_noticed() {
         });
         assert!(matches!(restored, Err(StorageError::Corruption { .. })));
         state_model::check(&state, &model, 1);
-        while state.remove_leftovers().expect("leftovers are removed") {}
+        while state.writer.step() {}
     };
     for bit in (0..sound.len() * 8).step_by(7) {
         let mut bytes = sound.clone();
@@ -168,7 +168,7 @@ fn an_unfinished_file_never_appears() {
     let (_opened, state, _) = grown_state(&Disk::memory(), 4);
     let directory = tempfile::tempdir().expect("a temporary directory");
     let files = DirSnapshots::open(directory.path()).expect("the directory opens");
-    let image = state.image().expect("no other image is alive");
+    let image = state.image();
     let writer = files.create("half").expect("a file is created");
     let mut build = SnapshotBuild::new(image, writer, vec![]).expect("a build begins");
     build.step().expect("a page is written");

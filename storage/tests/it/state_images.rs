@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use mesto_storage::{MemoryDisk, Order as Direction, StateOptions, StorageError};
+use mesto_storage::{Image, MemoryDisk, Order as Direction, StateOptions, StorageError, Tree};
 
+use crate::corruption::pairs;
 use crate::disks::{Dice, Disk, Kept, small_layers, wait_for_room};
-use crate::state_model::{applied, check, content, digest_of, random_commit};
+use crate::state_model::{applied, check, content, digest_of, left_over, random_commit};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
@@ -25,8 +26,7 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
     let pace = 1 + dice.below(30);
     for _ in 0..4 {
         let (frozen, frozen_index) = (model.clone(), index);
-        let mut image = state.image().expect("no other image is alive");
-        assert!(matches!(state.image(), Err(StorageError::Misuse { .. })));
+        let mut image = state.image();
         let mut pairs = Model::new();
         while let Some(page) = image
             .next_page(1 + dice.size(600))
@@ -48,7 +48,6 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
         assert!(pairs == frozen, "the image is what was there when it began");
         assert_eq!(image.digest(), digest_of(&frozen));
         assert_eq!(image.applied(), &applied(frozen_index));
-        assert_eq!(image.saved_bytes(), 0, "nothing is kept once it is read");
         drop(image);
         check(&state, &model, index);
     }
@@ -111,7 +110,7 @@ fn images_and_views_are_consistent_beside_committing_and_carrying_threads() {
         });
         let mut images = 0;
         while !ended.load(Ordering::SeqCst) {
-            let mut image = state.image().expect("no other image is alive");
+            let mut image = state.image();
             let mut pairs = Model::new();
             while let Some(page) = image.next_page(200).expect("pages can be read") {
                 pairs.extend(page);
@@ -131,37 +130,36 @@ fn images_and_views_are_consistent_beside_committing_and_carrying_threads() {
         .expect("the writer ends with the last handle");
 }
 
-/// A bound that is too small gives the image up, and the state goes on.
+/// Tables that were replaced stay for an image, and no longer.
 #[test]
-fn an_image_that_costs_too_much_is_given_up() {
+fn an_image_keeps_its_tables_until_it_ends() {
     let disk = MemoryDisk::new();
-    let options = StateOptions {
-        max_image_bytes: 2_000,
-        ..StateOptions::default()
-    };
-    let mut state = Kept::try_open(disk.engine(), options).expect("the state opens");
+    let mut state = Kept::open(disk.engine());
     let dice = Dice::new(3);
     let mut model = Model::new();
-    for index in 1..=20 {
-        random_commit(&state, &mut model, &dice, index);
-    }
-    let mut image = state.image().expect("no other image is alive");
-    for index in 21..=60 {
-        random_commit(&state, &mut model, &dice, index);
-    }
-    assert!(
-        image.next_page(100).is_ok(),
-        "commits alone cost an image nothing"
-    );
+    random_commit(&state, &mut model, &dice, 1);
     state.carry().expect("all is carried");
-    assert!(matches!(
-        image.next_page(100),
-        Err(StorageError::ImageLost { .. })
-    ));
+    let (mut image, first) = (state.image(), model.clone());
+    for index in 2..=60 {
+        random_commit(&state, &mut model, &dice, index);
+        state.carry().expect("all is carried");
+    }
+    assert_eq!(whole(&mut image), first);
+    assert!(left_over(&state, disk.engine().as_ref()) > 0);
+    let (wake, woken) = std::sync::mpsc::channel();
+    state
+        .writer
+        .on_work(Box::new(move || wake.send(()).unwrap_or(())));
     drop(image);
+    assert!(woken.try_recv().is_ok(), "the writer is told");
+    while state.writer.step() {}
+    assert_eq!(left_over(&state, disk.engine().as_ref()), 0);
     check(&state, &model, 60);
-    let mut again = state.image().expect("a new image can be begun");
-    assert!(again.next_page(100).is_ok());
+}
+
+fn whole(image: &mut Image) -> Model {
+    let page = image.next_page(usize::MAX).expect("pages can be read");
+    page.into_iter().flatten().collect()
 }
 
 fn pages(model: &Model) -> Vec<Vec<(Vec<u8>, Vec<u8>)>> {
@@ -193,7 +191,7 @@ fn an_import_flips_at_once_and_cleans_up() {
             }
         }
         let new = some_model(900, 1);
-        let mut image = state.image().expect("no other image is alive");
+        let mut image = state.image();
         let mut import = state.import().expect("no other import is alive");
         assert!(state.import().is_err());
         for page in pages(&new) {
@@ -205,12 +203,9 @@ fn an_import_flips_at_once_and_cleans_up() {
             .finish(applied(500), digest_of(&new))
             .expect("the digest is right");
         check(&state, &new, 500);
-        assert!(matches!(
-            image.next_page(10),
-            Err(StorageError::ImageLost { .. })
-        ));
         assert!(state.commit(stale, applied(501)).is_err());
-        while state.remove_leftovers().expect("leftovers are removed") {}
+        while state.writer.step() {}
+        assert_eq!(whole(&mut image), old, "an image outlives its state");
 
         let mut model = new;
         assert_eq!(
@@ -223,20 +218,17 @@ fn an_import_flips_at_once_and_cleans_up() {
         state.carry().expect("all is carried");
         drop((image, state, opened));
         let opened = disk.open();
-        let state = Kept::open(Arc::clone(&opened.engine));
+        let mut state = Kept::open(Arc::clone(&opened.engine));
         check(&state, &model, 501);
-        assert!(
-            !state
-                .remove_leftovers()
-                .expect("there is nothing left over")
-        );
+        while state.writer.step() {}
+        assert_eq!(left_over(&state, opened.engine.as_ref()), 0);
     }
 }
 
 #[test]
 fn an_import_with_another_digest_changes_nothing() {
     let disk = MemoryDisk::new();
-    let state = Kept::open(disk.engine());
+    let mut state = Kept::open(disk.engine());
     let mut import = state.import().expect("no other import is alive");
     import
         .put_page(vec![(b"a".to_vec(), vec![1])])
@@ -250,25 +242,14 @@ fn an_import_with_another_digest_changes_nothing() {
 
     let mut import = state.import().expect("the last one is over");
     import
-        .put_page(vec![(b"b".to_vec(), vec![])])
+        .put_page(some_model(900, 1).into_iter().collect())
         .expect("a page is written");
     let falling = import.put_page(vec![(b"a".to_vec(), vec![])]);
     assert!(matches!(falling, Err(StorageError::Corruption { .. })));
     drop(import);
-    while state.remove_leftovers().expect("leftovers are removed") {}
-    assert_eq!(
-        disk.engine()
-            .scan(
-                mesto_storage::Tree::State,
-                &[],
-                &[],
-                mesto_storage::Order::Ascending,
-                9
-            )
-            .map(|pairs| pairs.len())
-            .ok(),
-        Some(0)
-    );
+    assert!(pairs(&disk, Tree::State).len() > 1);
+    while state.writer.step() {}
+    assert_eq!(pairs(&disk, Tree::State).len(), 1, "a blank head is left");
 }
 
 /// However often the power fails while an import goes on, the state is the old or the new one.
@@ -304,7 +285,7 @@ fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
             let _ = import.finish(applied(70), digest_of(&new));
         }
         disk.power_cut(seed);
-        let state = Kept::open(disk.engine());
+        let mut state = Kept::open(disk.engine());
         if state.applied().index == 1 {
             old_seen += 1;
             check(&state, &old, 1);
@@ -312,7 +293,7 @@ fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
             new_seen += 1;
             check(&state, &new, 70);
         }
-        while state.remove_leftovers().expect("leftovers are removed") {}
+        while state.writer.step() {}
     }
     assert!(
         old_seen > 20 && new_seen > 20,
@@ -321,7 +302,7 @@ fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
 }
 
 /// An import takes over at any moment of the writer's work, commits and crashes around it: what
-/// comes back is a commit that was, of the old generation or of the new.
+/// comes back is a commit that was, of the old state or of the new.
 #[test]
 fn an_import_takes_over_in_the_middle_of_a_layer() {
     let mut flipped_in = std::collections::BTreeSet::new();

@@ -1,10 +1,10 @@
 //! The state against a `BTreeMap`, on both engines: transactions that read their own writes,
 //! the digest, layers carried at any moment, reopenings, room and back pressure.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use mesto_storage::{Applied, Digest, Order, State, StateOptions, StorageError};
+use mesto_storage::{Applied, Digest, Engine, Order, State, StateOptions, StorageError, Tree};
 
 use crate::disks::{Dice, Disk, Kept, Opened, answer, small_layers};
 
@@ -26,8 +26,26 @@ pub(crate) fn applied(index: u64) -> Applied {
     }
 }
 
+/// Of several kinds, the first and the last that can be among them; short ones, long ones, and such as begin others.
 fn random_key(dice: &Dice) -> Vec<u8> {
-    format!("key/{:03}", dice.below(150)).into_bytes()
+    match dice.below(10) {
+        0 => vec![0; dice.size(4)],
+        1 => vec![255; dice.size(40)],
+        2 => format!("long/{:040}", dice.below(20)).into_bytes(),
+        _ => format!("key/{:03}", dice.below(150)).into_bytes(),
+    }
+}
+
+/// The ids under which the engine has tables and manifests.
+fn stored_ids(engine: &dyn Engine) -> BTreeSet<Vec<u8>> {
+    let pieces = engine.scan(Tree::State, &[1], &[], Order::Ascending, usize::MAX);
+    let pieces = pieces.expect("a scan succeeds").into_iter();
+    pieces.map(|(key, _)| key[1..9].to_vec()).collect()
+}
+
+/// How many of them are neither the state's tables nor its manifest.
+pub(crate) fn left_over(state: &State, engine: &dyn Engine) -> usize {
+    stored_ids(engine).len() - state.stats().tables - 1
 }
 
 /// Puts and deletes some keys, in the state and in the model, and reads in between.
@@ -154,6 +172,7 @@ fn run(disk: &Disk, seed: u64, commits: u64, reopen: impl Fn(&Dice)) {
             let all = dice.below(2) == 0;
             if all {
                 state.carry().expect("all is carried");
+                assert_eq!(left_over(&state, opened.engine.as_ref()), 0);
                 assert_eq!(state.stats().layers, 1);
                 assert_eq!(state.stats().layer_bytes, 0);
             }
@@ -336,7 +355,7 @@ fn what_is_too_large_is_latched_and_refused() {
     assert!(content(&state).is_empty());
 
     let mut transaction = state.transaction();
-    transaction.put(&[7; mesto_storage::MAX_KEY_BYTES], vec![]);
+    transaction.put(&[7; mesto_storage::MAX_KEY_BYTES + 1], vec![]);
     assert!(state.commit(transaction, applied(1)).is_err());
     let huge = Applied {
         record: vec![0; 4097],
@@ -352,14 +371,20 @@ fn what_is_too_large_is_latched_and_refused() {
 #[test]
 fn a_storage_error_is_latched() {
     let disk = mesto_storage::MemoryDisk::new();
-    let state = Kept::open(disk.engine());
+    let mut state = Kept::open(disk.engine());
+    let mut transaction = state.transaction();
+    transaction.put_new(b"b", vec![1]);
+    state
+        .commit(transaction, applied(1))
+        .expect("a commit succeeds");
+    state.carry().expect("all is carried");
     let mut transaction = state.transaction();
     transaction.put(b"a", vec![1]);
     disk.process_crash();
     assert_eq!(transaction.get(b"b"), None);
     assert!(transaction.error().is_some());
     assert!(transaction.scan(&[], &[], Order::Ascending, 10).is_empty());
-    assert!(state.commit(transaction, applied(1)).is_err());
+    assert!(state.commit(transaction, applied(2)).is_err());
 }
 
 #[test]

@@ -1,0 +1,71 @@
+//! Which keys a layer or a table certainly does not hold: a Bloom filter in which all bits of a key lie in one word, so that
+//! asking costs one access to memory (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom filters", 2007).
+//!
+//! Stored, it is its words, little-endian. That must stay readable, which is why it is not a library's.
+
+/// With 16 bits a key, fewer than one in a hundred keys that are not there seem to be.
+const KEYS_PER_WORD: usize = 4;
+const BITS_PER_KEY: u32 = 6;
+
+/// A set of [hashes of keys](super::key::hash) that errs on one side.
+pub(super) struct Filter(Box<[u64]>);
+
+impl Filter {
+    /// An empty filter for so many keys. It takes more, and errs more often then.
+    pub(super) fn with_capacity(keys: usize) -> Filter {
+        Filter(vec![0; keys.div_ceil(KEYS_PER_WORD).max(1)].into())
+    }
+
+    pub(super) fn add(&mut self, hash: u64) {
+        let (word, bits) = self.place(hash);
+        self.0[word] |= bits;
+    }
+
+    /// `false`: it was never added.
+    pub(super) fn may_hold(&self, hash: u64) -> bool {
+        let (word, bits) = self.place(hash);
+        self.0[word] & bits == bits
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        size_of_val(&*self.0)
+    }
+
+    pub(super) fn encode(&self) -> Vec<u8> {
+        self.0.iter().flat_map(|word| word.to_le_bytes()).collect()
+    }
+
+    pub(super) fn decode(bytes: &[u8]) -> Option<Filter> {
+        let (words @ [_, ..], []) = bytes.as_chunks() else {
+            return None;
+        };
+        Some(Filter(
+            words.iter().copied().map(u64::from_le_bytes).collect(),
+        ))
+    }
+
+    /// The high bits of a hash choose the word, the low ones the bits in it.
+    fn place(&self, hash: u64) -> (usize, u64) {
+        let word = (u128::from(hash) * self.0.len() as u128) >> 64;
+        let bits = (0..BITS_PER_KEY).fold(0, |bits, turn| bits | 1 << (hash >> (6 * turn) & 63));
+        (usize::try_from(word).expect("below the length"), bits)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::key::hash;
+
+    #[test]
+    fn it_holds_what_was_added_and_little_else() {
+        let hashes = |numbers: std::ops::Range<u32>| numbers.map(|it| hash(&it.to_be_bytes()));
+        let mut filter = Filter::with_capacity(10_000);
+        hashes(0..10_000).for_each(|hash| filter.add(hash));
+        let filter = Filter::decode(&filter.encode()).expect("whole words");
+        assert!(hashes(0..10_000).all(|hash| filter.may_hold(hash)));
+        let mistaken = hashes(10_000..20_000).filter(|hash| filter.may_hold(*hash));
+        assert!(mistaken.count() < 100);
+        assert!(Filter::decode(&[]).is_none() && Filter::decode(&[0; 9]).is_none());
+    }
+}

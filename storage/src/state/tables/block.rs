@@ -1,0 +1,187 @@
+//! A block: changes in order of key, as one string of bytes.
+//!
+//! ```text
+//! for each change   bytes that its key shares with the one before    a number
+//!                   bytes that follow them                           a number
+//!                   0: removed, else the value's length and one      a number
+//!                   the rest of the key, the value
+//! a number          LEB128
+//! ```
+
+use std::ops::Range;
+
+use crate::MAX_KEY_BYTES;
+use crate::state::merge::Change;
+
+/// Writes a block.
+#[derive(Default)]
+pub(in crate::state) struct BlockWriter {
+    bytes: Vec<u8>,
+    last: Vec<u8>,
+}
+
+impl BlockWriter {
+    /// Adds a change whose key comes after the last.
+    pub(in crate::state) fn add(&mut self, (key, value): Change<'_>) {
+        assert!(self.bytes.is_empty() || *self.last < *key, "keys rise");
+        let shared = self.last.iter().zip(key).take_while(|(a, b)| a == b);
+        let shared = shared.count();
+        let length = value.map_or(0, |value| value.len() + 1);
+        for number in [shared, key.len() - shared, length] {
+            put_number(&mut self.bytes, number as u64);
+        }
+        self.bytes.extend_from_slice(&key[shared..]);
+        self.bytes.extend_from_slice(value.unwrap_or_default());
+        self.last.truncate(shared);
+        self.last.extend_from_slice(&key[shared..]);
+    }
+
+    /// The block so far.
+    pub(in crate::state) fn bytes(&self) -> &[u8] {
+        &self.bytes
+    }
+
+    pub(super) fn last_key(&self) -> &[u8] {
+        &self.last
+    }
+
+    /// Begins the next block.
+    pub(super) fn clear(&mut self) {
+        self.bytes.clear();
+        self.last.clear();
+    }
+}
+
+/// A block that was read: its changes by their places, from 0.
+pub(in crate::state) struct Block {
+    stored: Vec<u8>,
+    /// All keys in full, one behind the other.
+    keys: Vec<u8>,
+    /// Where each key lies in `keys`, and its value in `stored`.
+    changes: Vec<(Range<u32>, Option<Range<u32>>)>,
+}
+
+impl Block {
+    /// `None` unless the bytes are whole changes with rising keys.
+    pub(in crate::state) fn decode(stored: Vec<u8>) -> Option<Block> {
+        let span = |from: usize, to: usize| Some(from.try_into().ok()?..to.try_into().ok()?);
+        let (mut keys, mut changes) = (Vec::new(), Vec::new());
+        let (mut rest, mut last) = (stored.as_slice(), 0);
+        while !rest.is_empty() {
+            let shared = take_size(&mut rest)?;
+            let own = take_size(&mut rest)?;
+            let length = take_size(&mut rest)?.checked_sub(1);
+            let own = rest.split_off(..own)?;
+            let rises = keys[last..].get(shared..)? < own || changes.is_empty();
+            if !rises || shared + own.len() > MAX_KEY_BYTES {
+                return None;
+            }
+            let begin = keys.len();
+            keys.extend_from_within(last..last + shared);
+            keys.extend_from_slice(own);
+            last = begin;
+            let at = stored.len() - rest.len();
+            let value = match length {
+                Some(length) => Some(span(at, at + rest.split_off(..length)?.len())?),
+                None => None,
+            };
+            changes.push((span(begin, keys.len())?, value));
+        }
+        Some(Block {
+            stored,
+            keys,
+            changes,
+        })
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.changes.len()
+    }
+
+    /// The change at a place below [`Block::len`].
+    pub(super) fn at(&self, place: usize) -> Change<'_> {
+        let (key, value) = &self.changes[place];
+        let value = value.as_ref().map(|value| part(&self.stored, value));
+        (part(&self.keys, key), value)
+    }
+
+    pub(in crate::state) fn changes(&self) -> impl Iterator<Item = Change<'_>> {
+        (0..self.len()).map(|place| self.at(place))
+    }
+
+    /// How many keys come before `key`.
+    pub(super) fn before(&self, key: &[u8]) -> usize {
+        self.changes
+            .partition_point(|(other, _)| part(&self.keys, other) < key)
+    }
+
+    /// What it takes in memory.
+    pub(super) fn bytes(&self) -> usize {
+        self.stored.capacity() + self.keys.capacity() + size_of_val(self.changes.as_slice())
+    }
+}
+
+fn part<'a>(bytes: &'a [u8], span: &Range<u32>) -> &'a [u8] {
+    &bytes[span.start as usize..span.end as usize]
+}
+
+pub(super) fn put_number(bytes: &mut Vec<u8>, mut number: u64) {
+    while number >= 0x80 {
+        bytes.push(number.to_le_bytes()[0] | 0x80);
+        number >>= 7;
+    }
+    bytes.push(number.to_le_bytes()[0]);
+}
+
+/// Takes a number of at most 63 bits off the front.
+pub(super) fn take_number(bytes: &mut &[u8]) -> Option<u64> {
+    let mut number = 0;
+    for turn in 0..9 {
+        let byte = *bytes.split_off_first()?;
+        number |= u64::from(byte & 0x7f) << (7 * turn);
+        if byte < 0x80 {
+            return Some(number);
+        }
+    }
+    None
+}
+
+pub(super) fn take_size(bytes: &mut &[u8]) -> Option<usize> {
+    take_number(bytes)?.try_into().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::collection::{btree_map, vec};
+    use proptest::prelude::*;
+
+    use super::*;
+
+    proptest! {
+        #[test]
+        fn what_was_written_is_read(
+            all in btree_map(vec(0..3_u8, 0..6), prop::option::of(vec(any::<u8>(), 0..200)), 0..20),
+        ) {
+            let changes = || all.iter().map(|(key, value)| (key.as_slice(), value.as_deref()));
+            let mut writer = BlockWriter::default();
+            changes().for_each(|change| writer.add(change));
+            let block = Block::decode(writer.bytes().to_vec()).expect("it is whole");
+            prop_assert!(block.changes().eq(changes()));
+            prop_assert!(all.keys().map(|key| block.before(key)).eq(0..all.len()));
+        }
+    }
+
+    #[test]
+    fn what_no_writer_writes_is_refused() {
+        for (bytes, what) in [
+            (&[0, 1, 0][..], "a key that is cut off"),
+            (&[0, 1, 3, 7, 7], "a value that is cut off"),
+            (&[0, 1, 0, 7, 2, 1, 0, 7], "more shared than there was"),
+            (&[0, 1, 0, 7, 1, 0, 0], "a key twice"),
+            (&[0, 1, 0, 7, 0, 1, 0, 6], "keys that fall"),
+            (&[0x80; 12], "a number without an end"),
+        ] {
+            assert!(Block::decode(bytes.to_vec()).is_none(), "{what}");
+        }
+    }
+}

@@ -1,0 +1,279 @@
+//! Carrying a layer into the tables: partition by partition, a few pairs a step.
+//!
+//! What the layer has for a partition is merged with the newest tables there into one new table. With how many is a matter of
+//! cost alone ([`depth`]): few tables make reads quick, few merges make writes cheap. Where it is all of them, removals have
+//! nothing left to hide and are dropped, and what has grown too large becomes several partitions.
+//!
+//! Nothing of this counts before a head names it, so it can be given up at any moment.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use super::table::Size;
+use super::{Filler, Partition, Shelf, Table, Tables, kind, partition_bytes};
+use crate::StorageError;
+use crate::state::StateOptions;
+use crate::state::key::successor;
+use crate::state::layer::Layer;
+use crate::state::merge::{self, Change, Range};
+
+/// The most tables of a partition, and so the most that a read looks into.
+const MAX_TABLES: usize = 12;
+/// The most removals that a partition keeps. Whoever takes keys off the front of a queue reads past all of them each time.
+const MAX_REMOVALS: usize = 256;
+/// So many tables of like size are worth a merge.
+const TIER_TABLES: usize = 3;
+/// A merge of less than this part of a partition's size is always worth it.
+const SMALL_PART: usize = 64;
+/// Of each kind of keys, a layer merges so many partitions' worth by choice. Partitions that grow alike are all due at once, and
+/// commits would wait for that; the others have their turn with later layers.
+const BUDGET_PARTITIONS: usize = 2;
+
+/// The way from the tables without a layer to those with it.
+pub(in crate::state) struct Carry {
+    options: StateOptions,
+    behind: Vec<Partition>,
+    ahead: VecDeque<Partition>,
+    /// The layer's keys from here on are in no merge yet; `None` after the last of all keys.
+    from: Option<Vec<u8>>,
+    merge: Option<Merge>,
+    /// The kind of keys that is being carried, and the bytes of its tables that were written again so far.
+    spent: (Option<u8>, usize),
+}
+
+/// What is being done to one partition.
+struct Merge {
+    /// The keys that are still to come: `[from, to)`.
+    from: Vec<u8>,
+    to: Vec<u8>,
+    merged: Vec<Arc<Table>>,
+    /// The partition without those, unless nothing is left of it.
+    below: Option<Partition>,
+    filler: Filler,
+}
+
+impl Carry {
+    pub(in crate::state) fn new(tables: &Tables, options: &StateOptions) -> Carry {
+        Carry {
+            options: options.clone(),
+            behind: Vec::new(),
+            ahead: tables.partitions.iter().cloned().collect(),
+            from: Some(Vec::new()),
+            merge: None,
+            spent: (None, 0),
+        }
+    }
+
+    /// Handles one portion of pairs; after the last, gives the partitions. The layer is the same each time.
+    pub(in crate::state) fn step(
+        &mut self,
+        shelf: &Shelf,
+        layer: &Layer,
+    ) -> Result<Option<Vec<Partition>>, StorageError> {
+        let mut pairs = self.options.portion_pairs.max(1);
+        while pairs > 0 {
+            let Some(mut merge) = self.merge.take().or_else(|| self.plan(layer)) else {
+                self.behind.extend(self.ahead.drain(..));
+                return Ok(Some(std::mem::take(&mut self.behind)));
+            };
+            if merge.advance(shelf, layer, &mut pairs)? {
+                self.behind.extend(merge.finish(shelf)?);
+            } else {
+                self.merge = Some(merge);
+            }
+        }
+        Ok(None)
+    }
+
+    /// The merge that takes the layer's next key.
+    fn plan(&mut self, layer: &Layer) -> Option<Merge> {
+        let (key, _) = layer.changes(Range::upwards(&self.from.take()?)).next()?;
+        let (mut partition, to) = self.home(key);
+        self.from = (!to.is_empty()).then(|| to.clone());
+        let changes = layer.changes(Range {
+            to: &to,
+            ..Range::upwards(key)
+        });
+        let coming = changes.map(Size::of).fold(Size::default(), Size::plus);
+        let most = partition_bytes(&self.options);
+        if self.spent.0 != kind(key) {
+            self.spent = (kind(key), 0);
+        }
+        let has_budget = self.spent.1 < BUDGET_PARTITIONS * most;
+        let (mut from, mut merged) = (key.to_vec(), Vec::new());
+        if let Some(partition) = &mut partition {
+            let sizes: Vec<Size> = partition.tables.iter().map(|table| table.size).collect();
+            let depth = depth(coming, &sizes, most / SMALL_PART, has_budget);
+            merged.extend(partition.tables.drain(..depth));
+            from = key.min(&partition.first).to_vec();
+        }
+        self.spent.1 += bytes(&merged);
+        let below = partition.filter(|partition| !partition.tables.is_empty());
+        let all = coming.bytes + bytes(&merged);
+        let table_bytes = match below {
+            Some(_) => usize::MAX,
+            None => all.div_ceil(all.div_ceil(most)),
+        };
+        let filler = Filler::of_tables(&self.options, table_bytes);
+        Some(Merge {
+            from,
+            to,
+            merged,
+            below,
+            filler,
+        })
+    }
+
+    /// The partition that takes `key`, unless it is a new one, and the key before which it ends (empty: none).
+    fn home(&mut self, key: &[u8]) -> (Option<Partition>, Vec<u8>) {
+        while self
+            .ahead
+            .front()
+            .is_some_and(|it| kind(&it.first) < kind(key))
+            || self.ahead.get(1).is_some_and(|next| *next.first <= *key)
+        {
+            self.behind.extend(self.ahead.pop_front());
+        }
+        let is_alike = |it: &Partition| kind(&it.first) == kind(key);
+        let next_kind = kind(key).map_or(Some(0), |kind| kind.checked_add(1));
+        let next_kind = Vec::from_iter(next_kind);
+        let Some(partition) = self.ahead.pop_front_if(|it| is_alike(it)) else {
+            return (None, next_kind);
+        };
+        if let Some(next) = self.ahead.front().filter(|next| is_alike(next)) {
+            return (Some(partition), next.first.to_vec());
+        }
+        // The last of its kind takes later keys only while it is small: keys that only ever rise are written once.
+        if bytes(&partition.tables) < partition_bytes(&self.options) / 2 {
+            (Some(partition), next_kind)
+        } else if *key <= *partition.last {
+            let to = successor(&partition.last);
+            (Some(partition), to)
+        } else {
+            self.behind.push(partition);
+            (None, next_kind)
+        }
+    }
+}
+
+impl Merge {
+    /// Handles at most `pairs`, and counts them off. `true` once there are no more.
+    fn advance(
+        &mut self,
+        shelf: &Shelf,
+        layer: &Layer,
+        pairs: &mut usize,
+    ) -> Result<bool, StorageError> {
+        let range = Range {
+            to: &self.to,
+            ..Range::upwards(&self.from)
+        };
+        let add = |change: Change<'_>| {
+            if change.1.is_some() || self.below.is_some() {
+                self.filler.add(shelf, change)?;
+            }
+            *pairs -= 1;
+            Ok(*pairs > 0)
+        };
+        let tables = std::iter::once(self.merged.as_slice());
+        let Some(last) = merge::walk(shelf, vec![layer.changes(range)], tables, range, add)? else {
+            return Ok(true);
+        };
+        self.from = successor(&last);
+        Ok(false)
+    }
+
+    fn finish(self, shelf: &Shelf) -> Result<Vec<Partition>, StorageError> {
+        let mut made = self.filler.finish(shelf)?;
+        if let Some(below) = self.below {
+            let [top] = made.as_mut_slice() else {
+                unreachable!("changes of one kind, none of them dropped, make one table");
+            };
+            top.first = below.first.min(top.first.clone());
+            top.last = below.last.max(top.last.clone());
+            top.tables.extend(below.tables);
+        }
+        Ok(made)
+    }
+}
+
+/// With how many of a partition's `tables`, from the newest on, the changes that are `coming` are merged.
+fn depth(coming: Size, tables: &[Size], small_bytes: usize, has_budget: bool) -> usize {
+    let all = tables.iter().copied().fold(coming, Size::plus);
+    if all.removals > MAX_REMOVALS.min(all.changes / 4) {
+        return tables.len();
+    }
+    let is_full = tables.len() >= MAX_TABLES;
+    let least = if is_full { MAX_TABLES / 2 } else { 0 };
+    let (mut bytes, mut alike, mut small) = (coming.bytes, 0, 0);
+    for table in tables {
+        if alike >= least && table.bytes > 2 * bytes {
+            break;
+        }
+        bytes += table.bytes;
+        alike += 1;
+        small += usize::from(bytes <= small_bytes);
+    }
+    if is_full || (alike >= TIER_TABLES && has_budget) {
+        alike
+    } else {
+        small
+    }
+}
+
+fn bytes(tables: &[Arc<Table>]) -> usize {
+    tables.iter().map(|table| table.size.bytes).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tables_are_merged_where_it_pays_or_must_be() {
+        let size = |bytes, removals| Size {
+            bytes,
+            changes: bytes,
+            removals,
+        };
+        for (coming, tables, has_budget, merged, why) in [
+            (
+                size(100, 0),
+                &[100, 100, 9_000][..],
+                true,
+                0,
+                "too few alike",
+            ),
+            (size(100, 0), &[100, 100, 600, 9_000], true, 3, "a tier"),
+            (
+                size(100, 0),
+                &[100, 100, 601, 9_000],
+                true,
+                0,
+                "one is larger",
+            ),
+            (size(100, 0), &[100, 100, 100], false, 0, "it can wait"),
+            (size(10, 0), &[20, 60, 9_000], false, 1, "what is small"),
+            (
+                size(100, 0),
+                &[100; MAX_TABLES],
+                false,
+                MAX_TABLES,
+                "too many",
+            ),
+            (
+                size(1, 0),
+                &[9, 9, 9, 9, 9, 9, 900, 900, 900, 900, 900, 900],
+                false,
+                6,
+                "the newer half",
+            ),
+            (size(300, 256), &[9_000], true, 0, "few removals"),
+            (size(300, 257), &[9_000], false, 1, "many removals"),
+            (size(100, 100), &[250], false, 1, "many for so few keys"),
+        ] {
+            let tables: Vec<Size> = tables.iter().map(|bytes| size(*bytes, 0)).collect();
+            assert_eq!(depth(coming, &tables, 50, has_budget), merged, "{why}");
+        }
+    }
+}

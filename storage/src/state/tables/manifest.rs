@@ -1,0 +1,64 @@
+//! The manifest: which tables make up the state. One block, string 0 under an id of its own, which the head names.
+//!
+//! ```text
+//! key     the first key of a partition
+//! value   the length of its last key, that key; then for each table, the newest first: id, bytes, changes, removals
+//! ```
+//! Numbers are written as in a block.
+
+use super::block::{Block, BlockWriter, put_number, take_number, take_size};
+use super::table::Size;
+use crate::state::key::Key;
+
+/// A partition as the manifest lists it.
+#[derive(PartialEq, Eq)]
+pub(in crate::state) struct Listed {
+    pub(super) first: Key,
+    pub(super) last: Key,
+    pub(super) tables: Vec<(u64, Size)>,
+}
+
+pub(in crate::state) fn encode(partitions: &[Listed]) -> Vec<u8> {
+    let (mut block, mut value) = (BlockWriter::default(), Vec::new());
+    for partition in partitions {
+        value.clear();
+        put_number(&mut value, partition.last.len() as u64);
+        value.extend_from_slice(&partition.last);
+        for (id, size) in &partition.tables {
+            put_number(&mut value, *id);
+            for number in [size.bytes, size.changes, size.removals] {
+                put_number(&mut value, number as u64);
+            }
+        }
+        block.add((&partition.first, Some(&value)));
+    }
+    block.bytes().to_vec()
+}
+
+pub(in crate::state) fn decode(bytes: Vec<u8>) -> Option<Vec<Listed>> {
+    let block = Block::decode(bytes)?;
+    block
+        .changes()
+        .map(|(first, value)| listed(first, value?))
+        .collect()
+}
+
+fn listed(first: &[u8], mut value: &[u8]) -> Option<Listed> {
+    let length = take_size(&mut value)?;
+    let (first, last) = (Key::from(first), Key::from(value.split_off(..length)?));
+    let mut tables = Vec::new();
+    while !value.is_empty() {
+        let id = take_number(&mut value)?;
+        let size = Size {
+            bytes: take_size(&mut value)?,
+            changes: take_size(&mut value)?,
+            removals: take_size(&mut value)?,
+        };
+        tables.push((id, size));
+    }
+    Some(Listed {
+        first,
+        last,
+        tables,
+    })
+}

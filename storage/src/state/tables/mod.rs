@@ -1,0 +1,258 @@
+//! The state as it lies in the engine: sorted tables that are written once, a few of them for each range of keys.
+//!
+//! ```text
+//!   keys ───────────────────────────────────────────────────────►
+//!   │ partition      │ partition            │ partition │ ...
+//!   │ table (newest) │ table                │ table     │
+//!   │ table          │ table                │           │
+//!   │                │ table (oldest)       │           │
+//! ```
+//!
+//! The engine is dear by the value and cheap by the byte, so it is given blocks of many pairs, under rising keys. A layer puts one
+//! table on top of each partition that it touches, and takes some of those below into it (`carry.rs`); all other partitions stay
+//! as they are. This is a log-structured merge tree with one level of tiered partitions: no merge is larger than a partition, and
+//! history that nobody changes is never written again.
+//!
+//! # Invariants
+//! - Partitions do not overlap, and all keys of one begin with the same byte: callers tell kinds of records apart by it, and
+//!   kinds change at different paces.
+//! - Of a key, the newest table that holds it is right. The oldest table of a partition holds no removal.
+//! - [`Tables`] never change, and whoever holds them can read them, whatever the state has become since.
+//!
+//! # Not here
+//! Partitions that have shrunk are not joined; one that is empty is gone. Nothing is compressed but the beginnings of keys.
+
+pub(super) mod block;
+mod carry;
+pub(super) mod manifest;
+mod shelf;
+mod table;
+
+use std::sync::Arc;
+
+pub(super) use self::carry::Carry;
+use self::manifest::Listed;
+pub(super) use self::shelf::Shelf;
+use self::shelf::{Lease, PIECE_BYTES};
+use self::table::TableWriter;
+pub(super) use self::table::{Cursor, Table};
+use super::StateOptions;
+use super::key::Key;
+use super::layer::Held;
+use super::merge::{self, Change, Changes, Range};
+use crate::{Order, Pair, StorageError};
+
+/// The tables of the keys from `first` to `last`, both included.
+#[derive(Clone)]
+pub(super) struct Partition {
+    first: Key,
+    last: Key,
+    /// The newest first.
+    tables: Vec<Arc<Table>>,
+}
+
+/// All tables of the state, as of one commit.
+#[derive(Default)]
+pub(super) struct Tables {
+    partitions: Vec<Partition>,
+    /// A state that was never stored has none.
+    _manifest: Option<Lease>,
+}
+
+impl Tables {
+    /// Those that the manifest under this id lists.
+    pub(super) fn open(shelf: &Shelf, id: u64) -> Result<Tables, StorageError> {
+        let lease = shelf.claim(id)?;
+        let claim = |(id, size)| shelf.claim(id).map(|lease| Arc::new(Table { lease, size }));
+        let mut partitions = Vec::new();
+        for Listed {
+            first,
+            last,
+            tables,
+        } in shelf.read(&lease, 0, manifest::decode)?
+        {
+            let tables = tables.into_iter().map(claim).collect::<Result<_, _>>()?;
+            partitions.push(Partition {
+                first,
+                last,
+                tables,
+            });
+        }
+        Ok(Tables {
+            partitions,
+            _manifest: Some(lease),
+        })
+    }
+
+    /// Writes the manifest of these partitions; gives its id, too.
+    pub(super) fn write(
+        shelf: &Shelf,
+        partitions: Vec<Partition>,
+    ) -> Result<(Tables, u64), StorageError> {
+        let apart = partitions.is_sorted_by(|one, next| one.last < next.first);
+        assert!(apart, "partitions are in order and do not overlap");
+        let listed: Vec<Listed> = partitions.iter().map(Partition::listed).collect();
+        let lease = shelf.lease();
+        shelf.write(&lease, 0, &manifest::encode(&listed))?;
+        let id = lease.id;
+        Ok((
+            Tables {
+                partitions,
+                _manifest: Some(lease),
+            },
+            id,
+        ))
+    }
+
+    /// The value of a key with this hash, if any.
+    pub(super) fn get(&self, shelf: &Shelf, key: &Key, hash: u64) -> Result<Held, StorageError> {
+        let before = self.partitions.partition_point(|it| it.last < *key);
+        let partition = self.partitions.get(before).filter(|it| it.first <= *key);
+        for table in partition.iter().flat_map(|it| &it.tables) {
+            if let Some(held) = table.get(shelf, key, hash)? {
+                return Ok(held);
+            }
+        }
+        Ok(None)
+    }
+
+    /// Shows `visit` the pairs in `range`, as `above` (the newest first) makes them of what is here, while it says `true`.
+    pub(super) fn visit(
+        &self,
+        shelf: &Shelf,
+        above: Vec<Changes<'_>>,
+        range: Range<'_>,
+        mut visit: impl FnMut(&[u8], &[u8]) -> bool,
+    ) -> Result<(), StorageError> {
+        let before = self.partitions.partition_point(|it| *it.last < *range.from);
+        let rest = &self.partitions[before..];
+        let count = rest.partition_point(|it| range.ends_after(&it.first));
+        let mut within = rest[..count].iter().map(|it| it.tables.as_slice());
+        let below = std::iter::from_fn(|| match range.order {
+            Order::Ascending => within.next(),
+            Order::Descending => within.next_back(),
+        });
+        let pairs = |(key, value): Change<'_>| Ok(value.is_none_or(|value| visit(key, value)));
+        merge::walk(shelf, above, below, range, pairs).map(drop)
+    }
+
+    /// The first `limit` pairs that [`Tables::visit`] shows.
+    pub(super) fn scan(
+        &self,
+        shelf: &Shelf,
+        above: Vec<Changes<'_>>,
+        range: Range<'_>,
+        limit: usize,
+    ) -> Result<Vec<Pair>, StorageError> {
+        let mut pairs = Vec::new();
+        if limit > 0 {
+            self.visit(shelf, above, range, |key, value| {
+                pairs.push((key.to_vec(), value.to_vec()));
+                pairs.len() < limit
+            })?;
+        }
+        Ok(pairs)
+    }
+
+    /// [`Table::check`] for each of them.
+    pub(super) fn check(&self, shelf: &Shelf) -> Result<(), StorageError> {
+        for Partition {
+            first,
+            last,
+            tables,
+        } in &self.partitions
+        {
+            let bounds = &**first..=&**last;
+            tables
+                .iter()
+                .try_for_each(|table| table.check(shelf, &bounds))?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.partitions.iter().map(|it| it.tables.len()).sum()
+    }
+}
+
+impl Partition {
+    fn listed(&self) -> Listed {
+        Listed {
+            first: self.first.clone(),
+            last: self.last.clone(),
+            tables: self
+                .tables
+                .iter()
+                .map(|it| (it.lease.id, it.size))
+                .collect(),
+        }
+    }
+}
+
+/// Makes partitions of one table each out of changes in order of key.
+pub(super) struct Filler {
+    /// A table ends when it has as many.
+    table_bytes: usize,
+    block_bytes: usize,
+    filled: Vec<Partition>,
+    /// The table that is being written, and its first key.
+    open: Option<(TableWriter, Key)>,
+}
+
+impl Filler {
+    pub(super) fn new(options: &StateOptions) -> Filler {
+        Filler::of_tables(options, partition_bytes(options))
+    }
+
+    fn of_tables(options: &StateOptions, table_bytes: usize) -> Filler {
+        Filler {
+            table_bytes,
+            block_bytes: (partition_bytes(options) / 4).min(PIECE_BYTES),
+            filled: Vec::new(),
+            open: None,
+        }
+    }
+
+    pub(super) fn add(&mut self, shelf: &Shelf, change: Change<'_>) -> Result<(), StorageError> {
+        if let Some((table, first)) = &self.open
+            && (table.size().bytes >= self.table_bytes || kind(first) != kind(change.0))
+        {
+            self.end_table(shelf)?;
+        }
+        let begin = || {
+            (
+                TableWriter::new(shelf, self.block_bytes),
+                Key::from(change.0),
+            )
+        };
+        self.open.get_or_insert_with(begin).0.add(shelf, change)
+    }
+
+    pub(super) fn finish(mut self, shelf: &Shelf) -> Result<Vec<Partition>, StorageError> {
+        self.end_table(shelf)?;
+        Ok(self.filled)
+    }
+
+    fn end_table(&mut self, shelf: &Shelf) -> Result<(), StorageError> {
+        if let Some((table, first)) = self.open.take() {
+            let (table, last) = table.finish(shelf)?;
+            let tables = vec![Arc::new(table)];
+            self.filled.push(Partition {
+                first,
+                last,
+                tables,
+            });
+        }
+        Ok(())
+    }
+}
+
+/// What a partition has at the most when it is made. It follows from the size of a layer, so that the writer is done with a few
+/// of them before the next layer is full.
+fn partition_bytes(options: &StateOptions) -> usize {
+    (options.max_layer_bytes / 4).max(1024)
+}
+
+fn kind(key: &[u8]) -> Option<u8> {
+    key.first().copied()
+}

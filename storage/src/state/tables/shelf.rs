@@ -1,0 +1,212 @@
+//! Where tables and manifests lie in the engine: strings of bytes of any length under an id, written once.
+//!
+//! ```text
+//! key    0        1
+//!        1..9     the id (big-endian, as the next two)
+//!        9..13    the number of the string
+//!        13..17   the number of its piece
+//! value           in a frame (`frame.rs`): the piece, then 1 if another follows, else 0
+//! ```
+//!
+//! # Invariant
+//! What lies under an id stays for as long as its [`Lease`] lives, and is left over after that. The live state holds the
+//! leases of all that the stored head names, and lets go of them only after another head was written. The engine keeps the order
+//! of writes, so no crash leaves a head that names what is gone.
+
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+
+use parking_lot::Mutex;
+
+use super::block::Block;
+use crate::frame::{frame, unframe};
+use crate::state::cache::{Cache, Weight};
+use crate::state::filter::Filter;
+use crate::{Engine, Order, StorageError, Tree, hex};
+
+const PREFIX: u8 = 1;
+/// The longest piece. sled keeps up to some twenty values in a page, and reads a page whole.
+pub(super) const PIECE_BYTES: usize = 4 * 1024;
+/// How many are removed at a time.
+const REMOVED_PIECES: RangeInclusive<usize> = 16..=2048;
+
+/// The ids that nobody holds.
+type Leftovers = Arc<Mutex<BTreeSet<u64>>>;
+
+/// Keeps what lies under an id from being removed.
+pub(super) struct Lease {
+    pub(super) id: u64,
+    leftovers: Leftovers,
+}
+
+impl Drop for Lease {
+    fn drop(&mut self) {
+        self.leftovers.lock().insert(self.id);
+    }
+}
+
+/// The strings in an engine, and those that were read lately.
+pub(in crate::state) struct Shelf {
+    engine: Arc<dyn Engine>,
+    next_id: AtomicU64,
+    /// Pieces that were written since leftovers were last removed.
+    written: AtomicUsize,
+    leftovers: Leftovers,
+    blocks: Cache<(u64, u32), Arc<Block>>,
+    /// Apart from the blocks, so that no long scan pushes them out.
+    filters: Cache<(u64, u32), Arc<Filter>>,
+}
+
+impl Shelf {
+    /// Finds the ids that the engine has. All are left over until they are [claimed](Shelf::claim).
+    pub(in crate::state) fn open(
+        engine: Arc<dyn Engine>,
+        cache_bytes: usize,
+    ) -> Result<Shelf, StorageError> {
+        let (mut found, mut next_id) = (BTreeSet::new(), 0);
+        let first_from = |id| engine.scan(Tree::State, &key(id, 0, 0), &[], Order::Ascending, 1);
+        while let Some((stored, _)) = first_from(next_id)?.pop() {
+            let id = stored.strip_prefix(&[PREFIX]).and_then(<[u8]>::first_chunk);
+            let id = id.map(|id| u64::from_be_bytes(*id));
+            let id = id.filter(|id| (next_id..u64::MAX / 2).contains(id));
+            let id = id.ok_or_else(|| damaged(&stored, "belongs to no table"))?;
+            found.insert(id);
+            next_id = id + 1;
+        }
+        Ok(Shelf {
+            engine,
+            next_id: AtomicU64::new(next_id),
+            written: AtomicUsize::new(0),
+            leftovers: Arc::new(Mutex::new(found)),
+            blocks: Cache::new(cache_bytes / 2, PIECE_BYTES),
+            filters: Cache::new(cache_bytes / 2, PIECE_BYTES),
+        })
+    }
+
+    /// An id under which nothing lies.
+    pub(super) fn lease(&self) -> Lease {
+        self.lease_of(self.next_id.fetch_add(1, Ordering::Relaxed))
+    }
+
+    /// An id that was found when the shelf was opened; each once.
+    pub(super) fn claim(&self, id: u64) -> Result<Lease, StorageError> {
+        if !self.leftovers.lock().remove(&id) {
+            return Err(damaged(&key(id, 0, 0), "is missing"));
+        }
+        Ok(self.lease_of(id))
+    }
+
+    pub(super) fn write(
+        &self,
+        lease: &Lease,
+        number: u32,
+        bytes: &[u8],
+    ) -> Result<(), StorageError> {
+        let mut rest = bytes;
+        for piece in 0.. {
+            let (content, after) = rest.split_at(rest.len().min(PIECE_BYTES));
+            let content = [content, &[u8::from(!after.is_empty())]].concat();
+            let key = key(lease.id, number, piece);
+            self.engine
+                .insert(Tree::State, &key, frame(&key, &content)?)?;
+            self.written.fetch_add(1, Ordering::Relaxed);
+            rest = after;
+            if rest.is_empty() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// What `decode` makes of a string. One that is missing, damaged or not understood is `Corruption`.
+    pub(super) fn read<T>(
+        &self,
+        lease: &Lease,
+        number: u32,
+        decode: impl FnOnce(Vec<u8>) -> Option<T>,
+    ) -> Result<T, StorageError> {
+        let mut bytes = Vec::new();
+        for piece in 0.. {
+            let key = key(lease.id, number, piece);
+            let value = self.engine.get(Tree::State, &key)?;
+            let value = value.ok_or_else(|| damaged(&key, "is missing"))?;
+            bytes.extend(unframe(Tree::State, &key, &value)?);
+            if bytes.pop() == Some(0) {
+                break;
+            }
+        }
+        decode(bytes).ok_or_else(|| damaged(&key(lease.id, number, 0), "is malformed"))
+    }
+
+    /// A block with at least one change.
+    pub(super) fn block(&self, lease: &Lease, number: u32) -> Result<Arc<Block>, StorageError> {
+        let decode = |bytes| Block::decode(bytes).filter(|block| block.len() > 0);
+        let read = || self.read(lease, number, decode).map(Arc::new);
+        self.blocks.get(&(lease.id, number), read)
+    }
+
+    pub(super) fn filter(&self, lease: &Lease, number: u32) -> Result<Arc<Filter>, StorageError> {
+        let read = || self.read(lease, number, |bytes| Filter::decode(&bytes).map(Arc::new));
+        self.filters.get(&(lease.id, number), read)
+    }
+
+    pub(in crate::state) fn has_leftovers(&self) -> bool {
+        !self.leftovers.lock().is_empty()
+    }
+
+    /// Removes some pieces that are left over: more than were written since the last time, so that they cannot pile up.
+    pub(in crate::state) fn remove_leftovers(&self) -> Result<(), StorageError> {
+        let written = self.written.swap(0, Ordering::Relaxed);
+        let mut pieces = (2 * written).clamp(*REMOVED_PIECES.start(), *REMOVED_PIECES.end());
+        while pieces > 0 {
+            let Some(id) = self.leftovers.lock().first().copied() else {
+                break;
+            };
+            let (from, to) = (key(id, 0, 0), key(id + 1, 0, 0));
+            let found = self
+                .engine
+                .scan(Tree::State, &from, &to, Order::Ascending, pieces)?;
+            for (key, _) in &found {
+                self.engine.remove(Tree::State, key)?;
+            }
+            if found.len() < pieces {
+                self.leftovers.lock().remove(&id);
+            }
+            pieces -= found.len();
+        }
+        Ok(())
+    }
+
+    fn lease_of(&self, id: u64) -> Lease {
+        let leftovers = Arc::clone(&self.leftovers);
+        Lease { id, leftovers }
+    }
+}
+
+impl Weight<(u64, u32)> for Arc<Block> {
+    fn weight(&self, _: &(u64, u32)) -> usize {
+        self.bytes()
+    }
+}
+
+impl Weight<(u64, u32)> for Arc<Filter> {
+    fn weight(&self, _: &(u64, u32)) -> usize {
+        self.bytes()
+    }
+}
+
+fn key(id: u64, number: u32, piece: u32) -> Vec<u8> {
+    [
+        &[PREFIX][..],
+        &id.to_be_bytes(),
+        &number.to_be_bytes(),
+        &piece.to_be_bytes(),
+    ]
+    .concat()
+}
+
+fn damaged(key: &[u8], what: &str) -> StorageError {
+    StorageError::corruption(format!("the piece {} of the state {what}", hex(key)))
+}

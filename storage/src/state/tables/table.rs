@@ -1,0 +1,265 @@
+//! A table: changes in order of key, written once. Its strings on the shelf:
+//!
+//! ```text
+//! 0, 1, ..    its blocks
+//! 2^32 - 2    its index: a block with the last key of each of them
+//! 2^32 - 1    the filter of its keys
+//! ```
+
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+
+use super::block::{Block, BlockWriter};
+use super::shelf::{Lease, Shelf};
+use crate::state::filter::Filter;
+use crate::state::key::{Key, hash};
+use crate::state::layer::Held;
+use crate::state::merge::{Change, Range};
+use crate::{Order, StorageError};
+
+const INDEX: u32 = u32::MAX - 1;
+const FILTER: u32 = u32::MAX;
+/// The most that the three numbers in front of a change take.
+const CHANGE_OVERHEAD_BYTES: usize = 6;
+
+/// How much some changes are.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Size {
+    /// With every key in full.
+    pub(super) bytes: usize,
+    pub(super) changes: usize,
+    /// Those of the changes that remove a key.
+    pub(super) removals: usize,
+}
+
+impl Size {
+    pub(super) fn of((key, value): Change<'_>) -> Size {
+        Size {
+            bytes: CHANGE_OVERHEAD_BYTES + key.len() + value.map_or(0, <[u8]>::len),
+            changes: 1,
+            removals: usize::from(value.is_none()),
+        }
+    }
+
+    pub(super) fn plus(self, more: Size) -> Size {
+        Size {
+            bytes: self.bytes + more.bytes,
+            changes: self.changes + more.changes,
+            removals: self.removals + more.removals,
+        }
+    }
+}
+
+/// A table with at least one change.
+pub(in crate::state) struct Table {
+    pub(super) lease: Lease,
+    pub(super) size: Size,
+}
+
+impl Table {
+    /// What the table says of a key with this hash, if anything.
+    pub(super) fn get(
+        &self,
+        shelf: &Shelf,
+        key: &[u8],
+        hash: u64,
+    ) -> Result<Option<Held>, StorageError> {
+        if !shelf.filter(&self.lease, FILTER)?.may_hold(hash) {
+            return Ok(None);
+        }
+        let cursor = Cursor::seek(shelf, self, Range::upwards(key))?;
+        let found = cursor.as_ref().map(Cursor::change);
+        let found = found.filter(|(found, _)| *found == key);
+        Ok(found.map(|(_, value)| value.map(Arc::from)))
+    }
+
+    /// Reads all of it, and makes sure that a look for each key would come upon it: by the partition's `bounds`, the filter and the
+    /// index. A scan of everything asks none of them.
+    pub(super) fn check(
+        &self,
+        shelf: &Shelf,
+        bounds: &RangeInclusive<&[u8]>,
+    ) -> Result<(), StorageError> {
+        let filter = shelf.filter(&self.lease, FILTER)?;
+        let index = shelf.block(&self.lease, INDEX)?;
+        for (number, (last, _)) in index.changes().enumerate() {
+            let block = self.block(shelf, number)?;
+            let is_found =
+                |(key, _): Change<'_>| bounds.contains(&key) && filter.may_hold(hash(key));
+            if block.at(block.len() - 1).0 != last || !block.changes().all(is_found) {
+                let id = self.lease.id;
+                return Err(StorageError::corruption(format!(
+                    "table {id} of the state has keys that would not be found"
+                )));
+            }
+        }
+        Ok(())
+    }
+
+    fn block(&self, shelf: &Shelf, number: usize) -> Result<Arc<Block>, StorageError> {
+        let number = u32::try_from(number).expect("an index has less than 4 GiB");
+        shelf.block(&self.lease, number)
+    }
+}
+
+/// Stands on one change of a table, within a range.
+pub(in crate::state) struct Cursor<'a> {
+    shelf: &'a Shelf,
+    table: &'a Table,
+    range: Range<'a>,
+    blocks: usize,
+    number: usize,
+    block: Arc<Block>,
+    place: usize,
+}
+
+impl<'a> Cursor<'a> {
+    /// On the first change in the range, in its order; `None` where there is none.
+    pub(in crate::state) fn seek(
+        shelf: &'a Shelf,
+        table: &'a Table,
+        range: Range<'a>,
+    ) -> Result<Option<Cursor<'a>>, StorageError> {
+        let index = shelf.block(&table.lease, INDEX)?;
+        let blocks = index.len();
+        if index.at(blocks - 1).0 < range.from {
+            return Ok(None);
+        }
+        let before = |block: &Block| match range.order {
+            Order::Ascending => block.before(range.from),
+            Order::Descending if range.to.is_empty() => block.len(),
+            Order::Descending => block.before(range.to),
+        };
+        let number = before(&index).min(blocks - 1);
+        let block = table.block(shelf, number)?;
+        let place = before(&block);
+        let mut cursor = Cursor {
+            shelf,
+            table,
+            range,
+            blocks,
+            number,
+            block,
+            place,
+        };
+        let found = match range.order {
+            Order::Ascending => range.reaches(cursor.change().0),
+            // It stands just behind the range.
+            Order::Descending => cursor.advance()?,
+        };
+        Ok(found.then_some(cursor))
+    }
+
+    pub(in crate::state) fn change(&self) -> Change<'_> {
+        self.block.at(self.place)
+    }
+
+    /// Goes to the next change. `false` where there is none in the range; it is of no use after that.
+    pub(in crate::state) fn advance(&mut self) -> Result<bool, StorageError> {
+        match self.range.order {
+            Order::Ascending if self.place + 1 < self.block.len() => self.place += 1,
+            Order::Ascending if self.number + 1 < self.blocks => {
+                self.number += 1;
+                self.block = self.table.block(self.shelf, self.number)?;
+                self.place = 0;
+            }
+            Order::Descending if self.place > 0 => self.place -= 1,
+            Order::Descending if self.number > 0 => {
+                self.number -= 1;
+                self.block = self.table.block(self.shelf, self.number)?;
+                self.place = self.block.len() - 1;
+            }
+            Order::Ascending | Order::Descending => return Ok(false),
+        }
+        Ok(self.range.reaches(self.change().0))
+    }
+}
+
+/// Writes a table. Dropped before it is finished, what it wrote is left over.
+pub(super) struct TableWriter {
+    table: Table,
+    block_bytes: usize,
+    block: BlockWriter,
+    blocks: u32,
+    index: BlockWriter,
+    hashes: Vec<u64>,
+}
+
+impl TableWriter {
+    /// Its blocks have at most `block_bytes`, or one change.
+    pub(super) fn new(shelf: &Shelf, block_bytes: usize) -> TableWriter {
+        TableWriter {
+            table: Table {
+                lease: shelf.lease(),
+                size: Size::default(),
+            },
+            block_bytes,
+            block: BlockWriter::default(),
+            blocks: 0,
+            index: BlockWriter::default(),
+            hashes: Vec::new(),
+        }
+    }
+
+    pub(super) fn size(&self) -> Size {
+        self.table.size
+    }
+
+    /// Adds a change whose key comes after the last.
+    pub(super) fn add(&mut self, shelf: &Shelf, change: Change<'_>) -> Result<(), StorageError> {
+        let (size, filled) = (Size::of(change), self.block.bytes().len());
+        if filled > 0 && filled + size.bytes > self.block_bytes {
+            self.end_block(shelf)?;
+        }
+        self.block.add(change);
+        self.hashes.push(hash(change.0));
+        self.table.size = self.table.size.plus(size);
+        Ok(())
+    }
+
+    /// The table, and its last key. Something must have been added.
+    pub(super) fn finish(mut self, shelf: &Shelf) -> Result<(Table, Key), StorageError> {
+        self.end_block(shelf)?;
+        let mut filter = Filter::with_capacity(self.hashes.len());
+        for hash in self.hashes {
+            filter.add(hash);
+        }
+        shelf.write(&self.table.lease, INDEX, self.index.bytes())?;
+        shelf.write(&self.table.lease, FILTER, &filter.encode())?;
+        Ok((self.table, Key::from(self.index.last_key())))
+    }
+
+    fn end_block(&mut self, shelf: &Shelf) -> Result<(), StorageError> {
+        shelf.write(&self.table.lease, self.blocks, self.block.bytes())?;
+        self.index.add((self.block.last_key(), None));
+        self.block.clear();
+        self.blocks += 1;
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::MemoryDisk;
+
+    #[test]
+    fn a_check_notices_whatever_would_hide_a_key() {
+        let is_sound = |last: &[u8], replaced: Option<(u32, &[u8])>| {
+            let shelf = Shelf::open(MemoryDisk::new().engine(), 0).expect("it is empty");
+            let mut writer = TableWriter::new(&shelf, 100);
+            writer.add(&shelf, (b"b", None)).expect("it is written");
+            let (table, _) = writer.finish(&shelf).expect("it is written");
+            if let Some((number, bytes)) = replaced {
+                shelf
+                    .write(&table.lease, number, bytes)
+                    .expect("it is written");
+            }
+            table.check(&shelf, &(&b"a"[..]..=last)).is_ok()
+        };
+        assert!(is_sound(b"b", None));
+        assert!(!is_sound(b"a", None));
+        assert!(!is_sound(b"b", Some((FILTER, &[0; 8]))));
+        assert!(!is_sound(b"b", Some((INDEX, &[0, 1, 0, b'a']))));
+    }
+}
