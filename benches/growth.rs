@@ -35,8 +35,8 @@ const USERS: &str = "1000";
 const PEOPLE: usize = 200;
 /// Between two bookings of the schedule.
 const EVERY: Duration = Duration::from_millis(5);
-/// How long bookings are watched while nothing else happens.
-const CALM: Duration = Duration::from_secs(10);
+/// How long bookings are watched while nothing else happens: long enough for nodes to store their state a few times.
+const CALM: Duration = Duration::from_secs(30);
 const DAYS: usize = 360;
 /// Tokens live as long as any run.
 const CONFIG: &str = "[sign_in]\naccess_token_ttl_s = 86400";
@@ -135,10 +135,12 @@ impl Crowd {
     }
 }
 
-/// Runs a command of `mesto` beside all else; it must succeed.
+/// Runs a command of `mesto` beside all else; it must succeed. The leader is named first, so it is the one that builds a snapshot.
 async fn run(cluster: &Cluster, words: &[&str]) -> String {
     let mut command = cluster.mesto(words);
-    for id in MEMBERS {
+    let (mut members, leader) = (MEMBERS, cluster.leader().await);
+    members.sort_by_key(|id| *id != leader);
+    for id in members {
         command.args(["--server", &cluster.address(id)]);
     }
     let output = tokio::task::spawn_blocking(move || command.output()).await;

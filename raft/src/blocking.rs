@@ -1,8 +1,12 @@
 //! Work that blocks on the disk.
 
 use std::io;
+use std::time::{Duration, Instant};
 
 use mesto_storage::StorageError;
+
+/// The longest pause between two steps, whatever the last one took.
+const LONGEST_PAUSE: Duration = Duration::from_millis(2);
 
 /// How steps that block on the disk are run: beside the runtime's workers, or, in a simulation, right here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +26,8 @@ impl Blocking {
         }
     }
 
-    /// Runs `step` until it says that it is done, or fails.
+    /// Runs `step` until it says that it is done, or fails. After each step it pauses for as long, so that bookings get their turn
+    /// at processor and disk while a snapshot is built or read.
     pub(crate) async fn run<T: Send + 'static>(
         self,
         mut job: T,
@@ -38,9 +43,10 @@ impl Blocking {
             },
             Self::Threads => tokio::task::spawn_blocking(move || {
                 loop {
+                    let began = Instant::now();
                     match step(&mut job) {
                         Ok(true) => return Ok(job),
-                        Ok(false) => {}
+                        Ok(false) => std::thread::sleep(began.elapsed().min(LONGEST_PAUSE)),
                         Err(error) => return Err(error),
                     }
                 }

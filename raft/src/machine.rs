@@ -44,6 +44,9 @@ use crate::types::{
 
 /// How many entries are applied in one commit at most.
 const MAX_GROUP_ENTRIES: usize = 256;
+/// A group ends with the command that brings it to so many bytes. A long command is much work: a few hundred of them at once
+/// would keep consensus from its heartbeats for seconds.
+const MAX_GROUP_BYTES: usize = 32 << 10;
 
 /// What the state records about itself, beside the application's data. A part of every snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,6 +136,7 @@ pub(crate) struct Machine {
 struct Group {
     transaction: Option<Transaction>,
     answers: Vec<(Option<ApplyResponder<Types>>, Reply)>,
+    command_bytes: usize,
     now_ms: u64,
     last: Option<LogId>,
     record: AppliedRecord,
@@ -210,8 +214,10 @@ impl Machine {
         // A panic must stop the node, and openraft does not look after the task that it would end.
         let decided = catch_unwind(AssertUnwindSafe(|| self.decide(entry, responder)));
         decided.map_err(|_| io::Error::other("applying an entry panicked"))?;
-        if self.group.get_mut().answers.len() >= MAX_GROUP_ENTRIES {
+        let group = self.group.get_mut();
+        if group.answers.len() >= MAX_GROUP_ENTRIES || group.command_bytes >= MAX_GROUP_BYTES {
             self.commit_group().await?;
+            tokio::task::yield_now().await;
         }
         Ok(())
     }
@@ -227,6 +233,7 @@ impl Machine {
         let reply = match entry.payload {
             EntryPayload::Blank => Reply::default(),
             EntryPayload::Normal(command) => {
+                group.command_bytes += command.bytes.len();
                 // Leaders' clocks differ; replicated time takes the later and never goes back.
                 group.now_ms = group.now_ms.max(command.stamp_ms);
                 let stamp = Stamp {
@@ -258,6 +265,7 @@ impl Machine {
         let Some(last) = group.last.take() else {
             return Ok(());
         };
+        group.command_bytes = 0;
         group.record.log_id = Some(last.into());
         completed(|done| self.state.when_room(done)).await?;
         let transaction = group

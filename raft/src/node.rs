@@ -70,6 +70,8 @@ const SMALL_TIMEOUT: Duration = Duration::from_millis(500);
 const PERSIST_INTERVAL: Duration = Duration::from_secs(10);
 /// How often this node makes sure of how fresh its state is.
 const FRESHNESS_INTERVAL: Duration = Duration::from_millis(100);
+/// How long that may fail before the log says so: longer than an election.
+const CONTACT_INTERVAL: Duration = Duration::from_secs(3);
 /// How often the other nodes are asked for their status.
 const STATUS_INTERVAL: Duration = Duration::from_millis(500);
 /// How long a proposer waits before it tries again, unless a leader turns up earlier.

@@ -33,6 +33,8 @@ use crate::wire::{ClusterId, Kind};
 const MEMBERSHIP_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a learner may take to catch up before whoever asks is told to ask again.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(50);
+/// How often a learner that has the log is asked how far it has applied it.
+const APPLIED_INTERVAL: Duration = Duration::from_millis(100);
 /// How long a snapshot that was asked for may take.
 const SNAPSHOT_TIMEOUT: Duration = Duration::from_secs(120);
 /// How long it is waited for before it is asked for again.
@@ -401,7 +403,7 @@ impl Inner {
         there.is_ok_and(|there| there.storage != member.storage)
     }
 
-    /// Waits until a learner has everything that was in the log when it came. A learner that is promoted before would
+    /// Waits until a learner has applied everything that was in the log when it came. A learner that is promoted before would
     /// cost the cluster a failure that it could bear, and one that never answers would cost it for good. (What openraft
     /// itself waits for is a lag below its threshold, which a log shorter than that meets with a learner that is down.)
     async fn wait_for_learner(&self, id: NodeId) -> ControlAnswer {
@@ -416,12 +418,23 @@ impl Inner {
                     };
                     let matched = replication.get(&id).and_then(Option::as_ref);
                     if matched.map(|log_id| log_id.index) >= wanted {
-                        return Ok(());
+                        break;
                     }
                 }
                 if metrics.changed().await.is_err() {
                     return Err(ControlError::Unknown);
                 }
+            }
+            // To receive entries can be much quicker than to apply them, and a voter may have to lead at any moment.
+            loop {
+                self.ask_members().await;
+                if self.seen.lock().get(&id).map(|(_, seen)| seen.applied) >= wanted {
+                    return Ok(());
+                }
+                if !self.raft.is_leader() {
+                    return Err(ControlError::NoLeader);
+                }
+                tokio::time::sleep(APPLIED_INTERVAL).await;
             }
         };
         let late = || {

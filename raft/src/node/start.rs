@@ -14,9 +14,10 @@ use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
 use super::{
-    BATCHES_IN_FLIGHT, Barrier, Blocking, FRESHNESS_INTERVAL, Identity, Inner, LogStore, Machine,
-    Network, Node, NodeParts, PERSIST_INTERVAL, Peers, Queue, Receiver, SMALL_TIMEOUT,
-    STATUS_INTERVAL, StartError, Submission, answer_all, barrier, batcher, completed, write_batch,
+    BATCHES_IN_FLIGHT, Barrier, Blocking, CONTACT_INTERVAL, FRESHNESS_INTERVAL, Identity, Inner,
+    LogStore, Machine, Network, Node, NodeParts, PERSIST_INTERVAL, Peers, Queue, Receiver,
+    SMALL_TIMEOUT, STATUS_INTERVAL, StartError, Submission, answer_all, barrier, batcher,
+    completed, write_batch,
 };
 use crate::barrier::NoIndex;
 use crate::complaints::Complaints;
@@ -131,6 +132,7 @@ impl Node {
         tasks.push(tokio::spawn(keep_fresh(Arc::clone(&inner))));
         tasks.push(tokio::spawn(keep_status(Arc::clone(&inner))));
         tasks.push(tokio::spawn(keep_persisted(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(tell_contact(Arc::clone(&inner))));
         tasks.push(tokio::spawn(tell_leaders(Arc::clone(&inner))));
         let (keep, most) = (parts.tuning.keep_log_entries, parts.tuning.hold_log_entries);
         tasks.push(tokio::spawn(keep_purged(Arc::clone(&inner), keep, most)));
@@ -318,6 +320,23 @@ async fn keep_status(inner: Arc<Inner>) {
     loop {
         inner.ask_members().await;
         tokio::time::sleep(STATUS_INTERVAL).await;
+    }
+}
+
+/// Logs when this node has been out of step with a majority for a while, and when that is over. Who leads says nothing of it: a node
+/// that is left alone goes on naming the last leader.
+async fn tell_contact(inner: Arc<Inner>) {
+    let mut was_lost = false;
+    loop {
+        let (began, was_member) = (Instant::now(), inner.peers.identity.cluster().is_some());
+        tokio::time::sleep(CONTACT_INTERVAL).await;
+        let is_lost = was_member && inner.fresh_at.lock().is_none_or(|at| at < began);
+        match (was_lost, is_lost) {
+            (false, true) => tracing::warn!("this node reaches no majority, or is far behind it"),
+            (true, false) => tracing::info!("this node is in step with a majority again"),
+            (false, false) | (true, true) => {}
+        }
+        was_lost = is_lost;
     }
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use mesto_storage::StateOptions;
 
-use super::harness::{Cluster, snapshots_every};
+use super::harness::{Cluster, place, snapshots_every};
 use crate::node::Tuning;
 use crate::runtime::seed_this_thread;
 use crate::types::NodeId;
@@ -199,4 +199,21 @@ async fn a_node_that_is_stopped_persists_what_it_applied() {
     drop(node);
     cluster.start(2).await;
     has_all(&cluster, 20, 260).await;
+}
+
+/// The newcomer has the log long before its slow disk lets it apply all of it.
+#[tokio::test(start_paused = true)]
+async fn long_commands_are_applied_a_few_at_a_time_and_a_newcomer_votes_after_that() {
+    seed_this_thread(230);
+    let mut cluster = Cluster::with_layers(3, Tuning::default(), small_layers()).await;
+    let long = "x".repeat(6_000);
+    for number in 0..150 {
+        cluster.propose(1, &format!("desk-{number}={long}")).await;
+    }
+    cluster.start(4).await;
+    let added = cluster.nodes[&1].add_node(4, place(4)).await;
+    added.expect("a fresh node is taken in");
+    assert!(cluster.value(4, "desk-149").is_some());
+    let stats = cluster.nodes[&4].state_stats();
+    assert!(stats.carried_layers > 20, "{stats:?}");
 }

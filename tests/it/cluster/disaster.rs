@@ -186,6 +186,8 @@ async fn the_survivor_of_a_lost_majority_founds_a_cluster_that_grows_again() {
     assert!(fresh.contains("no_leader") && !file.exists(), "{fresh}");
     let local = cluster.done(&["backup", text(&file), "--local"]);
     assert_eq!(said(&local, "digest"), part(&before, "digest"));
+    let says_so = async || cluster.logged(3).contains("this node reaches no majority");
+    cluster.until("who is alone logs that", says_so).await;
     cluster.kill(3);
 
     let sure = [&words[..], &["--yes-i-accept-data-loss"]].concat();
