@@ -392,8 +392,8 @@ impl Service {
     /// node's state will do, however old, unless it is too old to have them.
     async fn details(&self, booking: Booking, index: u64) -> Result<Shown, Failure> {
         let known = |sight: &Sight<'_>| {
+            // A desk is made after its space.
             query::desk(sight.store, booking.desk)?;
-            query::space(sight.store, booking.space)?;
             Some(shown(sight, booking.clone()))
         };
         if let Some(shown) = self.look(known)?.value {

@@ -195,6 +195,7 @@ impl Service {
                     Some(hall.ok_or(Failure::NotFound("hall"))?.id)
                 }
             };
+            fit_for_space(&draft, &space.details)?;
             Ok((space.id, hall))
         });
         let proposed = match found.await?.value {
@@ -297,4 +298,16 @@ fn floor(sight: &Sight<'_>, hall: Hall) -> Floor {
         zone_rules: query::zone_rules_of_space(sight.store, hall.space),
         hall,
     }
+}
+
+/// Refuses a floor with a zone in which nobody could book, by its own rules together with the space's.
+fn fit_for_space(floor: &FloorDraft, space: &SpaceDetails) -> Result<(), Failure> {
+    for (number, zone) in floor.hall.zones.iter().enumerate() {
+        if let Err(invalid) = zone.rules.limits(space.rules).validate() {
+            let pointer = format!("/zones/{number}/rules/{}", invalid.field());
+            let why = format!("with the rules of the space: {invalid}");
+            return Err(Failure::field(&pointer, "out_of_range", why));
+        }
+    }
+    Ok(())
 }

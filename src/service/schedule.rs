@@ -141,20 +141,10 @@ impl<'a> Schedule<'a> {
         reached >= interval.ends()
     }
 
-    /// The slot that starts at an instant, for a booking that names no end.
-    #[must_use]
-    pub fn slot_at(&self, starts_at: Instant) -> Option<Slot> {
-        let date = self.date_of(starts_at)?;
-        self.regular_slots(date)
-            .into_iter()
-            .find(|slot| slot.interval.starts() == starts_at)
-    }
-
     /// The end of a slot that would start at an instant, whether there is one or not.
     #[must_use]
     pub fn slot_end(&self, starts_at: Instant) -> Instant {
-        let end = self.slot_at(starts_at).map(|slot| slot.interval.ends());
-        end.unwrap_or_else(|| starts_at.plus_ms(self.slot_ms()))
+        starts_at.plus_ms(self.slot_ms())
     }
 
     /// The moment of a date at which the clock shows what it shows at `moment`: that itself on its own date, else of two the
@@ -221,23 +211,15 @@ impl<'a> Schedule<'a> {
             return Err(GridRefusal::OffGrid);
         }
         let dates = self.dates_from(first, interval.ends());
-        let slots: Vec<Slot> = dates
-            .iter()
-            .flat_map(|date| self.regular_slots(*date))
-            .collect();
-        let from = slots
-            .iter()
-            .position(|slot| slot.interval.starts() == interval.starts());
-        let run = slots
-            .iter()
-            .skip(from.ok_or(GridRefusal::OutsideOpeningHours)?);
+        let slots = dates.iter().flat_map(|date| self.cells(*date));
+        let run = slots.skip_while(|slot| slot.starts() != interval.starts());
         let mut covered = 0_u16;
         let mut ends = interval.starts();
-        for slot in run.take_while(|slot| slot.interval.ends() <= interval.ends()) {
-            if slot.interval.starts() != ends {
+        for slot in run.take_while(|slot| slot.ends() <= interval.ends()) {
+            if slot.starts() != ends {
                 return Err(GridRefusal::OutsideOpeningHours);
             }
-            ends = slot.interval.ends();
+            ends = slot.ends();
             covered = covered.saturating_add(1);
         }
         if ends != interval.ends() {
@@ -290,23 +272,25 @@ impl<'a> Schedule<'a> {
     }
 
     fn regular_slots(&self, date: LocalDate) -> Vec<Slot> {
-        let openings = self
-            .openings(date)
-            .iter()
-            .filter_map(|opening| self.span(date, *opening));
-        openings.flat_map(|span| self.cells(span)).collect()
-    }
-
-    fn cells(&self, span: Interval) -> impl Iterator<Item = Slot> + '_ {
-        let length_ms = self.slot_ms();
-        let count = span.length_ms() / length_ms;
-        (0..count).filter_map(move |number| {
-            let starts = span.starts().plus_ms(number * length_ms);
-            let minute = minute_of_day(self.local(starts)?.time())?;
-            let interval = Interval::new(starts, starts.plus_ms(length_ms)).ok()?;
+        let named = |interval: Interval| {
+            let local_minute = minute_of_day(self.local(interval.starts())?.time())?;
             Some(Slot {
                 interval,
-                local_minute: minute,
+                local_minute,
+            })
+        };
+        self.cells(date).filter_map(named).collect()
+    }
+
+    /// When the slots of a date are, closure or not.
+    fn cells(&self, date: LocalDate) -> impl Iterator<Item = Interval> {
+        let length_ms = self.slot_ms();
+        let openings = self.openings(date).iter();
+        let spans = openings.filter_map(move |opening| self.span(date, *opening));
+        spans.flat_map(move |span| {
+            (0..span.length_ms() / length_ms).filter_map(move |number| {
+                let starts = span.starts().plus_ms(number * length_ms);
+                Interval::new(starts, starts.plus_ms(length_ms)).ok()
             })
         })
     }
@@ -624,7 +608,6 @@ mod tests {
             schedule.slot_end(at("2026-11-23T05:01:00Z")),
             at("2026-11-23T06:31:00Z")
         );
-        assert!(schedule.slot_at(at("2026-11-23T05:01:00Z")).is_none());
     }
 
     #[test]

@@ -518,6 +518,25 @@ async fn a_space_gets_no_rules_under_which_nobody_could_book_in_a_zone() {
         "/rules/shortest_slots"
     );
     assert_eq!(change(2).await.status, StatusCode::OK);
+
+    // Nor does a zone get such rules of its own.
+    let add = |slots: u16| {
+        let zone = json!({"name": "Short", "kind": "quiet", "rules": {"longest_slots": slots}});
+        let plan = &document["halls"][0]["plan"];
+        let hall = json!({"name": "Annex", "plan": plan, "zones": [zone], "desks": []});
+        world.send(
+            post("/api/v1/admin/spaces/nevsky/halls")
+                .token(OPERATOR)
+                .json(&hall),
+        )
+    };
+    let refused = add(1).await;
+    refused.is_problem(422, "invalid_fields");
+    assert_eq!(
+        refused.body["errors"][0]["pointer"],
+        "/zones/0/rules/shortest_slots"
+    );
+    assert_eq!(add(2).await.status, StatusCode::CREATED);
 }
 
 #[tokio::test]
