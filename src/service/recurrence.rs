@@ -23,6 +23,9 @@ pub const MAX_INTERVAL: u8 = 52;
 /// How many days after the first date a rule may reach: as far as any space takes bookings.
 pub const MAX_SPAN_DAYS: u32 = 366;
 
+/// The longest rule that is read.
+const MAX_RULE_BYTES: usize = 200;
+
 const DAY_SECONDS: i64 = 86_400;
 
 /// It is not a rule, or not one of those that are understood.
@@ -150,6 +153,9 @@ impl FromStr for Pattern {
     type Err = RuleError;
 
     fn from_str(text: &str) -> Result<Pattern, RuleError> {
+        if text.len() > MAX_RULE_BYTES {
+            return Err(RuleError::Malformed);
+        }
         // The library panics at weekdays that are not ASCII, and would take names of properties and lines.
         if !text.is_ascii() || text.contains([':', '\n', '\r']) {
             return Err(RuleError::Malformed);
@@ -238,6 +244,13 @@ mod tests {
         let pattern: Pattern = rule.parse().unwrap();
         let dates = pattern.dates(date(first)).into_iter();
         dates.map(|date| date.to_string()).collect()
+    }
+
+    #[test]
+    fn a_rule_is_no_longer_than_the_document_of_the_api_says() {
+        let rule = |digits: usize| format!("FREQ=DAILY;COUNT={:0digits$}", 3).parse::<Pattern>();
+        assert!(rule(183).is_ok());
+        assert_eq!(rule(184).err(), Some(RuleError::Malformed));
     }
 
     #[test]

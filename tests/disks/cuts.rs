@@ -63,8 +63,8 @@ struct Coverage {
     bitten: usize,
     /// Snapshots that were cut off half-written.
     half_snapshots: usize,
-    /// Layers of the state that were cut off half-carried, and carried again.
-    half_layers: usize,
+    /// Starts that found tables of the state which a cut had left half-written or half-removed.
+    leftovers: usize,
     /// Logs that had been purged between two cuts.
     purges: usize,
 }
@@ -261,7 +261,7 @@ impl Field<'_> {
             self.nodes.answering(*id, "/livez").await?;
             let said = self.nodes.logged(*id).split_off(logged);
             ensure!(!said.contains("panicked"), "node {id} panicked:\n{said}");
-            self.coverage.half_layers += said.matches("that was not carried to its end").count();
+            self.coverage.leftovers += said.matches("tables of the state are left over").count();
         }
         Ok(())
     }
@@ -283,9 +283,9 @@ impl Coverage {
             self.at_snapshot
         );
         println!(
-            "{} disks lost something; {} snapshots were cut off half-written; {} half-carried layers were gone on with; \
+            "{} disks lost something; {} snapshots were cut off half-written; {} starts found tables left over; \
              logs had been purged after {} cuts",
-            self.bitten, self.half_snapshots, self.half_layers, self.purges
+            self.bitten, self.half_snapshots, self.leftovers, self.purges
         );
         if count >= 8 {
             ensure!(

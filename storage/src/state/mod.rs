@@ -209,6 +209,9 @@ impl State {
         options: StateOptions,
     ) -> Result<(State, StateWriter), StorageError> {
         let stored = stored::open(&engine, options.cache_bytes - options.pair_cache_bytes())?;
+        if stored.shelf.has_leftovers() {
+            tracing::info!("tables of the state are left over from the last run, and are removed");
+        }
         let live = Live::new(stored.head, stored.tables, &options);
         if let Some(gap) = gap(live.head.applied.index, log.purged_index()) {
             return Err(StorageError::corruption(gap));
