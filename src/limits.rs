@@ -109,6 +109,8 @@ pub const INDEX_WAITS_MAX: usize = 256;
 pub const INDEX_AHEAD_MAX: u64 = 100_000;
 /// Backups that a node hands out at once.
 pub const BACKUPS_MAX: usize = 2;
+/// How long a snapshot that somebody asks for may take, in seconds. One of ten million bookings takes about a minute.
+pub const SNAPSHOT_S: u64 = 600;
 /// How long whoever fetches a backup may take to read on, in milliseconds.
 pub const BACKUP_STALL_MS: u64 = 60_000;
 /// The longest `X-Request-Id`, in bytes.

@@ -58,7 +58,7 @@ pub use blocking::Blocking;
 pub use listener::serve_peers;
 pub use node::{
     Address, ControlError, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
-    ProposeError, ReadError, Seen, StartError, Status, Tuning, Vitals,
+    ProposeError, ReadError, SNAPSHOT_TIMEOUT, Seen, StartError, Status, Tuning, Vitals,
 };
 pub use refound::{
     Home, INDEX_LEAP, Origin, RefoundError, Refounded, Remains, RemainsInfo, refound,

@@ -34,7 +34,7 @@ mod start;
 mod status;
 mod tuning;
 
-pub use control::Address;
+pub use control::{Address, SNAPSHOT_TIMEOUT};
 pub use errors::{ControlError, ProposeError, ReadError, StartError};
 pub use inspect::{EntryMark, Vitals};
 #[cfg(test)]

@@ -12,7 +12,7 @@ use clap::Args;
 use mesto_raft::BackupInfo;
 use mesto_storage::snapshot;
 
-use super::client::root_cause;
+use super::client::{LONG_TRY_TIMEOUT, root_cause};
 use super::{Client, ClusterArgs, say};
 use crate::config::Address;
 
@@ -22,7 +22,7 @@ const FETCH_TIMEOUT: Duration = Duration::from_secs(6 * 3_600);
 /// How long a node may take to begin its answer, which it does before it builds anything.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long the node may be silent: before the first piece it builds a snapshot.
-const SILENCE_TIMEOUT: Duration = Duration::from_secs(150);
+const SILENCE_TIMEOUT: Duration = LONG_TRY_TIMEOUT;
 /// How long to wait between two rounds over all nodes.
 const PAUSE: Duration = Duration::from_millis(250);
 

@@ -22,8 +22,8 @@ use crate::config::Address;
 
 /// How long one try may take.
 const TRY_TIMEOUT: Duration = Duration::from_secs(10);
-/// The same for what takes a node long; beyond what `http.request_ms` allows by default.
-const LONG_TRY_TIMEOUT: Duration = Duration::from_secs(35);
+/// The same for what has a node build a snapshot.
+pub(super) const LONG_TRY_TIMEOUT: Duration = Duration::from_secs(crate::limits::SNAPSHOT_S + 30);
 /// How long a connection may take to open.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The pause after every node was tried in vain.

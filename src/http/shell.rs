@@ -46,6 +46,9 @@ pub const MESTO_MIN_INDEX: HeaderName = HeaderName::from_static("mesto-min-index
 /// The id that follows a request through logs and forwards.
 pub const X_REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
+/// These wait until a snapshot is built. To ask again would not help: that asks for a newer one.
+const SNAPSHOT_PATHS: [&str; 2] = ["/api/v1/cluster/snapshot", "/admin/cluster/snapshot"];
+
 /// The index that an answer reflects, left by a handler for the shell.
 #[derive(Debug, Clone, Copy)]
 pub struct AnswerIndex(pub u64);
@@ -202,7 +205,10 @@ pub(crate) fn is_read(method: &Method) -> bool {
 
 /// Runs the handler within its time, and catches its panic.
 async fn run(app: &App, request: Request, next: Next) -> Response<Body> {
-    let limit = Duration::from_millis(app.service.limits().request_ms);
+    let mut limit = Duration::from_millis(app.service.limits().request_ms);
+    if SNAPSHOT_PATHS.contains(&request.uri().path()) {
+        limit += Duration::from_secs(limits::SNAPSHOT_S);
+    }
     let guarded = AssertUnwindSafe(next.run(request)).catch_unwind();
     match tokio::time::timeout(limit, guarded).await {
         Ok(Ok(response)) => response,

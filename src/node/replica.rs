@@ -18,6 +18,9 @@ use crate::replica::{
     ReadError, Replica, Viewed,
 };
 
+// Whoever asks for a snapshot waits for as long as consensus does.
+const _: () = assert!(crate::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_TIMEOUT.as_secs());
+
 /// A replica that is one of many.
 #[derive(Clone)]
 pub struct ClusterReplica {

@@ -36,7 +36,7 @@ const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(50);
 /// How often a learner that has the log is asked how far it has applied it.
 const APPLIED_INTERVAL: Duration = Duration::from_millis(100);
 /// How long a snapshot that was asked for may take.
-const SNAPSHOT_TIMEOUT: Duration = Duration::from_secs(120);
+pub const SNAPSHOT_TIMEOUT: Duration = Duration::from_secs(600);
 /// How long it is waited for before it is asked for again.
 const SNAPSHOT_WISH_INTERVAL: Duration = Duration::from_secs(1);
 /// How often the file of a snapshot is looked for, when newer ones take its place.
