@@ -37,6 +37,8 @@ const PEOPLE: usize = 200;
 const EVERY: Duration = Duration::from_millis(5);
 /// How long bookings are watched while nothing else happens: long enough for nodes to store their state a few times.
 const CALM: Duration = Duration::from_secs(30);
+/// How long nodes may take to open their stores: longer than tests wait for anything.
+const OPENING: Duration = Duration::from_secs(300);
 const DAYS: usize = 360;
 /// Tokens live as long as any run.
 const CONFIG: &str = "[sign_in]\naccess_token_ttl_s = 86400";
@@ -239,6 +241,11 @@ async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) 
     let stopped = Instant::now();
     for id in MEMBERS {
         cluster.spawn(id);
+    }
+    for id in MEMBERS {
+        while cluster.view(id).await.is_none() && stopped.elapsed() < OPENING {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
     }
     cluster.ready().await;
     let restarted = stopped.elapsed();
