@@ -16,7 +16,8 @@ pub struct Stamp {
 /// `apply` must be a pure function of the state behind `transaction`, of `stamp` and of `command`: no clock, no
 /// randomness, no configuration, no iteration in an order that differs between runs. Two replicas that applied the same
 /// log then have the same bytes, and the state's digest proves it. What it refuses, it refuses in its reply; a panic
-/// stops the node, which is better than letting replicas drift apart.
+/// stops the node, which is better than letting replicas drift apart. Where the transaction has failed, it may unwind with
+/// that error, which stops the node without a panic.
 pub trait App: Send + Sync + 'static {
     /// The number of everything that `apply` reads, writes and decides by. Another number is another application: nodes whose
     /// numbers differ would drift apart, so they refuse each other, and a disk is refused by whoever has another one than

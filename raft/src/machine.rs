@@ -22,7 +22,9 @@ use std::sync::atomic::AtomicU64;
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use mesto_storage::snapshot::SnapshotRestore;
-use mesto_storage::{Applied, MAX_APPLIED_RECORD_BYTES, SnapshotFiles, State, Transaction};
+use mesto_storage::{
+    Applied, MAX_APPLIED_RECORD_BYTES, SnapshotFiles, State, StorageError, Transaction,
+};
 use openraft::storage::{ApplyResponder, EntryResponder, RaftStateMachine};
 use openraft::{EntryPayload, OptionalSend};
 use parking_lot::Mutex;
@@ -213,7 +215,10 @@ impl Machine {
     ) -> Result<(), io::Error> {
         // A panic must stop the node, and openraft does not look after the task that it would end.
         let decided = catch_unwind(AssertUnwindSafe(|| self.decide(entry, responder)));
-        decided.map_err(|_| io::Error::other("applying an entry panicked"))?;
+        decided.map_err(|unwound| match unwound.downcast::<StorageError>() {
+            Ok(error) => io::Error::other(*error),
+            Err(_) => io::Error::other("applying an entry panicked"),
+        })?;
         let group = self.group.get_mut();
         if group.answers.len() >= MAX_GROUP_ENTRIES || group.command_bytes >= MAX_GROUP_BYTES {
             self.commit_group().await?;

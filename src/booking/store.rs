@@ -1,7 +1,7 @@
 //! What the domain needs of a store: ordered keys and values, read and written.
 //!
 //! Both traits are infallible. A real store can fail to read, but nothing sensible can be decided
-//! then: its adapter remembers the failure, answers with nothing, and refuses to commit.
+//! then: its adapter ends the decision there, and nothing of it is committed.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;

@@ -1,7 +1,7 @@
 //! The store as the domain sees it, over the store as it is.
 //!
 //! The domain's store cannot fail; a real one can. A transaction latches a failure and refuses to commit after it, so
-//! nothing that was decided on a failed read ever becomes state. A reader is stopped where it meets one.
+//! nothing that was decided on a failed read ever becomes state. Whoever meets one, deciding or reading, is stopped there.
 
 use std::panic::resume_unwind;
 
@@ -38,13 +38,20 @@ fn order(order: Order) -> mesto_storage::Order {
 /// A transaction latches its own failures.
 struct Writing<'a>(&'a mut Transaction);
 
+impl Writing<'_> {
+    /// After a failure a transaction reads nothing. The domain would take that for a state that cannot be, and panic.
+    fn sound<T>(&self, read: T) -> T {
+        whole(self.0.error().map_or(Ok(read), Err))
+    }
+}
+
 impl Store for Writing<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        self.0.get(key)
+        self.sound(self.0.get(key))
     }
 
     fn scan(&self, from: &[u8], to: &[u8], by: Order, limit: usize) -> Vec<Pair> {
-        self.0.scan(from, to, order(by), limit)
+        self.sound(self.0.scan(from, to, order(by), limit))
     }
 }
 

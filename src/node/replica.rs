@@ -352,6 +352,20 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
+    async fn a_decision_goes_no_further_once_its_transaction_has_failed() {
+        let (replica, _) = alone().await;
+        let mut transaction = replica.node.state().transaction();
+        transaction.put(b"a key", vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
+        let stamp = mesto_raft::Stamp {
+            index: 9,
+            now_ms: 0,
+        };
+        let apply = || mesto_raft::App::apply(&BookingApp, &mut transaction, stamp, &[]);
+        let unwound = catch_unwind(AssertUnwindSafe(apply));
+        assert!(unwound.is_err_and(|why| why.is::<StorageError>()));
+    }
+
+    #[tokio::test(start_paused = true)]
     async fn a_reader_that_panics_on_a_sound_disk_is_a_defect_of_its_own() {
         let (replica, _) = alone().await;
         let view = || replica.view(&mut |_, _| panic!("of the reader's"));
