@@ -137,10 +137,10 @@ impl SledEngine {
     }
 
     fn set(&self, tree: Tree, key: &[u8], value: Option<Vec<u8>>) -> sled::Result<()> {
-        match value {
+        guarded(|| match value {
             Some(value) => self.tree(tree).insert(key, value).map(drop),
             None => self.tree(tree).remove(key).map(drop),
-        }
+        })
     }
 
     fn end_batch(&self, tree: u8) -> sled::Result<()> {
@@ -197,10 +197,8 @@ impl SledEngine {
 impl Engine for SledEngine {
     fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
         self.healthy()?;
-        let found = self
-            .tree(tree)
-            .get(key)
-            .map_err(|error| reading(tree, key, error))?;
+        let found =
+            guarded(|| self.tree(tree).get(key)).map_err(|error| reading(tree, key, error))?;
         Ok(found.map(|value| value.to_vec()))
     }
 
@@ -221,14 +219,14 @@ impl Engine for SledEngine {
         } else {
             self.tree(tree).range(from..to)
         };
-        let own = |item: sled::Result<(sled::IVec, sled::IVec)>| match item {
-            Ok((key, value)) => Ok((key.to_vec(), value.to_vec())),
-            Err(error) => Err(reading(tree, from, error)),
+        let own = |item: sled::Result<(sled::IVec, sled::IVec)>| {
+            item.map(|(key, value)| (key.to_vec(), value.to_vec()))
         };
-        match order {
+        let found = guarded(|| match order {
             Order::Ascending => range.take(limit).map(own).collect(),
             Order::Descending => range.rev().take(limit).map(own).collect(),
-        }
+        });
+        found.map_err(|error| reading(tree, from, error))
     }
 
     fn insert(&self, tree: Tree, key: &[u8], value: Value) -> Result<(), StorageError> {
@@ -236,8 +234,8 @@ impl Engine for SledEngine {
         check_key(key)?;
         self.writes.fetch_add(1, Ordering::Relaxed);
         let _number = self.batches[tree.number()].lock();
-        match self.tree(tree).insert(key, value.into_bytes()) {
-            Ok(_previous) => Ok(()),
+        match self.set(tree, key, Some(value.into_bytes())) {
+            Ok(()) => Ok(()),
             Err(error) => Err(self.latch(&format!("insert into {}", tree.name()), error)),
         }
     }
@@ -346,6 +344,11 @@ fn remove_generating(path: &Path) -> Result<(), StorageError> {
     Ok(())
 }
 
+/// A call that may read a page. sled asserts that pages fit together, which those of a damaged file may not.
+fn guarded<T>(call: impl FnOnce() -> sled::Result<T>) -> sled::Result<T> {
+    catching(call).unwrap_or_else(|panic| Err(sled::Error::Io(std::io::Error::other(panic))))
+}
+
 fn reading(tree: Tree, key: &[u8], error: sled::Error) -> StorageError {
     failed(
         &format!("read {} at key {}", tree.name(), crate::hex(key)),
@@ -440,6 +443,42 @@ mod tests {
             assert_eq!(found(b"b"), Some(vec![2; 30]), "{written} written");
             assert_eq!(found(b"c"), None, "{written} written");
         }
+    }
+
+    /// What lies before sled's last checkpoint is not read when it opens, so damage there is met later.
+    #[test]
+    fn noise_in_a_page_is_an_error_for_whoever_meets_it() {
+        use std::os::unix::fs::FileExt as _;
+        let root = tempfile::tempdir().expect("a temporary directory");
+        let engine = open(root.path());
+        for key in 0..=255 {
+            engine
+                .insert(Tree::State, &[key], value(key))
+                .expect("an insert succeeds");
+        }
+        engine.flush().expect("a flush succeeds");
+        drop(engine);
+        let engine = open(root.path());
+        let file = fs::File::options().write(true).open(root.path().join("db"));
+        let file = file.expect("the file is there");
+        let bytes = file.metadata().expect("it has a length").len().min(1 << 20);
+        for noise in 0..=255 {
+            let noise = vec![noise; usize::try_from(bytes).expect("it is short")];
+            file.write_all_at(&noise, 0).expect("it is written");
+            assert!(engine.get(Tree::State, &[100]).is_err());
+            assert!(
+                engine
+                    .scan(Tree::State, &[100], &[], Order::Ascending, 9)
+                    .is_err()
+            );
+        }
+        assert!(engine.insert(Tree::State, &[100], value(1)).is_err());
+    }
+
+    #[test]
+    fn a_panic_of_the_database_is_told_as_an_error() {
+        let error = guarded::<()>(|| panic!("a broken tree")).expect_err("it is caught");
+        assert!(failed("read", error).to_string().contains("a broken tree"));
     }
 
     /// Only a lock that is held a moment longer is waited for.
