@@ -136,6 +136,11 @@ impl Collector for NodeMetrics {
             state.carried_layers,
         )?;
         counter(
+            "mesto_state_scrubs",
+            "Passes that have read all tables of the state and found them sound",
+            state.scrubs,
+        )?;
+        counter(
             "mesto_state_carried_pairs",
             "Pairs of the state carried to the store",
             state.carried_pairs,

@@ -17,7 +17,7 @@ use parking_lot::{Mutex, RwLock};
 use crate::engine::check_key;
 use crate::journal::Journal;
 use crate::sled_engine::SledEngine;
-use crate::{Batch, Engine, EngineStats, Order, Pair, StorageError, Tree, Value, sync_repair};
+use crate::{Engine, EngineStats, Order, Pair, StorageError, Tree, Value, sync_repair};
 
 const STATE: &str = "state";
 const JOURNAL: &str = "journal";
@@ -100,14 +100,13 @@ impl DiskEngine {
     fn write_journal(
         &self,
         tree: Tree,
-        writes: &[(Vec<u8>, Option<Value>)],
+        key: &[u8],
+        value: Option<Value>,
     ) -> Result<(), StorageError> {
         self.healthy()?;
-        for (key, _) in writes {
-            check_key(key)?;
-        }
+        check_key(key)?;
         self.writes.fetch_add(1, Ordering::Relaxed);
-        self.latched(self.journal.write(tree, writes))
+        self.latched(self.journal.write(tree, &[(key.to_vec(), value)]))
     }
 
     /// Counts the write once it has taken effect: a flush between the two must not take it for
@@ -149,16 +148,16 @@ impl Engine for DiskEngine {
 
     fn insert(&self, tree: Tree, key: &[u8], value: Value) -> Result<(), StorageError> {
         if tree != Tree::State {
-            return self.write_journal(tree, &[(key.to_vec(), Some(value))]);
+            return self.write_journal(tree, key, Some(value));
         }
         self.write_state(|state| state.insert(tree, key, value))
     }
 
-    fn write(&self, tree: Tree, batch: Batch) -> Result<(), StorageError> {
+    fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
         if tree != Tree::State {
-            return self.write_journal(tree, &batch.writes);
+            return self.write_journal(tree, key, None);
         }
-        self.write_state(|state| state.write(tree, batch))
+        self.write_state(|state| state.remove(tree, key))
     }
 
     fn flush(&self) -> Result<(), StorageError> {

@@ -8,7 +8,7 @@
 //! - **Two orders.** Writes of `Log` and `Meta` become durable in the order in which they were
 //!   made, and so do those of `State`: after a power cut the engine holds what was flushed plus
 //!   *some prefix* of the rest of each. Between the two nothing is promised but by a flush.
-//! - **Batches are atomic**, also across a power cut.
+//! - **One write is atomic**, also across a power cut. Nothing ties several together.
 //! - **A failed write or flush is final.** The engine latches it and refuses every later call.
 
 use crate::StorageError;
@@ -100,51 +100,6 @@ pub enum Order {
 /// A key and its value.
 pub type Pair = (Vec<u8>, Vec<u8>);
 
-/// Puts and deletes of one tree that take effect together or not at all. A later entry for the
-/// same key replaces an earlier one.
-#[derive(Default, Clone)]
-pub struct Batch {
-    pub(crate) writes: Vec<(Vec<u8>, Option<Value>)>,
-}
-
-impl Batch {
-    /// An empty batch with room for `count` writes.
-    #[must_use]
-    pub fn with_capacity(count: usize) -> Batch {
-        Batch {
-            writes: Vec::with_capacity(count),
-        }
-    }
-
-    /// Sets `key` to `value`.
-    pub fn put(&mut self, key: impl Into<Vec<u8>>, value: Value) {
-        self.writes.push((key.into(), Some(value)));
-    }
-
-    /// Removes `key`, if it is there.
-    pub fn delete(&mut self, key: impl Into<Vec<u8>>) {
-        self.writes.push((key.into(), None));
-    }
-
-    /// The number of writes.
-    #[must_use]
-    pub fn len(&self) -> usize {
-        self.writes.len()
-    }
-
-    /// Whether there is nothing to write.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.writes.is_empty()
-    }
-}
-
-impl std::fmt::Debug for Batch {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Batch({} writes)", self.writes.len())
-    }
-}
-
 /// What an engine has done so far; for metrics.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct EngineStats {
@@ -152,7 +107,7 @@ pub struct EngineStats {
     pub flushes: u64,
     /// Syncs that reached the disk (Linux: calls of `fdatasync` in this process).
     pub syncs: u64,
-    /// Inserts plus batches.
+    /// Inserts plus removals.
     pub writes: u64,
     /// Bytes of the database's files.
     pub bytes_on_disk: u64,
@@ -191,18 +146,7 @@ pub trait Engine: Send + Sync + 'static {
     ///
     /// # Errors
     /// `Io`, `Corruption` or `Poisoned`; any of them is final.
-    fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
-        let mut batch = Batch::with_capacity(1);
-        batch.delete(key);
-        self.write(tree, batch)
-    }
-
-    /// Applies a batch atomically, also across a power cut. A reader that takes no lock of its
-    /// own may see a part of it meanwhile.
-    ///
-    /// # Errors
-    /// `Io`, `Corruption` or `Poisoned`; any of them is final.
-    fn write(&self, tree: Tree, batch: Batch) -> Result<(), StorageError>;
+    fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError>;
 
     /// Everything written before the call is durable when this returns `Ok`.
     ///
@@ -301,10 +245,6 @@ impl<L: EngineLayer> Engine for L {
 
     fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
         EngineLayer::remove(self, tree, key)
-    }
-
-    fn write(&self, tree: Tree, batch: Batch) -> Result<(), StorageError> {
-        self.below().write(tree, batch)
     }
 
     fn flush(&self) -> Result<(), StorageError> {

@@ -10,16 +10,15 @@ use bytes::Bytes;
 
 use crate::frame::{frame, unframe};
 use crate::snapshot::{self, SnapshotReader};
-use crate::{Record, StorageError, Tree, journal, log, state, undo};
+use crate::{Record, StorageError, Tree, journal, log, state};
 
 /// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given. `Err` says which
 /// promise was broken.
 pub type Target = fn(&[u8]) -> Result<(), String>;
 
 /// Every decoder of this package, by name.
-pub const TARGETS: [(&str, Target); 7] = [
+pub const TARGETS: [(&str, Target); 6] = [
     ("log_chunk", log::fuzzing::chunk),
-    ("undo_record", undo_record),
     ("stored_fact", stored_fact),
     ("state_head", state::fuzzing::head),
     ("state_block", state::fuzzing::block),
@@ -33,18 +32,6 @@ pub fn examples(name: &str) -> Vec<Vec<u8>> {
     match name {
         "log_chunk" => {
             log::fuzzing::examples(&[record(7, 0), record(8, 40), record(9, 9_000), record(10, 3)])
-        }
-        "undo_record" => {
-            let before = vec![
-                (b"key".to_vec(), Some(b"value".to_vec())),
-                (b"other".to_vec(), None),
-                (b"long".to_vec(), Some(vec![7; 7_000])),
-            ];
-            let pieces = undo::encode(2, 9, &before).unwrap_or_default();
-            pieces
-                .into_iter()
-                .map(|(key, value)| [&key[..], &value.into_bytes()].concat())
-                .collect()
         }
         "stored_fact" => frame(b"fact", b"content")
             .map(|value| vec![value.into_bytes()])
@@ -62,30 +49,6 @@ fn record(index: u64, length: usize) -> Record {
         index,
         bytes: Bytes::from(vec![0x5a; length]),
     }
-}
-
-/// The key is the first three bytes, as it is stored; the rest is a piece.
-fn undo_record(bytes: &[u8]) -> Result<(), String> {
-    let Some((key, value)) = bytes.split_first_chunk::<3>() else {
-        return Ok(());
-    };
-    for value in [value.to_vec(), undo::resealed(key, value)] {
-        let Ok(before) = undo::decode(&[(key.to_vec(), value)]) else {
-            continue;
-        };
-        if before.is_empty() {
-            continue;
-        }
-        let again = undo::encode(key[0], 1, &before).map_err(|error| error.to_string())?;
-        let mut pieces: Vec<_> = again
-            .into_iter()
-            .map(|(key, value)| (key.to_vec(), value.into_bytes()))
-            .collect();
-        pieces.reverse();
-        let decoded = undo::decode(&pieces).map_err(|error| error.to_string())?;
-        same(&before, &decoded)?;
-    }
-    Ok(())
 }
 
 fn stored_fact(bytes: &[u8]) -> Result<(), String> {

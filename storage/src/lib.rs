@@ -13,7 +13,7 @@
 //!    its change durable. A failed flush is final: everything after it is refused, nothing is
 //!    tried again, because after a failed sync nobody knows what the disk holds.
 //! 2. **What was not acknowledged is there as a prefix.** Writes of the log and its facts become
-//!    durable in the order in which they were made, batches whole; so do those of the state,
+//!    durable in the order in which they were made, each whole; so do those of the state,
 //!    which is carried to the disk in the background, after the log records that it contains are
 //!    durable ([`Log::when_durable`]), and so can never outrun the log. The log in turn keeps
 //!    whatever the state on the disk lacks ([`State::persist_to`]).
@@ -61,13 +61,11 @@ mod sled_engine;
 pub mod snapshot;
 mod state;
 pub mod sync_repair;
-mod undo;
 mod verify;
 
 pub use data_dir::{DataDir, DataDirOptions};
 pub use engine::{
-    Batch, Engine, EngineLayer, EngineStats, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Pair, Tree,
-    Value,
+    Engine, EngineLayer, EngineStats, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Pair, Tree, Value,
 };
 pub use error::StorageError;
 pub use log::{

@@ -3,7 +3,7 @@
 //! It keeps the live content and, for log and facts and for the state, a journal of how to undo
 //! each write since the last flush. A power cut undoes a random suffix of each, which is exactly
 //! what the contract of [`Engine`] allows: what was flushed stays, of the rest a prefix of either
-//! order, batches whole. Nothing here has a thread, a clock or randomness of its own: equal calls
+//! order. Nothing here has a thread, a clock or randomness of its own: equal calls
 //! and seeds give equal content.
 //!
 //! A cut or crash also kills every handle given out before it: a "dead" node that still holds
@@ -22,8 +22,9 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 
+use crate::engine::check_key;
 use crate::snapshot::{SnapshotFiles, SnapshotReader, SnapshotWriter, check_name};
-use crate::{Batch, Engine, EngineStats, MAX_KEY_BYTES, Order, Pair, StorageError, Tree, Value};
+use crate::{Engine, EngineStats, Order, Pair, StorageError, Tree, Value};
 
 /// A disk in memory. Clones share it.
 #[derive(Clone, Default)]
@@ -34,7 +35,7 @@ pub struct MemoryDisk {
 /// What the disk has done so far; also what a fault's position is counted in.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct DiskCounts {
-    /// Inserts and batches that took effect.
+    /// Inserts and removals that took effect.
     pub writes: u64,
     /// Flushes that made something durable.
     pub flushes: u64,
@@ -79,9 +80,9 @@ impl TailLoss {
 #[derive(Default)]
 struct Disk {
     trees: [BTreeMap<Vec<u8>, Vec<u8>>; 3],
-    /// One entry per insert or batch since the last flush: the values that it replaced. First of
+    /// One entry per insert or removal since the last flush: the value that it replaced. First of
     /// the log and the facts, then of the state.
-    journals: [Vec<Vec<Undo>>; 2],
+    journals: [Vec<Undo>; 2],
     files: BTreeMap<String, Arc<Vec<u8>>>,
     /// Handles of an earlier life are dead.
     life: u64,
@@ -239,8 +240,7 @@ impl Disk {
             lost: unflushed - keep,
             lost_pairs: 0,
         };
-        let gone = journal.drain(keep..).rev();
-        for undo in gone.flat_map(|undos| undos.into_iter().rev()) {
+        for undo in journal.drain(keep..).rev() {
             loss.lost_pairs += usize::from(undo.previous.is_none());
             self.restore(undo);
         }
@@ -289,29 +289,16 @@ impl Disk {
         }
     }
 
-    fn write(&mut self, tree: Tree, batch: Batch) -> Result<(), StorageError> {
-        for (key, _) in &batch.writes {
-            if key.len() > MAX_KEY_BYTES {
-                let bytes = key.len();
-                return Err(StorageError::TooLarge {
-                    what: "key",
-                    bytes,
-                    limit_bytes: MAX_KEY_BYTES,
-                });
-            }
-        }
+    fn write(&mut self, tree: Tree, key: &[u8], value: Option<Value>) -> Result<(), StorageError> {
+        check_key(key)?;
         if self.full {
             return Err(self.fail("write to the memory disk", io::ErrorKind::StorageFull));
         }
         if due(&mut self.fail_write_after) {
             return Err(self.fail("write to the memory disk", io::ErrorKind::Other));
         }
-        let undos = batch
-            .writes
-            .into_iter()
-            .map(|(key, value)| self.change(tree, key, value))
-            .collect();
-        self.journals[order_of(tree)].push(undos);
+        let undo = self.change(tree, key.to_vec(), value);
+        self.journals[order_of(tree)].push(undo);
         self.counts.writes += 1;
         Ok(())
     }
@@ -404,13 +391,11 @@ impl Engine for Handle {
     }
 
     fn insert(&self, tree: Tree, key: &[u8], value: Value) -> Result<(), StorageError> {
-        let mut batch = Batch::with_capacity(1);
-        batch.put(key, value);
-        self.disk()?.write(tree, batch)
+        self.disk()?.write(tree, key, Some(value))
     }
 
-    fn write(&self, tree: Tree, batch: Batch) -> Result<(), StorageError> {
-        self.disk()?.write(tree, batch)
+    fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
+        self.disk()?.write(tree, key, None)
     }
 
     fn flush(&self) -> Result<(), StorageError> {

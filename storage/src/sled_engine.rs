@@ -6,14 +6,13 @@
 //! - a leftover `snap.*.generating` (the process was killed while sled wrote it) makes every
 //!   later open fail, though nothing needs the file: it is removed first;
 //! - values are bounded by [`Value`], so that no page grows into a blob file;
-//! - sled's own batches cost syncs and stop readers: `undo.rs` makes batches atomic instead;
+//! - sled's own batches cost syncs and stop readers: none is used;
 //! - flushes go one at a time, blocking; many at once deadlock inside sled;
 //! - the first failed write or flush is latched: after it nobody knows what the disk holds;
 //! - sled panics if a sync fails while it is dropped: it is let go of where that is caught.
 //!
 //! Not here: what the keys mean, and whether an empty database is a fresh one (`data_dir.rs`).
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
@@ -24,28 +23,23 @@ use parking_lot::{Mutex, RwLock};
 
 use crate::engine::check_key;
 use crate::panics::{LetGo, catching};
-use crate::{
-    Batch, Engine, EngineStats, Order, Pair, StorageError, Tree, Value, sync_repair, undo,
-};
+use crate::{Engine, EngineStats, Order, Pair, StorageError, Tree, Value, sync_repair};
 
 const FLUSH_EVERY_MS: u64 = 500;
 const LOCK_PATIENCE: Duration = Duration::from_secs(5);
 const LOCK_PAUSE: Duration = Duration::from_millis(5);
-const UNDO_TREE: &str = "undo";
 const PROBE_KEY: &[u8] = b"storage.probe";
 
 /// What is open of sled. The last of these that is dropped closes the database.
 struct Open {
     db: sled::Db,
     trees: [sled::Tree; 3],
-    undo: sled::Tree,
 }
 
 /// A sled database with the trees of [`Tree`].
 pub(crate) struct SledEngine {
     open: LetGo<Open>,
-    /// Held while a tree is written; the number of its last batch.
-    batches: [Mutex<u64>; 3],
+    one_write: Mutex<()>,
     one_flush: Mutex<()>,
     failure: RwLock<Option<StorageError>>,
     flushes: AtomicU64,
@@ -69,16 +63,14 @@ impl SledEngine {
             open(Tree::Meta.name())?,
             open(Tree::State.name())?,
         ];
-        let undo = open(UNDO_TREE)?;
         let engine = SledEngine {
-            open: LetGo::new(Open { db, trees, undo }),
-            batches: std::array::from_fn(|_| Mutex::new(rand::random())),
+            open: LetGo::new(Open { db, trees }),
+            one_write: Mutex::new(()),
             one_flush: Mutex::new(()),
             failure: RwLock::new(None),
             flushes: AtomicU64::new(0),
             writes: AtomicU64::new(0),
         };
-        engine.undo_unfinished()?;
         engine.prove_sync()?;
         Ok(engine)
     }
@@ -106,70 +98,16 @@ impl SledEngine {
         Ok(())
     }
 
-    /// Puts back what a batch replaced that a crash cut off.
-    fn undo_unfinished(&self) -> Result<(), StorageError> {
-        for tree in Tree::ALL {
-            let number = tree_number(tree);
-            let pieces: Result<Vec<Pair>, sled::Error> = self
-                .open
-                .undo
-                .scan_prefix([number])
-                .map(|item| item.map(|(key, value)| (key.to_vec(), value.to_vec())))
-                .collect();
-            let pieces = pieces.map_err(|error| failed("read the undo records", error))?;
-            let before = undo::decode(&pieces)?;
-            if before.is_empty() {
-                continue;
-            }
-            tracing::warn!(
-                tree = tree.name(),
-                keys = before.len(),
-                "undoing an unfinished batch"
-            );
-            for (key, value) in before {
-                self.set(tree, &key, value)
-                    .map_err(|error| failed("undo an unfinished batch", error))?;
-            }
-            self.end_batch(number)
-                .map_err(|error| failed("undo an unfinished batch", error))?;
-        }
-        Ok(())
-    }
-
-    fn set(&self, tree: Tree, key: &[u8], value: Option<Vec<u8>>) -> sled::Result<()> {
-        guarded(|| match value {
-            Some(value) => self.tree(tree).insert(key, value).map(drop),
+    fn set(&self, tree: Tree, key: &[u8], value: Option<Value>) -> Result<(), StorageError> {
+        check_key(key)?;
+        let _one = self.one_write.lock();
+        self.healthy()?;
+        self.writes.fetch_add(1, Ordering::Relaxed);
+        let written = guarded(|| match value {
+            Some(value) => self.tree(tree).insert(key, value.into_bytes()).map(drop),
             None => self.tree(tree).remove(key).map(drop),
-        })
-    }
-
-    fn end_batch(&self, tree: u8) -> sled::Result<()> {
-        let end = undo::key(tree, 0);
-        self.open.undo.insert(end, Vec::new()).map(drop)
-    }
-
-    /// Several writes that take effect together; see `undo.rs`.
-    fn write_batch(
-        &self,
-        tree: Tree,
-        number: u64,
-        writes: BTreeMap<Vec<u8>, Option<Value>>,
-    ) -> Result<(), StorageError> {
-        let doing = |error| self.latch(&format!("write a batch to {}", tree.name()), error);
-        let mut before = Vec::with_capacity(writes.len());
-        for key in writes.keys() {
-            let value = self.tree(tree).get(key).map_err(doing)?;
-            before.push((key.clone(), value.map(|value| value.to_vec())));
-        }
-        for (key, piece) in undo::encode(tree_number(tree), number, &before)? {
-            let piece = piece.into_bytes();
-            self.open.undo.insert(key, piece).map_err(doing)?;
-        }
-        for (key, value) in writes {
-            self.set(tree, &key, value.map(Value::into_bytes))
-                .map_err(doing)?;
-        }
-        self.end_batch(tree_number(tree)).map_err(doing)
+        });
+        written.map_err(|error| self.latch(&format!("write to {}", tree.name()), error))
     }
 
     fn tree(&self, tree: Tree) -> &sled::Tree {
@@ -230,35 +168,11 @@ impl Engine for SledEngine {
     }
 
     fn insert(&self, tree: Tree, key: &[u8], value: Value) -> Result<(), StorageError> {
-        self.healthy()?;
-        check_key(key)?;
-        self.writes.fetch_add(1, Ordering::Relaxed);
-        let _number = self.batches[tree.number()].lock();
-        match self.set(tree, key, Some(value.into_bytes())) {
-            Ok(()) => Ok(()),
-            Err(error) => Err(self.latch(&format!("insert into {}", tree.name()), error)),
-        }
+        self.set(tree, key, Some(value))
     }
 
-    fn write(&self, tree: Tree, mut batch: Batch) -> Result<(), StorageError> {
-        self.healthy()?;
-        for (key, _) in &batch.writes {
-            check_key(key)?;
-        }
-        self.writes.fetch_add(1, Ordering::Relaxed);
-        let mut number = self.batches[tree.number()].lock();
-        if let [(key, value)] = batch.writes.as_mut_slice() {
-            // One key is atomic by itself.
-            let value = value.take().map(Value::into_bytes);
-            return self
-                .set(tree, key, value)
-                .map_err(|error| self.latch(&format!("write to {}", tree.name()), error));
-        }
-        if batch.is_empty() {
-            return Ok(());
-        }
-        *number = number.wrapping_add(1);
-        self.write_batch(tree, *number, batch.writes.into_iter().collect())
+    fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
+        self.set(tree, key, None)
     }
 
     fn flush(&self) -> Result<(), StorageError> {
@@ -318,10 +232,6 @@ fn open_database(path: &Path, cache_bytes: u64) -> Result<sled::Db, StorageError
             }
         }
     }
-}
-
-fn tree_number(tree: Tree) -> u8 {
-    u8::try_from(tree.number()).expect("there are three trees")
 }
 
 /// Removes what a kill during sled's own checkpoint left behind.
@@ -395,56 +305,6 @@ mod tests {
         assert_eq!(left, names[..3]);
     }
 
-    /// Whatever part of a batch was written when the process died, the old values come back,
-    /// and once the end is there none does.
-    #[test]
-    fn an_unfinished_batch_is_undone() {
-        let root = tempfile::tempdir().expect("a temporary directory");
-        let path = root.path().join("db");
-        for written in 0..4 {
-            let engine = open(&path);
-            let keys: [&[u8]; 3] = [b"a", b"b", b"c"];
-            engine
-                .insert(Tree::State, b"a", value(1))
-                .expect("an insert succeeds");
-            engine
-                .insert(Tree::State, b"b", value(2))
-                .expect("an insert succeeds");
-            engine
-                .remove(Tree::State, b"c")
-                .expect("a removal succeeds");
-            let before: Vec<undo::Before> = keys
-                .iter()
-                .map(|key| {
-                    (
-                        key.to_vec(),
-                        engine.get(Tree::State, key).expect("a read succeeds"),
-                    )
-                })
-                .collect();
-            for (key, piece) in undo::encode(2, 9, &before).expect("a small batch") {
-                engine
-                    .open
-                    .undo
-                    .insert(key, piece.into_bytes())
-                    .expect("an insert succeeds");
-            }
-            let after = [None, Some(vec![7]), Some(vec![8])];
-            for (key, value) in keys.iter().zip(after).take(written) {
-                engine
-                    .set(Tree::State, key, value)
-                    .expect("a write succeeds");
-            }
-            engine.flush().expect("a flush succeeds");
-            drop(engine);
-            let engine = open(&path);
-            let found = |key| engine.get(Tree::State, key).expect("a read succeeds");
-            assert_eq!(found(b"a"), Some(vec![1; 30]), "{written} written");
-            assert_eq!(found(b"b"), Some(vec![2; 30]), "{written} written");
-            assert_eq!(found(b"c"), None, "{written} written");
-        }
-    }
-
     /// What lies before sled's last checkpoint is not read when it opens, so damage there is met later.
     #[test]
     fn noise_in_a_page_is_an_error_for_whoever_meets_it() {
@@ -490,29 +350,5 @@ mod tests {
         let opened = SledEngine::open(root.path(), 1024 * 1024);
         assert!(matches!(opened, Err(StorageError::Io { .. })));
         assert!(began.elapsed() < LOCK_PATIENCE);
-    }
-
-    #[test]
-    fn a_finished_batch_stays() {
-        let root = tempfile::tempdir().expect("a temporary directory");
-        let path = root.path().join("db");
-        let engine = open(&path);
-        engine
-            .insert(Tree::State, b"a", value(1))
-            .expect("an insert succeeds");
-        let mut batch = Batch::default();
-        batch.delete(b"a");
-        batch.put(b"b", value(3));
-        batch.put(b"b", value(4));
-        engine
-            .write(Tree::State, batch)
-            .expect("a batch is written");
-        engine
-            .write(Tree::State, Batch::default())
-            .expect("an empty one is fine");
-        drop(engine);
-        let engine = open(&path);
-        assert_eq!(engine.get(Tree::State, b"a").ok(), Some(None));
-        assert_eq!(engine.get(Tree::State, b"b").ok(), Some(Some(vec![4; 30])));
     }
 }

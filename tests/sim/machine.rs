@@ -217,6 +217,7 @@ impl Machine {
                 portion_pairs: tuning.portion_pairs,
                 mark: Some(mesto::booking::mark),
                 planted_bug_image_without: bug.and_then(Bug::left_out),
+                ..StateOptions::default()
             },
             transport: Arc::new(Wire {
                 from: self.id,

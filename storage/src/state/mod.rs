@@ -48,6 +48,7 @@ mod key;
 mod layer;
 mod marks;
 mod merge;
+mod scrubber;
 mod stored;
 mod tables;
 mod transaction;
@@ -55,6 +56,7 @@ mod writer;
 
 use std::cell::OnceCell;
 use std::sync::{Arc, Weak};
+use std::time::Duration;
 
 use parking_lot::{Condvar, Mutex, RwLock};
 
@@ -109,6 +111,8 @@ pub struct StateOptions {
     pub cache_bytes: usize,
     /// Pairs that the writer handles in one step.
     pub portion_pairs: usize,
+    /// How long [`StateWriter::run`] waits after it has read all tables for damage, until it does so again.
+    pub scrub_interval: Duration,
     /// Which keys belong together, for [`View::changed_at`], if anybody is to ask that.
     pub mark: Option<Mark>,
     /// Images leave out the keys that begin with this byte. It exists so that a simulation can show that it would notice;
@@ -128,6 +132,7 @@ impl Default for StateOptions {
             max_layer_bytes: 8 * 1024 * 1024,
             cache_bytes: 48 * 1024 * 1024,
             portion_pairs: 256,
+            scrub_interval: Duration::from_hours(24),
             mark: None,
             planted_bug_image_without: None,
         }
@@ -151,6 +156,8 @@ pub struct StateStats {
     pub carried_pairs: u64,
     /// Microseconds that the writer has worked.
     pub carry_us: u64,
+    /// How often all tables were read and found sound.
+    pub scrubs: u64,
     /// Whether a failure has ended the writer.
     pub failed: bool,
 }

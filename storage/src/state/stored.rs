@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::head::{Head, StoredHead};
 use super::merge::Range;
-use super::tables::{Shelf, Tables};
+use super::tables::{Scrub, Shelf, Tables};
 use super::{Applied, Digest};
 use crate::{Engine, StorageError};
 
@@ -71,7 +71,8 @@ pub(crate) fn recompute(
     } = open(engine, 0)?;
     let stored = head.unwrap_or_default();
     let (mut digest, mut pairs) = (Digest::EMPTY, 0);
-    tables.check(&shelf)?;
+    let mut scrub = Scrub::of(&tables);
+    while scrub.step(&shelf)? {}
     tables.visit(&shelf, Vec::new(), Range::upwards(&[]), |key, value| {
         digest.add(key, value);
         visit(key, value);

@@ -16,6 +16,7 @@ use parking_lot::Mutex;
 
 use super::head::StoredHead;
 use super::layer::Frozen;
+use super::scrubber::Scrubber;
 use super::tables::{Carry, Partition, Tables};
 use super::{Inner, StateStats};
 use crate::{Done, Log, StorageError};
@@ -70,6 +71,7 @@ pub(super) struct Counts {
     layers: AtomicU64,
     pairs: AtomicU64,
     busy_us: AtomicU64,
+    pub(super) scrubs: AtomicU64,
 }
 
 impl Inner {
@@ -124,6 +126,7 @@ impl Inner {
             carried_layers: self.counts.layers.load(Ordering::Relaxed),
             carried_pairs: self.counts.pairs.load(Ordering::Relaxed),
             carry_us: self.counts.busy_us.load(Ordering::Relaxed),
+            scrubs: self.counts.scrubs.load(Ordering::Relaxed),
             failed: live.failed.is_some(),
         }
     }
@@ -160,8 +163,10 @@ impl StateWriter {
     }
 
     /// Works until every handle of the state is gone or a write failed; what is not carried then
-    /// comes back from the log. Blocks: give it a thread of its own.
+    /// comes back from the log. While it is idle it scrubs the tables, and damage ends the state.
+    /// Blocks: give it a thread of its own.
     pub fn run(mut self) {
+        let mut scrubber = Scrubber::new();
         loop {
             let began = Instant::now();
             let worked = self.step();
@@ -176,13 +181,21 @@ impl StateWriter {
                 continue;
             }
             let mut waiting = self.inner.waiting.lock();
-            while !waiting.work {
-                if waiting.closed {
-                    return;
-                }
-                self.inner.work.wait(&mut waiting);
+            let is_idle = |waiting: &mut Waiting| !waiting.work && !waiting.closed;
+            self.inner
+                .work
+                .wait_while_until(&mut waiting, is_idle, scrubber.due);
+            if std::mem::take(&mut waiting.work) {
+                continue;
             }
-            waiting.work = false;
+            if waiting.closed {
+                return;
+            }
+            drop(waiting);
+            if let Err(error) = scrubber.step(&self.inner) {
+                tracing::error!(%error, "a scrub could not read the state");
+                self.inner.fail(&error);
+            }
         }
     }
 

@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use mesto_storage::{
-    Batch, Engine, Log, LogOptions, MemoryDisk, Order, State, StateOptions, StorageError, Tree,
-    Value,
+    Engine, Log, LogOptions, MemoryDisk, Order, State, StateOptions, StorageError, Tree, Value,
 };
 use proptest::prelude::{
     Just, ProptestConfig, Strategy, any, prop, prop_assert_eq, prop_oneof, proptest,
@@ -89,11 +88,7 @@ fn every_missing_chunk_in_the_middle_is_noticed() {
     let last = keys.len() - 1;
     for key in &keys[..last] {
         let disk = filled();
-        let mut batch = Batch::default();
-        batch.delete(key.clone());
-        disk.engine()
-            .write(Tree::Log, batch)
-            .expect("a batch is written");
+        disk.engine().remove(Tree::Log, key).expect("it is removed");
         let outcome = open_log(&disk).map(|log| log.last().map(|record| record.index));
         let torn_tail = matches!(outcome, Ok(Some(29)));
         let noticed = matches!(outcome, Err(StorageError::Corruption { .. }));
@@ -145,12 +140,16 @@ fn whole_records_under_the_key_of_a_fragment_are_noticed() {
     let mut fragment = key.clone();
     fragment[9] = 1;
     seal(&fragment, &mut value);
-    let mut batch = Batch::default();
-    batch.delete(key);
-    batch.put(fragment, Value::try_from(value).expect("as long as before"));
     disk.engine()
-        .write(Tree::Log, batch)
-        .expect("a batch is written");
+        .remove(Tree::Log, &key)
+        .expect("it is removed");
+    disk.engine()
+        .insert(
+            Tree::Log,
+            &fragment,
+            Value::try_from(value).expect("as long as before"),
+        )
+        .expect("it is written");
     let Err(error) = open_log(&disk) else {
         panic!("it went unnoticed")
     };
@@ -172,8 +171,9 @@ fn fragments(parts: &[(u64, u16, u32, usize)]) -> Result<Vec<usize>, StorageErro
     log.append(vec![record(1, vec![])], ignore());
     settle(&mut writer);
     drop((log, writer));
-    let mut batch = Batch::default();
-    batch.delete(pairs(&disk, Tree::Log)[0].0.clone());
+    disk.engine()
+        .remove(Tree::Log, &pairs(&disk, Tree::Log)[0].0)
+        .expect("it is removed");
     for (index, number, total, part) in parts {
         let key = [&index.to_be_bytes()[..], &number.to_be_bytes()].concat();
         let mut value = [
@@ -183,9 +183,10 @@ fn fragments(parts: &[(u64, u16, u32, usize)]) -> Result<Vec<usize>, StorageErro
         ]
         .concat();
         seal(&key, &mut value);
-        batch.put(key, Value::try_from(value)?);
+        disk.engine()
+            .insert(Tree::Log, &key, Value::try_from(value)?)
+            .expect("it is written");
     }
-    disk.engine().write(Tree::Log, batch)?;
     let records = open_log(&disk)?.read(0, 9, usize::MAX)?;
     Ok(records.iter().map(|record| record.bytes.len()).collect())
 }
@@ -229,11 +230,9 @@ fn a_lost_beginning_is_noticed() {
         log.append(vec![record(index, vec![])], ignore());
         settle(&mut writer);
     }
-    let mut batch = Batch::default();
-    batch.delete(pairs(&disk, Tree::Log)[0].0.clone());
     disk.engine()
-        .write(Tree::Log, batch)
-        .expect("a batch is written");
+        .remove(Tree::Log, &pairs(&disk, Tree::Log)[0].0)
+        .expect("it is removed");
     assert!(matches!(
         open_log(&disk),
         Err(StorageError::Corruption { .. })
@@ -257,11 +256,9 @@ fn a_damaged_or_lost_head_of_the_state_is_noticed() {
             "bit {bit}"
         );
     }
-    let mut batch = Batch::default();
-    batch.delete(head.0);
     disk.engine()
-        .write(Tree::State, batch)
-        .expect("a batch is written");
+        .remove(Tree::State, &head.0)
+        .expect("it is removed");
     assert!(matches!(
         open_state(&disk),
         Err(StorageError::Corruption { .. })
@@ -295,11 +292,9 @@ fn a_torn_last_record_is_removed() {
     );
     settle(&mut writer);
     let stored = pairs(&disk, Tree::Log);
-    let mut batch = Batch::default();
-    batch.delete(stored[stored.len() - 1].0.clone());
     disk.engine()
-        .write(Tree::Log, batch)
-        .expect("a batch is written");
+        .remove(Tree::Log, &stored[stored.len() - 1].0)
+        .expect("it is removed");
     let (log, mut writer) = Log::open(disk.engine(), LogOptions::default()).expect("the log opens");
     assert_eq!(log.last().map(|record| record.index), Some(1));
     log.append(vec![record(2, vec![3; 10])], ignore());
@@ -328,9 +323,7 @@ fn values_and_keys_above_their_limits_are_refused() {
         let long = vec![0; mesto_storage::MAX_KEY_BYTES + 1];
         let value = || Value::try_from(vec![1]).expect("a short value");
         assert!(engine.insert(Tree::Meta, &long, value()).is_err());
-        let mut batch = Batch::default();
-        batch.put(long, value());
-        assert!(engine.write(Tree::Meta, batch).is_err());
+        assert!(engine.remove(Tree::Meta, &long).is_err());
         assert!(
             engine.insert(Tree::Meta, b"short", value()).is_ok(),
             "that was not final"

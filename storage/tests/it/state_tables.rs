@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::{Duration, Instant};
 
 use mesto_storage::{
     Engine, EngineLayer, MAX_KEY_BYTES, MAX_VALUE_BYTES, MemoryDisk, Order, StateOptions,
@@ -151,4 +152,51 @@ fn the_longest_pairs_are_stored() {
     let keys = (0..20).map(|it| [vec![1], vec![it; MAX_KEY_BYTES - 1]].concat());
     counted.carry(keys, Some(&[7; MAX_VALUE_BYTES]));
     check(&counted.state, &counted.model, 1);
+}
+
+fn until(holds: impl Fn() -> bool) {
+    let began = Instant::now();
+    while !holds() {
+        assert!(began.elapsed() < Duration::from_secs(30), "it never came");
+        std::thread::sleep(Duration::from_millis(1));
+    }
+}
+
+#[test]
+fn damage_that_nobody_reads_ends_the_state_after_a_start_and_later() {
+    for is_later in [false, true] {
+        let mut counted = Counted::new(1 << 20);
+        counted.carry((0..1_000).map(|it| key(1, it)), VALUE);
+        let Counted { engine, state, .. } = counted;
+        drop(state);
+        let damage = || {
+            let pieces = Engine::scan(&*engine, Tree::State, &[1], &[], Order::Ascending, 9);
+            let (key, _) = &pieces.expect("a scan succeeds")[8];
+            Engine::remove(&*engine, Tree::State, key).expect("it is removed");
+        };
+        let mut options = StateOptions::default();
+        match is_later {
+            true => options.scrub_interval = Duration::from_millis(1),
+            false => damage(),
+        }
+        let opened = Kept::try_open(Arc::clone(&engine) as _, options);
+        let (state, writer) = opened.expect("the state opens").spawn();
+        if is_later {
+            until(|| state.stats().scrubs >= 2);
+            damage();
+        }
+        until(|| writer.is_finished());
+        let failure = state.failure().expect("it has ended").to_string();
+        assert!(failure.contains("of the state is missing"), "{failure}");
+    }
+}
+
+#[test]
+fn after_a_scrub_the_disk_is_left_alone() {
+    let mut counted = Counted::new(1 << 20);
+    counted.carry([key(1, 1)], VALUE);
+    let (state, _writer) = counted.state.spawn();
+    until(|| state.stats().scrubs > 0);
+    std::thread::sleep(Duration::from_millis(50));
+    assert_eq!(state.stats().scrubs, 1);
 }

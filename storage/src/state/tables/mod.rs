@@ -25,6 +25,7 @@
 pub(super) mod block;
 mod carry;
 pub(super) mod manifest;
+mod scrub;
 mod shelf;
 mod table;
 
@@ -32,6 +33,7 @@ use std::sync::Arc;
 
 pub(super) use self::carry::Carry;
 use self::manifest::Listed;
+pub(super) use self::scrub::Scrub;
 pub(super) use self::shelf::Shelf;
 use self::shelf::{Lease, PIECE_BYTES};
 use self::table::TableWriter;
@@ -152,22 +154,6 @@ impl Tables {
             })?;
         }
         Ok(pairs)
-    }
-
-    /// [`Table::check`] for each of them.
-    pub(super) fn check(&self, shelf: &Shelf) -> Result<(), StorageError> {
-        for Partition {
-            first,
-            last,
-            tables,
-        } in &self.partitions
-        {
-            let bounds = &**first..=&**last;
-            tables
-                .iter()
-                .try_for_each(|table| table.check(shelf, &bounds))?;
-        }
-        Ok(())
     }
 
     pub(super) fn count(&self) -> usize {

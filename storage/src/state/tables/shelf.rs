@@ -141,14 +141,24 @@ impl Shelf {
     }
 
     /// A block with at least one change.
-    pub(super) fn block(&self, lease: &Lease, number: u32) -> Result<Arc<Block>, StorageError> {
+    pub(super) fn read_block(&self, lease: &Lease, number: u32) -> Result<Block, StorageError> {
         let decode = |bytes| Block::decode(bytes).filter(|block| block.len() > 0);
-        let read = || self.read(lease, number, decode).map(Arc::new);
+        self.read(lease, number, decode)
+    }
+
+    pub(super) fn read_filter(&self, lease: &Lease, number: u32) -> Result<Filter, StorageError> {
+        self.read(lease, number, |bytes| Filter::decode(&bytes))
+    }
+
+    /// [`Shelf::read_block`], through the cache.
+    pub(super) fn block(&self, lease: &Lease, number: u32) -> Result<Arc<Block>, StorageError> {
+        let read = || self.read_block(lease, number).map(Arc::new);
         self.blocks.get(&(lease.id, number), read)
     }
 
+    /// [`Shelf::read_filter`], through the cache.
     pub(super) fn filter(&self, lease: &Lease, number: u32) -> Result<Arc<Filter>, StorageError> {
-        let read = || self.read(lease, number, |bytes| Filter::decode(&bytes).map(Arc::new));
+        let read = || self.read_filter(lease, number).map(Arc::new);
         self.filters.get(&(lease.id, number), read)
     }
 

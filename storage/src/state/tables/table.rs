@@ -6,7 +6,6 @@
 //! 2^32 - 1    the filter of its keys
 //! ```
 
-use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use super::block::{Block, BlockWriter};
@@ -17,8 +16,8 @@ use crate::state::layer::Held;
 use crate::state::merge::{Change, Range};
 use crate::{Order, StorageError};
 
-const INDEX: u32 = u32::MAX - 1;
-const FILTER: u32 = u32::MAX;
+pub(super) const INDEX: u32 = u32::MAX - 1;
+pub(super) const FILTER: u32 = u32::MAX;
 /// The most that the three numbers in front of a change take.
 const CHANGE_OVERHEAD_BYTES: usize = 6;
 
@@ -73,33 +72,14 @@ impl Table {
         Ok(found.map(|(_, value)| value.map(Arc::from)))
     }
 
-    /// Reads all of it, and makes sure that a look for each key would come upon it: by the partition's `bounds`, the filter and the
-    /// index. A scan of everything asks none of them.
-    pub(super) fn check(
-        &self,
-        shelf: &Shelf,
-        bounds: &RangeInclusive<&[u8]>,
-    ) -> Result<(), StorageError> {
-        let filter = shelf.filter(&self.lease, FILTER)?;
-        let index = shelf.block(&self.lease, INDEX)?;
-        for (number, (last, _)) in index.changes().enumerate() {
-            let block = self.block(shelf, number)?;
-            let is_found =
-                |(key, _): Change<'_>| bounds.contains(&key) && filter.may_hold(hash(key));
-            if block.at(block.len() - 1).0 != last || !block.changes().all(is_found) {
-                let id = self.lease.id;
-                return Err(StorageError::corruption(format!(
-                    "table {id} of the state has keys that would not be found"
-                )));
-            }
-        }
-        Ok(())
-    }
-
     fn block(&self, shelf: &Shelf, number: usize) -> Result<Arc<Block>, StorageError> {
-        let number = u32::try_from(number).expect("an index has less than 4 GiB");
-        shelf.block(&self.lease, number)
+        shelf.block(&self.lease, block_number(number))
     }
+}
+
+/// The string of the block at this place of the index.
+pub(super) fn block_number(place: usize) -> u32 {
+    u32::try_from(place).expect("an index has less than 4 GiB")
 }
 
 /// Stands on one change of a table, within a range.
@@ -235,31 +215,5 @@ impl TableWriter {
         self.block.clear();
         self.blocks += 1;
         Ok(())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::MemoryDisk;
-
-    #[test]
-    fn a_check_notices_whatever_would_hide_a_key() {
-        let is_sound = |last: &[u8], replaced: Option<(u32, &[u8])>| {
-            let shelf = Shelf::open(MemoryDisk::new().engine(), 0).expect("it is empty");
-            let mut writer = TableWriter::new(&shelf, 100);
-            writer.add(&shelf, (b"b", None)).expect("it is written");
-            let (table, _) = writer.finish(&shelf).expect("it is written");
-            if let Some((number, bytes)) = replaced {
-                shelf
-                    .write(&table.lease, number, bytes)
-                    .expect("it is written");
-            }
-            table.check(&shelf, &(&b"a"[..]..=last)).is_ok()
-        };
-        assert!(is_sound(b"b", None));
-        assert!(!is_sound(b"a", None));
-        assert!(!is_sound(b"b", Some((FILTER, &[0; 8]))));
-        assert!(!is_sound(b"b", Some((INDEX, &[0, 1, 0, b'a']))));
     }
 }

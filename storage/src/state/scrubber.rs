@@ -1,0 +1,42 @@
+//! When tables are scrubbed (`tables/scrub.rs`): after each start and then once in a while, slowly, and only while the writer is idle.
+
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+
+use super::Inner;
+use super::tables::Scrub;
+use crate::StorageError;
+
+/// So many blocks of 4 KiB after each [`PAUSE`] make some 1.5 MiB a second.
+const BLOCKS: usize = 4;
+const PAUSE: Duration = Duration::from_millis(10);
+
+pub(super) struct Scrubber {
+    /// When [`Scrubber::step`] is to be called.
+    pub(super) due: Instant,
+    scrub: Option<Scrub>,
+}
+
+impl Scrubber {
+    pub(super) fn new() -> Scrubber {
+        Scrubber {
+            due: Instant::now(),
+            scrub: None,
+        }
+    }
+
+    pub(super) fn step(&mut self, state: &Inner) -> Result<(), StorageError> {
+        let begin = || Scrub::of(&state.live.read().tables);
+        let scrub = self.scrub.get_or_insert_with(begin);
+        let mut pause = PAUSE;
+        for _ in 0..BLOCKS {
+            if !scrub.step(&state.shelf)? {
+                state.counts.scrubs.fetch_add(1, Ordering::Relaxed);
+                (self.scrub, pause) = (None, state.options.scrub_interval);
+                break;
+            }
+        }
+        self.due = Instant::now() + pause;
+        Ok(())
+    }
+}
