@@ -6,7 +6,7 @@
 //! - refuse, with a message and an exit code, and without a word of a panic;
 //! - serve, because the damage does no harm: then it catches up to the very digest of the others, answers everything
 //!   that was acknowledged from its own state, does so under new load too, and its directory is found sound afterwards;
-//! - stop later with a message, when it comes upon the damage.
+//! - stop later with a message, when it comes upon the damage, or its scrub does.
 //!
 //! What it may not do is to answer wrongly, to panic, to hang, or to serve on from what `mesto verify` calls damaged. A
 //! node whose disk is bad is replaced as docs/operating.md says, by a new node with a new number, and the cluster is whole
@@ -19,6 +19,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail, ensure};
 
 use crate::dice::Dice;
+use crate::ledger::WrongAnswer;
 use crate::load::People;
 use crate::nodes::Nodes;
 
@@ -75,11 +76,16 @@ struct Coverage {
     replaced: usize,
 }
 
-/// Damages files `count` times, on as many clusters as that takes.
+/// Damages files `count` times, or the `only` one of a data directory, on as many clusters as that takes.
 ///
 /// # Errors
 /// The first thing that did not hold.
-pub(crate) async fn run(folder: &Path, count: usize, dice: &mut Dice) -> anyhow::Result<()> {
+pub(crate) async fn run(
+    folder: &Path,
+    count: usize,
+    only: Option<&str>,
+    dice: &mut Dice,
+) -> anyhow::Result<()> {
     let mut coverage = Coverage::default();
     let mut done = 0;
     while done < count {
@@ -88,7 +94,7 @@ pub(crate) async fn run(folder: &Path, count: usize, dice: &mut Dice) -> anyhow:
         let trials = TRIALS_PER_CLUSTER.min(count - done);
         let mut field = Field::prepare(&cluster, dice).await?;
         for number in done..done + trials {
-            field.trial(number, &mut coverage).await?;
+            field.trial(number, only, &mut coverage).await?;
         }
         field.replace(&mut coverage).await?;
         done += trials;
@@ -116,6 +122,8 @@ struct Field<'a> {
     patient: u64,
     /// Whether it was killed, and not stopped.
     killed: bool,
+    /// Whether it has run on damaged files of sled.
+    is_sled_harmed: bool,
     dice: &'a mut Dice,
 }
 
@@ -134,6 +142,7 @@ impl<'a> Field<'a> {
             people,
             patient: 3,
             killed: false,
+            is_sled_harmed: false,
             dice,
         };
         field.load(1_500).await?;
@@ -149,18 +158,31 @@ impl<'a> Field<'a> {
         self.people.check(&self.nodes).await
     }
 
-    async fn trial(&mut self, number: usize, coverage: &mut Coverage) -> anyhow::Result<()> {
+    async fn trial(
+        &mut self,
+        number: usize,
+        only: Option<&str>,
+        coverage: &mut Coverage,
+    ) -> anyhow::Result<()> {
         let data = self.nodes.data(self.patient).to_owned();
         let pristine = self.folder.join("pristine");
         copy(&data, &pristine)?;
-        let (file, harm, size) = self.harm(&data)?;
+        let file = match only {
+            Some(name) => data.join(name),
+            None => self.any_file(&data)?,
+        };
+        let (harm, size) = self.harm(&file)?;
         let name = file.strip_prefix(&data)?.display().to_string();
         let ended = if self.killed { "killed" } else { "stopped" };
         let what = format!("damage {number}: {harm:?} of {name} ({size} bytes), {ended}");
         let (sound, verified) = self.nodes.verify(self.patient)?;
         no_panic(&verified).with_context(|| format!("{what}: mesto verify"))?;
         let began = Instant::now();
-        let outcome = self.start_damaged().await.with_context(|| what.clone())?;
+        let mut outcome = self.start_damaged().await.with_context(|| what.clone())?;
+        if outcome == Outcome::Harmless {
+            self.is_sled_harmed |= file.starts_with(data.join("db/state"));
+            outcome = self.look_again().await.with_context(|| what.clone())?;
+        }
         println!(
             "{what}: {}, {}  {:.1} s",
             if sound {
@@ -192,16 +214,10 @@ impl<'a> Field<'a> {
         if outcome != Outcome::Harmless {
             return self.replace(coverage).await.context(what);
         }
-        let (sound, said) = self.nodes.verify(self.patient)?;
-        ensure!(
-            sound,
-            "{what}: it served, and is damaged afterwards:\n{said}"
-        );
         Ok(())
     }
 
-    /// Damages one file; gives which, how, and how long it was.
-    fn harm(&mut self, data: &Path) -> anyhow::Result<(PathBuf, Harm, u64)> {
+    fn any_file(&mut self, data: &Path) -> anyhow::Result<PathBuf> {
         let files = files(data)?;
         // State and log are nearly all there is; the other files get their share.
         let part = match self.dice.below(10) {
@@ -212,17 +228,21 @@ impl<'a> Field<'a> {
         let inside =
             |path: &&PathBuf| part.is_none_or(|part| path.starts_with(data.join("db").join(part)));
         let candidates: Vec<&PathBuf> = files.iter().filter(inside).collect();
-        let file = (*self.dice.pick(&candidates)).clone();
+        Ok((*self.dice.pick(&candidates)).clone())
+    }
+
+    /// Damages a file; gives how, and how long it was.
+    fn harm(&mut self, file: &Path) -> anyhow::Result<(Harm, u64)> {
         let harm = *self.dice.pick(&HARMS);
-        let mut bytes = fs::read(&file)?;
+        let mut bytes = fs::read(file).with_context(|| format!("read {}", file.display()))?;
         let size = bytes.len();
         apply(harm, &mut bytes, self.dice);
         if harm == Harm::Delete {
-            fs::remove_file(&file)?;
+            fs::remove_file(file)?;
         } else {
-            fs::write(&file, &bytes)?;
+            fs::write(file, &bytes)?;
         }
-        Ok((file, harm, u64::try_from(size)?))
+        Ok((harm, u64::try_from(size)?))
     }
 
     async fn start_damaged(&mut self) -> anyhow::Result<Outcome> {
@@ -232,7 +252,13 @@ impl<'a> Field<'a> {
         let deadline = Instant::now() + PATIENCE;
         while !self.nodes.answers(id, "/readyz").await {
             if let Some(why) = self.how_it_ended(logged)? {
-                return Ok(Outcome::Refused(why));
+                // One that has come so far may have voted, or acknowledged entries.
+                let has_spoken = self.nodes.logged(id)[logged..].contains(" INFO mesto_raft");
+                return Ok(if has_spoken {
+                    Outcome::StoppedLater(why)
+                } else {
+                    Outcome::Refused(why)
+                });
             }
             if Instant::now() > deadline {
                 self.nodes.kill(id)?;
@@ -251,19 +277,43 @@ impl<'a> Field<'a> {
                 no_panic(&self.nodes.logged(id)[logged..])?;
                 Ok(Outcome::Harmless)
             }
-            // Whatever did not go well must be because it has stopped, and said why.
-            Err(error) if self.nodes.running().contains(&id) => {
-                let deadline = Instant::now() + PATIENCE;
-                while Instant::now() < deadline {
-                    if let Some(why) = self.how_it_ended(logged)? {
-                        return Ok(Outcome::StoppedLater(why));
-                    }
-                    tokio::time::sleep(Duration::from_millis(20)).await;
-                }
-                Err(error.context(self.nodes.log_tail(id)))
+            // What was not answered must be because it has stopped, and said why.
+            Err(error) if !error.is::<WrongAnswer>() && self.nodes.running().contains(&id) => {
+                let stopped = self.await_end(logged).await?;
+                stopped.ok_or_else(|| error.context(self.nodes.log_tail(id)))
             }
             Err(error) => Err(error.context(self.nodes.log_tail(id))),
         }
+    }
+
+    /// It has served rightly for a second, which may have been less than its scrub takes. If its directory is not sound, it must find
+    /// that out by itself, though nobody asks it anything.
+    async fn look_again(&mut self) -> anyhow::Result<Outcome> {
+        let (sound, said) = self.nodes.verify(self.patient)?;
+        no_panic(&said)?;
+        if sound {
+            return Ok(Outcome::Harmless);
+        }
+        // Only sled takes in damage without a word, and may show it some starts later. All else is checked whole at each start.
+        ensure!(
+            self.is_sled_harmed,
+            "it served, and is damaged afterwards:\n{said}"
+        );
+        let logged = self.nodes.logged(self.patient).len();
+        self.nodes.start(self.patient)?;
+        let stopped = self.await_end(logged).await?;
+        stopped.with_context(|| format!("it serves on, though it is damaged:\n{said}"))
+    }
+
+    async fn await_end(&mut self, logged: usize) -> anyhow::Result<Option<Outcome>> {
+        let deadline = Instant::now() + PATIENCE;
+        while Instant::now() < deadline {
+            if let Some(why) = self.how_it_ended(logged)? {
+                return Ok(Some(Outcome::StoppedLater(why)));
+            }
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+        Ok(None)
     }
 
     /// All that a sound node can do.
@@ -318,7 +368,7 @@ impl<'a> Field<'a> {
         self.nodes
             .succeed(&["cluster", "remove-node", "--id", &old.to_string()])?;
         self.nodes.forget(old)?;
-        self.patient = new;
+        (self.patient, self.is_sled_harmed) = (new, false);
         self.nodes.ready().await?;
         self.nodes.converge().await?;
         self.people.check_locally(&self.nodes, new).await?;

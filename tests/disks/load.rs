@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
 use crate::dice::Dice;
-use crate::ledger::{Account, Asked, Booking, Bookings, Cell, Status, Wish, doubles};
+use crate::ledger::{Account, Asked, Booking, Bookings, Cell, Status, Wish, WrongAnswer, doubles};
 use crate::nodes::{Nodes, OPERATOR};
 
 const PASSWORD: &str = "a-password-of-a-test";
@@ -195,13 +195,24 @@ impl People {
     }
 }
 
+/// Whoever cannot answer says so with a status from 500 on.
+fn unexpected(path: &str, status: u16, answer: &Value) -> anyhow::Error {
+    let what = format!("{path} was answered {status}: {answer}");
+    match status {
+        ..500 => WrongAnswer(what).into(),
+        _ => anyhow::Error::msg(what),
+    }
+}
+
 fn fail_if_any(found: &[String]) -> anyhow::Result<()> {
     let shown = &found[..found.len().min(10)];
     ensure!(
         found.is_empty(),
-        "{} contradictions of what was acknowledged, among them:\n  {}",
-        found.len(),
-        shown.join("\n  ")
+        WrongAnswer(format!(
+            "{} contradictions of what was acknowledged, among them:\n  {}",
+            found.len(),
+            shown.join("\n  ")
+        ))
     );
     Ok(())
 }
@@ -320,7 +331,7 @@ impl Person {
             }
             409 => Ok(Outcome::Refused),
             429 | 500.. => Ok(Outcome::Open(answer["outcome"] != "not_applied")),
-            _ => bail!("{path} was answered {status}: {answer}"),
+            _ => Err(unexpected(&path, status, &answer)),
         }
     }
 
@@ -337,7 +348,9 @@ impl Person {
             let path = format!("/bookings?limit=100{more}{cursor}");
             let (status, page) =
                 call(http, url, Method::GET, &path, &self.token, None, None).await?;
-            ensure!(status == 200, "{path} was answered {status}: {page}");
+            if status != 200 {
+                return Err(unexpected(&path, status, &page));
+            }
             for item in page["items"].as_array().context("a page without items")? {
                 let text = |name: &str| {
                     let text = item[name].as_str().map(str::to_owned);

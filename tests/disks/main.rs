@@ -34,6 +34,7 @@ const SKIPPED: u8 = 77;
 const USAGE: &str = "\
 --cuts N      make N power cuts, on file systems of their own (needs root)
 --damages N   damage the files of a stopped node N times
+--file NAME   damage this file only, such as db/state/db
 --lie         make every sync a lie, and demand that the cuts find it
 --seed S      plan another run; otherwise it is drawn
 --keep        keep the files of a failed run";
@@ -42,6 +43,7 @@ const USAGE: &str = "\
 struct Options {
     cuts: usize,
     damages: usize,
+    file: Option<String>,
     lie: bool,
     seed: Option<u64>,
     keep: bool,
@@ -87,7 +89,8 @@ fn run(options: &Options) -> anyhow::Result<ExitCode> {
             }
         }
         if options.damages > 0 {
-            damage::run(folder.path(), options.damages, &mut Dice::new(seed)).await?;
+            let file = options.file.as_deref();
+            damage::run(folder.path(), options.damages, file, &mut Dice::new(seed)).await?;
         }
         anyhow::Ok(())
     });
@@ -138,6 +141,7 @@ impl Options {
                 "--cuts" => options.cuts = usize::try_from(number()?)?,
                 "--damages" => options.damages = usize::try_from(number()?)?,
                 "--seed" => options.seed = Some(number()?),
+                "--file" => options.file = Some(words.next().context("--file needs a name")?),
                 "--lie" => options.lie = true,
                 "--keep" => options.keep = true,
                 "--by-hand" => by_hand = true,
@@ -155,6 +159,9 @@ impl Options {
             if count > 0 {
                 command += &format!(" {name} {count}");
             }
+        }
+        if let Some(file) = &self.file {
+            command += &format!(" --file {file}");
         }
         if self.lie {
             command += " --lie";

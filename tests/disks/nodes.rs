@@ -10,6 +10,8 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail, ensure};
 use serde_json::Value;
 
+use crate::ledger::WrongAnswer;
+
 const SECRET: &str = "the-cluster-secret-of-a-test-0123456789";
 pub(crate) const OPERATOR: &str = "the-operator-token-of-a-test-0123456789";
 const POLL: Duration = Duration::from_millis(20);
@@ -229,8 +231,11 @@ impl Nodes {
         self.signal(id, "TERM")?;
         let deadline = Instant::now() + STOP_PATIENCE;
         loop {
-            if let Some(status) = self.ended(id)? {
+            let child = &mut self.node_mut(id).child;
+            if let Some(status) = child.as_mut().context("it was not running")?.try_wait()? {
+                // One that has failed just before can still be asked how it ended.
                 ensure!(status.success(), "node {id} ended with {status}");
+                *child = None;
                 return Ok(());
             }
             ensure!(Instant::now() < deadline, "node {id} does not stop");
@@ -339,7 +344,10 @@ impl Nodes {
                     .all(|(other, last, _)| *other == Some(*applied) && last == other)
             {
                 let equal = seen.iter().all(|(_, _, other)| other == digest);
-                ensure!(equal, "replicas differ at one index: {seen:?}");
+                ensure!(
+                    equal,
+                    WrongAnswer(format!("replicas differ at one index: {seen:?}"))
+                );
                 return Ok(*applied);
             }
             ensure!(
@@ -354,7 +362,10 @@ impl Nodes {
     pub(crate) fn log_tail(&self, id: u64) -> String {
         let text = self.logged(id);
         let lines: Vec<&str> = text.lines().collect();
-        lines[lines.len().saturating_sub(25)..].join("\n")
+        // A panic says at its head what went wrong, and its backtrace is longer than what is shown.
+        let panic = lines.iter().position(|line| line.contains("panicked"));
+        let from = panic.unwrap_or(lines.len().saturating_sub(25));
+        lines[from..lines.len().min(from + 60)].join("\n")
     }
 
     pub(crate) fn log_tails(&self) -> String {
