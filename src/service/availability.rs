@@ -90,9 +90,11 @@ impl Wanted {
 
     fn takes_slot(&self, slot: &Slot, now: Instant) -> bool {
         let minutes = u16::try_from(slot.interval.length_ms() / 60_000).unwrap_or(DAY_MINUTES);
+        // No slot ends after midnight, though it seems so where the clocks go back within it.
+        let end_minute = slot.local_minute.saturating_add(minutes).min(DAY_MINUTES);
         slot.interval.starts() > now
             && slot.local_minute >= self.from_minute
-            && slot.local_minute.saturating_add(minutes) <= self.to_minute
+            && end_minute <= self.to_minute
     }
 
     /// Refuses a hall or zone that none of these halls is, or has: an answer without desks would say that all are taken.
@@ -382,4 +384,23 @@ fn free_desks<'a>(
         }
     });
     with_free.filter(|free| !free.slots.is_empty()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// In Santiago, 3 April 2027 has the hour from 23:00 twice.
+    #[test]
+    fn a_whole_day_has_the_slot_in_which_the_clocks_go_back_at_midnight() {
+        let starts = Instant::from_ms(1_806_804_000_000);
+        let slot = Slot {
+            interval: Interval::new(starts, starts.plus_ms(120 * MINUTE_MS)).expect("in order"),
+            local_minute: 23 * 60,
+        };
+        let mut wanted = Wanted::day("2027-04-03".parse().expect("a date"));
+        assert!(wanted.takes_slot(&slot, Instant::EPOCH));
+        wanted.to_minute -= 1;
+        assert!(!wanted.takes_slot(&slot, Instant::EPOCH));
+    }
 }

@@ -34,6 +34,9 @@ pub enum RuleError {
     /// Zero, or more than [`MAX_INTERVAL`].
     #[error("an interval is 1 to {MAX_INTERVAL}")]
     Interval,
+    /// Longer than any rule that is understood.
+    #[error("a rule has at most {MAX_RULE_BYTES} bytes")]
+    TooLong,
     /// No rule of iCalendar.
     #[error("a rule is written like FREQ=WEEKLY;BYDAY=MO,WE;UNTIL=20261231")]
     Malformed,
@@ -154,7 +157,7 @@ impl FromStr for Pattern {
 
     fn from_str(text: &str) -> Result<Pattern, RuleError> {
         if text.len() > MAX_RULE_BYTES {
-            return Err(RuleError::Malformed);
+            return Err(RuleError::TooLong);
         }
         // The library panics at weekdays that are not ASCII, and would take names of properties and lines.
         if !text.is_ascii() || text.contains([':', '\n', '\r']) {
@@ -250,7 +253,7 @@ mod tests {
     fn a_rule_is_no_longer_than_the_document_of_the_api_says() {
         let rule = |digits: usize| format!("FREQ=DAILY;COUNT={:0digits$}", 3).parse::<Pattern>();
         assert!(rule(183).is_ok());
-        assert_eq!(rule(184).err(), Some(RuleError::Malformed));
+        assert_eq!(rule(184).err(), Some(RuleError::TooLong));
     }
 
     #[test]
