@@ -16,6 +16,7 @@
     reason = "what a run does is shown where it is run"
 )]
 
+mod bodies;
 mod mutate;
 mod targets;
 
@@ -141,7 +142,7 @@ fn fuzz(name: &str, target: Target, options: &Options) -> anyhow::Result<bool> {
             return Ok(false);
         }
     }
-    let examples = targets::examples(name);
+    let examples = targets::examples(name)?;
     anyhow::ensure!(!examples.is_empty(), "{name} has no examples");
     let mut pool: Vec<Vec<u8>> = corpus.into_values().collect();
     pool.extend(examples);

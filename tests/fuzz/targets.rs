@@ -6,31 +6,47 @@ use std::sync::OnceLock;
 use axum::http::{HeaderMap, HeaderValue, header};
 use mesto::booking::calendar::LocalDate;
 use mesto::booking::command::Envelope;
+use mesto::booking::desk_code::DeskCode;
 use mesto::booking::ids::{BookingId, DeskId, SpaceId, UserId};
+use mesto::booking::ledger::Walked;
+use mesto::booking::query::{Place, UserCursor};
+use mesto::booking::statistics::Month;
 use mesto::booking::text::{DisplayName, Email, Label, Name, Slug, TimeZoneName};
+use mesto::booking::webhook::WebhookUrl;
 use mesto::booking::{Instant, MemoryStore, Stamp, apply, decode_reply};
 use mesto::config::{Address, Config, Secret};
 use mesto::http::extract;
-use mesto::http::wire::account::{Credentials, NewUser, PasswordChange, Profile, RoleChange};
-use mesto::http::wire::booking::{BookingChange, BookingRequest, ImportRequest};
-use mesto::http::wire::identity::{ForgottenBody, NewTokenBody, PasswordResetBody};
-use mesto::http::wire::settings::{NewInviteBody, SettingsPatch};
-use mesto::http::wire::space::SpaceDocument;
+use mesto::http::wire::admin::Cursor;
+use mesto::http::wire::space::{json_of_toml, parse_minute};
 use mesto::http::wire::{parse_instant, show_instant, show_utc};
+use mesto::network::Network;
+use mesto::service::recurrence::Pattern;
 use mesto::service::tokens::{self, Claims, SecretToken};
-use serde::de::DeserializeOwned;
 
-use crate::Target;
+use crate::{Target, bodies};
 
 const GOLDEN: &str = include_str!("../../src/booking/tests/golden/booking.txt");
 const CONFIGURATION: &str = include_str!("../../cluster.toml");
+const SPACE_FILE: &str = r#"slug = "nevsky"
+name = "N"
+time_zone = "UTC"
+slot_minutes = 60
+opening_hours = { mon = [["08:00", "12:00"]] }
+closures = [{ date = 2026-01-01 }]
+[[halls]]
+name = "H"
+plan = { width = 10, height = 10 }
+desks = [{ label = "A-1", x = 1, y = 2 }]
+"#;
 const SECRET: &[u8] = b"a secret of thirty-two bytes, ok";
 const NOW_S: u64 = 1_800_000_000;
 
-const OWN: [(&str, Target); 6] = [
+const OWN: [(&str, Target); 8] = [
     ("command", command),
     ("apply", apply_anything),
-    ("request_body", request_body),
+    ("request_body", bodies::request_body),
+    ("space_file", space_file),
+    ("recurrence", recurrence),
     ("text", text),
     ("access_token", access_token),
     ("configuration", configuration),
@@ -44,11 +60,18 @@ pub(crate) fn all() -> Vec<(&'static str, Target)> {
 }
 
 /// What a target is begun with.
-pub(crate) fn examples(name: &str) -> Vec<Vec<u8>> {
+pub(crate) fn examples(name: &str) -> anyhow::Result<Vec<Vec<u8>>> {
     let texts = |texts: &[&str]| texts.iter().map(|text| text.as_bytes().to_vec()).collect();
-    match name {
+    Ok(match name {
         "command" | "apply" => golden("command."),
-        "request_body" => bodies(),
+        "request_body" => bodies::examples()?,
+        "space_file" => texts(&[SPACE_FILE]),
+        "recurrence" => texts(&[
+            "FREQ=WEEKLY;INTERVAL=2;BYDAY=MO,WE;WKST=MO;UNTIL=20261231",
+            "FREQ=DAILY;COUNT=40",
+            "freq=daily;byday=su;until=20270101T120000Z",
+            "FREQ=MONTHLY;BYDAY=-1FR;BYSETPOS=2;BYMONTH=3;BYHOUR=9;COUNT=3",
+        ]),
         "text" => texts(&[
             "2026-03-02T09:00:00+03:00",
             "2026-12-31T23:59:59Z",
@@ -62,6 +85,13 @@ pub(crate) fn examples(name: &str) -> Vec<Vec<u8>> {
             "W/\"v1\"",
             "Анна",
             "24:00",
+            "10.0.0.0/8",
+            "fe80::1/64",
+            "https://example.com:8443/a?b=c",
+            "0123456789abcdef",
+            "1772442000000-bkg_0000000002000",
+            &format!("12.3.40.{}", "ab".repeat(32)),
+            "12.3",
         ]),
         "access_token" => {
             let claims = Claims::new("usr_1".to_owned(), "ses_1".to_owned(), NOW_S, 900);
@@ -80,7 +110,7 @@ pub(crate) fn examples(name: &str) -> Vec<Vec<u8>> {
                 storage
             }
         }
-    }
+    })
 }
 
 /// The bytes of the golden file whose names begin with `prefix`.
@@ -95,23 +125,6 @@ fn golden(prefix: &str) -> Vec<Vec<u8>> {
                 .collect()
         })
         .collect()
-}
-
-fn bodies() -> Vec<Vec<u8>> {
-    let bodies = [
-        r#"{"email":"anna@example.com","password":"correct horse","display_name":"Anna"}"#,
-        r#"{"desk":"dsk_0000000002000","starts_at":"2026-03-02T09:00:00+03:00","ends_at":null,"user":null}"#,
-        r#"{"space":"nevsky","bookings":[{"user":"anna@example.com","desk":"dsk_0000000002000","starts_at":"2026-03-02T09:00:00Z"}]}"#,
-        r#"{"current_password":"correct horse","new_password":"battery staple"}"#,
-        r#"{"slug":"nevsky","name":"N","time_zone":"Europe/Moscow","slot_minutes":60,"open":true,
-            "opening_hours":{"mon":[["08:00","12:00"],["13:00","24:00"]]},
-            "closures":[{"date":"2026-01-01","reason":"New Year"}],
-            "rules":{"minimum_notice_minutes":0,"days_ahead":30,"longest_slots":4,"open_bookings_per_user":2,"hours_per_week":9},
-            "halls":[{"name":"H","plan":{"width":10,"height":10,"walls":[{"x1":0,"y1":0,"x2":9,"y2":9}],
-            "labels":[{"x":1,"y":1,"text":"w"}]},"zones":[{"name":"Q","kind":"quiet"}],
-            "desks":[{"label":"A-1","x":1,"y":2,"rotation":90,"zone":"Q","features":["monitor"],"active":true}]}]}"#,
-    ];
-    bodies.iter().map(|body| body.as_bytes().to_vec()).collect()
 }
 
 /// A command in its envelope: what decodes comes back the same.
@@ -159,30 +172,26 @@ fn apply_anything(bytes: &[u8]) -> Result<(), String> {
     same(&first, &once())
 }
 
-/// The JSON of each request.
-fn request_body(bytes: &[u8]) -> Result<(), String> {
-    fn read<T: DeserializeOwned>(bytes: &[u8], parse: impl FnOnce(T)) {
-        if let Ok(document) = serde_json::from_slice(bytes) {
-            parse(document);
-        }
+/// A space as TOML.
+fn space_file(bytes: &[u8]) -> Result<(), String> {
+    match std::str::from_utf8(bytes).map(json_of_toml) {
+        Ok(Ok(json)) => bodies::request_body(json.to_string().as_bytes()),
+        _ => Ok(()),
     }
-    read(bytes, |body: SpaceDocument| drop(body.parse()));
-    read(bytes, |body: BookingRequest| drop(body.parse()));
-    read(bytes, |body: BookingChange| {
-        drop(body.parse(BookingId::from_number(7), Some(1)));
-    });
-    read(bytes, |body: ImportRequest| drop(body.parse()));
-    read(bytes, |body: NewUser| drop(body.parse()));
-    read(bytes, |body: Credentials| drop(body.parse(None)));
-    read(bytes, |body: SettingsPatch| drop(body.parse(Some(1))));
-    read(bytes, |body: NewInviteBody| drop(body.parse()));
-    read(bytes, |body: NewTokenBody| drop(body.parse()));
-    read(bytes, |body: ForgottenBody| drop(body.parse()));
-    read(bytes, |body: PasswordResetBody| drop(body.parse()));
-    read(bytes, |body: RoleChange| drop(body.parse()));
-    read(bytes, |body: Profile| drop(body.parse()));
-    read(bytes, |body: PasswordChange| drop(body.parse()));
-    Ok(())
+}
+
+/// The rule of a series: what is understood gives dates that rise from the first on.
+fn recurrence(bytes: &[u8]) -> Result<(), String> {
+    let Ok(Ok(pattern)) = std::str::from_utf8(bytes).map(str::parse::<Pattern>) else {
+        return Ok(());
+    };
+    let first = LocalDate::new(2026, 3, 2).map_err(|error| error.to_string())?;
+    let dates = pattern.dates(first);
+    let rise = dates.is_sorted_by(|one, next| one < next);
+    match rise && dates.iter().all(|date| first <= *date) {
+        true => Ok(()),
+        false => Err(format!("the dates are {dates:?}")),
+    }
 }
 
 /// What stands in paths, queries, headers and fields.
@@ -213,6 +222,17 @@ fn text(bytes: &[u8]) -> Result<(), String> {
     round_trip::<DisplayName>(text)?;
     round_trip::<TimeZoneName>(text)?;
     round_trip::<Address>(text)?;
+    round_trip::<DeskCode>(text)?;
+    round_trip::<Month>(text)?;
+    round_trip::<Cursor<Place>>(text)?;
+    round_trip::<Cursor<Walked>>(text)?;
+    round_trip::<Cursor<UserCursor>>(text)?;
+    round_trip::<Cursor<(Instant, BookingId)>>(text)?;
+    let _parsed = (
+        text.parse::<Network>(),
+        text.parse::<WebhookUrl>(),
+        parse_minute(text),
+    );
     if let Some(token) = SecretToken::parse(text) {
         same(&text.to_owned(), &token.reveal())?;
     }

@@ -10,6 +10,7 @@ mod identity;
 mod managing;
 pub(crate) mod ruled;
 mod together;
+mod upkeep;
 mod waiters;
 mod watched;
 
@@ -124,7 +125,8 @@ impl Client {
                 69..73 => self.wait().await,
                 73..78 => self.list().await,
                 78..86 => self.look_at_one().await,
-                86..95 => self.account().await,
+                86..93 => self.account().await,
+                93..96 => self.upkeep().await,
                 _ => self.administer().await,
             }
         }

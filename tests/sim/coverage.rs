@@ -1,23 +1,31 @@
 //! How often everything that a run is for really happened.
 //!
 //! A simulator that injects nothing finds nothing. Each fault and each event has a name here, and over a run of a
-//! hundred seeds or more each name must have fired: see [`Event::ALL`].
+//! hundred seeds or more each name must have fired: see [`Event::all`].
 
 use std::collections::BTreeMap;
+
+use crate::commands::KINDS;
 
 macro_rules! events {
     ($($name:ident = $text:literal;)*) => {
         /// Something that a run counts.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-        pub(crate) enum Event { $($name,)* }
+        pub(crate) enum Event {
+            $($name,)*
+            /// One of [`KINDS`] was applied, and not refused.
+            Command(&'static str),
+        }
 
         impl Event {
             /// All that must fire.
-            pub(crate) const ALL: &'static [Self] = &[$(Self::$name,)*];
+            pub(crate) fn all() -> impl Iterator<Item = Self> {
+                [$(Self::$name,)*].into_iter().chain(KINDS.iter().copied().map(Self::Command))
+            }
 
             /// Its name in the table.
             pub(crate) fn text(self) -> &'static str {
-                match self { $(Self::$name => $text,)* }
+                match self { $(Self::$name => $text,)* Self::Command(kind) => kind }
             }
         }
     };
@@ -96,6 +104,7 @@ events! {
     BufferRequired = "rules: refused, buffer";
     QuotaExceeded = "rules: refused, quota";
     DeskBlocked = "rules: refused, desk blocked";
+    DeskInactive = "rules: refused, desk switched off";
     Asked = "rules: asked beforehand";
     GroupBooked = "together: group booked";
     SeriesBooked = "together: series booked";
@@ -191,13 +200,8 @@ impl Coverage {
 
     /// What never happened, though in so many seeds it should.
     pub(crate) fn missing(&self, seeds: u64) -> Vec<Event> {
-        let never = |event: &&Event| self.of(**event) == 0;
-        let due = |event: &&Event| seeds >= SEEDS_FOR_RARE_EVENTS || !event.is_rare();
-        Event::ALL
-            .iter()
-            .filter(never)
-            .filter(due)
-            .copied()
-            .collect()
+        let never = |event: &Event| self.of(*event) == 0;
+        let due = |event: &Event| seeds >= SEEDS_FOR_RARE_EVENTS || !event.is_rare();
+        Event::all().filter(never).filter(due).collect()
     }
 }

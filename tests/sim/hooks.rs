@@ -27,6 +27,9 @@ pub(crate) struct Receiver {
     pub(crate) calm: AtomicBool,
 }
 
+/// Where the webhooks point that clients make, replay, switch off and remove. What these are told is not judged.
+pub(crate) const TENDED_URL: &str = "https://example.com/tended";
+
 /// The most tries of one message that fail: the waits between more would outlast the run.
 const MOST_FAILURES: u64 = 2;
 
@@ -78,7 +81,8 @@ pub(crate) fn check(pairs: &[(Vec<u8>, Vec<u8>)], receiver: &Receiver) -> Result
     }
     let taken = receiver.taken.lock();
     let mut told = Told::default();
-    for hook in query::webhooks(&store) {
+    let hooks = query::webhooks(&store).into_iter();
+    for hook in hooks.filter(|hook| hook.url.as_str() != TENDED_URL) {
         let never = |what: String| Err(Wrong::Never(format!("{}: {what}", hook.id)));
         if hook.state != State::Active {
             return never(format!("it is {:?}", hook.state));

@@ -12,6 +12,7 @@ use mesto_raft::{App, NodeId, Stamp};
 use mesto_storage::Transaction;
 use parking_lot::Mutex;
 
+use crate::commands;
 use crate::coverage::Event;
 use crate::shared::{Shared, note};
 
@@ -93,7 +94,7 @@ impl Ledger {
 
     /// Counts what is worth counting.
     fn look_at(&self, book: &mut Book, index: u64, command: &[u8], reply: &[u8]) {
-        let Ok(Envelope { dedup, .. }) = Envelope::decode(command) else {
+        let Ok(Envelope { dedup, command, .. }) = Envelope::decode(command) else {
             self.shared
                 .fail("nothing unasked", format!("entry {index} is no command"));
             return;
@@ -101,13 +102,18 @@ impl Ledger {
         if book.keys.insert(dedup, index).is_some() {
             self.shared.count(Event::EntryRepeated);
         }
-        let Ok(Reply { replayed, .. }) = decode_reply(reply) else {
+        let Ok(Reply {
+            replayed, result, ..
+        }) = decode_reply(reply)
+        else {
             self.shared
                 .fail("equal application", format!("entry {index} has no reply"));
             return;
         };
         if replayed {
             self.shared.count(Event::AnsweredFromMemory);
+        } else if let (Ok(_), Some(kind)) = (result, commands::kind(&command)) {
+            self.shared.count(Event::Command(kind));
         }
     }
 }

@@ -4,7 +4,7 @@
 //! letters' names and the count of its tries decide. At the end every record that demands a letter must have had one, or be
 //! written down as stuck, and there must be no letter that no record speaks of.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -21,6 +21,8 @@ use parking_lot::Mutex;
 pub(crate) struct PostOffice {
     /// How often each letter was offered, and how often it was taken, by its name.
     letters: Mutex<BTreeMap<String, (u64, u64)>>,
+    /// The stuck letters that an administrator has asked to give up.
+    pub(crate) given_up: Mutex<BTreeSet<String>>,
     /// Nothing goes wrong any more.
     pub(crate) calm: AtomicBool,
 }
@@ -98,7 +100,8 @@ pub(crate) fn check(
         if demand.letter.number() >= cursor {
             return Err(Wrong::NotYet(format!("{demand:?} is ahead of the cursor")));
         }
-        if !taken && !is_stuck {
+        let is_given_up = office.given_up.lock().contains(&demand.letter.to_string());
+        if !taken && !is_stuck && !is_given_up {
             let what = format!("{demand:?} was passed over by the cursor at {cursor}");
             return Err(Wrong::Never(what));
         }

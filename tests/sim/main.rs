@@ -39,6 +39,7 @@ mod bugs;
 mod checker;
 mod clients;
 mod clock;
+mod commands;
 mod coverage;
 mod dice;
 mod disaster;

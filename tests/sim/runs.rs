@@ -291,10 +291,10 @@ impl Sum {
     fn finish(self, began: Instant, table: bool, whole: bool) -> bool {
         let seconds = began.elapsed().as_secs_f64();
         if table {
-            for event in Event::ALL {
+            for event in Event::all() {
                 say(&format!(
                     "{:>10}  {}",
-                    self.coverage.of(*event),
+                    self.coverage.of(event),
                     event.text()
                 ));
             }

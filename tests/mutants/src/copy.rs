@@ -98,6 +98,8 @@ fn write(
         left_out.extend(woven.left_out);
         let mut text = woven.text;
         if name == library {
+            // A check does not see these, and the build would refuse them. They panic when their turn comes.
+            text.insert_str(0, "#![allow(arithmetic_overflow, unconditional_panic)]");
             let count = mutants.len().to_string();
             text += &include_str!("switch.rs").replace("HOW_MANY", &count);
         }

@@ -166,10 +166,12 @@ impl Client {
             let why = "a code to recover with was good twice";
             self.town.shared.fail("accounts", why);
         }
+        let remove = Request::new("DELETE", "/api/v1/me/totp");
+        self.succeeds(remove.token(&session)).await;
     }
 
     /// An account that nobody else knows of, and an access token of it.
-    async fn somebody(&mut self, what: &str) -> Option<(String, String)> {
+    pub(super) async fn somebody(&mut self, what: &str) -> Option<(String, String)> {
         self.keys += 1;
         let email = format!("{what}{}-{}@example.com", self.number, self.keys);
         let token = self.own_account(&email, PASSWORD).await?;
@@ -177,7 +179,7 @@ impl Client {
         Some((email, token))
     }
 
-    async fn body_of(&self, request: Request) -> Option<Value> {
+    pub(super) async fn body_of(&self, request: Request) -> Option<Value> {
         match self.town.ask(self.node, request, PATIENCE_MS).await {
             Told::Answer(response) if response.is_success() => Some(response.body.clone()),
             _ => None,
@@ -187,7 +189,7 @@ impl Client {
 
 const PASSWORD: &str = "a password of somebody";
 
-fn text(body: &Value, name: &str) -> String {
+pub(super) fn text(body: &Value, name: &str) -> String {
     body[name].as_str().unwrap_or_default().to_owned()
 }
 

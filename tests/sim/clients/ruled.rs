@@ -49,7 +49,8 @@ impl Client {
     /// One thing in the hall with rules.
     pub(super) async fn ruled(&mut self) {
         match self.dice.below(100) {
-            0..47 => self.book_there().await,
+            0..44 => self.book_there().await,
+            44..47 => self.switch_off_there().await,
             47..61 => self.move_there().await,
             61..69 => self.cancel_there().await,
             69..79 => self.ask_there().await,
@@ -104,19 +105,36 @@ impl Client {
             "buffer_required" => Event::BufferRequired,
             "quota_exceeded" => Event::QuotaExceeded,
             "desk_blocked" => Event::DeskBlocked,
+            "desk_inactive" => Event::DeskInactive,
             "bookings_in_the_way" => Event::BlockInTheWay,
             _ => return,
         };
         self.town.count(event);
     }
 
+    pub(super) fn booking_request_there(&mut self) -> Option<Request> {
+        let (desk, from, to) = self.place_there()?;
+        let body = json!({"desk": &*desk, "starts_at": instant(from), "ends_at": instant(to)});
+        Some(Request::new("POST", "/api/v1/bookings").body(body))
+    }
+
+    /// Switches a desk off and on again, while it and others book.
+    async fn switch_off_there(&mut self) {
+        let Some((desk, ..)) = self.place_there() else {
+            return;
+        };
+        for active in [false, true] {
+            let switch = Request::new("PATCH", format!("/api/v1/admin/desks/{desk}"));
+            self.order(switch.body(json!({"active": active}))).await;
+            self.book_there().await;
+        }
+    }
+
     async fn book_there(&mut self) {
-        let Some((desk, from, to)) = self.place_there() else {
+        let Some(request) = self.booking_request_there() else {
             return;
         };
         let user = FIRST_USER + self.dice.below(USERS);
-        let body = json!({"desk": &*desk, "starts_at": instant(from), "ends_at": instant(to)});
-        let request = Request::new("POST", "/api/v1/bookings").body(body);
         if let Some(response) = self.write_there(Some(user), request).await
             && let Some(sight) = sight(&response.body)
         {

@@ -1,0 +1,85 @@
+//! The bodies of requests: each that has checks beyond those of its JSON, with an example that it takes.
+
+use mesto::booking::ids::BookingId;
+use mesto::http::wire::{
+    account, admin, block, booking, check, check_in, group, identity, series, settings, space,
+    suggestion, waiting, webhook,
+};
+
+/// Whether these bytes are such a body, and a valid one.
+type Takes = fn(&[u8]) -> bool;
+
+macro_rules! bodies {
+    ($($body:ty [$($argument:expr),*] $example:literal,)*) => {
+        const BODIES: &[(Takes, &str)] = &[$((
+            |bytes| serde_json::from_slice(bytes).is_ok_and(|body: $body| body.parse($($argument),*).is_ok()),
+            $example,
+        ),)*];
+    };
+}
+
+// `DESK` and `WHEN` stand for an id and for two fields.
+bodies! {
+    account::NewUser [] r#"{"email":"anna@example.com","password":"correct horse","display_name":"Anna"}"#,
+    account::Credentials [None] r#"{"email":"anna@example.com","password":"correct horse","code":"123456"}"#,
+    account::PasswordChange [] r#"{"current_password":"correct horse","new_password":"battery staple"}"#,
+    account::Profile [] r#"{"display_name":"Анна"}"#,
+    account::RoleChange [] r#"{"role":"front_desk","space":"nevsky"}"#,
+    admin::ClearingRequest [] r#"{"space":"nevsky",WHEN,"desks":[DESK],"notice":"Flood"}"#,
+    admin::UserChangeRequest [Some(1)] r#"{"role":"member","status":"disabled"}"#,
+    block::BlockRequest [] r#"{"desks":[DESK],WHEN,"reason":"Paint","cancel_bookings":true}"#,
+    booking::BookingRequest [] r#"{"desk":DESK,WHEN,"user":null}"#,
+    booking::BookingChange [BookingId::from_number(7), Some(1)] r#"{"desk":DESK,WHEN}"#,
+    booking::ImportRequest [] r#"{"space":"nevsky","bookings":[{"user":"anna@example.com","desk":DESK,WHEN}]}"#,
+    check::CheckRequest [] r#"{"desk":DESK,"intervals":[{WHEN},{WHEN}]}"#,
+    check_in::DeskCheckInRequest [] r#"{"code":"0123456789abcdef"}"#,
+    group::GroupRequest [] r#"{WHEN,"seats":[{"desk":DESK,"email":"anna@example.com"},{"desk":"dsk_0000000003000","email":"boris@example.com"}]}"#,
+    identity::ForgottenBody [] r#"{"email":"anna@example.com"}"#,
+    identity::NewTokenBody [] r#"{"name":"robot","scopes":["read"],"expires_in_days":30}"#,
+    identity::PasswordResetBody [] r#"{"token":"AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA","password":"battery staple"}"#,
+    series::SeriesRequest [] r#"{"desk":DESK,WHEN,"every":"week","interval":2,"weekdays":["mon"],"until":"2026-06-01","except":["2026-03-16"]}"#,
+    series::SeriesRequest [] r#"{"desk":DESK,WHEN,"rrule":"FREQ=WEEKLY;BYDAY=MO,WE;COUNT=9"}"#,
+    settings::NewInviteBody [] r#"{"email":"anna@example.com","role":"admin","expires_in_days":3}"#,
+    settings::SettingsPatch [Some(1)] r#"{"registration":{"policy":"domains","domains":["example.com"]},"language":"en"}"#,
+    space::FloorDocument [] r#"{"name":"H","plan":{"width":10,"height":10},"zones":[{"name":"Q","kind":"quiet"}],
+        "desks":[{"id":DESK,"label":"A-1","x":1,"y":2,"zone":"Q"}]}"#,
+    space::SpaceChange [] r#"{"name":"N","slot_minutes":30,"opening_hours":{"sun":[["00:00","24:00"]]},"rules":{"days_ahead":9}}"#,
+    space::SpaceDocument [] r#"{"slug":"nevsky","name":"N","time_zone":"Europe/Moscow","slot_minutes":60,"open":true,
+        "opening_hours":{"mon":[["08:00","12:00"],["13:00","24:00"]]},
+        "closures":[{"date":"2026-01-01","reason":"New Year"}],
+        "rules":{"minimum_notice_minutes":0,"days_ahead":30,"longest_slots":4,"open_bookings_per_user":2,"hours_per_week":9},
+        "halls":[{"name":"H","plan":{"width":10,"height":10,"walls":[{"x1":0,"y1":0,"x2":9,"y2":9}],
+        "labels":[{"x":1,"y":1,"text":"w"}]},"zones":[{"name":"Q","kind":"quiet"}],
+        "desks":[{"label":"A-1","x":1,"y":2,"rotation":90,"zone":"Q","features":["monitor"],"active":true}]}]}"#,
+    suggestion::SuggestRequest [] r#"{"space":"nevsky",WHEN,"seats":3,"features":["monitor"]}"#,
+    waiting::WaitRequest [] r#"{"desk":DESK,WHEN,"hold":true}"#,
+    webhook::NewWebhookBody [] r#"{"url":"https://example.com:8443/a?b=c","space":"nevsky","events":["booked"]}"#,
+    webhook::ReplayBody [] r#"{"from_index":812}"#,
+    webhook::RotateBody [] r#"{"overlap_hours":24}"#,
+    webhook::WebhookPatch [Some(1)] r#"{"url":"https://example.com/","events":null,"enabled":false}"#,
+}
+
+/// # Errors
+/// Where an example is refused: its mutations would get nowhere.
+pub(crate) fn examples() -> anyhow::Result<Vec<Vec<u8>>> {
+    let when = r#""starts_at":"2026-03-02T09:00:00+03:00","ends_at":"2026-03-02T08:00:00Z""#;
+    let (mut taken, mut refused) = (Vec::new(), Vec::new());
+    for (takes, example) in BODIES {
+        let example = example.replace("DESK", r#""dsk_0000000002000""#);
+        let example = example.replace("WHEN", when);
+        match takes(example.as_bytes()) {
+            true => taken.push(example.into_bytes()),
+            false => refused.push(example),
+        }
+    }
+    anyhow::ensure!(refused.is_empty(), "these are refused: {refused:#?}");
+    Ok(taken)
+}
+
+/// Reads the bytes as each of the bodies.
+pub(crate) fn request_body(bytes: &[u8]) -> Result<(), String> {
+    for (takes, _) in BODIES {
+        takes(bytes);
+    }
+    Ok(())
+}

@@ -1,0 +1,177 @@
+//! What is done seldom: barring, roles, feeds, settings, the care of webhooks and letters. Whatever is taken away is gone on every
+//! node once that is acknowledged.
+//!
+//! Each story ends at its first request that is not acknowledged, which is what `None` says.
+
+use mesto::booking::ids::MessageId;
+use mesto::service::postman::Message;
+use serde_json::{Value, json};
+
+use super::identity::text;
+use super::{Client, PATIENCE_MS};
+use crate::front::{Request, Response};
+use crate::hooks::TENDED_URL;
+use crate::machine::OPERATOR;
+use crate::town::Told;
+
+impl Client {
+    pub(super) async fn upkeep(&mut self) {
+        let _ended = match self.dice.below(10) {
+            0 => self.bar().await,
+            1 => self.lend_a_role().await,
+            2 => self.sign_out_everywhere().await,
+            3 => self.use_a_feed().await,
+            4 => self.verify_an_address().await,
+            5 => self.withdraw_an_invitation().await,
+            6 => self.change_settings().await,
+            7 => self.tend_a_webhook().await,
+            _ => self.tend_a_letter().await,
+        };
+    }
+
+    async fn bar(&mut self) -> Option<()> {
+        let (email, token) = self.somebody("barred").await?;
+        let bar = Request::new("PATCH", format!("/api/v1/admin/users/{email}"));
+        self.order(bar.body(json!({"status": "disabled"}))).await?;
+        let book = self.booking_request_there()?.token(&token);
+        self.expect_refusal(book, "a booking of somebody who is barred")
+            .await
+    }
+
+    async fn lend_a_role(&mut self) -> Option<()> {
+        let (email, token) = self.somebody("deputy").await?;
+        let give = |user: &str, role: Value| {
+            Request::new("PUT", format!("/api/v1/admin/users/{user}/role")).body(role)
+        };
+        let role = json!({"role": "front_desk", "space": super::SPACE});
+        let id = text(&self.order(give(&email, role)).await?.body, "id");
+        let uri = format!("/api/v1/admin/spaces/{}/blocks", super::SPACE);
+        let look = Request::new("GET", uri).token(&token);
+        self.expect_success(look.clone(), "a role that was given")
+            .await?;
+        self.order(give(&id, json!({"role": "member"}))).await?;
+        self.expect_refusal(look, "a role that was taken away")
+            .await
+    }
+
+    async fn sign_out_everywhere(&mut self) -> Option<()> {
+        let (_, token) = self.somebody("leaving").await?;
+        let leave = Request::new("DELETE", "/api/v1/sessions");
+        self.body_of(leave.token(&token)).await?;
+        let me = Request::new("GET", "/api/v1/me").token(&token);
+        self.expect_refusal(me, "a session after all were closed")
+            .await
+    }
+
+    async fn use_a_feed(&mut self) -> Option<()> {
+        let (_, token) = self.somebody("reader").await?;
+        let feed = |method| Request::new(method, "/api/v1/me/calendar-token").token(&token);
+        let read = Request::new("GET", text(&self.body_of(feed("POST")).await?, "path"));
+        self.expect_success(read.clone(), "an open feed").await?;
+        self.body_of(feed("DELETE")).await?;
+        self.expect_refusal(read, "a closed feed").await
+    }
+
+    async fn verify_an_address(&mut self) -> Option<()> {
+        let (email, token) = self.somebody("honest").await?;
+        let ask = Request::new("POST", "/api/v1/me/email/verification");
+        self.body_of(ask.token(&token)).await?;
+        let letter = self.town.shared.postman.take_newest_to(&email)?;
+        let Message::EmailVerification { token, .. } = letter.message else {
+            return None;
+        };
+        let confirm = Request::new("POST", "/api/v1/email-verifications/confirm");
+        let confirm = confirm.body(json!({"token": token.reveal()}));
+        self.body_of(confirm.clone()).await?;
+        self.expect_refusal(confirm, "a letter that was used").await
+    }
+
+    async fn withdraw_an_invitation(&mut self) -> Option<()> {
+        let invite = Request::new("POST", "/api/v1/admin/invites").body(json!({}));
+        let made = self.order(invite).await?.body;
+        let uri = format!("/api/v1/admin/invites/{}", text(&made, "id"));
+        self.order(Request::new("DELETE", uri)).await?;
+        let email = format!("late-{}@example.com", self.key());
+        let body =
+            json!({"email": email, "password": "a password of a guest", "invite": made["token"]});
+        let register = Request::new("POST", "/api/v1/users").body(body);
+        self.expect_refusal(register, "an invitation that was withdrawn")
+            .await
+    }
+
+    async fn change_settings(&mut self) -> Option<()> {
+        let body = json!({"language": self.dice.pick(&["en", "ru"])});
+        let change = Request::new("PATCH", "/api/v1/admin/settings").body(body);
+        self.order(change).await.map(drop)
+    }
+
+    async fn tend_a_webhook(&mut self) -> Option<()> {
+        let wanted = json!({"url": TENDED_URL, "events": ["no_show"]});
+        let make = Request::new("POST", "/api/v1/admin/webhooks").body(wanted);
+        let made = self.order(make).await?;
+        let uri = format!("/api/v1/admin/webhooks/{}", text(&made.body, "id"));
+        let post = |what: &str| Request::new("POST", format!("{uri}/{what}"));
+        let pinged = self.order(post("ping")).await?.index?;
+        let care = [
+            post("rotate-secret").body(json!({})),
+            post("replay").body(json!({"from_index": pinged})),
+            post(&format!(
+                "messages/{}/replay",
+                MessageId::assigned(pinged, 0)
+            )),
+            Request::new("PATCH", &uri).body(json!({"enabled": false})),
+        ];
+        for request in care {
+            self.order(request).await;
+        }
+        self.order(Request::new("DELETE", &uri)).await?;
+        self.expect_refusal(post("ping").token(OPERATOR), "a webhook that was removed")
+            .await
+    }
+
+    async fn tend_a_letter(&mut self) -> Option<()> {
+        let look = Request::new("GET", "/api/v1/admin/outbox").token(OPERATOR);
+        let letter = text(self.body_of(look).await?["items"].get(0)?, "id");
+        let uri = format!("/api/v1/admin/outbox/{letter}");
+        let request = if self.dice.chance(0.5) {
+            Request::new("POST", format!("{uri}/retry"))
+        } else {
+            self.town.shared.post_office.given_up.lock().insert(letter);
+            Request::new("DELETE", uri)
+        };
+        self.order(request).await.map(drop)
+    }
+
+    /// A write of the operator's.
+    pub(super) async fn order(&mut self, request: Request) -> Option<Response> {
+        let response = self.write_there(None, request).await;
+        response.filter(Response::is_success)
+    }
+
+    /// Any node may be unable to answer, and the session may have run out, but none may say that this is not allowed or not there.
+    async fn expect_success(&mut self, request: Request, what: &str) -> Option<()> {
+        let is_signed_in = request.token.is_some();
+        let status = self.status_elsewhere(request).await?;
+        if matches!(status, 403 | 404) || (status == 401 && !is_signed_in) {
+            let why = format!("node {} answered {status} to {what}", self.node);
+            self.town.shared.fail("accounts", why);
+        }
+        (status < 300).then_some(())
+    }
+
+    async fn expect_refusal(&mut self, request: Request, what: &str) -> Option<()> {
+        if self.status_elsewhere(request).await? < 300 {
+            let why = format!("node {} took {what}", self.node);
+            self.town.shared.fail("accounts", why);
+        }
+        Some(())
+    }
+
+    async fn status_elsewhere(&mut self, request: Request) -> Option<u16> {
+        self.switch();
+        match self.town.ask(self.node, request, PATIENCE_MS).await {
+            Told::Answer(response) => Some(response.status),
+            Told::Refused | Told::Nothing => None,
+        }
+    }
+}

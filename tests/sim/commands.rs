@@ -1,0 +1,47 @@
+//! The kinds of commands, each of which the workload must bring about. The simulator does not compile while one is not named here.
+
+use mesto::booking::access::AccessCommand;
+use mesto::booking::command::Command;
+use mesto::booking::outbox::MessagesCommand;
+use mesto::booking::webhook::WebhookCommand;
+
+macro_rules! kinds {
+    ([$($plain:ident)*] $($group:ident($inner:ident) [$($name:ident)*])*) => {
+        /// Their names in the table of coverage.
+        pub(crate) const KINDS: &[&str] = &[
+            $(concat!("command: ", stringify!($plain)),)*
+            $($(concat!("command: ", stringify!($group), " ", stringify!($name)),)*)*
+        ];
+
+        /// Which of [`KINDS`] it is.
+        pub(crate) fn kind(command: &Command) -> Option<&'static str> {
+            Some(match command {
+                $(Command::$plain { .. } => concat!("command: ", stringify!($plain)),)*
+                $($(Command::$group($inner::$name { .. }) => {
+                    concat!("command: ", stringify!($group), " ", stringify!($name))
+                })*)*
+                // No node proposes it: `ChangeUser` does its work.
+                Command::SetUserDisabled { .. } => return None,
+            })
+        }
+    };
+}
+
+kinds! {
+    [
+        Noop InstallSigningKey
+        RegisterUser UpdateUser ChangePassword DeleteUser SetRole SetRoleOf ChangeUser
+        OpenSession RotateRefreshToken CloseSession CloseAllSessions OpenFeed CloseFeed
+        PutSpace PutHall PutDesks PutFloor SetDeskActive CreateBlock DeleteBlock
+        CreateBooking MoveBooking CancelBooking ImportBookings ClearBookings CheckIn CheckInAtDesk
+        JoinWaitlist LeaveWaitlist ConfirmHold ReplaceWaits
+        CreateGroup CancelGroup CreateSeries CancelSeries
+    ]
+    Access(AccessCommand) [
+        ChangeSettings CreateInvite DeleteInvite CreateApiToken DeleteApiToken
+        SetUpSecondFactor ConfirmSecondFactor RemoveSecondFactor
+        RequestPasswordReset ResetPassword RequestEmailVerification VerifyEmail
+    ]
+    Messages(MessagesCommand) [AdvanceMail SettleLetters RetryLetter DropLetter SetPreferences]
+    Webhook(WebhookCommand) [Create Change Delete RotateSecret Ping ReplayFrom ReplayOne Advance]
+}
