@@ -83,12 +83,6 @@ impl SnapshotBuild {
         self.bytes
     }
 
-    /// Pairs written so far.
-    #[must_use]
-    pub fn pairs(&self) -> u64 {
-        self.footer.pairs
-    }
-
     fn complete(&mut self) -> Result<(), StorageError> {
         if self.digest != self.header.digest {
             return Err(StorageError::corruption(format!(

@@ -232,3 +232,28 @@ fn entries(directory: &Path) -> Result<Vec<std::ffi::OsString>, StorageError> {
         .and_then(|entries| entries.map(|entry| Ok(entry?.file_name())).collect())
         .map_err(|error| StorageError::file("list", directory, error))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_that_grows_asks_for_room_with_each_sync() {
+        let root = tempfile::tempdir().expect("a temporary directory");
+        let aside = root.path().join("aside");
+        // As if it were larger already than any disk.
+        let bytes = u64::MAX / 2;
+        let mut writer = FileWriter {
+            file: File::create(&aside).expect("it is made"),
+            aside,
+            target: root.path().join("target"),
+            files: DirSnapshots::existing(root.path()).leaving(u64::MAX),
+            bytes,
+            unsynced_bytes: 0,
+            committed: false,
+        };
+        assert!(writer.write(&vec![7; SYNC_EVERY_BYTES - 1]).is_ok());
+        assert!(writer.write(&[7]).is_err_and(|error| error.is_full()));
+        assert_eq!(writer.bytes, bytes + SYNC_EVERY_BYTES as u64);
+    }
+}

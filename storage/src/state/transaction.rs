@@ -13,7 +13,7 @@ use super::head::Head;
 use super::key::Key;
 use super::layer::{Held, Live};
 use super::merge::Range;
-use super::{Applied, Inner, check_change};
+use super::{Inner, check_change};
 use crate::{Order, Pair, StorageError};
 
 /// A key's value at the last commit, and what this transaction makes of it.
@@ -52,12 +52,6 @@ impl Transaction {
             Some(error) => Err(error),
             None => Ok((self.overlay, self.base, self.commits)),
         }
-    }
-
-    /// How far the state under this transaction was applied.
-    #[must_use]
-    pub fn applied(&self) -> &Applied {
-        &self.base.applied
     }
 
     /// The value of `key`, if any. `None` also after a storage error.

@@ -133,6 +133,8 @@ fn a_restore_fills_while_the_state_goes_on() {
         random_commit(&target, &mut own, &dice, index);
     }
     assert!(index > 40, "one page is no test");
+    let file = disk.snapshots().open("snap").expect("the file is there");
+    assert_eq!(restore.read_bytes(), file.len());
     state_model::check(&target, &own, index);
     assert!(restore.step().expect("it ends"), "one step is left");
     state_model::check(&target, &model, 40);

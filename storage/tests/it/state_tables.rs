@@ -10,7 +10,7 @@ use mesto_storage::{
     StorageError, Tree, Value,
 };
 
-use crate::disks::{Dice, Kept};
+use crate::disks::{Dice, Kept, answer};
 use crate::state_model::{applied, check, left_over};
 
 struct Counting {
@@ -65,6 +65,11 @@ impl Counted {
 
     /// One layer that gives all these keys this value, or removes them.
     fn carry(&mut self, keys: impl IntoIterator<Item = Vec<u8>>, value: Option<&[u8]>) {
+        self.commit(keys, value);
+        self.state.carry().expect("all is carried");
+    }
+
+    fn commit(&mut self, keys: impl IntoIterator<Item = Vec<u8>>, value: Option<&[u8]>) {
         let mut transaction = self.state.transaction();
         for key in keys {
             if let Some(value) = value {
@@ -79,7 +84,6 @@ impl Counted {
         self.state
             .commit(transaction, next)
             .expect("a commit succeeds");
-        self.state.carry().expect("all is carried");
     }
 
     /// How often what the state holds was written, in tenths.
@@ -154,6 +158,130 @@ fn the_longest_pairs_are_stored() {
     check(&counted.state, &counted.model, 1);
 }
 
+#[test]
+fn partitions_are_neither_larger_than_they_may_be_nor_tiny() {
+    let mut counted = Counted::new(0);
+    counted.carry((0..5_000).map(|it| key(1, it)), VALUE);
+    assert_eq!(counted.state.stats().tables, 9, "for 575,000 bytes");
+    let mut counted = Counted::new(0);
+    for number in 0..3 {
+        counted.carry([key(1, number)], VALUE);
+        assert_eq!(counted.state.stats().tables, 1);
+    }
+}
+
+#[test]
+fn partitions_that_are_all_due_for_a_merge_take_turns() {
+    let mut counted = Counted::new(0);
+    let mut tables = Vec::new();
+    for layer in 0..5 {
+        let step = if layer == 0 { 1 } else { 10 };
+        let numbers = (0..10_000).step_by(step);
+        let keys = numbers.flat_map(|it| [key(1, it), key(2, it)]);
+        counted.carry(keys, Some(&[layer; 100]));
+        tables.push(counted.state.stats().tables);
+    }
+    // Of 18 partitions of each kind, 7 make one table of four: their 19 KiB each use up twice a partition's size.
+    assert_eq!(tables, [36, 72, 108, 144, 180 - 2 * 7 * 3]);
+}
+
+#[test]
+fn the_writer_and_an_image_go_in_portions() {
+    let mut counted = Counted::new(0);
+    counted.commit((0..10 * 256).map(|it| key(1, it)), VALUE);
+    let page = counted.state.image().next_page(10 * 109);
+    assert_eq!(page.expect("it is read").map(|it| it.len()), Some(10));
+    let steps = std::iter::from_fn(|| counted.state.writer.step().then_some(())).count();
+    assert!((10..20).contains(&steps), "{steps} steps");
+}
+
+/// What the caches hold shows in how much has to be read a second time.
+#[test]
+fn blocks_and_filters_are_kept_while_they_fit_and_no_longer() {
+    let again = |cache_kib: usize, value: &[u8], read: &dyn Fn(&mesto_storage::View<'_>)| {
+        let mut counted = Counted::new(cache_kib << 10);
+        let count = 1_000_000 / (value.len() as u64 + 15);
+        let mut transaction = counted.state.transaction();
+        (0..count).for_each(|it| transaction.put_new(&key(1, 2 * it), value.to_vec()));
+        let committed = counted.state.commit(transaction, applied(1));
+        committed
+            .and_then(|()| counted.state.carry())
+            .expect("all is carried");
+        let first = counted.reads_of(read);
+        100 * counted.reads_of(read) / first
+    };
+    let scan = |view: &mesto_storage::View<'_>| {
+        let all = view.scan(&[], &[], Order::Ascending, usize::MAX);
+        all.expect("a scan succeeds");
+    };
+    // A megabyte of blocks, for which there is a third of the cache.
+    assert_eq!(again(9_000, &[7; 100], &scan), 0);
+    assert!(again(1_800, &[7; 100], &scan) > 40);
+    // 133 KB of filters. Other keys are missed each time, of which nothing is known yet.
+    let turn = std::cell::Cell::new(0);
+    let miss = |view: &mesto_storage::View<'_>| {
+        let first = 2 * turn.replace(turn.get() + 1) + 1;
+        for number in (first..133_000).step_by(8_000) {
+            assert_eq!(view.get(&key(1, number)).ok(), Some(None));
+        }
+    };
+    assert!(again(1_800, &[], &miss) < 10);
+    assert!(again(180, &[], &miss) > 40);
+}
+
+#[test]
+fn a_key_that_changes_often_takes_room_once() {
+    let mut counted = Counted::new(0);
+    for value in 0..9 {
+        counted.commit([key(1, 1)], Some(&[value; 100]));
+        let stats = counted.state.stats();
+        assert_eq!((stats.layers, stats.layer_bytes), (1, 9 + 100 + 80));
+    }
+}
+
+#[test]
+fn commits_wait_behind_two_full_layers_or_four_small_ones_until_the_writer_is_gone() {
+    // Each pair takes 256 bytes, so 1,024 fill a layer.
+    for (pairs, layers) in [(1_024, 2), (512, 4), (1, 4)] {
+        let mut counted = Counted::new(0);
+        let mut room = None;
+        for layer in 1..=layers {
+            counted.commit((0..pairs).map(|it| key(layer, it)), Some(&[7; 167]));
+            // The second finds nothing to close.
+            drop([counted.state.image(), counted.state.image()]);
+            let (done, answer) = answer();
+            counted.state.when_room(done);
+            assert_eq!(answer.try_recv().is_ok(), layer < layers, "{pairs} pairs");
+            room = Some(answer);
+        }
+        drop(counted.state.writer);
+        let told = room.expect("there was a layer").try_recv();
+        assert!(matches!(told, Ok(Err(StorageError::Closed))));
+    }
+}
+
+#[test]
+fn what_is_flushed_outlives_a_power_cut_and_is_not_taken_for_empty_without_its_head() {
+    let disk = MemoryDisk::new();
+    let mut state = Kept::open(disk.engine());
+    let mut transaction = state.transaction();
+    transaction.put(b"key", vec![7]);
+    state.commit(transaction, applied(1)).expect("it succeeds");
+    state
+        .carry()
+        .and_then(|()| state.flush())
+        .expect("it is stored");
+    assert_eq!(disk.power_cut(1).state.unflushed, 0);
+    let found = Kept::open(disk.engine()).applied_and_digest();
+    assert_eq!(found, (applied(1), state.digest()));
+    assert_eq!(found.1.to_string().len(), 32);
+    disk.engine()
+        .remove(Tree::State, &[0])
+        .expect("it is removed");
+    let opened = Kept::try_open(disk.engine(), StateOptions::default());
+    assert!(matches!(opened, Err(StorageError::Corruption { .. })));
+}
+
 fn until(holds: impl Fn() -> bool) {
     let began = Instant::now();
     while !holds() {
@@ -192,11 +320,13 @@ fn damage_that_nobody_reads_ends_the_state_after_a_start_and_later() {
 }
 
 #[test]
-fn after_a_scrub_the_disk_is_left_alone() {
+fn after_a_scrub_the_disk_is_left_alone_and_the_writer_ends_with_the_last_handle() {
     let mut counted = Counted::new(1 << 20);
     counted.carry([key(1, 1)], VALUE);
-    let (state, _writer) = counted.state.spawn();
+    let (state, writer) = counted.state.spawn();
     until(|| state.stats().scrubs > 0);
     std::thread::sleep(Duration::from_millis(50));
     assert_eq!(state.stats().scrubs, 1);
+    drop(state);
+    until(|| writer.is_finished());
 }

@@ -60,6 +60,8 @@ impl Mutant {
 pub(crate) fn of_package(root: &Path, package: &str) -> anyhow::Result<Vec<Mutant>> {
     let listed = Command::new("cargo")
         .args(["mutants", "--list", "--json", "--package", package])
+        // These are tests themselves.
+        .args(["--exclude", "fuzzing.rs"])
         .current_dir(root)
         .output()?;
     let error = String::from_utf8_lossy(&listed.stderr);

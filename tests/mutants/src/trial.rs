@@ -17,7 +17,7 @@ use crate::compiler::Binary;
 
 /// A test that takes longer by itself is left out.
 const LONGEST: Duration = Duration::from_secs(30);
-/// With a mutant, tests may take so much longer, and so many times as long, before they count as going round for ever.
+/// With a mutant, a test may take so much longer than the slowest did, and so many times as long, before it counts as going round for ever.
 const PATIENCE: Duration = Duration::from_secs(10);
 const TIMES: u32 = 8;
 
@@ -110,7 +110,7 @@ impl<'a> Tests<'a> {
         let is_together = |one: &&Test, next: &&Test| std::ptr::eq(one.binary, next.binary);
         let mut verdict = Verdict::Unreached;
         for together in reach.chunk_by(is_together) {
-            let takes: Duration = together.iter().map(|test| test.takes).sum();
+            let takes = together[together.len() - 1].takes;
             let mut tests = command(together[0].binary);
             tests
                 .args(together.iter().map(|test| &test.name))
@@ -164,7 +164,7 @@ fn command(binary: &Binary) -> Command {
     command
 }
 
-/// Runs tests until the first fails, or the time is over.
+/// Runs tests until the first fails, or one takes longer than `patience`.
 fn run(command: &mut Command, patience: Duration) -> anyhow::Result<End> {
     let mut child = command.stdout(Stdio::piped()).spawn()?;
     let printed = BufReader::new(child.stdout.take().context("no output")?);
@@ -172,17 +172,22 @@ fn run(command: &mut Command, patience: Duration) -> anyhow::Result<End> {
     let listener = thread::spawn(move || {
         for line in printed.lines().map_while(Result::ok) {
             if line.starts_with("test result: ok") {
-                let _ = says.send(End::Passed);
+                let _ = says.send(Some(End::Passed));
             } else if line.starts_with("test ") && line.ends_with("FAILED") {
-                let _ = says.send(End::Failed);
+                let _ = says.send(Some(End::Failed));
+            } else if line.starts_with("test ") {
+                let _ = says.send(None);
             }
         }
     });
-    let end = match heard.recv_timeout(patience) {
-        Ok(end) => end,
-        Err(RecvTimeoutError::Timeout) => End::TooLate,
-        // It ended without a word: a panic while panicking, say.
-        Err(RecvTimeoutError::Disconnected) => End::Failed,
+    let end = loop {
+        match heard.recv_timeout(patience) {
+            Ok(Some(end)) => break end,
+            Ok(None) => {}
+            Err(RecvTimeoutError::Timeout) => break End::TooLate,
+            // It ended without a word: a panic while panicking, say.
+            Err(RecvTimeoutError::Disconnected) => break End::Failed,
+        }
     };
     if end != End::Passed {
         // It may have ended by itself.

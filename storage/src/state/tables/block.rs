@@ -179,6 +179,10 @@ mod tests {
             (&[0, 1, 0, 7, 2, 1, 0, 7], "more shared than there was"),
             (&[0, 1, 0, 7, 1, 0, 0], "a key twice"),
             (&[0, 1, 0, 7, 0, 1, 0, 6], "keys that fall"),
+            (
+                &[&[0, 0x81, 8, 0][..], &[7; MAX_KEY_BYTES + 1]].concat(),
+                "a key that is too long",
+            ),
             (&[0x80; 12], "a number without an end"),
         ] {
             assert!(Block::decode(bytes.to_vec()).is_none(), "{what}");
