@@ -106,6 +106,9 @@ impl Watch {
     /// Looks at every node.
     pub(crate) fn look(&mut self, machines: &BTreeMap<NodeId, Machine>) {
         let mut leaders = Vec::new();
+        // Who has just started comes last: the others' logs may explain what its own lacks.
+        let mut machines = Vec::from_iter(machines);
+        machines.sort_by_key(|(id, _)| self.copies.get(id).is_none_or(|copy| copy.seen.is_none()));
         for (id, machine) in machines {
             let Some(running) = machine.running() else {
                 continue;
@@ -210,6 +213,10 @@ impl Watch {
         let last_term = found.last_key_value().map_or(0, |(_, mark)| mark.0);
         for (index, mark) in kept {
             if found.get(&index) != Some(&mark) && last_term <= mark.0 {
+                // Or it has had the log cut here, and its own entry is about to follow.
+                if index == vitals.last_log + 1 && self.is_overruled(index, mark) {
+                    break;
+                }
                 self.shared.fail(
                     "flushed stays",
                     format!(
@@ -225,6 +232,12 @@ impl Watch {
         copy.marks.clear();
         copy.compared = 0;
         true
+    }
+
+    /// Whether an entry was never committed, and a later term has another in its place.
+    fn is_overruled(&self, index: u64, mark: (u64, [u8; 16])) -> bool {
+        let mut later = self.entries.range((index, mark.0 + 1)..(index + 1, 0));
+        self.committed.get(&index) != Some(&mark) && later.next().is_some()
     }
 
     fn check_forward(&self, id: NodeId, before: Vitals, now: Vitals) {

@@ -145,3 +145,21 @@ pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, tak
         });
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Instant;
+
+    #[test]
+    fn a_booking_hinders_as_far_as_the_buffer_reaches() {
+        let at = |minute| Instant::from_ms(minute * MINUTE_MS);
+        let hour_from = |minute| Interval::new(at(minute), at(minute + 60)).expect("in order");
+        let taken = Taken {
+            interval: hour_from(0),
+            booking: BookingId::from_number(1),
+        };
+        assert!(taken.hinders(hour_from(74), 15));
+        assert!(!taken.hinders(hour_from(75), 15));
+    }
+}
