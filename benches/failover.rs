@@ -1,9 +1,10 @@
 //! Time without service: how long bookings stop when the leader is killed, and when it is asked to stop.
 //!
-//! Three real nodes; a careful client on each survivor books one cell after another, each with its own idempotency key,
+//! Three real nodes; a careful client on each of them books one cell after another, each with its own idempotency key,
 //! and tries again on another node after a failed connection or a retryable answer. The time without service of one
 //! event is the longest time, over the clients, between two acknowledgements around it. At the end every
 //! acknowledged booking must be there, once. Each event has people and desks of its own, so nothing ever conflicts.
+//! It fails where a [`Signal`]'s bounds are missed, so let nothing else run meanwhile.
 //!
 //! ```text
 //! cargo bench --bench failover -- [--events N]
@@ -25,10 +26,36 @@ use std::time::{Duration, Instant};
 use api::{Cell, Person};
 use processes::Cluster;
 
-/// How many clients book at once; each goes to a survivor first.
-const CLIENTS: usize = 2;
+/// How many clients book at once; each begins at another node, and stays with a node until that fails it.
+const CLIENTS: usize = 3;
 /// How many days of cells each client has: more than it can book in one event.
-const DAYS: i64 = 150;
+const DAYS: i64 = 300;
+/// How long one booking is tried.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// What the leader is sent, and how long that may leave clients without service.
+struct Signal {
+    name: &'static str,
+    median: Duration,
+    longest: Duration,
+    /// The process must end well, and no request may fail twice.
+    is_planned: bool,
+}
+
+const SIGNALS: [Signal; 2] = [
+    Signal {
+        name: "KILL",
+        median: Duration::from_millis(800),
+        longest: Duration::from_millis(1_500),
+        is_planned: false,
+    },
+    Signal {
+        name: "TERM",
+        median: Duration::from_millis(100),
+        longest: Duration::from_millis(100),
+        is_planned: true,
+    },
+];
 
 /// One client's run: what was acknowledged, when, and how many requests failed at the first try and at the second.
 #[derive(Default)]
@@ -42,18 +69,19 @@ async fn book_until(
     cluster: &Cluster,
     person: &Person,
     cells: &[Cell],
-    through: &[u64],
+    mut through: Vec<u64>,
     stop: &AtomicBool,
 ) -> Run {
     let mut run = Run::default();
     for cell in cells {
         if stop.load(Ordering::SeqCst) {
-            break;
+            return run;
         }
         let key = format!("{}-{}", person.email, cell.starts_at);
+        let began = Instant::now();
         for attempt in 0_usize.. {
-            let node = through[attempt % through.len()];
-            match cluster.book(node, person, cell, Some(&key)).await {
+            assert!(began.elapsed() < PATIENCE, "service does not come back");
+            match cluster.book(through[0], person, cell, Some(&key)).await {
                 Ok(answer) if answer.status == 201 => {
                     let id = answer.body["id"].as_str().expect("a booking has an id");
                     run.acknowledged.push((Instant::now(), id.to_owned()));
@@ -65,12 +93,13 @@ async fn book_until(
                 Ok(_) | Err(_) => {
                     run.failed_once += usize::from(attempt == 0);
                     run.failed_twice += usize::from(attempt == 1);
+                    through.rotate_left(1);
                     tokio::time::sleep(Duration::from_millis(5)).await;
                 }
             }
         }
     }
-    run
+    panic!("the calendar is used up");
 }
 
 fn longest_gap(run: &Run, from: Instant) -> Duration {
@@ -83,24 +112,22 @@ fn longest_gap(run: &Run, from: Instant) -> Duration {
     gaps.max().unwrap_or(Duration::MAX)
 }
 
+/// Whether the bounds were kept.
 async fn measure(
     cluster: &mut Cluster,
-    signal: &str,
+    signal: &Signal,
     people: &[Person],
     desks: &[String],
     starts: &[String],
-) {
+) -> bool {
     let (mut gaps, mut failed_once, mut failed_twice) = (Vec::new(), 0, 0);
     for (people, desks) in people
         .chunks_exact(CLIENTS)
         .zip(desks.chunks_exact(CLIENTS))
     {
         let leader = cluster.leader().await;
-        let survivors: Vec<u64> = cluster
-            .ids()
-            .into_iter()
-            .filter(|id| *id != leader)
-            .collect();
+        let survivor = cluster.ids().into_iter().find(|id| *id != leader);
+        let survivor = survivor.expect("there are three nodes");
         let stop = AtomicBool::new(false);
         let pid = cluster.pid(leader);
         let (runs, at) = {
@@ -110,19 +137,19 @@ async fn measure(
                 .zip(desks)
                 .enumerate()
                 .map(|(number, (person, desk))| {
-                    let mut through = survivors.clone();
-                    through.rotate_left(number % survivors.len());
+                    let mut through = shared.ids();
+                    through.rotate_left(number);
                     let cell = |start: &String| Cell {
                         desk: desk.clone(),
                         starts_at: start.clone(),
                     };
                     let cells: Vec<Cell> = starts.iter().map(cell).collect();
-                    async move { book_until(shared, person, &cells, &through, stop).await }
+                    async move { book_until(shared, person, &cells, through, stop).await }
                 });
             let event = async {
                 tokio::time::sleep(Duration::from_millis(700)).await;
                 let at = Instant::now();
-                Cluster::signal_pid(pid, signal);
+                Cluster::signal_pid(pid, signal.name);
                 tokio::time::sleep(Duration::from_millis(2_000)).await;
                 stop.store(true, Ordering::SeqCst);
                 at
@@ -138,15 +165,16 @@ async fn measure(
         for (run, person) in runs.iter().zip(people) {
             failed_once += run.failed_once;
             failed_twice += run.failed_twice;
-            let there = cluster.active(survivors[0], person).await;
+            let there = cluster.active(survivor, person).await;
             let held: BTreeSet<&str> = there
                 .iter()
                 .filter_map(|booking| booking["id"].as_str())
                 .collect();
             assert_eq!(held.len(), there.len(), "no booking is listed twice");
-            assert!(
-                there.len() <= run.acknowledged.len() + 1,
-                "nothing that nobody asked for"
+            assert_eq!(
+                there.len(),
+                run.acknowledged.len(),
+                "a booking for each answer"
             );
             for (_, id) in &run.acknowledged {
                 assert!(
@@ -155,27 +183,32 @@ async fn measure(
                 );
             }
         }
-        cluster.reap(leader);
+        assert_eq!(cluster.reap(leader).success(), signal.is_planned);
         cluster.spawn(leader);
         cluster.ready().await;
     }
     gaps.sort();
+    let (median, longest) = (gaps[gaps.len() / 2], gaps[gaps.len() - 1]);
     let ms = |gap: Duration| gap.as_secs_f64() * 1_000.0;
     println!(
-        "SIG{signal} of the leader, {} times: no service for p50 {:.0} ms, max {:.0} ms; \
+        "SIG{} of the leader, {} times: no service for p50 {:.0} ms, max {:.0} ms; \
          {failed_once} requests failed once, {failed_twice} failed again when retried",
+        signal.name,
         gaps.len(),
-        ms(gaps[gaps.len() / 2]),
-        ms(*gaps.last().expect("at least one event")),
+        ms(median),
+        ms(longest)
     );
+    median <= signal.median
+        && longest <= signal.longest
+        && (!signal.is_planned || failed_twice == 0)
 }
 
 async fn run(events: usize) {
     let mut cluster = Cluster::start("").await;
-    let clients = CLIENTS * events * 2;
+    let clients = CLIENTS * events * SIGNALS.len();
     cluster.space("house", clients).await;
     let mut people = Vec::new();
-    for round in 0..events * 2 {
+    for round in 0..events * SIGNALS.len() {
         people.extend(cluster.people(&format!("round-{round}"), CLIENTS).await);
     }
     let (mut desks, mut starts) = (Vec::new(), Vec::new());
@@ -193,24 +226,15 @@ async fn run(events: usize) {
             desks.dedup();
         }
     }
-    let half = clients / 2;
-    measure(
-        &mut cluster,
-        "KILL",
-        &people[..half],
-        &desks[..half],
-        &starts,
-    )
-    .await;
-    measure(
-        &mut cluster,
-        "TERM",
-        &people[half..],
-        &desks[half..],
-        &starts,
-    )
-    .await;
+    let shares = people
+        .chunks(CLIENTS * events)
+        .zip(desks.chunks(CLIENTS * events));
+    let mut are_kept = true;
+    for (signal, (people, desks)) in SIGNALS.iter().zip(shares) {
+        are_kept &= measure(&mut cluster, signal, people, desks, &starts).await;
+    }
     cluster.converge().await;
+    assert!(are_kept, "a bound was missed");
 }
 
 fn main() {

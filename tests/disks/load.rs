@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{Context as _, ensure};
 use reqwest::Method;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
@@ -165,34 +165,49 @@ impl People {
     pub(crate) async fn check(&mut self, nodes: &Nodes) -> anyhow::Result<()> {
         let urls: Vec<String> = nodes.running().iter().map(|id| nodes.url(*id)).collect();
         let http = nodes.http();
-        let mut found = Vec::new();
         let mut everyone = Vec::new();
         for (number, person) in self.people.iter_mut().enumerate() {
             let url = &urls[number % urls.len()];
             let listed = person.list(http, url, "").await?;
-            found.extend(person.account.contradictions(&listed));
+            fail_if_any(&person.account.contradictions(&listed))?;
             everyone.push(listed);
         }
-        found.extend(doubles(&everyone));
-        fail_if_any(&found)?;
+        fail_if_any(&doubles(&everyone))?;
         for person in &mut self.people {
-            found.extend(person.repeat(http, &urls).await?);
-            found.extend(person.settle(http, &urls).await?);
+            fail_if_any(&person.repeat(http, &urls).await?)?;
+            fail_if_any(&person.settle(http, &urls).await?)?;
         }
-        fail_if_any(&found)
+        Ok(())
     }
 
     /// Demands that one node alone, asked for what it has itself, knows the same.
     pub(crate) async fn check_locally(&self, nodes: &Nodes, id: u64) -> anyhow::Result<()> {
-        let mut found = Vec::new();
         for person in &self.people {
             let listed = person
                 .list(nodes.http(), &nodes.url(id), "&consistency=local")
                 .await?;
-            found.extend(person.account.contradictions(&listed));
+            fail_if_any(&person.account.contradictions(&listed))?;
         }
-        fail_if_any(&found)
+        Ok(())
     }
+}
+
+/// What a page lists, unless it is malformed.
+fn bookings_of(page: &Value) -> Option<Bookings> {
+    let read = |item: &Value| {
+        let status = match item["status"].as_str()? {
+            "active" => Status::Active,
+            "cancelled" => Status::Cancelled,
+            _ => return None,
+        };
+        let starts_at: jiff::Timestamp = item["starts_at"].as_str()?.parse().ok()?;
+        let cell = Cell {
+            desk: item["desk"].as_str()?.to_owned(),
+            starts_s: starts_at.as_second(),
+        };
+        Some((item["id"].as_str()?.to_owned(), Booking { cell, status }))
+    };
+    page["items"].as_array()?.iter().map(read).collect()
 }
 
 /// Whoever cannot answer says so with a status from 500 on.
@@ -204,6 +219,7 @@ fn unexpected(path: &str, status: u16, answer: &Value) -> anyhow::Error {
     }
 }
 
+/// To be called before anything else is asked: a damaged node is forgiven that it stops, but not what it said before.
 fn fail_if_any(found: &[String]) -> anyhow::Result<()> {
     let shown = &found[..found.len().min(10)];
     ensure!(
@@ -326,7 +342,9 @@ impl Person {
         };
         match status {
             200 | 201 => {
-                let id = answer["id"].as_str().context("a booking without an id")?;
+                let id = answer["id"]
+                    .as_str()
+                    .ok_or_else(|| unexpected(&path, status, &answer))?;
                 Ok(Outcome::Done(id.to_owned()))
             }
             409 => Ok(Outcome::Refused),
@@ -348,26 +366,8 @@ impl Person {
             let path = format!("/bookings?limit=100{more}{cursor}");
             let (status, page) =
                 call(http, url, Method::GET, &path, &self.token, None, None).await?;
-            if status != 200 {
-                return Err(unexpected(&path, status, &page));
-            }
-            for item in page["items"].as_array().context("a page without items")? {
-                let text = |name: &str| {
-                    let text = item[name].as_str().map(str::to_owned);
-                    text.with_context(|| format!("a booking without {name}: {item}"))
-                };
-                let status = match item["status"].as_str() {
-                    Some("active") => Status::Active,
-                    Some("cancelled") => Status::Cancelled,
-                    _ => bail!("a status that cannot be: {item}"),
-                };
-                let starts_at: jiff::Timestamp = text("starts_at")?.parse()?;
-                let cell = Cell {
-                    desk: text("desk")?,
-                    starts_s: starts_at.as_second(),
-                };
-                all.insert(text("id")?, Booking { cell, status });
-            }
+            let listed = bookings_of(&page).filter(|_| status == 200);
+            all.extend(listed.ok_or_else(|| unexpected(&path, status, &page))?);
             match page["next_cursor"].as_str() {
                 Some(next) => cursor = format!("&cursor={next}"),
                 None => return Ok(all),

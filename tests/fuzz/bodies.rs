@@ -37,6 +37,7 @@ bodies! {
     identity::ForgottenBody [] r#"{"email":"anna@example.com"}"#,
     identity::NewTokenBody [] r#"{"name":"robot","scopes":["read"],"expires_in_days":30}"#,
     identity::PasswordResetBody [] r#"{"token":"AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA","password":"battery staple"}"#,
+    series::SeriesCancelRequest [] r#"{"from":"2026-03-16T00:00:00Z"}"#,
     series::SeriesRequest [] r#"{"desk":DESK,WHEN,"every":"week","interval":2,"weekdays":["mon"],"until":"2026-06-01","except":["2026-03-16"]}"#,
     series::SeriesRequest [] r#"{"desk":DESK,WHEN,"rrule":"FREQ=WEEKLY;BYDAY=MO,WE;COUNT=9"}"#,
     settings::NewInviteBody [] r#"{"email":"anna@example.com","role":"admin","expires_in_days":3}"#,

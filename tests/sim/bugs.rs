@@ -22,7 +22,7 @@ use crate::front::Request;
 use crate::plan::Fault;
 
 macro_rules! bugs {
-    ($($name:ident = $text:literal, $seeds:literal, [$($fault:ident),*], $what:literal;)*) => {
+    ($($name:ident = $text:literal, $check:literal, $seeds:literal, [$($fault:ident),*], $what:literal;)*) => {
         /// A bug that a run is to catch.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
         pub(crate) enum Bug { $($name,)* }
@@ -41,6 +41,11 @@ macro_rules! bugs {
                 match self { $(Self::$name => $what,)* }
             }
 
+            /// The check that must catch it. A seed in which another is quicker does not count.
+            pub(crate) fn check(self) -> &'static str {
+                match self { $(Self::$name => $check,)* }
+            }
+
             /// Within how many seeds it must be caught.
             pub(crate) fn seeds(self) -> u64 {
                 match self { $(Self::$name => $seeds,)* }
@@ -55,24 +60,24 @@ macro_rules! bugs {
 }
 
 bugs! {
-    FlushSkipped = "flush-skipped", 20, [PowerCut, PowerCutAll, Crash], "flushes answer without making anything durable";
-    AnsweredBeforeFlush = "answered-before-flush", 40, [PowerCut, PowerCutAll, Crash], "the log answers before it flushes";
-    VoteForgotten = "vote-forgotten", 20, [Crash, CrashAll, PowerCut, PartitionLeader], "a vote is never written to the disk";
-    LeaderRestore = "leader-restore", 300, [PowerCut, PowerCutAll, SlowLink, Hold, PartitionOneWay], "a restarted leader goes on leading its term";
-    PurgeTooFar = "purge-too-far", 20, [Crash, CrashAll, PowerCut, LongOutage], "a purge of the log removes one chunk more than it may";
-    SnapshotWithoutSessions = "snapshot-without-sessions", 40, [LongOutage, Crash, PowerCut, PartitionMinority], "an image of the state leaves the sessions out";
-    DedupForgotten = "dedup-forgotten", 20, [Loss, Crash, PartitionLeader, PauseLeader], "a command that comes again is decided again";
-    OwnClock = "own-clock", 10, [ClockSkew, ClockJump], "apply reads the clock of its own node";
-    EntrySkipped = "entry-skipped", 10, [Crash, Transfer], "node 2 leaves an entry out now and then";
-    ConflictCheckOff = "conflict-check-off", 10, [Crash], "one desk can be booked twice";
-    LimitsForgotten = "limits-forgotten", 20, [Crash], "the rules of zones are forgotten";
-    BlocksForgotten = "blocks-forgotten", 20, [Crash], "a desk that is blocked seems bookable";
-    RemindersForgotten = "reminders-forgotten", 20, [Crash], "what was to remind somebody is lost when its time comes";
-    StaleRead = "stale-read", 20, [PartitionOne, PartitionLeader, PauseLeader, SlowLink], "linearizable reads are answered without a barrier";
-    MinIndexIgnored = "min-index-ignored", 20, [PartitionOne, SlowLink, Pause], "a node does not wait for the index that it is asked for";
-    StalenessDenied = "staleness-denied", 20, [PartitionOne, PartitionOneWay, LongOutage], "a node says that its state is fresh, whatever it is";
-    AcknowledgedEarly = "acknowledged-early", 10, [Crash, PartitionLeader], "a write is answered before it is committed";
-    UnknownDenied = "unknown-denied", 40, [Crash, PowerCut, PartitionLeader, PauseLeader, Loss], "an unknown outcome is called not applied";
+    FlushSkipped = "flush-skipped", "flushed stays", 20, [PowerCut, PowerCutAll, Crash], "flushes answer without making anything durable";
+    AnsweredBeforeFlush = "answered-before-flush", "flushed stays", 40, [PowerCut, PowerCutAll, Crash], "the log answers before it flushes";
+    VoteForgotten = "vote-forgotten", "flushed stays", 20, [Crash, CrashAll, PowerCut, PartitionLeader], "a vote is never written to the disk";
+    LeaderRestore = "leader-restore", "logs match", 300, [PowerCut, PowerCutAll, SlowLink, Hold, PartitionOneWay], "a restarted leader goes on leading its term";
+    PurgeTooFar = "purge-too-far", "runs until it is stopped", 40, [Crash, CrashAll, PowerCut, LongOutage], "a purge of the log removes one chunk more than it may";
+    SnapshotWithoutSessions = "snapshot-without-sessions", "runs until it is stopped", 40, [LongOutage, Crash, PowerCut, PartitionMinority], "an image of the state leaves the sessions out";
+    DedupForgotten = "dedup-forgotten", "audit", 20, [Loss, Crash, PartitionLeader, PauseLeader], "a command that comes again is decided again";
+    OwnClock = "own-clock", "equal digests", 10, [ClockSkew, ClockJump], "apply reads the clock of its own node";
+    EntrySkipped = "entry-skipped", "equal application", 10, [Crash, Transfer], "node 2 leaves an entry out now and then";
+    ConflictCheckOff = "conflict-check-off", "audit", 10, [Crash], "one desk can be booked twice";
+    LimitsForgotten = "limits-forgotten", "audit", 20, [Crash], "the rules of zones are forgotten";
+    BlocksForgotten = "blocks-forgotten", "audit", 20, [Crash], "a desk that is blocked seems bookable";
+    RemindersForgotten = "reminders-forgotten", "audit", 20, [Crash], "what was to remind somebody is lost when its time comes";
+    StaleRead = "stale-read", "linearizability", 60, [PartitionOne, PartitionLeader, PauseLeader, SlowLink], "linearizable reads are answered without a barrier";
+    MinIndexIgnored = "min-index-ignored", "linearizability", 60, [PartitionOne, SlowLink, Pause], "a node does not wait for the index that it is asked for";
+    StalenessDenied = "staleness-denied", "bounded staleness", 60, [PartitionOne, PartitionOneWay, LongOutage], "a node says that its state is fresh, whatever it is";
+    AcknowledgedEarly = "acknowledged-early", "audit", 10, [Crash, PartitionLeader], "a write is answered before it is committed";
+    UnknownDenied = "unknown-denied", "linearizability", 40, [Crash, PowerCut, PartitionLeader, PauseLeader, Loss], "an unknown outcome is called not applied";
 }
 
 impl Bug {

@@ -40,7 +40,7 @@ const HOUR_MS: i64 = 3_600_000;
 const DUE_IN_TURN: usize = 8;
 
 /// A failure that finds nothing: the checker could not tell.
-pub(crate) const OUT_OF_BUDGET: &str = "the checker's budget";
+const OUT_OF_BUDGET: &str = "the checker's budget";
 
 impl World {
     /// As TigerBeetle does it: a quorum is mended, everybody else stays broken for good. A system that only waits for

@@ -11,7 +11,6 @@ use std::time::{Duration, Instant};
 
 use crate::bugs::Bug;
 use crate::coverage::{Coverage, Event};
-use crate::finish::OUT_OF_BUDGET;
 use crate::plan::{Fault, Plan};
 use crate::world::{self, Report};
 
@@ -228,7 +227,7 @@ pub(crate) fn all_bugs(order: &Order, bugs: &[Bug]) -> bool {
     missed.into_inner() == 0
 }
 
-/// Runs seeds with this bug until a check finds it, and that seed without it: what it fails of must be the bug. Answers whether
+/// Runs seeds with this bug until its check finds it, and that seed without it: what it fails of must be the bug. Answers whether
 /// the bug was caught, and by which check with which seed.
 fn hunt(order: &Order, bug: Bug) -> (bool, String) {
     let planted = Order {
@@ -237,12 +236,14 @@ fn hunt(order: &Order, bug: Bug) -> (bool, String) {
         ..order.clone()
     };
     let caught = (1..=bug.seeds()).find_map(|seed| {
-        // A check that gave up has found nothing.
         let failure = planted.run_once(seed).failure?;
-        (failure.check != OUT_OF_BUDGET).then_some((seed, failure.check))
+        (failure.check == bug.check()).then_some((seed, failure.check))
     });
     let Some((seed, check)) = caught else {
-        return (false, format!("{:<29} {:>4}", "NOTHING CAUGHT IT", "-"));
+        return (
+            false,
+            format!("{:<29} {:>4}", "NOT CAUGHT BY ITS CHECK", "-"),
+        );
     };
     let sound = order.without_bug(bug).run_once(seed).failure.is_none();
     let check = if sound {

@@ -35,6 +35,8 @@ struct Copy {
     /// The highest term that it was seen in, by any process on this disk. Consensus shows a term only once it is
     /// flushed, so a node owes it from then on.
     term: u64,
+    /// A term whose leader is taken to have cut its log, and within how many looks it must show that it knows that term.
+    alibi: Option<(u64, u32)>,
     /// The greatest index that it ever held to be committed.
     commit: u64,
     /// Its log cannot be read any more, since its disk has failed: what it acknowledged last is not known.
@@ -60,6 +62,8 @@ pub(crate) struct Watch {
 
 /// For how long a group of voters may have been the one by which an entry was committed, in milliseconds.
 const GROUPS_MS: u64 = 2_000;
+/// Consensus shows a term only after it has done what that term's leader asked for, which may take so many looks.
+const ALIBI_LOOKS: u32 = 100;
 
 impl Watch {
     /// Nothing was seen yet.
@@ -146,6 +150,7 @@ impl Watch {
             }
             Some(before) => self.check_forward(id, before, vitals),
         }
+        self.check_alibi(id, copy, vitals);
         if vitals.leads {
             self.note_leader(id, copy, vitals);
         }
@@ -214,7 +219,10 @@ impl Watch {
         for (index, mark) in kept {
             if found.get(&index) != Some(&mark) && last_term <= mark.0 {
                 // Or it has had the log cut here, and its own entry is about to follow.
-                if index == vitals.last_log + 1 && self.is_overruled(index, mark) {
+                if index == vitals.last_log + 1
+                    && let Some(term) = self.overruled_in(index, mark)
+                {
+                    copy.alibi = Some((term, ALIBI_LOOKS));
                     break;
                 }
                 self.shared.fail(
@@ -234,10 +242,22 @@ impl Watch {
         true
     }
 
-    /// Whether an entry was never committed, and a later term has another in its place.
-    fn is_overruled(&self, index: u64, mark: (u64, [u8; 16])) -> bool {
+    /// The first later term that has another entry in the place of this one, unless this one was committed.
+    fn overruled_in(&self, index: u64, mark: (u64, [u8; 16])) -> Option<u64> {
         let mut later = self.entries.range((index, mark.0 + 1)..(index + 1, 0));
-        self.committed.get(&index) != Some(&mark) && later.next().is_some()
+        let ((_, term), _) = later.next()?;
+        (self.committed.get(&index) != Some(&mark)).then_some(*term)
+    }
+
+    fn check_alibi(&self, id: NodeId, copy: &mut Copy, vitals: Vitals) {
+        match copy.alibi.take().filter(|(term, _)| vitals.term < *term) {
+            Some((term, 0)) if copy.lost_at.is_none() => self.shared.fail(
+                "flushed stays",
+                format!("node {id} lost the end of its log, and has not heard of term {term}"),
+            ),
+            Some((term, looks @ 1..)) => copy.alibi = Some((term, looks - 1)),
+            _ => {}
+        }
     }
 
     fn check_forward(&self, id: NodeId, before: Vitals, now: Vitals) {

@@ -137,7 +137,9 @@ async fn bookings_go_on_while_leaders_are_killed_and_none_is_lost_or_doubled() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_stopped_leader_hands_over_and_no_careful_client_notices() {
-    let mut cluster = Cluster::start("").await;
+    // An election would take longer than the gap that is allowed below.
+    let slow = "election_min_ms = 4_000\nelection_max_ms = 5_000\nquorum_loss_probe_ms = 10_000";
+    let mut cluster = Cluster::start(slow).await;
     cluster.space("house", 1).await;
     let person = cluster.person("steady").await;
     let cells = cells_of_desks(&cluster, "house", &person).await.remove(0);
@@ -156,11 +158,11 @@ async fn a_stopped_leader_hands_over_and_no_careful_client_notices() {
         stop.store(true, Ordering::SeqCst);
     };
     let (steady, ()) = tokio::join!(
-        book_steadily(&cluster, &person, cells, &stop, through),
+        book_steadily(&cluster, &person, cells, &stop, leader),
         stopper
     );
     assert!(
-        steady.longest_gap < Duration::from_secs(2),
+        steady.longest_gap < Duration::from_secs(3),
         "no service for {:?}",
         steady.longest_gap
     );

@@ -34,7 +34,7 @@ impl Client {
         let bar = Request::new("PATCH", format!("/api/v1/admin/users/{email}"));
         self.order(bar.body(json!({"status": "disabled"}))).await?;
         let book = self.booking_request_there()?.token(&token);
-        self.expect_refusal(book, "a booking of somebody who is barred")
+        self.expect_refusal(book, "forbidden", "a booking of somebody who is barred")
             .await
     }
 
@@ -50,7 +50,7 @@ impl Client {
         self.expect_success(look.clone(), "a role that was given")
             .await?;
         self.order(give(&id, json!({"role": "member"}))).await?;
-        self.expect_refusal(look, "a role that was taken away")
+        self.expect_refusal(look, "forbidden", "a role that was taken away")
             .await
     }
 
@@ -59,7 +59,7 @@ impl Client {
         let leave = Request::new("DELETE", "/api/v1/sessions");
         self.body_of(leave.token(&token)).await?;
         let me = Request::new("GET", "/api/v1/me").token(&token);
-        self.expect_refusal(me, "a session after all were closed")
+        self.expect_refusal(me, "unauthenticated", "a session after all were closed")
             .await
     }
 
@@ -69,7 +69,8 @@ impl Client {
         let read = Request::new("GET", text(&self.body_of(feed("POST")).await?, "path"));
         self.expect_success(read.clone(), "an open feed").await?;
         self.body_of(feed("DELETE")).await?;
-        self.expect_refusal(read, "a closed feed").await
+        self.expect_refusal(read, "unauthenticated", "a closed feed")
+            .await
     }
 
     async fn verify_an_address(&mut self) -> Option<()> {
@@ -83,7 +84,8 @@ impl Client {
         let confirm = Request::new("POST", "/api/v1/email-verifications/confirm");
         let confirm = confirm.body(json!({"token": token.reveal()}));
         self.body_of(confirm.clone()).await?;
-        self.expect_refusal(confirm, "a letter that was used").await
+        self.expect_refusal(confirm, "token_invalid", "a letter that was used")
+            .await
     }
 
     async fn withdraw_an_invitation(&mut self) -> Option<()> {
@@ -95,8 +97,12 @@ impl Client {
         let body =
             json!({"email": email, "password": "a password of a guest", "invite": made["token"]});
         let register = Request::new("POST", "/api/v1/users").body(body);
-        self.expect_refusal(register, "an invitation that was withdrawn")
-            .await
+        self.expect_refusal(
+            register,
+            "invite_invalid",
+            "an invitation that was withdrawn",
+        )
+        .await
     }
 
     async fn change_settings(&mut self) -> Option<()> {
@@ -125,8 +131,12 @@ impl Client {
             self.order(request).await;
         }
         self.order(Request::new("DELETE", &uri)).await?;
-        self.expect_refusal(post("ping").token(OPERATOR), "a webhook that was removed")
-            .await
+        self.expect_refusal(
+            post("ping").token(OPERATOR),
+            "not_found",
+            "a webhook that was removed",
+        )
+        .await
     }
 
     async fn tend_a_letter(&mut self) -> Option<()> {
@@ -151,7 +161,7 @@ impl Client {
     /// Any node may be unable to answer, and the session may have run out, but none may say that this is not allowed or not there.
     async fn expect_success(&mut self, request: Request, what: &str) -> Option<()> {
         let is_signed_in = request.token.is_some();
-        let status = self.status_elsewhere(request).await?;
+        let status = self.answer_elsewhere(request).await?.status;
         if matches!(status, 403 | 404) || (status == 401 && !is_signed_in) {
             let why = format!("node {} answered {status} to {what}", self.node);
             self.town.shared.fail("accounts", why);
@@ -159,18 +169,23 @@ impl Client {
         (status < 300).then_some(())
     }
 
-    async fn expect_refusal(&mut self, request: Request, what: &str) -> Option<()> {
-        if self.status_elsewhere(request).await? < 300 {
-            let why = format!("node {} took {what}", self.node);
+    /// Any node may be unable to answer, and the session may have run out. Otherwise the refusal has this code.
+    async fn expect_refusal(&mut self, request: Request, code: &str, what: &str) -> Option<()> {
+        let is_signed_in = request.token.is_some();
+        let response = self.answer_elsewhere(request).await?;
+        let (status, told) = (response.status, response.code());
+        let is_excused = matches!(status, 429 | 500..) || (status == 401 && is_signed_in);
+        if told != code && !is_excused {
+            let why = format!("node {} answered {status} {told} to {what}", self.node);
             self.town.shared.fail("accounts", why);
         }
         Some(())
     }
 
-    async fn status_elsewhere(&mut self, request: Request) -> Option<u16> {
+    async fn answer_elsewhere(&mut self, request: Request) -> Option<Response> {
         self.switch();
         match self.town.ask(self.node, request, PATIENCE_MS).await {
-            Told::Answer(response) => Some(response.status),
+            Told::Answer(response) => Some((*response).clone()),
             Told::Refused | Told::Nothing => None,
         }
     }
