@@ -8,6 +8,7 @@
 //! the service layer the node that it needs, and [`serve`] starts and stops a process.
 
 mod adapter;
+mod listen;
 mod mail;
 mod metrics;
 mod replica;

@@ -14,11 +14,11 @@ use mesto_raft::{
 };
 use mesto_storage::{DataDir, DataDirOptions, LogOptions, StateOptions};
 use prometheus_client::registry::Registry;
-use tokio::net::TcpListener;
 use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::watch;
 
+use super::listen::listen;
 use super::metrics::NodeMetrics;
 use super::{BookingApp, ClusterReplica};
 use crate::booking;
@@ -252,11 +252,6 @@ fn founders(config: &Config) -> BTreeMap<u64, Address> {
 
 fn mib(count: u64) -> usize {
     usize::try_from(count << 20).unwrap_or(usize::MAX)
-}
-
-async fn listen(address: &crate::config::Address) -> anyhow::Result<TcpListener> {
-    let bound = TcpListener::bind((address.host(), address.port())).await;
-    bound.with_context(|| format!("cannot listen on {address}"))
 }
 
 async fn told(mut stop: watch::Receiver<bool>) {

@@ -1,0 +1,55 @@
+//! Listening, with room for a crowd.
+
+use std::io;
+use std::net::SocketAddr;
+
+use anyhow::Context as _;
+use tokio::net::{TcpListener, TcpSocket, lookup_host};
+
+use crate::config::Address;
+
+/// How many connections may wait to be accepted; Linux allows as many unless `net.core.somaxconn` says otherwise. When a node dies, all
+/// its clients come to the others at once, and each for whom the usual 128 places do not suffice waits a second or more for TCP to try again.
+const BACKLOG: u32 = 4_096;
+
+/// Listens on the first address of that name on which it can.
+pub(super) async fn listen(address: &Address) -> anyhow::Result<TcpListener> {
+    let found = lookup_host((address.host(), address.port())).await;
+    let bound = found.and_then(|found| {
+        let mut bound = Err(io::ErrorKind::AddrNotAvailable.into());
+        for next in found {
+            bound = bound.or_else(|_| bind(next));
+        }
+        bound
+    });
+    bound.with_context(|| format!("cannot listen on {address}"))
+}
+
+fn bind(address: SocketAddr) -> io::Result<TcpListener> {
+    let socket = match address {
+        SocketAddr::V4(_) => TcpSocket::new_v4(),
+        SocketAddr::V6(_) => TcpSocket::new_v6(),
+    }?;
+    // A node that restarts need not wait for the connections of its last life to time out.
+    socket.set_reuseaddr(true)?;
+    socket.bind(address)?;
+    socket.listen(BACKLOG)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::TcpStream;
+    use std::time::Duration;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn hundreds_may_connect_before_the_first_is_accepted() {
+        let listener = bind(([127, 0, 0, 1], 0).into()).expect("a free port");
+        let address = listener.local_addr().expect("it is bound");
+        for number in 0..500 {
+            let connected = TcpStream::connect_timeout(&address, Duration::from_secs(5));
+            assert!(connected.is_ok(), "client {number}: {connected:?}");
+        }
+    }
+}
