@@ -102,7 +102,15 @@ fn querying(criterion: &mut Criterion) {
     });
     let desk = query::desk(&space.store, space.desks[0]).expect("a desk");
     criterion.bench_function("query/alternatives", |bencher| {
-        bencher.iter(|| black_box(query::alternatives(&space.store, &desk, hour_of(9), 3)));
+        let store = &space.store;
+        let hall = query::hall(store, desk.hall).expect("its hall");
+        let surroundings = query::Surroundings {
+            space: &query::space(store, desk.space).expect("its space"),
+            zone_rules: &query::zone_rules_of_space(store, desk.space),
+            desks: &query::desks_of_hall(store, &hall),
+        };
+        bencher
+            .iter(|| black_box(query::alternatives(store, &desk, surroundings, hour_of(9)).nth(2)));
     });
 }
 

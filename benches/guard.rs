@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::body::{Body, Bytes, to_bytes};
-use axum::http::Request;
+use axum::http::{Request, StatusCode};
 use mesto::booking::{Actor, Command, Outcome, decode_reply};
 use mesto::clock::ManualClock;
 use mesto::limits::Limits;
@@ -52,6 +52,7 @@ const PIECES: &[Piece] = &[
     ("apply-cancelling", cancelling),
     ("apply-booking-on-disk", booking_on_disk),
     ("http-booking", || Node::new().booking()),
+    ("http-refusal", || Node::new().refusal()),
     ("http-availability", || Node::new().looking_ahead()),
     ("http-availability-kept", || {
         Node::new().getting("/api/v1/spaces/guard/availability?date=2026-03-03")
@@ -207,14 +208,22 @@ impl Node {
             .iter()
             .map(|desk| desk["id"].as_str().expect("an id").to_owned())
             .collect();
-        let member = json!({"email": "member@example.com", "password": "correct horse battery"});
-        node.send("POST", "/api/v1/users", "user", &member);
-        let session = node.send("POST", "/api/v1/sessions", "session", &member);
-        node.token = session["access_token"]
-            .as_str()
-            .expect("a token")
-            .to_owned();
+        node.sign_in("member");
         node
+    }
+
+    fn sign_in(&mut self, name: &str) {
+        let member =
+            json!({"email": format!("{name}@example.com"), "password": "correct horse battery"});
+        self.send("POST", "/api/v1/users", &format!("user-{name}"), &member);
+        let session = self.send(
+            "POST",
+            "/api/v1/sessions",
+            &format!("session-{name}"),
+            &member,
+        );
+        let token = session["access_token"].as_str().expect("a token");
+        token.clone_into(&mut self.token);
     }
 
     fn send(&self, method: &str, uri: &str, key: &str, body: &Value) -> Value {
@@ -223,6 +232,12 @@ impl Node {
 
     /// The body of an answer. To read it is no part of a piece.
     fn answer(&self, method: &str, uri: &str, key: &str, body: &Value) -> Bytes {
+        let (status, body) = self.ask(method, uri, key, body);
+        assert!(status.is_success(), "{method} {uri}: {status} {body:?}");
+        body
+    }
+
+    fn ask(&self, method: &str, uri: &str, key: &str, body: &Value) -> (StatusCode, Bytes) {
         let request = Request::builder()
             .method(method)
             .uri(uri)
@@ -246,12 +261,7 @@ impl Node {
             let body = to_bytes(response.into_body(), 1 << 20)
                 .await
                 .expect("the body ends");
-            assert!(
-                status.is_success(),
-                "{method} {uri}: {status} {}",
-                String::from_utf8_lossy(&body)
-            );
-            body
+            (status, body)
         })
     }
 
@@ -278,6 +288,19 @@ impl Node {
             let desk = &self.desks[n % DESKS];
             let body = json!({"desk": desk, "starts_at": format!("2026-03-{day:02}T{hour:02}:00:00+03:00")});
             self.answer("POST", "/api/v1/bookings", &format!("booking-{n}"), &body);
+            n += 1;
+        })
+    }
+
+    /// A desk that somebody else has, which is refused with others to be had.
+    fn refusal(mut self) -> Work {
+        let body = json!({"desk": self.desks[0], "starts_at": "2026-03-03T10:00:00+03:00"});
+        self.answer("POST", "/api/v1/bookings", "first", &body);
+        self.sign_in("latecomer");
+        let mut n = 0;
+        Box::new(move || {
+            let (status, _) = self.ask("POST", "/api/v1/bookings", &format!("late-{n}"), &body);
+            assert_eq!(status, StatusCode::CONFLICT);
             n += 1;
         })
     }

@@ -6,11 +6,12 @@
 use crate::caller::{admission, authority, guest, may_move_to, own_booking};
 use crate::command::{Actor, Placement};
 use crate::ids::{BookingId, DeskId, SpaceId, UserId, ZoneId};
-use crate::instant::Instant;
+use crate::instant::{Instant, Interval};
 use crate::judge::{Case, Ground, Moving, Rule, Verdict, Wish, check_coherent, may_change};
 use crate::keys;
 use crate::layout::Desk;
 use crate::reply::Refusal;
+use crate::reservation::Booking;
 use crate::secret::TokenHash;
 use crate::store::Store;
 use crate::text::Email;
@@ -38,46 +39,104 @@ pub struct Finding {
     pub verdict: Verdict,
 }
 
-/// Whether a desk could be booked so by somebody who has nothing else: by every rule that is not about a person.
-#[must_use]
-pub fn is_bookable(store: &dyn Store, now: Instant, desk: DeskId, placement: &Placement) -> bool {
-    let case =
-        check_coherent(placement).and_then(|()| Case::of(store, now, of_nobody(desk, placement)));
-    case.is_ok_and(|case| is_kept_but_by_people(&case))
+/// Who would sit at a desk, by rule 1.
+struct Sitter {
+    user: UserId,
+    /// The booking that would move.
+    booking: Option<Booking>,
+    /// Whether the deadline for giving that up is nothing to who asks.
+    at_any_time: bool,
 }
 
-/// Leaves of some desks those that [`is_bookable`] is true of, each as `placement` has it. What the desks of a zone stand on is
-/// read once.
-pub fn retain_bookable<'a>(
-    store: &dyn Store,
-    now: Instant,
-    desks: &mut Vec<Desk>,
-    placement: impl Fn(&Desk) -> &'a Placement,
-) {
-    let mut grounds: BTreeMap<(SpaceId, Option<ZoneId>), Ground> = BTreeMap::new();
-    desks.retain(|desk| {
-        let ground = grounds.entry((desk.space, desk.zone));
-        let ground = &*ground.or_insert_with(|| Ground::of_desk(store, desk));
-        let placement = placement(desk);
-        let wish = of_nobody(desk.id, placement);
-        check_coherent(placement).is_ok()
-            && is_kept_but_by_people(&Case::on(store, now, wish, (desk, ground)))
-    });
-}
-
-/// No user has this id, so none has bookings that would count or be passed over.
-fn of_nobody(desk: DeskId, placement: &Placement) -> Wish<'_> {
-    Wish {
+impl Sitter {
+    /// No user has this id, so none has bookings that would count or be passed over.
+    const NOBODY: Sitter = Sitter {
         user: UserId::from_number(0),
-        desk,
-        placement,
-        moving: None,
+        booking: None,
+        at_any_time: false,
+    };
+
+    fn of(store: &dyn Store, question: &Question, interval: Interval) -> Result<Sitter, Refusal> {
+        let Question { actor, desk, .. } = *question;
+        let Some(moving) = question.moving else {
+            let user = guest(store, actor, question.for_user, desk)?;
+            return Ok(Sitter {
+                user,
+                ..Sitter::NOBODY
+            });
+        };
+        let booking = own_booking(store, actor, moving)?;
+        may_move_to(store, actor, &booking, (desk, interval))?;
+        Ok(Sitter {
+            user: booking.user,
+            at_any_time: authority(store, actor)?.manages(booking.space),
+            booking: Some(booking),
+        })
+    }
+
+    fn wish<'a>(&'a self, desk: DeskId, placement: &'a Placement) -> Wish<'a> {
+        let moving = |booking| Moving {
+            booking,
+            at_any_time: self.at_any_time,
+        };
+        Wish {
+            user: self.user,
+            desk,
+            placement,
+            moving: self.booking.as_ref().map(moving),
+        }
     }
 }
 
-fn is_kept_but_by_people(case: &Case<'_>) -> bool {
-    let mut rules = Rule::ALL.iter();
-    rules.all(|rule| Rule::OF_PEOPLE.contains(rule) || case.judge(*rule) == Verdict::Kept)
+/// Tells of many desks whether they could be booked. What they have in common is read once.
+pub struct Sieve<'a> {
+    store: &'a dyn Store,
+    now: Instant,
+    sitter: Sitter,
+    /// The rules that are not asked.
+    waived: &'static [Rule],
+    grounds: BTreeMap<(SpaceId, Option<ZoneId>), Ground>,
+}
+
+impl<'a> Sieve<'a> {
+    /// For somebody who has nothing else: by every rule that is not about a person.
+    #[must_use]
+    pub fn for_anybody(store: &'a dyn Store, now: Instant) -> Self {
+        Sieve {
+            store,
+            now,
+            sitter: Sitter::NOBODY,
+            waived: Rule::OF_PEOPLE,
+            grounds: BTreeMap::new(),
+        }
+    }
+
+    /// For whom the question names, by all rules. Rights are those at the question's desk, so it is good for the desks of that space.
+    ///
+    /// # Errors
+    /// The caller may not ask that, or there is no such user or booking.
+    pub fn for_question(
+        store: &'a dyn Store,
+        now: Instant,
+        question: &Question,
+        interval: Interval,
+    ) -> Result<Self, Refusal> {
+        Ok(Sieve {
+            sitter: Sitter::of(store, question, interval)?,
+            waived: &[],
+            ..Sieve::for_anybody(store, now)
+        })
+    }
+
+    /// Whether this desk could be booked so.
+    pub fn passes(&mut self, desk: &Desk, placement: &Placement) -> bool {
+        let ground = self.grounds.entry((desk.space, desk.zone));
+        let ground = &*ground.or_insert_with(|| Ground::of_desk(self.store, desk));
+        let wish = self.sitter.wish(desk.id, placement);
+        let case = Case::on(self.store, self.now, wish, (desk, ground));
+        let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Kept;
+        check_coherent(placement).is_ok() && Rule::ALL.iter().all(is_kept)
+    }
 }
 
 /// Whether a stranger could register with this address, by the state as it is.
@@ -109,31 +168,9 @@ pub fn check(
     placement: &Placement,
 ) -> Result<Vec<Finding>, Refusal> {
     check_coherent(placement)?;
-    let Question {
-        actor,
-        for_user,
-        desk,
-        moving,
-    } = *question;
-    let booking = moving.map(|id| own_booking(store, actor, id)).transpose()?;
-    let authority = authority(store, actor)?;
-    let user = match &booking {
-        Some(booking) => {
-            may_move_to(store, actor, booking, (desk, placement.interval))?;
-            booking.user
-        }
-        None => guest(store, actor, for_user, desk)?,
-    };
-    let wish = Wish {
-        user,
-        desk,
-        placement,
-        moving: booking.as_ref().map(|booking| Moving {
-            booking,
-            at_any_time: authority.manages(booking.space),
-        }),
-    };
-    let case = match (Case::of(store, now, wish), &booking) {
+    let sitter = Sitter::of(store, question, placement.interval)?;
+    let (wish, booking) = (sitter.wish(question.desk, placement), &sitter.booking);
+    let case = match (Case::of(store, now, wish), booking) {
         (Err(missing), Some(booking)) => {
             may_change(booking, now)?;
             return Err(missing);

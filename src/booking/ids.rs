@@ -59,8 +59,12 @@ macro_rules! id {
 
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str($prefix)?;
-                write_digits(self.0, f)
+                // In one piece, so that a `String` grows once.
+                let mut text = [0; $prefix.len() + DIGITS];
+                let (prefix, rest) = text.split_at_mut($prefix.len());
+                prefix.copy_from_slice($prefix.as_bytes());
+                rest.copy_from_slice(&digits(self.0));
+                f.write_str(std::str::from_utf8(&text).expect("prefixes and the alphabet are ASCII"))
             }
         }
 
@@ -199,13 +203,13 @@ fn number(index: u64, ordinal: u16) -> u64 {
     index << ORDINAL_BITS | u64::from(ordinal)
 }
 
-fn write_digits(mut number: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+fn digits(mut number: u64) -> [u8; DIGITS] {
     let mut digits = [0; DIGITS];
     for digit in digits.iter_mut().rev() {
         *digit = ALPHABET[usize::try_from(number & 31).expect("five bits fit")];
         number >>= 5;
     }
-    f.write_str(std::str::from_utf8(&digits).expect("the alphabet is ASCII"))
+    digits
 }
 
 fn read_digits(text: &str) -> Option<u64> {

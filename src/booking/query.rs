@@ -26,8 +26,8 @@ pub use messages::{
     stuck_letters, webhook, webhook_secret, webhook_secrets, webhooks, webhooks_page,
 };
 pub use places::{
-    BlockCursor, alternatives, block, blocked, blocks, blocks_by_end, desk, desk_code,
-    desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at, hall, halls,
+    BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
+    desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at, hall, halls,
     layouts_changed_at, number_of_desks, occupied, space, space_by_id_or_slug, spaces, zone_rules,
     zone_rules_of_space,
 };

@@ -170,6 +170,9 @@ fn line(text: &str) -> Option<String> {
         c.is_control()
             || matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
     };
+    if !text.contains(hidden) {
+        return Some(text.to_owned());
+    }
     // Persian and Indian words need joiners, and so do some emoji; between these they are seen.
     let joins = |c: char| matches!(c, '\u{200c}' | '\u{200d}');
     let chars: Vec<char> = text.chars().collect();

@@ -475,7 +475,8 @@ impl Problem {
                 .collect::<Vec<_>>()
                 .into(),
         );
-        let mut response = Response::new(Body::from(Value::Object(body).to_string()));
+        let body = serde_json::to_vec(&body).expect("values of JSON can be written as JSON");
+        let mut response = Response::new(Body::from(body));
         *response.status_mut() = self.code.status();
         let headers = response.headers_mut();
         headers.insert(

@@ -238,7 +238,7 @@ pub(super) struct Variant {
 
 /// What stands on a desk's sheets around a day.
 pub(super) struct Sheets<'a> {
-    /// When it is taken.
+    /// When it is taken, in order; these never overlap.
     pub(super) bookings: &'a [Taken],
     /// When it is blocked.
     pub(super) blocks: &'a [Blocked],
@@ -269,8 +269,12 @@ impl Variant {
         }
         // Who sits there counts before whose buffer reaches there.
         let in_the_way = |buffer_minutes| {
-            let mut bookings = sheets.bookings.iter();
-            bookings.find(|taken| taken.hinders(slot.interval, buffer_minutes))
+            let around = slot.interval.widened(u64::from(buffer_minutes) * MINUTE_MS);
+            let is_over = |taken: &Taken| taken.interval.ends() <= around.starts();
+            let next = sheets
+                .bookings
+                .get(sheets.bookings.partition_point(is_over));
+            next.filter(|taken| taken.hinders(slot.interval, buffer_minutes))
         };
         let taken = in_the_way(0).or_else(|| in_the_way(self.buffer_minutes));
         taken.map_or(Hold::Free, |taken| Hold::Taken(taken.booking))
@@ -378,9 +382,11 @@ fn free_desks<'a>(
             .enumerate()
             .filter(|(_, slot)| variant.hold(&sheets, slot) == Hold::Free)
             .map(|(number, _)| number);
+        let mut numbers = Vec::with_capacity(slots.len());
+        numbers.extend(free);
         FreeDesk {
             place: *place,
-            slots: free.collect(),
+            slots: numbers,
         }
     });
     with_free.filter(|free| !free.slots.is_empty()).collect()

@@ -15,21 +15,17 @@ use super::{
     failure::FieldError, failure::unexpected, roster::user_named, schedule::Schedule,
     write::Scheduled,
 };
-use crate::{
-    booking::{
-        Command, Instant, Interval, Outcome, Placement, Refusal,
-        account::Role,
-        calendar::LocalStart,
-        check::{Finding, Question, check, is_bookable},
-        command::{GridRefusal, ImportRow},
-        ids::{BookingId, DeskId, UserId, ZoneId},
-        judge::Verdict,
-        layout::{Desk, Space},
-        query::{self, BookingDetails},
-        reservation::{Booking, BookingStatus},
-        text::Email,
-    },
-    limits::{ALTERNATIVES_LOOKED_AT, ALTERNATIVES_MAX},
+use crate::booking::{
+    Command, Instant, Interval, Outcome, Placement, Refusal,
+    account::Role,
+    calendar::LocalStart,
+    check::Question,
+    command::{GridRefusal, ImportRow},
+    ids::{BookingId, DeskId, UserId, ZoneId},
+    layout::Space,
+    query::{self, BookingDetails},
+    reservation::{Booking, BookingStatus},
+    text::Email,
 };
 
 /// A booking to be made.
@@ -350,14 +346,14 @@ impl Service {
                 _ => None,
             };
             let question = Some(asked.question);
-            let free = instead(
+            let free = self.alternatives(
                 sight,
                 asked.question.desk,
                 interval,
                 question,
                 &BTreeSet::new(),
             );
-            (own, free)
+            (own, free.unwrap_or_default())
         });
         if let Ok(seen) = seen {
             (refused.own, refused.alternatives) = seen.value;
@@ -441,41 +437,6 @@ pub(super) fn own_in_the_way(
     };
     same.find(|stay| is_there(stay.booking))
         .map(|stay| stay.booking)
-}
-
-/// Desks near one that cannot be had, which could be booked instead: by all rules for whom the question names, and without one by
-/// all that are not about a person.
-pub(super) fn instead(
-    sight: &Sight<'_>,
-    desk: DeskId,
-    interval: Interval,
-    question: Option<Question>,
-    but: &BTreeSet<DeskId>,
-) -> Vec<(String, String)> {
-    let Some(desk) = query::desk(sight.store, desk) else {
-        return Vec::new();
-    };
-    let (store, now) = (sight.store, sight.now);
-    let could_be_had = |other: &&Desk| {
-        let span = |_: &Schedule<'_>| (interval.starts(), interval.ends());
-        let placed = place_on(sight, other.id, span);
-        placed.is_ok_and(|placement| match question {
-            None => is_bookable(store, now, other.id, &placement),
-            Some(question) => {
-                let desk = other.id;
-                let findings = check(store, now, &Question { desk, ..question }, &placement);
-                let is_kept = |finding: &Finding| finding.verdict == Verdict::Kept;
-                findings.is_ok_and(|findings| findings.iter().all(is_kept))
-            }
-        })
-    };
-    let near = query::alternatives(store, &desk, interval, ALTERNATIVES_LOOKED_AT + but.len());
-    let others = near.iter().filter(|other| !but.contains(&other.id));
-    others
-        .filter(could_be_had)
-        .take(ALTERNATIVES_MAX)
-        .map(|desk| (desk.id.to_string(), desk.label.to_string()))
-        .collect()
 }
 
 /// A page of a user's bookings, for their list and for their export.

@@ -13,6 +13,7 @@
 //! either is not offered. What is decided goes by the replicated time only.
 
 pub mod accounts;
+mod alternatives;
 pub mod analytics;
 pub mod api_tokens;
 pub mod attempts;

@@ -15,7 +15,7 @@ use super::{
 use crate::{
     booking::{
         Instant, Interval, Placement,
-        check::retain_bookable,
+        check::Sieve,
         ids::ZoneId,
         layout::{Desk, Hall, Space},
         nearby::clusters,
@@ -132,9 +132,10 @@ fn free(sight: &Sight<'_>, wanted: &Seats) -> Result<Free, Failure> {
         ..Wanted::day(as_space.local.date)
     };
     desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));
-    retain_bookable(sight.store, sight.now, &mut desks, |desk| {
+    let mut sieve = Sieve::for_anybody(sight.store, sight.now);
+    desks.retain(|desk| {
         let in_zone = desk.zone.and_then(|zone| in_zones.get(&zone));
-        in_zone.unwrap_or(&as_space)
+        sieve.passes(desk, in_zone.unwrap_or(&as_space))
     });
     Ok(Free {
         space,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::{
     Caller, Consistency, Failure, Proposed, RefusedPart, Service, Sight, Write,
-    bookings::{Shown, instead, own_in_the_way, shown},
+    bookings::{Shown, own_in_the_way, shown},
     write::Scheduled,
 };
 use crate::{
@@ -146,8 +146,9 @@ impl Service {
         wanted: &[Wanted],
     ) -> Vec<(String, String)> {
         let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();
-        let seen = self.look(|sight| instead(sight, desk, interval, question, &asked_for));
-        seen.map(|seen| seen.value).unwrap_or_default()
+        let seen =
+            self.look(|sight| self.alternatives(sight, desk, interval, question, &asked_for));
+        seen.ok().and_then(|seen| seen.value).unwrap_or_default()
     }
 
     /// Bookings as they are shown. Desks and spaces are never removed, so this node's state will do, unless it is too old to

@@ -203,28 +203,41 @@ pub fn blocks_by_end(
     )
 }
 
+/// What is around a desk, as the same state has it. A hall has hundreds of desks, so whoever asks often keeps these.
+#[derive(Clone, Copy, Debug)]
+pub struct Surroundings<'a> {
+    /// Its space.
+    pub space: &'a Space,
+    /// As [`zone_rules_of_space`] gives them.
+    pub zone_rules: &'a BTreeMap<ZoneId, ZoneRules>,
+    /// All of its hall.
+    pub desks: &'a [Desk],
+}
+
 /// Desks of the same hall that are active, open at the same times, not blocked, and free in the interval with their buffers around it:
-/// the nearest first, at most `limit`.
-#[must_use]
-pub fn alternatives(store: &dyn Store, desk: &Desk, interval: Interval, limit: usize) -> Vec<Desk> {
-    let Some(hall) = keys::hall::get(store, desk.space, desk.hall) else {
-        return Vec::new();
-    };
-    let Some(space) = keys::space::get(store, desk.space) else {
-        return Vec::new();
-    };
-    let zones = keys::zone_rules::of_space(store, desk.space);
-    let own = |desk: &Desk| desk.zone.and_then(|zone| zones.get(&zone));
+/// the nearest first. Sheets are read only as far as desks are taken from it.
+pub fn alternatives<'a>(
+    store: &'a dyn Store,
+    desk: &Desk,
+    surroundings: Surroundings<'a>,
+    interval: Interval,
+) -> impl Iterator<Item = &'a Desk> + use<'a> {
+    let Surroundings {
+        space,
+        zone_rules,
+        desks,
+    } = surroundings;
+    let own = move |desk: &Desk| desk.zone.and_then(|zone| zone_rules.get(&zone));
     let hours = |desk: &Desk| {
         let own = own(desk).filter(|own| own.has_hours());
         own.map(|own| (&own.opening_hours, &own.closures))
     };
-    let buffer_minutes = |desk: &Desk| {
+    let buffer_minutes = move |desk: &Desk| {
         own(desk)
             .and_then(|own| own.buffer_minutes)
             .unwrap_or(space.details.rules.buffer_minutes)
     };
-    let is_free = |other: &Desk| {
+    let is_free = move |other: &&Desk| {
         let blocks = keys::block_sheet::get(store, other.space, other.id);
         let around = interval.widened(u64::from(buffer_minutes(other)) * MINUTE_MS);
         blocks
@@ -232,10 +245,10 @@ pub fn alternatives(store: &dyn Store, desk: &Desk, interval: Interval, limit: u
             .all(|blocked| !blocked.interval.overlaps(interval))
             && desk_occupied(store, other, around).is_empty()
     };
-    let mut near = desks_of_hall(store, &hall);
+    let mut near = Vec::from_iter(desks);
     near.retain(|other| other.active && other.id != desk.id && hours(other) == hours(desk));
-    near.sort_by_key(|other| (distance_squared(desk, other), other.id));
-    near.into_iter().filter(is_free).take(limit).collect()
+    near.sort_by_cached_key(|other| (distance_squared(desk, other), other.id));
+    near.into_iter().filter(is_free)
 }
 
 fn distance_squared(a: &Desk, b: &Desk) -> u64 {

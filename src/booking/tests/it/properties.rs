@@ -13,12 +13,12 @@ use crate::steps::{DESKS, Step, Time, USERS, a_step};
 use crate::world::{World, desk_draft, hall_draft, moment};
 use mesto_booking::account::Role;
 use mesto_booking::block::BlockDraft;
-use mesto_booking::check::{Finding, Question, check, is_bookable, retain_bookable};
+use mesto_booking::check::{Finding, Question, Sieve, check};
 use mesto_booking::command::{Command, Grid};
 use mesto_booking::ids::{BookingId, DeskId, HallId, UserId, ZoneId};
 use mesto_booking::instant::{DAY_MS, MINUTE_MS};
 use mesto_booking::judge::{Rule, Verdict};
-use mesto_booking::layout::{Desk, DeskDraft, Rules, ZoneDraft, ZoneRules};
+use mesto_booking::layout::{DeskDraft, Rules, ZoneDraft, ZoneRules};
 use mesto_booking::reservation::{Booking, BookingStatus};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
@@ -202,6 +202,7 @@ impl Pair {
         if let (Ok(findings), None) = (&findings, question.moving) {
             self.compare_with_anybody(question.desk, placement, findings);
         }
+        self.compare_with_sieve(question, placement, expected.is_ok());
         let first = findings.map(|findings| {
             let broken = findings
                 .into_iter()
@@ -219,24 +220,32 @@ impl Pair {
         );
     }
 
-    /// Whether a desk is offered to people who have nothing else follows from the same rules, one by one and for many at once.
+    /// Whether a desk is offered to people who have nothing else follows from the same rules.
     fn compare_with_anybody(&self, desk: DeskId, placement: &Placement, findings: &[Finding]) {
         let (store, now) = (&self.world.store, self.world.now);
         let of_people = [Rule::OpenBookings, Rule::HoursPerWeek, Rule::UserFree];
         let others = findings.iter().filter(|it| !of_people.contains(&it.rule));
         let broken: Vec<_> = others.filter(|it| it.verdict != Verdict::Kept).collect();
-        let offered = is_bookable(store, now, desk, placement);
+        let desk = query::desk(store, desk).unwrap();
+        let offered = Sieve::for_anybody(store, now).passes(&desk, placement);
         assert!(broken.is_empty() || !offered, "{broken:?}");
         // One's own bookings may be nearer than a buffer.
-        let has_buffer = query::desk(store, desk).is_some_and(|desk| {
-            let space = query::space(store, desk.space).unwrap();
-            let zone = query::zone_rules(store, &desk);
-            space.for_zone(zone.as_ref()).details.rules.buffer_minutes > 0
-        });
+        let space = query::space(store, desk.space).unwrap();
+        let zone = query::zone_rules(store, &desk);
+        let has_buffer = space.for_zone(zone.as_ref()).details.rules.buffer_minutes > 0;
         assert!(offered || has_buffer || !broken.is_empty(), "{placement:?}");
-        let mut left: Vec<Desk> = query::desk(store, desk).into_iter().collect();
-        retain_bookable(store, now, &mut left, |_| placement);
-        assert_eq!(left.len(), usize::from(offered));
+    }
+
+    /// A sieve passes what the command is going to get, whichever desks it was shown before.
+    fn compare_with_sieve(&self, question: &Question, placement: &Placement, is_had: bool) {
+        let (store, now) = (&self.world.store, self.world.now);
+        let sieve = Sieve::for_question(store, now, question, placement.interval);
+        let passes = sieve.is_ok_and(|mut sieve| {
+            let desks = self.halls.keys().filter_map(|id| query::desk(store, *id));
+            let mut passed = desks.filter(|desk| sieve.passes(desk, placement));
+            passed.any(|desk| desk.id == question.desk)
+        });
+        assert_eq!(passes, is_had, "{question:?} {placement:?}");
     }
 
     fn manage(&mut self, command: Command) {

@@ -189,10 +189,8 @@ fn alternatives_come_in_order_of_distance_on_the_plan() {
     let Outcome::Desks(ids) = world.must(Actor::Operator, Command::PutDesks { hall, desks }) else {
         panic!("no desks")
     };
-    let here = query::desk(&world.store, ids[0]).unwrap();
     let hour = Interval::new(moment(1, 10 * 60), moment(1, 11 * 60)).unwrap();
-    let near = query::alternatives(&world.store, &here, hour, 3);
-    let labels: Vec<_> = near.iter().map(|desk| desk.label.as_str()).collect();
+    let labels = world.alternatives(ids[0], hour);
     assert_eq!(labels, ["first", "second", "third"]);
 }
 

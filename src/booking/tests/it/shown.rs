@@ -180,12 +180,10 @@ impl Story {
     }
 
     pub(crate) fn near(&self, desk: &str, interval: &str) -> String {
-        let desk = query::desk(&self.world.store, self.desk(desk)).unwrap();
-        let free = query::alternatives(&self.world.store, &desk, self.interval(interval), 3);
-        free.iter()
-            .map(|desk| desk.label.as_str())
-            .collect::<Vec<_>>()
-            .join(" ")
+        let free = self
+            .world
+            .alternatives(self.desk(desk), self.interval(interval));
+        free.join(" ")
     }
 
     pub(crate) fn list(&self, user: &str, status: &str, line: &Line<'_>) -> String {

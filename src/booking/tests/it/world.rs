@@ -128,6 +128,19 @@ impl World {
         }
     }
 
+    /// The labels of the first three desks that are offered instead of this one.
+    pub(crate) fn alternatives(&self, desk: DeskId, interval: Interval) -> Vec<String> {
+        let store = &self.store;
+        let desk = query::desk(store, desk).unwrap();
+        let surroundings = query::Surroundings {
+            space: &query::space(store, desk.space).unwrap(),
+            zone_rules: &query::zone_rules_of_space(store, desk.space),
+            desks: &query::desks_of_hall(store, &query::hall(store, desk.hall).unwrap()),
+        };
+        let near = query::alternatives(store, &desk, surroundings, interval);
+        near.take(3).map(|desk| desk.label.to_string()).collect()
+    }
+
     pub(crate) fn make_desks(&mut self, hall: HallId, labels: &[impl AsRef<str>]) -> Vec<DeskId> {
         let labels = labels.iter().map(AsRef::as_ref).zip(0..);
         let desk = |(label, n): (&str, u16)| desk_draft(label, None, Point { x: n * 10, y: 0 });
