@@ -186,6 +186,24 @@ fn resident_kib(pid: u32) -> u64 {
         .expect("a size")
 }
 
+/// Stops all nodes and starts them: how long it takes from then until they serve.
+async fn restart(cluster: &mut Cluster) -> Duration {
+    for id in MEMBERS {
+        cluster.terminate(id);
+    }
+    let stopped = Instant::now();
+    for id in MEMBERS {
+        cluster.spawn(id);
+    }
+    for id in MEMBERS {
+        while cluster.view(id).await.is_none() && stopped.elapsed() < OPENING {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    }
+    cluster.ready().await;
+    stopped.elapsed()
+}
+
 async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) {
     let began = Instant::now();
     let (missing, from) = ((size - had).to_string(), had.to_string());
@@ -235,20 +253,8 @@ async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) 
 
     let memory_kib = MEMBERS.map(|id| resident_kib(cluster.pid(id)));
     let disk = MEMBERS.map(|id| allocated(&cluster.data(id)));
-    for id in MEMBERS {
-        cluster.terminate(id);
-    }
-    let stopped = Instant::now();
-    for id in MEMBERS {
-        cluster.spawn(id);
-    }
-    for id in MEMBERS {
-        while cluster.view(id).await.is_none() && stopped.elapsed() < OPENING {
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-    }
-    cluster.ready().await;
-    let restarted = stopped.elapsed();
+    // The first start reads what was written since the one before; the second shows what is left without that.
+    let restarts = [restart(cluster).await, restart(cluster).await];
     let seconds = |time: Duration| format!("{:.1}", time.as_secs_f64());
     let figures = [
         size.to_string(),
@@ -258,7 +264,7 @@ async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) 
         format!("{} / {}", looks["p50"], looks["p99"]),
         (memory_kib.into_iter().max().unwrap_or(0) / 1_024).to_string(),
         (disk.into_iter().max().unwrap_or(0) / 1_024 / 1_024).to_string(),
-        seconds(restarted),
+        restarts.map(seconds).join(" / "),
         seconds(snapshot),
         meanwhile.ms(0.99),
         seconds(joined),
@@ -276,7 +282,7 @@ async fn grow(sizes: &[u64]) {
     let mut crowd = Crowd::gather(&cluster).await;
     println!(
         "| bookings | imported /s | 64 clients: bookings /s | 200 bookings/s: p50 / p99 ms | 200 looks/s: p50 / p99 ms | memory MiB | \
-         disk MiB | restart s | snapshot s | p99 ms meanwhile | empty node s | p99 ms meanwhile |"
+         disk MiB | restart / another s | snapshot s | p99 ms meanwhile | empty node s | p99 ms meanwhile |"
     );
     println!("|{}", "---:|".repeat(12));
     let mut had = 0;
