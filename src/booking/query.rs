@@ -28,8 +28,8 @@ pub use messages::{
 pub use places::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at, hall, halls,
-    layouts_changed_at, number_of_desks, occupied, space, space_by_id_or_slug, spaces, zone_rules,
-    zone_rules_of_space,
+    layouts_changed_at, number_of_desks, occupied, occupied_among, space, space_by_id_or_slug,
+    spaces, zone_rules, zone_rules_of_space,
 };
 
 use super::Stamp;

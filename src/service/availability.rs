@@ -369,7 +369,11 @@ fn free_desks<'a>(
     (slots, around): (&[Slot], Interval),
     of_desk: impl Fn(&Desk) -> &'a Variant,
 ) -> Vec<FreeDesk> {
-    let taken = query::occupied(sight.store, space, around);
+    let ids = desks.iter().map(|(_, desk)| desk.id);
+    let Some((first, last)) = ids.clone().min().zip(ids.max()) else {
+        return Vec::new();
+    };
+    let taken = query::occupied_among(sight.store, space, &(first..=last), around);
     let blocked = query::blocked(sight.store, space);
     let with_free = desks.iter().map(|(place, desk)| {
         let sheets = Sheets {

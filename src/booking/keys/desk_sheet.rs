@@ -7,6 +7,8 @@
 //! So whether a desk is free is one read for each day that the interval touches, and the
 //! availability of a whole space on a day is one scan.
 
+use std::ops::RangeInclusive;
+
 use super::super::ids::{BookingId, DeskId, SpaceId};
 use super::super::instant::{Interval, MINUTE_MS, UtcDay};
 use super::super::sheet::{Line, Sheet};
@@ -75,18 +77,29 @@ pub(crate) fn get(store: &dyn Store, space: SpaceId, day: UtcDay, desk: DeskId) 
 
 /// The sheets of all desks of a space that are taken at some time of the day, in order of desk.
 pub(crate) fn of_day(store: &dyn Store, space: SpaceId, day: UtcDay) -> Vec<(DeskId, Vec<Taken>)> {
-    let prefix = day_prefix(space, day);
-    let pairs = store.scan(
-        &prefix,
-        &super::after(&prefix),
-        Order::Ascending,
-        usize::MAX,
-    );
-    let row = |(key, value): Pair| {
-        let desk = DeskId::from_number(super::number_at(&key, 13));
-        (desk, super::read_sheet(&key, value).lines().collect())
-    };
-    pairs.into_iter().map(row).collect()
+    let sheets = of_desks(store, space, day, &ALL_DESKS);
+    sheets
+        .map(|(desk, sheet)| (desk, sheet.lines().collect()))
+        .collect()
+}
+
+/// Every id that a desk can have.
+pub(crate) const ALL_DESKS: RangeInclusive<DeskId> =
+    DeskId::from_number(0)..=DeskId::from_number(u64::MAX);
+
+/// As [`of_day`], of the desks in a range of ids, and with no line decoded yet.
+pub(crate) fn of_desks(
+    store: &dyn Store,
+    space: SpaceId,
+    day: UtcDay,
+    desks: &RangeInclusive<DeskId>,
+) -> impl Iterator<Item = (DeskId, Sheet<Taken>)> + use<> {
+    let [first, last] = [desks.start(), desks.end()].map(|desk| key(space, day, *desk));
+    let pairs = store.scan(&first, &super::after(&last), Order::Ascending, usize::MAX);
+    pairs.into_iter().map(|(key, value): Pair| {
+        let desk = DeskId::from_number(super::number_at(&key, DAY_PREFIX_BYTES));
+        (desk, super::read_sheet(&key, value))
+    })
 }
 
 /// The first day from `first` on that has a sheet of the space at all.

@@ -2,6 +2,7 @@
 
 use super::{Page, page};
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 use super::{Blocked, Taken};
 use crate::block::Block;
@@ -98,20 +99,32 @@ pub fn desks_of_hall(store: &dyn Store, hall: &Hall) -> Vec<Desk> {
 /// start, each booking once and whole. Costs one scan for each UTC day that the span touches.
 #[must_use]
 pub fn occupied(store: &dyn Store, space: SpaceId, span: Interval) -> BTreeMap<DeskId, Vec<Taken>> {
+    occupied_among(store, space, &keys::desk_sheet::ALL_DESKS, span)
+}
+
+/// As [`occupied`], of the desks in a range of ids. Desks that were made together, as those of a hall mostly are, have ids that
+/// lie together.
+#[must_use]
+pub fn occupied_among(
+    store: &dyn Store,
+    space: SpaceId,
+    desks: &RangeInclusive<DeskId>,
+    span: Interval,
+) -> BTreeMap<DeskId, Vec<Taken>> {
     let mut occupied: BTreeMap<DeskId, Vec<Taken>> = BTreeMap::new();
     for day in span.days() {
-        for (desk, sheet) in keys::desk_sheet::of_day(store, space, day) {
-            let within = sheet
-                .into_iter()
-                .filter(|taken| taken.interval.overlaps(span));
-            for taken in within {
-                let row = occupied.entry(desk).or_default();
-                if row.last() != Some(&taken) {
-                    row.push(taken);
-                }
-            }
+        for (desk, sheet) in keys::desk_sheet::of_desks(store, space, day, desks) {
+            occupied
+                .entry(desk)
+                .or_default()
+                .extend(sheet.overlapping(span));
         }
     }
+    occupied.retain(|_, row| {
+        // What lasts over midnight stands on the sheets of both days.
+        row.dedup();
+        !row.is_empty()
+    });
     occupied
 }
 

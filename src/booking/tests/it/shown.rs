@@ -168,6 +168,9 @@ impl Story {
         let occupied = query::occupied(&self.world.store, self.space(space), span);
         let mut text = String::new();
         for (desk, row) in occupied {
+            let alone =
+                query::occupied_among(&self.world.store, self.space(space), &(desk..=desk), span);
+            assert_eq!(Vec::from_iter(alone), [(desk, row.clone())]);
             let whole = query::desk(&self.world.store, desk).unwrap();
             assert_eq!(query::desk_occupied(&self.world.store, &whole, span), row);
             let row: Vec<String> = row
