@@ -160,9 +160,9 @@ impl Client {
 
     /// Any node may be unable to answer, and the session may have run out, but none may say that this is not allowed or not there.
     async fn expect_success(&mut self, request: Request, what: &str) -> Option<()> {
-        let is_signed_in = request.token.is_some();
+        let has_session = has_session(&request);
         let status = self.answer_elsewhere(request).await?.status;
-        if matches!(status, 403 | 404) || (status == 401 && !is_signed_in) {
+        if matches!(status, 403 | 404) || (status == 401 && !has_session) {
             let why = format!("node {} answered {status} to {what}", self.node);
             self.town.shared.fail("accounts", why);
         }
@@ -171,10 +171,11 @@ impl Client {
 
     /// Any node may be unable to answer, and the session may have run out. Otherwise the refusal has this code.
     async fn expect_refusal(&mut self, request: Request, code: &str, what: &str) -> Option<()> {
-        let is_signed_in = request.token.is_some();
+        let has_session = has_session(&request);
         let response = self.answer_elsewhere(request).await?;
         let (status, told) = (response.status, response.code());
-        let is_excused = matches!(status, 429 | 500..) || (status == 401 && is_signed_in);
+        let has_run_out = has_session && (told == "unauthenticated" || told == "token_expired");
+        let is_excused = matches!(status, 429 | 500..) || has_run_out;
         if told != code && !is_excused {
             let why = format!("node {} answered {status} {told} to {what}", self.node);
             self.town.shared.fail("accounts", why);
@@ -189,4 +190,12 @@ impl Client {
             Told::Refused | Told::Nothing => None,
         }
     }
+}
+
+/// Whether its token can run out; the operator's cannot.
+fn has_session(request: &Request) -> bool {
+    request
+        .token
+        .as_ref()
+        .is_some_and(|token| token != OPERATOR)
 }
