@@ -124,7 +124,7 @@ pub const KNOWN_TOKENS: usize = 10_000;
 /// What answers about free desks may take that are kept until something changes, in bytes.
 pub const KEPT_ANSWERS_BYTES: u64 = 16 * 1024 * 1024;
 /// What the layouts of spaces may take that are kept until one changes, in bytes.
-pub const KEPT_LAYOUTS_BYTES: u64 = 8 * 1024 * 1024;
+pub const KEPT_LAYOUTS_BYTES: u64 = 16 * 1024 * 1024;
 /// The codes to recover with that go with a second factor.
 pub const RECOVERY_CODES: usize = 10;
 /// A body that is not there after so long, in milliseconds, is a slow one.

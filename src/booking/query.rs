@@ -29,7 +29,7 @@ pub use places::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at, hall, halls,
     layouts_changed_at, number_of_desks, occupied, occupied_among, space, space_by_id_or_slug,
-    spaces, zone_rules, zone_rules_of_space,
+    space_id, spaces, zone_rules, zone_rules_of_space,
 };
 
 use super::Stamp;

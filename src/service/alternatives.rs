@@ -29,7 +29,7 @@ impl Service {
     ) -> Option<Vec<(String, String)>> {
         let (store, now) = (sight.store, sight.now);
         let desk = query::desk(store, desk)?;
-        let whole = self.whole_space(sight, &desk.space.to_string())?;
+        let whole = self.whole_space(sight, desk.space)?;
         let (_, desks) = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall)?;
         let surroundings = Surroundings {
             space: &whole.space,

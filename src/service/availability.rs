@@ -167,7 +167,7 @@ impl Service {
             {
                 return Some(Ok(Found::Kept(kept.text)));
             }
-            let whole = self.whole_space(sight, space)?;
+            let whole = self.whole_space(sight, query::space_id(sight.store, space)?)?;
             Some(free(sight, whole, wanted).map(|(free, basis)| Found::New(free, basis)))
         });
         let seen = seen.await?;

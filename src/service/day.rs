@@ -109,7 +109,7 @@ impl Service {
         moving: Option<BookingId>,
     ) -> Result<Seen<Day>, Failure> {
         let seen = self.read(caller, consistency, |sight| {
-            let whole = self.whole_space(sight, space)?;
+            let whole = self.whole_space(sight, query::space_id(sight.store, space)?)?;
             Some(day(sight, &whole, which, moving))
         });
         let seen = seen.await?;

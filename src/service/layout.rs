@@ -6,15 +6,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
-use quick_cache::{Weighter, sync::Cache};
+use quick_cache::{Weighter, unsync::Cache};
 
 pub use self::putting::{DeskPlan, HallPlan, Setting, SpacePlan, ZonePlan};
 use super::{Consistency, Failure, Seen, Service, Sight};
 use crate::booking::{
     ids::{HallId, SpaceId, ZoneId},
-    layout::{Desk, Hall, Space, ZoneRules},
+    layout::{Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Space, ZoneRules},
     query,
 };
+use crate::limits::KEPT_LAYOUTS_BYTES;
 
 /// A space with its halls and their desks.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -29,17 +30,16 @@ pub struct WholeSpace {
 
 /// What was looked at lately, each with the log index at which it was read.
 pub(super) struct Layouts {
-    /// Spaces by the names that were used.
-    spaces: Cache<String, (Arc<WholeSpace>, u64), Cost>,
+    /// Behind one lock: a cache in shards keeps nothing that is larger than a shard.
+    spaces: Mutex<Cache<SpaceId, (Arc<WholeSpace>, u64), Cost>>,
     /// Whether not all spaces keep the same time.
     has_time_zones: Mutex<Option<(bool, u64)>>,
 }
 
-impl Layouts {
-    /// Spaces of some `max_bytes`.
-    pub(super) fn new(max_bytes: u64) -> Self {
+impl Default for Layouts {
+    fn default() -> Self {
         Self {
-            spaces: Cache::with_weighter(100, max_bytes, Cost),
+            spaces: Mutex::new(Cache::with_weighter(KEPT_LAYOUTS_BYTES, Cost)),
             has_time_zones: Mutex::default(),
         }
     }
@@ -49,13 +49,26 @@ impl Layouts {
 #[derive(Clone)]
 struct Cost;
 
-impl Weighter<String, (Arc<WholeSpace>, u64)> for Cost {
-    fn weight(&self, name: &String, (whole, _): &(Arc<WholeSpace>, u64)) -> u64 {
+impl Cost {
+    const fn of(halls: usize, desks: usize) -> u64 {
         const HALL_BYTES: usize = 8 * 1024;
         const DESK_BYTES: usize = 320;
-        let halls = whole.halls.iter();
-        let halls = halls.map(|(_, desks)| HALL_BYTES + DESK_BYTES * desks.len());
-        u64::try_from(HALL_BYTES + name.len() + halls.sum::<usize>()).unwrap_or(u64::MAX)
+        ((1 + halls) * HALL_BYTES + desks * DESK_BYTES) as u64
+    }
+}
+
+// The largest space fits, with room for others: one that did not would be read anew for each look and each refusal.
+const _: () = assert!(
+    Cost::of(
+        MAX_HALLS_PER_SPACE,
+        MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL
+    ) <= KEPT_LAYOUTS_BYTES / 4 * 3
+);
+
+impl Weighter<SpaceId, (Arc<WholeSpace>, u64)> for Cost {
+    fn weight(&self, _: &SpaceId, (whole, _): &(Arc<WholeSpace>, u64)) -> u64 {
+        let desks = whole.halls.iter().map(|(_, desks)| desks.len());
+        Cost::of(whole.halls.len(), desks.sum())
     }
 }
 
@@ -124,21 +137,20 @@ impl Service {
         })
     }
 
-    /// A space, by id or slug, as this very state has it. It is kept, since a layout is looked at far more often than it
-    /// changes.
-    pub(super) fn whole_space(&self, sight: &Sight<'_>, name: &str) -> Option<Arc<WholeSpace>> {
+    /// A space as this very state has it. It is kept, since a layout is looked at far more often than it changes.
+    pub(super) fn whole_space(&self, sight: &Sight<'_>, id: SpaceId) -> Option<Arc<WholeSpace>> {
         let changed = query::layouts_changed_at(sight.store);
-        if let Some((kept, index)) = self.layouts.spaces.get(name)
-            && changed.is_some_and(|changed| changed <= index)
+        if let Some((kept, index)) = self.layouts.spaces.lock().get(&id)
+            && changed.is_some_and(|changed| changed <= *index)
         {
-            return Some(kept);
+            return Some(Arc::clone(kept));
         }
-        let space = query::space_by_id_or_slug(sight.store, name)?;
+        let space = query::space(sight.store, id)?;
         let whole = Arc::new(whole(sight.store, space));
         // Not every store tells when layouts changed, and then nobody could tell when to forget it.
         if changed.is_some() {
             let kept = (Arc::clone(&whole), sight.index);
-            self.layouts.spaces.insert(name.to_owned(), kept);
+            self.layouts.spaces.lock().insert(id, kept);
         }
         Some(whole)
     }

@@ -22,11 +22,14 @@ pub fn space(store: &dyn Store, id: SpaceId) -> Option<Space> {
 /// The space that a path names, by id or by slug.
 #[must_use]
 pub fn space_by_id_or_slug(store: &dyn Store, name: &str) -> Option<Space> {
-    let id = match name.parse::<SpaceId>() {
-        Ok(id) => id,
-        Err(_) => keys::space_by_slug::get(store, &name.parse::<Slug>().ok()?)?,
-    };
-    space(store, id)
+    space(store, space_id(store, name)?)
+}
+
+/// The id that `name` is, whether a space has it or not, or that of the space whose slug it is.
+#[must_use]
+pub fn space_id(store: &dyn Store, name: &str) -> Option<SpaceId> {
+    let by_slug = || keys::space_by_slug::get(store, &name.parse::<Slug>().ok()?);
+    name.parse().ok().or_else(by_slug)
 }
 
 /// Spaces, oldest first; `after` is the last one of the page before.
