@@ -12,7 +12,8 @@
 //! It works in a space of its own, with users of its own, and makes only requests whose answers it
 //! can judge: an unexpected status, or one desk acknowledged to two users for one slot, ends the
 //! command with exit code 1. Every write carries an idempotency key, and is sent once more, with the
-//! same key to the next node, when a connection breaks or the cluster answers 503.
+//! same key to the next node, when a connection breaks or the cluster answers 503. Nodes that take no
+//! connection are passed over.
 //!
 //! Invariants: bounded in time (`--seconds`), in requests under way (`--max-inflight`), and to
 //! loopback addresses unless told otherwise.

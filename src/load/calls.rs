@@ -56,7 +56,6 @@ impl Nodes {
             .no_proxy()
             .redirect(reqwest::redirect::Policy::none())
             .connect_timeout(CONNECT_TIMEOUT)
-            .timeout(REQUEST_TIMEOUT)
             .build()?;
         let addresses = addresses
             .iter()
@@ -69,24 +68,44 @@ impl Nodes {
         })
     }
 
-    /// Sends to the next node; if that cannot serve, once more to the one after it.
+    /// Sends to the next node that takes a connection; if that cannot serve, once more to the next such node after it.
     pub(super) async fn send(&self, call: &Call) -> Reply {
-        let first = self.try_once(call).await;
-        let again = match &first {
+        let begin = self.next.fetch_add(1, Ordering::Relaxed) % self.addresses.len();
+        let mut turn = begin;
+        let mut answer = self.try_reachable(call, &mut turn).await;
+        let pause = match &answer {
             Ok((503, _)) => Some(RETRY_PAUSE),
             Ok(_) => None,
             Err(_) => Some(Duration::ZERO),
         };
-        let Some(pause) = again else {
-            return judge(call.kind, first, false);
-        };
-        tokio::time::sleep(pause).await;
-        judge(call.kind, self.try_once(call).await, true)
+        if let Some(pause) = pause {
+            tokio::time::sleep(pause).await;
+            answer = self.try_reachable(call, &mut turn).await;
+        }
+        judge(call.kind, answer, turn > begin + 1)
     }
 
-    async fn try_once(&self, call: &Call) -> Result<(u16, Bytes), String> {
-        let at = self.next.fetch_add(1, Ordering::Relaxed) % self.addresses.len();
-        let url = format!("{}{}", self.addresses[at], call.path);
+    /// Goes round the nodes from `turn`, once at the most, until one takes the connection; `turn` is then behind that one.
+    async fn try_reachable(&self, call: &Call, turn: &mut usize) -> Result<(u16, Bytes), String> {
+        let end = *turn + self.addresses.len();
+        let round = async {
+            loop {
+                let address = &self.addresses[*turn % self.addresses.len()];
+                *turn += 1;
+                match self.try_once(call, address).await {
+                    Err(error) if !error.is_connect() => return Err("connection broken"),
+                    Err(_) if *turn == end => return Err("no connection"),
+                    Err(_) => {}
+                    Ok(answer) => return Ok(answer),
+                }
+            }
+        };
+        let answer = tokio::time::timeout(REQUEST_TIMEOUT, round).await;
+        answer.unwrap_or(Err("timeout")).map_err(str::to_owned)
+    }
+
+    async fn try_once(&self, call: &Call, address: &str) -> reqwest::Result<(u16, Bytes)> {
+        let url = format!("{address}{}", call.path);
         let method = if call.kind == Kind::Availability {
             Method::GET
         } else {
@@ -101,22 +120,11 @@ impl Nodes {
                 .header("Content-Type", "application/json")
                 .body(body.clone());
         }
-        let response = request.send().await.map_err(|error| name_of(&error))?;
+        let response = request.send().await?;
         let status = response.status().as_u16();
-        let body = response.bytes().await.map_err(|error| name_of(&error))?;
+        let body = response.bytes().await?;
         Ok((status, body))
     }
-}
-
-fn name_of(error: &reqwest::Error) -> String {
-    let name = if error.is_timeout() {
-        "timeout"
-    } else if error.is_connect() {
-        "connection refused"
-    } else {
-        "connection broken"
-    };
-    name.to_owned()
 }
 
 /// What an answer means. Everything that no correct cluster says is *unexpected*.
@@ -159,6 +167,34 @@ mod tests {
     fn outcome(kind: Kind, status: u16, code: &str) -> Outcome {
         let body = Bytes::from(format!("{{\"code\":\"{code}\"}}"));
         judge(kind, Ok((status, body)), false).outcome
+    }
+
+    #[tokio::test]
+    async fn nodes_that_are_down_are_passed_over() -> anyhow::Result<()> {
+        // Bound, so that nobody else gets the port, but not listening.
+        let socket = tokio::net::TcpSocket::new_v4()?;
+        socket.bind(([127, 0, 0, 1], 0).into())?;
+        let down: Address = socket.local_addr()?.to_string().parse()?;
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await?;
+        let up: Address = listener.local_addr()?.to_string().parse()?;
+        let router = axum::Router::new().fallback(async || "");
+        tokio::spawn(axum::serve(listener, router).into_future());
+        let call = Call {
+            kind: Kind::Availability,
+            path: "/".to_owned(),
+            token: "token".to_owned(),
+            body: None,
+            key: None,
+        };
+
+        let nodes = Nodes::new(&[down.clone(), down.clone(), up])?;
+        for retried in [true, true, false] {
+            let reply = nodes.send(&call).await;
+            assert_eq!((reply.outcome, reply.retried), (Outcome::Done, retried));
+        }
+        let reply = Nodes::new(&[down])?.send(&call).await;
+        assert_eq!(reply.outcome, Outcome::Failed("no connection".to_owned()));
+        Ok(())
     }
 
     #[test]

@@ -75,7 +75,6 @@ impl Summary {
         counters: &Counters,
     ) -> Self {
         let seconds = elapsed.as_secs_f64().max(f64::EPSILON);
-        let answered: u64 = kinds.iter().map(|(_, tally)| tally.total()).sum();
         let unexpected: u64 = kinds
             .iter()
             .flat_map(|(_, tally)| tally.unexpected.values())
@@ -94,8 +93,8 @@ impl Summary {
             "mode": way,
             "seconds": round(seconds),
             "sent": sent,
-            "answered": answered,
-            "answered_per_second": round(count(answered) / seconds),
+            "served": served,
+            "served_per_second": round(count(served) / seconds),
             "kinds": per_kind,
             "double_bookings": doubles.len(),
             "unexpected": unexpected,
@@ -104,7 +103,7 @@ impl Summary {
             "good": is_good,
         });
         let lines = lines(
-            way, sent, answered, seconds, kinds, doubles, counters, is_good,
+            way, sent, served, seconds, kinds, doubles, counters, is_good,
         );
         Self {
             json,
@@ -186,7 +185,7 @@ fn kind_json(tally: &KindTally, seconds: f64) -> Value {
 fn lines(
     way: &str,
     sent: u64,
-    answered: u64,
+    served: u64,
     seconds: f64,
     kinds: &[(Kind, KindTally)],
     doubles: &[String],
@@ -195,8 +194,8 @@ fn lines(
 ) -> Vec<String> {
     let mut lines = vec![
         format!(
-            "{way}, {seconds:.1} s: {sent} sent, {answered} answered, {:.0}/s",
-            count(answered) / seconds
+            "{way}, {seconds:.1} s: {sent} sent, {served} served, {:.0}/s",
+            count(served) / seconds
         ),
         String::new(),
         format!(
@@ -233,10 +232,7 @@ fn lines(
     lines.push(String::new());
     for (kind, tally) in kinds {
         for (name, times) in &tally.failed {
-            lines.push(format!(
-                "failed: {} was answered {name} {times} times",
-                kind.name()
-            ));
+            lines.push(format!("failed: {}, {times} times: {name}", kind.name()));
         }
         for (name, times) in &tally.unexpected {
             lines.push(format!(
@@ -305,6 +301,7 @@ mod tests {
             &[],
         );
         assert!(summary.is_good());
+        assert!(summary.to_lines()[0].contains("4 sent, 3 served"));
         let book = &summary.to_json()["kinds"]["book"];
         assert_eq!(
             (book["done"].as_u64(), book["conflicts"].as_u64()),
