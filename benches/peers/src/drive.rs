@@ -91,7 +91,7 @@ pub(crate) async fn drive<C: Client>(
     let after = cpu()?;
     let mut sum = Driven::default();
     while let Some(done) = tasks.join_next().await {
-        sum.add(done.context("a client panicked")?);
+        sum.add(done.context("a client panicked")??);
     }
     sum.latencies_us.sort_unstable();
     sum.window = spans.window;
@@ -107,17 +107,16 @@ async fn one<C: Client>(
     stage: Arc<Stage>,
     warm: Instant,
     until: Instant,
-) -> Driven {
+) -> anyhow::Result<Driven> {
     let mut seen = Driven::default();
     for turn in 0.. {
         let began = Instant::now();
         if began >= until || seen.unknown > MAX_FAILURES {
             break;
         }
-        let Some(booking) = stage.next(cell, number, turn) else {
-            seen.failed("the calendar is used up; send for fewer seconds".to_owned());
-            break;
-        };
+        // A client that stopped early would make its peer look slow.
+        let booking = stage.next(cell, number, turn);
+        let booking = booking.context("the calendar is used up; send for fewer seconds")?;
         let answer = match tokio::time::timeout(ANSWER_LIMIT, client.book(booking)).await {
             Ok(Ok(answer)) => answer,
             Ok(Err(error)) => {
@@ -137,7 +136,7 @@ async fn one<C: Client>(
             tokio::time::sleep(BACK_OFF).await;
         }
     }
-    seen
+    Ok(seen)
 }
 
 impl Driven {

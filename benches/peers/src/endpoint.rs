@@ -90,13 +90,19 @@ pub(crate) async fn serve<S: Shop>(port: u16, shop: S) -> anyhow::Result<()> {
         .route("/facts", get(facts::<S>))
         .route("/audit", get(audit::<S>))
         .with_state(Arc::new(Room { shop, tokens }));
-    let listener = tokio::net::TcpListener::bind(("127.0.0.1", port))
-        .await
-        .with_context(|| format!("cannot listen on port {port}"))?;
+    let listener = listen(port).with_context(|| format!("cannot listen on port {port}"))?;
     use axum::serve::ListenerExt as _;
     let listener = listener.tap_io(|stream| drop(stream.set_nodelay(true)));
     axum::serve(listener, router).await?;
     Ok(())
+}
+
+/// With as long a queue as Mesto's: the usual 128 drops clients where a thousand connect at once, and they wait a second.
+fn listen(port: u16) -> std::io::Result<tokio::net::TcpListener> {
+    let socket = tokio::net::TcpSocket::new_v4()?;
+    socket.set_reuseaddr(true)?;
+    socket.bind(([127, 0, 0, 1], port).into())?;
+    socket.listen(4_096)
 }
 
 async fn nothing() -> StatusCode {

@@ -322,7 +322,9 @@ impl Plan {
     /// Measures one peer. One that cannot be started is told in the report, and does not keep the others from running.
     async fn measure(&self, name: &str, place: &Place) -> PeerResult {
         let most = self.clients.iter().copied().max().unwrap_or(1);
-        let stage: SharedStage = Arc::new(Stage::new(most.max(64)));
+        // The bare file is a hundred times as quick as the others, and would use their calendar up.
+        let users = most.max(if name == "file" { 16_384 } else { 64 });
+        let stage: SharedStage = Arc::new(Stage::new(users));
         let with = |style| Postgres::start(style, place, &stage);
         let done = match name {
             "mesto" => {

@@ -52,7 +52,8 @@ pub(super) async fn measure(
     watchers: u32,
 ) -> anyhow::Result<Watched> {
     let each = watchers.div_ceil(u32::try_from(halls.addresses.len())?);
-    cluster.set("max_event_streams", each + 1).await?;
+    // All come from one address, which gets half of a node's streams.
+    cluster.set("max_event_streams", 2 * each).await?;
     let pids = cluster.pids()?;
     let before_mib = resident_mib(&pids)?;
     let (told, mut heard) = unbounded_channel();
