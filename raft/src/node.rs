@@ -288,7 +288,7 @@ impl Node {
             if self.inner.raft.is_leader()
                 && let Err(error) = self.inner.hand_over(None).await
             {
-                tracing::warn!(%error, "leadership was not handed over");
+                tracing::warn!(%error, "no node took over leadership; that is expected if all are stopping");
             }
         })
     }

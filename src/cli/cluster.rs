@@ -272,12 +272,12 @@ async fn show_status(args: &StatusArgs) -> anyhow::Result<ExitCode> {
 async fn transfer_leader(args: &TransferArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
     let body = args.to.map_or_else(|| json!({}), |id| json!({ "to": id }));
-    let answer = client
+    client
         .expect(Method::POST, "/api/v1/cluster/transfer-leader", Some(&body))
         .await?;
-    match answer["leader"].as_u64().or(args.to) {
+    match args.to {
         Some(leader) => say(&format!("node {leader} was asked to lead")),
-        None => say("another node was asked to lead"),
+        None => say("another node was asked to lead; `mesto cluster status` tells which"),
     }
     Ok(())
 }
