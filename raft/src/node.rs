@@ -60,8 +60,6 @@ use crate::wire::{ClusterKey, Kind};
 
 /// The most that one command may take, in bytes; below what one record of the log may.
 pub const MAX_COMMAND_BYTES: usize = 512 << 10;
-/// How many batches of commands this node has on their way at once.
-const BATCHES_IN_FLIGHT: usize = 3;
 /// How long a peer may take to answer a batch of forwarded commands.
 const FORWARD_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long a peer may take to answer what is small.

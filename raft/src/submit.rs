@@ -22,6 +22,29 @@ pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
 /// The most bytes in one batch, unless a single command is longer.
 pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
 
+/// When a batch may follow those that are on their way.
+#[derive(Clone, Copy)]
+pub(crate) struct Pace {
+    /// The most batches on their way at once.
+    in_flight: usize,
+    /// None follows a batch of so many commands until that is answered.
+    crowd: Option<usize>,
+}
+
+impl Pace {
+    /// Into the log. Overlapping hides the time of a slow disk while there are few commands. In a crowd it only splits them over
+    /// more syncs: half as many again with 256 clients, at no higher rate (docs/performance.md).
+    pub(crate) const LOG: Self = Self {
+        in_flight: 3,
+        crowd: Some(32),
+    };
+    /// To the leader, which gathers anew.
+    pub(crate) const FORWARD: Self = Self {
+        in_flight: 3,
+        crowd: None,
+    };
+}
+
 /// A command and the id of the request that it came with, which follows it into the leader's log lines.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Traced {
@@ -85,11 +108,11 @@ impl Queue {
     }
 }
 
-/// Makes a queue of at most `capacity` commands whose batches go to `send`, at most `in_flight` of them at once. The
-/// batcher ends when every [`Queue`] is gone.
+/// Makes a queue of at most `capacity` commands whose batches go to `send` at this `pace`. The batcher
+/// ends when every [`Queue`] is gone.
 pub(crate) fn batcher<F, Fut>(
     capacity: usize,
-    in_flight: usize,
+    pace: Pace,
     send: F,
 ) -> (Queue, impl Future<Output = ()>)
 where
@@ -98,7 +121,7 @@ where
 {
     let (sender, mut receiver) = mpsc::channel::<Submission>(capacity);
     let run = async move {
-        let permits = Arc::new(Semaphore::new(in_flight));
+        let permits = Arc::new(Semaphore::new(pace.in_flight));
         while let Some(first) = receiver.recv().await {
             // While the permit is waited for, more commands gather behind the first.
             let Ok(permit) = Arc::clone(&permits).acquire_owned().await else {
@@ -108,11 +131,16 @@ where
             if batch.is_empty() {
                 continue;
             }
+            let is_crowd = pace.crowd.is_some_and(|crowd| batch.len() >= crowd);
             let sending = send(batch);
-            tokio::spawn(async move {
+            let sent = tokio::spawn(async move {
                 sending.await;
                 drop(permit);
             });
+            if is_crowd {
+                // However it ends, its proposers hear of it through their tickets.
+                let _ = sent.await;
+            }
         }
     };
     (Queue { sender }, run)
@@ -149,10 +177,15 @@ mod tests {
 
     type Sizes = Arc<Mutex<Vec<usize>>>;
 
-    fn recorder(capacity: usize, gate: &Arc<Semaphore>) -> (Queue, Sizes) {
+    const ONE_BY_ONE: Pace = Pace {
+        in_flight: 1,
+        crowd: None,
+    };
+
+    fn recorder(capacity: usize, pace: Pace, gate: &Arc<Semaphore>) -> (Queue, Sizes) {
         let sizes = Sizes::default();
         let (recorded, gate) = (Arc::clone(&sizes), Arc::clone(gate));
-        let (queue, run) = batcher(capacity, 1, move |batch: Vec<Submission>| {
+        let (queue, run) = batcher(capacity, pace, move |batch: Vec<Submission>| {
             let (recorded, gate) = (Arc::clone(&recorded), Arc::clone(&gate));
             async move {
                 recorded
@@ -175,7 +208,7 @@ mod tests {
     #[tokio::test]
     async fn what_arrives_meanwhile_travels_together() {
         let gate = Arc::new(Semaphore::new(0));
-        let (queue, sizes) = recorder(100, &gate);
+        let (queue, sizes) = recorder(100, ONE_BY_ONE, &gate);
         let first = queue.put(traced(b"a")).expect("room");
         while sizes.lock().expect("no panic holds it").is_empty() {
             tokio::task::yield_now().await;
@@ -201,10 +234,28 @@ mod tests {
         assert_eq!(*sizes.lock().expect("no panic holds it"), [1, 10]);
     }
 
+    #[tokio::test(start_paused = true)]
+    async fn nothing_follows_a_crowd_until_it_is_answered() {
+        let gate = Arc::new(Semaphore::new(0));
+        let (queue, sizes) = recorder(100, Pace::LOG, &gate);
+        // A paused clock goes on only when no task can.
+        let settle = || tokio::time::sleep(std::time::Duration::from_secs(1));
+        for commands in [31, 32, 1, 1] {
+            for _ in 0..commands {
+                queue.put(traced(b"a")).expect("room");
+            }
+            settle().await;
+        }
+        assert_eq!(*sizes.lock().expect("no panic holds it"), [31, 32]);
+        gate.add_permits(2);
+        settle().await;
+        assert_eq!(*sizes.lock().expect("no panic holds it"), [31, 32, 2]);
+    }
+
     #[tokio::test]
     async fn a_withdrawn_command_is_never_sent_and_a_full_queue_refuses() {
         let gate = Arc::new(Semaphore::new(0));
-        let (queue, sizes) = recorder(2, &gate);
+        let (queue, sizes) = recorder(2, ONE_BY_ONE, &gate);
         let sent = queue.put(traced(b"a")).expect("room");
         while sizes.lock().expect("no panic holds it").is_empty() {
             tokio::task::yield_now().await;

@@ -14,10 +14,9 @@ use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
 use super::{
-    BATCHES_IN_FLIGHT, Barrier, Blocking, CONTACT_INTERVAL, FRESHNESS_INTERVAL, Identity, Inner,
-    LogStore, Machine, Network, Node, NodeParts, PERSIST_INTERVAL, Peers, Queue, Receiver,
-    SMALL_TIMEOUT, STATUS_INTERVAL, StartError, Submission, answer_all, barrier, batcher,
-    completed, write_batch,
+    Barrier, Blocking, CONTACT_INTERVAL, FRESHNESS_INTERVAL, Identity, Inner, LogStore, Machine,
+    Network, Node, NodeParts, PERSIST_INTERVAL, Peers, Queue, Receiver, SMALL_TIMEOUT,
+    STATUS_INTERVAL, StartError, Submission, answer_all, barrier, batcher, completed, write_batch,
 };
 use crate::barrier::NoIndex;
 use crate::complaints::Complaints;
@@ -25,6 +24,7 @@ use crate::machine::{SnapshotFile, is_damaged};
 use crate::messages::Outcome;
 use crate::purge::{Holds, keep_purged};
 use crate::runtime::random_u64;
+use crate::submit::Pace;
 
 impl Node {
     /// Starts a node on what its disk holds. It takes part in a cluster as soon as it belongs to one: since an earlier
@@ -89,7 +89,7 @@ impl Node {
         }
         let (clock, written) = (Arc::clone(&parts.clock), raft.clone());
         let capacity = parts.tuning.max_waiting_commands;
-        let (local, run_local) = batcher(capacity, BATCHES_IN_FLIGHT, move |batch| {
+        let (local, run_local) = batcher(capacity, Pace::LOG, move |batch| {
             write_batch(written.clone(), Arc::clone(&clock), batch)
         });
         let own = Arc::new(OnceLock::<Weak<Inner>>::new());
@@ -241,19 +241,15 @@ fn forwarder(
     capacity: usize,
     own: Arc<OnceLock<Weak<Inner>>>,
 ) -> (Queue, impl Future<Output = ()> + Send + 'static) {
-    batcher(
-        capacity,
-        BATCHES_IN_FLIGHT,
-        move |batch: Vec<Submission>| {
-            let inner = own.get().and_then(Weak::upgrade);
-            async move {
-                match inner {
-                    Some(inner) => inner.forward(batch).await,
-                    None => answer_all(batch, &Outcome::NotLeader),
-                }
+    batcher(capacity, Pace::FORWARD, move |batch: Vec<Submission>| {
+        let inner = own.get().and_then(Weak::upgrade);
+        async move {
+            match inner {
+                Some(inner) => inner.forward(batch).await,
+                None => answer_all(batch, &Outcome::NotLeader),
             }
-        },
-    )
+        }
+    })
 }
 
 fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()> + Send + 'static) {
