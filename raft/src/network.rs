@@ -276,8 +276,10 @@ impl Client {
         let mut offset = 0;
         let mut restarts = 0;
         loop {
-            let left = usize::try_from(total_bytes - offset).unwrap_or(usize::MAX);
-            let data = vec![0; left.min(SNAPSHOT_CHUNK_BYTES)];
+            // Two pieces at least: the long wait for the last is only for a member that has just answered.
+            let piece = (total_bytes - offset).min(total_bytes.div_ceil(2));
+            let piece = usize::try_from(piece).unwrap_or(usize::MAX);
+            let data = vec![0; piece.min(SNAPSHOT_CHUNK_BYTES)];
             let source = Arc::clone(&reader);
             let read = move |data: &mut Vec<u8>| source.read_at(offset, data).map(|()| true);
             let data = match self.network.blocking.run(data, read).await {

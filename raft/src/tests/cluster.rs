@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use mesto_storage::MemoryDisk;
 
-use super::harness::{Cluster, REGISTER, place};
+use super::harness::{Cluster, REGISTER, place, snapshots_every};
 use crate::app::App;
 use crate::node::{Address, ControlError, ProposeError, ReadError, Tuning};
 use crate::runtime::{random_u128, seed_this_thread};
@@ -536,6 +536,37 @@ async fn writes_through_a_follower_do_not_wait_for_a_leader_that_is_cut_off() {
         took < Duration::from_millis(1_500),
         "no service for {took:?}"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_crowd_that_a_deposed_leader_lost_does_not_hold_up_its_next_term() {
+    seed_this_thread(28);
+    // Its entries give way to the next leader's log, or to a snapshot.
+    for (tuning, by_snapshot) in [(Tuning::default(), false), (snapshots_every(10, 0), true)] {
+        let cluster = Cluster::new(3, tuning).await;
+        let leader = cluster.leader().await;
+        let (node, other) = (&cluster.nodes[&leader], cluster.any_but(leader));
+        cluster.cut(leader, true);
+        let crowd = (0..64).map(|_| node.propose(command("lost=x"), SOON, "test"));
+        for outcome in futures_util::future::join_all(crowd).await {
+            assert!(matches!(outcome, Err(ProposeError::Unknown)), "{outcome:?}");
+        }
+        // Fewer than it lost, so that its log is longer than the one that counts.
+        for _ in 0..30 {
+            cluster.propose(other, "desk=x").await;
+        }
+        tokio::time::sleep(SOON).await;
+        let purged = cluster.nodes[&other].status().purged;
+        assert_eq!(purged > Some(10), by_snapshot);
+        cluster.cut(leader, false);
+        cluster.converge().await;
+        let handed = cluster.nodes[&other].transfer_leader(Some(leader)).await;
+        handed.expect("it has caught up");
+        assert_eq!(cluster.leader().await, leader);
+        let decided = node.propose(command("desk=y"), SOON, "test").await;
+        decided.expect("nothing holds it up");
+        assert_eq!(cluster.value(leader, "lost"), None);
+    }
 }
 
 #[tokio::test(start_paused = true)]
