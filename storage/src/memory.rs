@@ -151,6 +151,20 @@ impl MemoryDisk {
         self.inner.lock().next_life();
     }
 
+    /// Another disk with all that was written to this one, as a copy of its directory would have.
+    #[must_use]
+    pub fn copy(&self) -> MemoryDisk {
+        let disk = self.inner.lock();
+        let copy = Disk {
+            trees: disk.trees.clone(),
+            files: disk.files.clone(),
+            ..Disk::default()
+        };
+        MemoryDisk {
+            inner: Arc::new(Mutex::new(copy)),
+        }
+    }
+
     /// The next flush fails, for good.
     pub fn fail_next_flush(&self) {
         self.fail_flush_after(0);
