@@ -4,8 +4,11 @@
 //! bincode is no longer maintained. Nothing outside this file names it, the golden files under
 //! `tests/golden/` pin its bytes, and the version byte lets another encoding take its place.
 //!
-//! What a kind of value got later, and few have, goes behind it under the next version (`encode_with`); the others keep
-//! their bytes.
+//! | first bytes | what follows |
+//! |---|---|
+//! | `1` | the value |
+//! | `2` | the value and its addition (`encode_with`) |
+//! | `3`, a format | one of the above, in a [`format`](mod@format) later than the oldest |
 //!
 //! Decoding trusts nothing: it is limited in size (a corrupt length can't make it allocate), it
 //! refuses unknown versions and bytes left over, and the values' own types check themselves.
@@ -13,12 +16,16 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use crate::format;
+
 /// The longest value that [`decode`] takes, in bytes: more than the store holds in one value.
 pub const MAX_DECODED_BYTES: usize = 64 * 1024;
 
 const VERSION: u8 = 1;
 /// A value with an addition behind it.
 const VERSION_WITH_ADDITION: u8 = 2;
+/// The next byte is a format.
+const WITH_FORMAT: u8 = 3;
 
 /// Why bytes couldn't be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -29,6 +36,9 @@ pub enum DecodeError {
     /// A version that this program doesn't know.
     #[error("cannot decode format version {0}")]
     UnknownVersion(u8),
+    /// A format that this build does not have.
+    #[error("cannot decode a value of format {0}")]
+    UnknownFormat(u32),
     /// The bytes don't spell a value of this kind.
     #[error("the bytes do not spell a value of this kind")]
     Malformed,
@@ -53,13 +63,33 @@ pub(crate) fn encode_with<T: Serialize, A: Serialize>(value: &T, addition: Optio
     }
 }
 
+/// Encodes in the oldest format that can hold the value.
 fn versioned<T: Serialize>(version: u8, value: &T) -> Vec<u8> {
+    let (bytes, needed) = format::within(format::OLDEST, || write(&[version], value));
+    if needed == format::OLDEST {
+        return bytes;
+    }
+    // Fields before the one that needs the format were written without it.
+    let number = u8::try_from(needed).expect("formats are small numbers");
+    format::within(needed, || write(&[WITH_FORMAT, number, version], value)).0
+}
+
+fn write<T: Serialize>(header: &[u8], value: &T) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(128);
-    bytes.push(version);
+    bytes.extend_from_slice(header);
     bincode::serde::encode_into_std_write(value, &mut bytes, bincode::config::standard()).expect(
         "a vector takes all bytes, and the domain's types all have lengths known in advance",
     );
     bytes
+}
+
+/// The format that an encoded value needs.
+#[must_use]
+pub fn format_of(bytes: &[u8]) -> u32 {
+    match bytes {
+        [WITH_FORMAT, number, ..] => u32::from(*number),
+        _ => format::OLDEST,
+    }
 }
 
 /// Reads what [`encode`] wrote.
@@ -74,10 +104,9 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, DecodeError> {
 pub(crate) fn decode_limited<T: DeserializeOwned, const LIMIT: usize>(
     bytes: &[u8],
 ) -> Result<T, DecodeError> {
-    match bytes.first() {
-        None => Err(DecodeError::Empty),
-        Some(&VERSION) => decode_body::<T, LIMIT>(bytes),
-        Some(&version) => Err(DecodeError::UnknownVersion(version)),
+    match split::<LIMIT>(bytes)? {
+        (format, VERSION, body) => decode_body::<T, LIMIT>(format, body),
+        (_, version, _) => Err(DecodeError::UnknownVersion(version)),
     }
 }
 
@@ -85,23 +114,33 @@ pub(crate) fn decode_limited<T: DeserializeOwned, const LIMIT: usize>(
 pub(crate) fn decode_with<T: DeserializeOwned, A: DeserializeOwned, const LIMIT: usize>(
     bytes: &[u8],
 ) -> Result<(T, Option<A>), DecodeError> {
-    if bytes.first() == Some(&VERSION_WITH_ADDITION) {
-        let (value, addition) = decode_body::<(T, A), LIMIT>(bytes)?;
+    if let (format, VERSION_WITH_ADDITION, body) = split::<LIMIT>(bytes)? {
+        let (value, addition) = decode_body::<(T, A), LIMIT>(format, body)?;
         Ok((value, Some(addition)))
     } else {
         Ok((decode_limited::<T, LIMIT>(bytes)?, None))
     }
 }
 
-/// What stands behind the version.
-fn decode_body<T: DeserializeOwned, const LIMIT: usize>(bytes: &[u8]) -> Result<T, DecodeError> {
-    if bytes.len() > LIMIT {
-        return Err(DecodeError::TooLong(bytes.len()));
+/// The format, the version and the body of an encoding.
+fn split<const LIMIT: usize>(bytes: &[u8]) -> Result<(u32, u8, &[u8]), DecodeError> {
+    let format = format_of(bytes);
+    let is_known = format > format::OLDEST && format <= format::NEWEST;
+    match bytes {
+        [] => Err(DecodeError::Empty),
+        _ if bytes.len() > LIMIT => Err(DecodeError::TooLong(bytes.len())),
+        [WITH_FORMAT, _, ..] if !is_known => Err(DecodeError::UnknownFormat(format)),
+        [WITH_FORMAT, _, version, body @ ..] | [version, body @ ..] => Ok((format, *version, body)),
     }
-    let (_, body) = bytes.split_first().ok_or(DecodeError::Empty)?;
+}
+
+fn decode_body<T: DeserializeOwned, const LIMIT: usize>(
+    format: u32,
+    body: &[u8],
+) -> Result<T, DecodeError> {
     let config = bincode::config::standard().with_limit::<LIMIT>();
-    let (value, used) =
-        bincode::serde::decode_from_slice(body, config).map_err(|_| DecodeError::Malformed)?;
+    let (read, _) = format::within(format, || bincode::serde::decode_from_slice(body, config));
+    let (value, used) = read.map_err(|_| DecodeError::Malformed)?;
     if used == body.len() {
         Ok(value)
     } else {

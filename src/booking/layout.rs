@@ -31,6 +31,9 @@ pub const MAX_WALLS: usize = 160;
 pub const MAX_PLAN_LABELS: usize = 30;
 /// The most zones in a hall.
 pub const MAX_ZONES: usize = 20;
+/// The most bytes that a hall's name, the labels of its plan and the names of its zones take together, so that the hall
+/// fits one value of the store. All of them at full length and two bytes a character just fit.
+pub const MAX_HALL_TEXT_BYTES: usize = 3_960;
 /// The most halls in a space.
 pub const MAX_HALLS_PER_SPACE: usize = 64;
 /// The most desks in a hall.
@@ -225,7 +228,14 @@ impl HallDraft {
         check(self.zones.len() <= MAX_ZONES, Invalid::Zones)?;
         let names: BTreeSet<_> = self.zones.iter().map(|zone| &zone.name).collect();
         check(names.len() == self.zones.len(), Invalid::Zones)?;
+        check(self.text_bytes() <= MAX_HALL_TEXT_BYTES, Invalid::HallText)?;
         self.zones.iter().try_for_each(|zone| zone.rules.validate())
+    }
+
+    fn text_bytes(&self) -> usize {
+        let labels = self.plan.labels.iter().map(|label| label.text.as_str());
+        let zones = self.zones.iter().map(|zone| zone.name.as_str());
+        self.name.as_str().len() + labels.chain(zones).map(str::len).sum::<usize>()
     }
 }
 

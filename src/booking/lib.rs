@@ -49,6 +49,7 @@ pub mod command;
 pub mod desk_code;
 mod draft;
 pub mod feed;
+pub mod format;
 pub mod identity;
 pub mod ids;
 pub mod instant;
@@ -65,6 +66,7 @@ pub mod query;
 pub mod recurrence;
 pub mod reply;
 pub mod reservation;
+mod reset_time;
 pub mod rules;
 pub mod second_factor;
 pub mod secret;
@@ -82,12 +84,8 @@ pub use command::{Actor, Command, DedupKey, Envelope, Fingerprint, Placement};
 pub use instant::{Instant, Interval, UtcDay};
 pub use keys::mark;
 pub use reply::{Outcome, Refusal, Reply, decode_reply};
+pub use reset_time::reset_time;
 pub use store::{MemoryStore, Order, Pair, Store, StoreMut};
-
-/// The number of everything that is stored, sent through the log and decided here. Nodes of one cluster must agree on it, and a
-/// node opens no data of another one. Whoever changes any of the three so that two builds would come to different states raises
-/// it with that change: people run what is on the main branch, too.
-pub const FORMAT: u32 = 6;
 
 /// The longest that a session lasts without a refresh, in milliseconds (90 days).
 pub const MAX_SESSION_TTL_MS: u64 = 90 * instant::DAY_MS;
@@ -99,4 +97,6 @@ pub struct Stamp {
     pub index: u64,
     /// The replicated time, which never runs backwards.
     pub now: Instant,
+    /// The cluster's active [`format`](mod@format), which never goes down.
+    pub format: u32,
 }

@@ -670,6 +670,14 @@ pub enum Invalid {
     /// Less than 5, or more than a week.
     #[error("a reminder comes 5 to 10080 minutes before the start")]
     ReminderMinutes,
+    /// More than 3,960 bytes. From format 7, since no older hall can have as many.
+    #[error(
+        "a hall's name, plan labels and zone names take at most 3960 bytes together; shorten some"
+    )]
+    HallText,
+    /// More than 6,000 bytes. From format 7, like [`Self::HallText`].
+    #[error("the reasons for closures take at most 6000 bytes together; shorten some")]
+    ClosureReasons,
 }
 
 impl Invalid {
@@ -707,6 +715,8 @@ impl Invalid {
             Invalid::Occurrences => "until",
             Invalid::SecretOverlap => "overlap_hours",
             Invalid::ReminderMinutes => "reminder_minutes",
+            Invalid::HallText => "name",
+            Invalid::ClosureReasons => "closures",
         }
     }
 }

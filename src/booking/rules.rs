@@ -19,6 +19,8 @@ pub const MAX_CHECK_IN_MINUTES: u16 = 1440;
 
 /// The most closures that a space, or a zone, holds.
 pub const MAX_CLOSURES: usize = 50;
+/// The most bytes that the reasons in one record take together, so that it fits one value of the store.
+pub const MAX_REASONS_BYTES: usize = 6_000;
 
 /// The limits of booking (rule 5 of the contract, and what goes with rules 6 and with cancelling).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -199,9 +201,14 @@ impl ZoneRules {
 /// They don't.
 pub fn check_closures(closures: &[Closure]) -> Result<(), Invalid> {
     let in_order = closures.windows(2).all(|pair| pair[0].date < pair[1].date);
-    if closures.len() <= MAX_CLOSURES && in_order {
-        Ok(())
-    } else {
-        Err(Invalid::Closures)
+    if closures.len() > MAX_CLOSURES || !in_order {
+        return Err(Invalid::Closures);
     }
+    let reasons = closures
+        .iter()
+        .filter_map(|closure| closure.reason.as_ref());
+    if reasons.map(|reason| reason.as_str().len()).sum::<usize>() > MAX_REASONS_BYTES {
+        return Err(Invalid::ClosureReasons);
+    }
+    Ok(())
 }

@@ -1,12 +1,18 @@
 //! Words that people type, parsed once: what a value of these types holds is trimmed, bounded
 //! and free of control characters.
 //!
-//! Lengths are bounded in characters, for people, and at two bytes a character on average, for
-//! the store: Cyrillic fits, a name of nothing but emoji is cut off at half the length.
+//! Lengths are limited in characters. Format 6 also limits them to two bytes a character on average, so a longer text
+//! needs format 7.
 
-use serde::{Deserialize, Serialize};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
+
+use crate::format;
+
+/// The format from which a text may have more than two bytes a character.
+const WIDE_TEXT_FORMAT: u32 = 7;
 
 /// Why a text was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -28,12 +34,11 @@ pub enum TextError {
 macro_rules! text {
     ($(#[$doc:meta])* $name:ident, $max_chars:literal, $parse:expr) => {
         $(#[$doc])*
-        #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-        #[serde(try_from = "String", into = "String")]
+        #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub struct $name(String);
 
         impl $name {
-            /// The most characters that fit; the most bytes are twice as many.
+            /// The most characters that fit.
             pub const MAX_CHARS: usize = $max_chars;
 
             /// The text itself.
@@ -53,11 +58,23 @@ macro_rules! text {
             }
         }
 
-        impl TryFrom<String> for $name {
-            type Error = TextError;
+        impl Serialize for $name {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                if is_wide(&self.0, $max_chars) {
+                    format::require(WIDE_TEXT_FORMAT);
+                }
+                serializer.serialize_str(&self.0)
+            }
+        }
 
-            fn try_from(text: String) -> Result<Self, TextError> {
-                text.parse()
+        impl<'de> Deserialize<'de> for $name {
+            fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                let text = String::deserialize(deserializer)?;
+                let text: Self = text.parse().map_err(D::Error::custom)?;
+                if is_wide(&text.0, $max_chars) && !format::has(WIDE_TEXT_FORMAT) {
+                    return Err(D::Error::custom(TextError::TooLong { max_chars: $max_chars }));
+                }
+                Ok(text)
             }
         }
 
@@ -158,10 +175,14 @@ fn bounded(text: &str, max_chars: usize) -> Result<&str, TextError> {
     if text.is_empty() {
         return Err(TextError::Empty);
     }
-    if text.len() > max_chars * 2 || text.chars().count() > max_chars {
+    if text.chars().nth(max_chars).is_some() {
         return Err(TextError::TooLong { max_chars });
     }
     Ok(text)
+}
+
+fn is_wide(text: &str, max_chars: usize) -> bool {
+    text.len() > max_chars * 2
 }
 
 fn line(text: &str) -> Option<String> {
@@ -328,7 +349,8 @@ mod tests {
         let longest = "я".repeat(Name::MAX_CHARS);
         assert_eq!(longest.parse::<Name>().unwrap().as_str(), longest);
         assert!((longest + "я").parse::<Name>().is_err());
-        assert!("🪑".repeat(31).parse::<Name>().is_err());
+        assert!("🪑".repeat(Name::MAX_CHARS).parse::<Name>().is_ok());
+        assert!("🪑".repeat(Name::MAX_CHARS + 1).parse::<Name>().is_err());
     }
 
     #[test]

@@ -159,6 +159,7 @@ impl Entry<'_> {
         if conflicts.is_empty() {
             return Ok(passed.into_iter().map(|(_, one)| one).collect());
         }
+        limit_reasons(&mut conflicts);
         Err(Refusal::Conflicts(conflicts))
     }
 
@@ -322,4 +323,15 @@ fn in_order(occurrences: &[Placement]) -> bool {
     occurrences
         .windows(2)
         .all(|pair| starts(&pair[0]) < starts(&pair[1]))
+}
+
+/// Leaves out the reasons that would make the remembered answer longer than one value of the store.
+fn limit_reasons(conflicts: &mut [Conflict]) {
+    let mut bytes = 0;
+    for conflict in conflicts {
+        if let Refusal::DeskBlocked { reason, .. } = &mut conflict.refusal {
+            bytes += reason.as_ref().map_or(0, |reason| reason.as_str().len());
+            reason.take_if(|_| bytes > crate::rules::MAX_REASONS_BYTES);
+        }
+    }
 }

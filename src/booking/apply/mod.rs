@@ -46,6 +46,7 @@ mod webhooks;
 use super::Stamp;
 use super::account::User;
 use super::caller::{self, Authority};
+use super::codec;
 use super::command::{Actor, Command, Envelope};
 use super::ids::{SpaceId, UserId};
 use super::instant::Instant;
@@ -83,9 +84,11 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
         serving: Serving::default(),
     };
     let caught_up = entry.fire_due();
+    // A build of the active format could not read a newer command, so no build may.
+    let is_active = codec::format_of(command) <= stamp.format;
     let reply = match Envelope::decode(command) {
-        Ok(envelope) => entry.answer(envelope, caught_up),
-        Err(_) => Reply {
+        Ok(envelope) if is_active => entry.answer(envelope, caught_up),
+        Ok(_) | Err(_) => Reply {
             index: stamp.index,
             replayed: false,
             result: Err(Refusal::BadCommand),

@@ -114,3 +114,14 @@ pub(crate) fn sweep(store: &mut dyn StoreMut, now: Instant, limit: usize) {
         }
     }
 }
+
+/// Removes the answers of generations that have not begun yet.
+pub(crate) fn delete_after(store: &mut dyn StoreMut, now: Instant) {
+    for key_space in [CLIENT, NODE] {
+        let from = key(key_space, generation(now) + 1, &[0; 16]);
+        let end = super::after(&[KIND, key_space]);
+        for (future, _) in store.scan(&from, &end, Order::Ascending, usize::MAX) {
+            store.delete(&future);
+        }
+    }
+}

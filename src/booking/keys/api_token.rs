@@ -6,7 +6,7 @@ use super::super::ids::ApiTokenId;
 use super::super::store::{Store, StoreMut};
 use super::super::token::ApiToken;
 
-const KIND: u8 = 0x08;
+pub(crate) const KIND: u8 = 0x08;
 
 fn key(id: ApiTokenId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])

@@ -6,7 +6,7 @@ use super::super::ids::InviteId;
 use super::super::invite::Invite;
 use super::super::store::{Order, Store, StoreMut};
 
-const KIND: u8 = 0x0e;
+pub(crate) const KIND: u8 = 0x0e;
 
 fn key(id: InviteId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])

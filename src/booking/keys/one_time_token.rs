@@ -6,7 +6,7 @@ use super::super::secret::TokenHash;
 use super::super::store::{Store, StoreMut};
 use super::super::token::OneTimeToken;
 
-const KIND: u8 = 0x0b;
+pub(crate) const KIND: u8 = 0x0b;
 
 fn key(hash: TokenHash) -> Vec<u8> {
     super::key(KIND, &[hash.expose()])

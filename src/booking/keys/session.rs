@@ -6,7 +6,7 @@ use super::super::account::Session;
 use super::super::ids::SessionId;
 use super::super::store::{Store, StoreMut};
 
-const KIND: u8 = 0x04;
+pub(crate) const KIND: u8 = 0x04;
 
 fn key(id: SessionId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])

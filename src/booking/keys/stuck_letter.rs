@@ -6,7 +6,7 @@ use super::super::ids::LetterId;
 use super::super::outbox::StuckLetter;
 use super::super::store::{Order, Store, StoreMut};
 
-const KIND: u8 = 0x64;
+pub(crate) const KIND: u8 = 0x64;
 
 fn key(letter: LetterId) -> Vec<u8> {
     super::key(KIND, &[&letter.number().to_be_bytes()])

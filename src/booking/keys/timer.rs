@@ -66,8 +66,22 @@ pub(crate) fn is_set(store: &dyn Store, timer: Timer) -> bool {
 /// The timer that is due first.
 pub(crate) fn first(store: &dyn Store) -> Option<Timer> {
     let pairs = store.scan(&[KIND], &super::after(&[KIND]), Order::Ascending, 1);
-    let (key, _) = pairs.first()?;
-    Some(Timer {
+    pairs.first().map(|(key, _)| read(key))
+}
+
+/// Every timer, in order of due time.
+pub(crate) fn all(store: &dyn Store) -> Vec<Timer> {
+    let pairs = store.scan(
+        &[KIND],
+        &super::after(&[KIND]),
+        Order::Ascending,
+        usize::MAX,
+    );
+    pairs.iter().map(|(key, _)| read(key)).collect()
+}
+
+fn read(key: &[u8]) -> Timer {
+    Timer {
         due: Instant::from_ms(super::number_at(key, 1)),
         kind: match key[9] {
             1 => TimerKind::NoShow,
@@ -79,5 +93,5 @@ pub(crate) fn first(store: &dyn Store) -> Option<Timer> {
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),
-    })
+    }
 }

@@ -6,7 +6,7 @@ use super::super::ids::WebhookId;
 use super::super::store::{Order, Store, StoreMut};
 use super::super::webhook::Webhook;
 
-const KIND: u8 = 0x65;
+pub(crate) const KIND: u8 = 0x65;
 
 fn key(id: WebhookId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])

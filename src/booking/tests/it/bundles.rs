@@ -259,6 +259,13 @@ fn the_largest_group_and_series_and_their_answers_fit_the_store() {
 
 #[test]
 fn the_longest_list_of_conflicts_fits_the_store() {
+    conflicts_fit_the_store("Ж", MAX_OCCURRENCES);
+    conflicts_fit_the_store("桌", MAX_OCCURRENCES);
+    conflicts_fit_the_store("🪑", 37);
+}
+
+/// Every part is blocked, for a reason of this character; so many conflicts of a series name it.
+fn conflicts_fit_the_store(character: &str, with_reason: usize) {
     let (mut world, desks, emails) = large();
     let space = query::desk(&world.store, desks[0]).unwrap().space;
     let anna = Actor::Member(query::user_by_email(&world.store, &emails[0]).unwrap().id);
@@ -266,7 +273,7 @@ fn the_longest_list_of_conflicts_fits_the_store() {
     let draft = BlockDraft {
         desks: desks.iter().copied().collect(),
         interval: Interval::new(moment(2, 0), moment(60, 0)).unwrap(),
-        reason: Some("Ж".repeat(40).parse().unwrap()),
+        reason: Some(character.repeat(40).parse().unwrap()),
     };
     world.must(
         Actor::Operator,
@@ -292,10 +299,7 @@ fn the_longest_list_of_conflicts_fits_the_store() {
         other => panic!("{other:?}"),
     };
     let command = series(&world, desks[5]);
-    assert_eq!(
-        reasons(&mut world, command),
-        (MAX_OCCURRENCES, MAX_OCCURRENCES)
-    );
+    assert_eq!(reasons(&mut world, command), (MAX_OCCURRENCES, with_reason));
     assert_eq!(reasons(&mut world, group), (MAX_SEATS, MAX_SEATS));
     assert!(
         largest_value(&world) <= MAX_VALUE_BYTES,

@@ -612,6 +612,7 @@ fn history() -> (MemoryStore, Vec<(String, Vec<u8>)>) {
             _ => &mut store,
         };
         let stamp = Stamp {
+            format: mesto_booking::format::NEWEST,
             index,
             now: moment(1, 420),
         };

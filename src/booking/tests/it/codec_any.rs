@@ -39,8 +39,8 @@ fn decoding_takes_all_bytes_of_a_known_version_or_nothing() {
         decode_reply(&[&bytes[..], &[0, 0]].concat()),
         Err(DecodeError::LeftOver(2))
     );
-    let other = [&[3], &bytes[1..]].concat();
-    assert_eq!(decode_reply(&other), Err(DecodeError::UnknownVersion(3)));
+    let other = [&[4], &bytes[1..]].concat();
+    assert_eq!(decode_reply(&other), Err(DecodeError::UnknownVersion(4)));
     // The second version has a draw behind the reply, and here is none.
     let other = [&[2], &bytes[1..]].concat();
     assert_eq!(decode_reply(&other), Err(DecodeError::Malformed));
@@ -199,7 +199,7 @@ proptest! {
         let bytes = if version { [&[1], &bytes[..]].concat() } else { bytes };
         let mut replica = world.store.clone();
         world.submit_bytes(&bytes);
-        let stamp = Stamp { index: world.index, now: world.now };
+        let stamp = Stamp { format: mesto_booking::format::NEWEST, index: world.index, now: world.now };
         apply(&mut replica, stamp, &bytes);
         prop_assert_eq!(world.store, replica);
     }
@@ -218,7 +218,7 @@ proptest! {
         }
         let mut replica = world.store.clone();
         world.submit_bytes(&bytes);
-        apply(&mut replica, Stamp { index: world.index, now: world.now }, &bytes);
+        apply(&mut replica, Stamp { format: mesto_booking::format::NEWEST, index: world.index, now: world.now }, &bytes);
         prop_assert_eq!(&world.store, &replica);
         let _ = decode_reply(&bytes);
     }

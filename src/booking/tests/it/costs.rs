@@ -105,6 +105,7 @@ fn keys_read(mut world: World, user: UserId, desk: DeskId) -> (usize, usize) {
         let before = counted.keys.get();
         // No multiple of eight, so that no housekeeping is counted.
         let stamp = Stamp {
+            format: mesto_booking::format::NEWEST,
             index: index * 8 + 1,
             now: world.now,
         };
@@ -178,7 +179,12 @@ fn waiting_twenty_times() -> (World, UserId, SpaceId, DeskId) {
 
 /// How many keys it reads to cancel a booking, in that entry and in the next one.
 fn keys_read_to_cancel(world: World, user: UserId, booking: BookingId) -> (usize, World) {
-    let World { store, index, now } = world;
+    let World {
+        store,
+        index,
+        now,
+        format,
+    } = world;
     let mut counted = Counted {
         store,
         keys: Cell::new(0),
@@ -198,13 +204,25 @@ fn keys_read_to_cancel(world: World, user: UserId, booking: BookingId) -> (usize
             draw: None,
         };
         let index = last * 8 + 1;
-        let stamp = Stamp { index, now };
+        let stamp = Stamp {
+            format: mesto_booking::format::NEWEST,
+            index,
+            now,
+        };
         let reply = decode_reply(&apply(&mut counted, stamp, &envelope.encode())).unwrap();
         assert!(reply.result.is_ok(), "{reply:?}");
     }
     let (keys, store) = (counted.keys.get(), counted.store);
     let index = last * 8 + 1;
-    (keys, World { store, index, now })
+    (
+        keys,
+        World {
+            store,
+            index,
+            now,
+            format,
+        },
+    )
 }
 
 fn book(world: &mut World, user: UserId, desk: DeskId, interval: Interval) -> BookingId {

@@ -302,6 +302,7 @@ fn deciding_a_booking_reads_no_more_days_than_can_be_booked() {
         draw: None,
     };
     let stamp = Stamp {
+        format: mesto_booking::format::NEWEST,
         index: world.index + 1,
         now: world.now,
     };

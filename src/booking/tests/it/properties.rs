@@ -136,6 +136,7 @@ impl Pair {
     fn apply(&mut self, bytes: &[u8]) -> Result<Outcome, Refusal> {
         self.world.index += 1;
         let stamp = Stamp {
+            format: mesto_booking::format::NEWEST,
             index: self.world.index,
             now: self.world.now,
         };

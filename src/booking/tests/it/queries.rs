@@ -276,6 +276,7 @@ fn a_key_s_answer_is_read_without_deciding_anything() {
     let given = world.submit_as(Actor::System, dedup, b"body", rename("Anna"));
     let ask = |body: &[u8], minutes: u64| {
         let stamp = Stamp {
+            format: mesto_booking::format::NEWEST,
             index: 99,
             now: world.now.plus_ms(minutes * MINUTE_MS),
         };

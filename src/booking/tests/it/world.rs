@@ -27,6 +27,7 @@ pub(crate) struct World {
     pub(crate) store: MemoryStore,
     pub(crate) index: u64,
     pub(crate) now: Instant,
+    pub(crate) format: u32,
 }
 
 impl World {
@@ -36,6 +37,7 @@ impl World {
             store: MemoryStore::new(),
             index: 0,
             now: moment(1, 7 * 60),
+            format: mesto_booking::format::NEWEST,
         }
     }
 
@@ -68,6 +70,7 @@ impl World {
     pub(crate) fn submit_bytes(&mut self, bytes: &[u8]) -> Reply {
         self.index += 1;
         let stamp = Stamp {
+            format: self.format,
             index: self.index,
             now: self.now,
         };

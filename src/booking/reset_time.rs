@@ -1,0 +1,89 @@
+//! Setting the cluster's time back, for a state that a wrong clock has moved into the future.
+//!
+//! This runs once, on the state of a new cluster before its nodes start, so it is no command and its work is not bounded.
+//! A booking needs nothing: whether it is past is computed when it is read. What a timer did while the time was wrong
+//! stays done.
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::account::Session;
+use crate::instant::Instant;
+use crate::invite::Invite;
+use crate::keys;
+use crate::keys::timer::{Timer, TimerKind};
+use crate::outbox::StuckLetter;
+use crate::store::{Order, StoreMut};
+use crate::token::{ApiToken, OneTimeToken};
+use crate::webhook::Webhook;
+
+/// Makes the state fit for a cluster whose time is `now`: no credential lasts longer than it was meant to, and no retry
+/// waits for the wrong time to come.
+pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
+    keys::answer::delete_after(store, now);
+    update(store, keys::session::KIND, |session: &mut Session| {
+        if session.rotated_at > now {
+            session.expires_at = now;
+        }
+    });
+    update(store, keys::api_token::KIND, |token: &mut ApiToken| {
+        shift_back(&mut token.created_at, &mut token.expires_at, now);
+    });
+    update(store, keys::invite::KIND, |invite: &mut Invite| {
+        shift_back(&mut invite.created_at, &mut invite.expires_at, now);
+    });
+    let limit_token = |token: &mut OneTimeToken| {
+        token.expires_at = token.expires_at.min(now.plus_ms(token.purpose.ttl_ms()));
+    };
+    update(store, keys::one_time_token::KIND, limit_token);
+    update(
+        store,
+        keys::stuck_letter::KIND,
+        |email: &mut StuckLetter| {
+            email.retry_at = email.retry_at.map(|at| at.min(now));
+        },
+    );
+    update(store, keys::webhook::KIND, |hook: &mut Webhook| {
+        let latest = now.plus_ms(crate::webhook::MAX_OVERLAP_MS);
+        hook.old_secret_until = hook.old_secret_until.map(|until| until.min(latest));
+        if let Some(failing) = &mut hook.failing {
+            failing.retry_at = failing.retry_at.map(|at| at.min(now));
+        }
+    });
+    resume_waitlist_work(store, now);
+}
+
+/// Keeps the lifetime of something that was created in the future, and starts it now.
+fn shift_back(created_at: &mut Instant, expires_at: &mut Instant, now: Instant) {
+    let ahead_ms = created_at.ms_since(now);
+    *created_at = created_at.minus_ms(ahead_ms);
+    *expires_at = expires_at.minus_ms(ahead_ms);
+}
+
+/// Unfinished waitlist promotion is due at once, which was at the wrong time.
+fn resume_waitlist_work(store: &mut dyn StoreMut, now: Instant) {
+    let is_late = |timer: &Timer| timer.kind == TimerKind::Owed && timer.due > now;
+    for timer in keys::timer::all(store).into_iter().filter(is_late) {
+        keys::timer::delete(store, timer);
+        keys::timer::put(store, Timer { due: now, ..timer });
+        let mut head = keys::head::get(store);
+        head.next_due = keys::timer::first(store).map(|first| first.due);
+        keys::head::put(store, &head);
+    }
+}
+
+/// Changes every record of a kind, and writes those that differ afterwards.
+fn update<T>(store: &mut dyn StoreMut, kind: u8, change: impl Fn(&mut T))
+where
+    T: Serialize + DeserializeOwned + Clone + PartialEq,
+{
+    let end = keys::after(&[kind]);
+    for (key, bytes) in store.scan(&[kind], &end, Order::Ascending, usize::MAX) {
+        let before: T = keys::read(&key, &bytes);
+        let mut record = before.clone();
+        change(&mut record);
+        if record != before {
+            keys::put(store, &key, &record);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! What format 7 changes, and that a cluster of format 6 does not notice.
+
+#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+
+use crate::world::{World, hall_draft, space_details};
+use mesto_booking::calendar::{Closure, LocalDate};
+use mesto_booking::layout::{
+    MAX_CLOSURES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft,
+    ZoneRules,
+};
+use mesto_booking::reply::Invalid;
+use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Refusal, codec, query};
+
+fn rename(world: &mut World, name: &str) -> Vec<u8> {
+    let command = Command::UpdateUser {
+        user: world.register("anna"),
+        display_name: Some(name.parse().unwrap()),
+        expected_version: None,
+    };
+    let envelope = Envelope {
+        dedup: DedupKey::Client([1; 16]),
+        fingerprint: Fingerprint::of(&[]),
+        actor: Actor::Operator,
+        command,
+        draw: None,
+    };
+    envelope.encode()
+}
+
+fn name_of_anna(world: &World) -> Option<String> {
+    let user = query::user_by_email(&world.store, &"anna@example.com".parse().unwrap());
+    user.unwrap().display_name.map(String::from)
+}
+
+#[test]
+fn a_name_of_more_than_two_bytes_a_character_needs_format_7() {
+    let mut world = World::new();
+    let name = "桌".repeat(100);
+    let command = rename(&mut world, &name);
+    assert_eq!(codec::format_of(&command), 7);
+    let before = name_of_anna(&world);
+
+    world.format = 6;
+    let refused = world.submit_bytes(&command).result;
+    assert_eq!(refused, Err(Refusal::BadCommand));
+    assert_eq!(name_of_anna(&world), before);
+
+    world.format = 7;
+    let unmarked = world.submit_bytes(&command[2..]).result;
+    assert_eq!(unmarked, Err(Refusal::BadCommand));
+    assert!(world.submit_bytes(&command).result.is_ok());
+    assert_eq!(name_of_anna(&world), Some(name));
+    assert!(world.submit_bytes(&command).replayed);
+}
+
+#[test]
+fn a_name_that_format_6_takes_is_encoded_in_it() {
+    for name in ["Ж".repeat(100), "桌".repeat(66)] {
+        assert_eq!(codec::format_of(&rename(&mut World::new(), &name)), 6);
+    }
+}
+
+/// `apply` panics on a value that the store does not take, so each size is either refused or fits.
+#[test]
+fn a_hall_with_wide_text_fits_the_store_or_is_refused() {
+    let mut world = World::new();
+    // Ids have their longest encoding from here on.
+    world.index = 1 << 40;
+    let space = world.make_space("nevsky", |_| {});
+    let far = Point {
+        x: 10_000,
+        y: 10_000,
+    };
+    let mut put = |hall: &str, zone_chars: usize| {
+        let mut draft = hall_draft(&hall.repeat(30));
+        (draft.plan.width, draft.plan.height) = (10_000, 10_000);
+        draft.plan.walls = vec![Wall { from: far, to: far }; MAX_WALLS];
+        let text = "🪑".repeat(24).parse().unwrap();
+        draft.plan.labels = vec![PlanLabel { at: far, text }; MAX_PLAN_LABELS];
+        let zone = |n| ZoneDraft {
+            id: None,
+            name: format!("{}{n:02}", "z".repeat(zone_chars)).parse().unwrap(),
+            kind: "k".repeat(40).parse().unwrap(),
+            rules: ZoneRules::default(),
+        };
+        draft.zones = (0..MAX_ZONES).map(zone).collect();
+        let command = Command::PutHall {
+            space,
+            hall: None,
+            draft,
+            expected_version: None,
+        };
+        world.submit(Actor::Operator, command).result
+    };
+    assert!(put("🏠", 46).is_ok());
+    assert_eq!(put("🏢", 47), Err(Refusal::Invalid(Invalid::HallText)));
+}
+
+#[test]
+fn closures_with_wide_reasons_fit_the_store_or_are_refused() {
+    let put = |character: &str| {
+        let mut details = space_details("a");
+        details.name = "🏠".repeat(60).parse().unwrap();
+        let closure = |n: u8| Closure {
+            date: LocalDate::new(2025 + u16::from(n / 28), 1, n % 28 + 1).unwrap(),
+            reason: Some(character.repeat(40).parse().unwrap()),
+        };
+        details.closures = (0u8..).take(MAX_CLOSURES).map(closure).collect();
+        let command = Command::PutSpace {
+            space: None,
+            details,
+            expected_revision: None,
+        };
+        World::new().submit(Actor::Operator, command).result
+    };
+    assert!(put("休").is_ok());
+    assert_eq!(put("🎄"), Err(Refusal::Invalid(Invalid::ClosureReasons)));
+}

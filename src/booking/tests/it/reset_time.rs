@@ -1,0 +1,59 @@
+//! A state that was written a year in the future, after its time is set back.
+
+#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+
+use crate::world::{World, moment};
+use mesto_booking::access::AccessCommand;
+use mesto_booking::account::Role;
+use mesto_booking::ids::UserId;
+use mesto_booking::instant::DAY_MS;
+use mesto_booking::secret::TokenHash;
+use mesto_booking::{Actor, Command, DedupKey, Outcome, query, reset_time};
+
+fn sign_in(user: UserId, token: u8) -> Command {
+    Command::OpenSession {
+        user,
+        credential_version: 1,
+        refresh_token_hash: TokenHash::new([token; 32]),
+        ttl_ms: DAY_MS,
+        label: None,
+        factor: None,
+    }
+}
+
+#[test]
+fn nothing_from_the_future_outlives_its_lifetime() {
+    let mut world = World::new();
+    let now = world.now;
+    let user = world.register("anna");
+    world.must(Actor::System, sign_in(user, 1));
+    let unharmed = world.store.clone();
+    reset_time(&mut world.store, now);
+    assert_eq!(world.store, unharmed);
+
+    world.now = moment(366, 0);
+    let key = DedupKey::Client([7; 16]);
+    let invite = || {
+        Command::Access(AccessCommand::CreateInvite {
+            email: None,
+            role: Role::Member,
+            hash: TokenHash::new([9; 32]),
+            ttl_ms: DAY_MS,
+        })
+    };
+    let made = world.submit_as(Actor::Operator, key, b"", invite()).result;
+    assert!(matches!(made, Ok(Outcome::Invite(_))));
+    world.must(Actor::System, sign_in(user, 2));
+
+    reset_time(&mut world.store, now);
+    let session = query::session_by_token(&world.store, TokenHash::new([2; 32]));
+    assert_eq!(session.unwrap().expires_at, now);
+    let invites = query::invites(&world.store, None, 9);
+    assert_eq!(invites.items[0].expires_at, now.plus_ms(DAY_MS));
+    // When that day really comes, its keys are new.
+    assert!(
+        !world
+            .submit_as(Actor::Operator, key, b"", invite())
+            .replayed
+    );
+}
