@@ -1,5 +1,7 @@
 //! What is replicated: an application as a deterministic function.
 
+use std::ops::RangeInclusive;
+
 use mesto_storage::Transaction;
 
 /// When, in replicated terms, a command is decided.
@@ -9,6 +11,8 @@ pub struct Stamp {
     pub index: u64,
     /// Replicated time in milliseconds since the epoch: what leaders stamped, never running backwards.
     pub now_ms: u64,
+    /// The active format: the highest that any entry up to this one carries.
+    pub format: u32,
 }
 
 /// A replicated application.
@@ -19,13 +23,17 @@ pub struct Stamp {
 /// stops the node, which is better than letting replicas drift apart. Where the transaction has failed, it may unwind with
 /// that error, which stops the node without a panic.
 pub trait App: Send + Sync + 'static {
-    /// The number of everything that `apply` reads, writes and decides by. Another number is another application: nodes whose
-    /// numbers differ would drift apart, so they refuse each other, and a disk is refused by whoever has another one than
-    /// wrote it.
-    fn format(&self) -> u32;
+    /// The formats that this build can run. A format numbers everything that `apply` reads, writes and decides by: under one
+    /// [`Stamp::format`], all builds that run it must come to the same bytes.
+    fn formats(&self) -> RangeInclusive<u32>;
 
     /// Decides one command and gives the encoded reply.
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8>;
+
+    /// Adjusts a restored state whose time is set back to `now_ms`.
+    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
+        let _ = (transaction, now_ms);
+    }
 }
 
 /// The wall clock of a leader, in milliseconds since the epoch; injected so that a simulation can bend it.

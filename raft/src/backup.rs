@@ -3,8 +3,8 @@
 //! A snapshot file has what a backup needs: one image of the state at one log index, read while entries are applied;
 //! checksums of every part; the digest of the whole, which is compared when it is built and whenever it is read; a
 //! version in front and an end that cannot be missed. So a backup is no format of its own. What a snapshot says besides
-//! is where it comes from ([`Provenance`]): whoever restores one wants to know, and the reader of a backup must store the
-//! same formats as the writer.
+//! is where it comes from ([`Provenance`]): whoever restores one wants to know, and the reader of a backup must run its
+//! format.
 //!
 //! Not here: who may have one. It holds everything, the keys that sign access tokens among it.
 
@@ -29,7 +29,7 @@ pub(crate) struct Provenance {
     pub(crate) cluster: Option<ClusterId>,
     /// The release that wrote it.
     pub(crate) version: String,
-    /// By which format it stores: [`App::format`](crate::App::format).
+    /// The active format of the state.
     pub(crate) format: u32,
 }
 
@@ -50,7 +50,7 @@ pub struct BackupInfo {
     pub cluster: Option<String>,
     /// The release that wrote it.
     pub version: String,
-    /// By which format it stores: a build reads the backups of its own format.
+    /// The active format of the state, which a build must run to restore it.
     pub format: u32,
     /// The last log index that it contains.
     pub index: u64,

@@ -92,10 +92,7 @@ fn entries() -> Vec<Entry> {
         leader_id: 3.into(),
         index,
     };
-    let command = Command {
-        stamp_ms: 1_700_000_000_000,
-        bytes: Bytes::from_static(b"command"),
-    };
+    let command = Command::new(1_700_000_000_000, 7, Bytes::from_static(b"command"));
     let payloads = [
         EntryPayload::Blank,
         EntryPayload::Normal(command),
@@ -165,7 +162,10 @@ fn raft_message(bytes: &[u8]) -> Result<(), String> {
         3 => again::<ProposeBatch>(body),
         4 => again::<ControlRequest>(body),
         5 => again::<Introduction>(body),
-        6 => again::<PeerStatus>(body),
+        6 => {
+            drop(crate::report::decode::<PeerStatus>(body));
+            again::<PeerStatus>(body)
+        }
         7 => again::<Vec<Outcome>>(body),
         8 => again::<SnapshotAnswer>(body),
         9 => again::<AppendEntriesResponse<Types>>(body),

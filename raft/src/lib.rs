@@ -33,6 +33,8 @@ mod codec;
 mod complaints;
 #[doc(hidden)]
 pub mod fuzzing;
+mod health;
+mod identity;
 mod listener;
 mod log_store;
 mod machine;
@@ -43,6 +45,7 @@ mod peers;
 mod purge;
 mod receiver;
 mod refound;
+mod report;
 mod runtime;
 mod submit;
 mod transport;
@@ -55,6 +58,8 @@ mod tests;
 pub use app::{App, Clock, Stamp};
 pub use backup::{Backup, BackupInfo};
 pub use blocking::Blocking;
+pub use health::{Problem, ProblemKind, Severity, describe_ms};
+pub use identity::describe_formats;
 pub use listener::serve_peers;
 pub use node::{
     Address, ControlError, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
@@ -63,6 +68,7 @@ pub use node::{
 pub use refound::{
     Home, INDEX_LEAP, Origin, RefoundError, Refounded, Remains, RemainsInfo, refound,
 };
+pub use report::Build;
 pub use runtime::{random_u64, random_u128, seed_this_thread};
 pub use transport::{HttpTransport, Lane, MAX_FRAME_BYTES, Receive, Transport, TransportError};
 pub use types::{Member, NodeId, StorageId};

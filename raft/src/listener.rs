@@ -267,6 +267,31 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn a_connection_that_opens_slowly_is_there_for_the_next_call() {
+        // Connections wait in the backlog until the server runs.
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+        let address = listener.local_addr().expect("bound").to_string();
+        let transport = transport(b"secret");
+        for _ in 0..5 {
+            let call = transport.call(Lane::Log, &address, "?".into(), Duration::from_millis(5));
+            assert!(matches!(call.await, Err(TransportError::Unreachable(_))));
+        }
+        let (key, never) = (
+            ClusterKey::from_secret(b"secret"),
+            Box::pin(std::future::pending()),
+        );
+        tokio::spawn(serve_peers(listener, Arc::new(Echo), key, never));
+        let call = transport.call(Lane::Log, &address, "!".into(), Duration::from_secs(5));
+        assert_eq!(call.await, Ok("!".into()));
+        tokio::time::sleep(Duration::from_millis(50)).await;
+        assert_eq!(
+            transport.idle_connections(),
+            1,
+            "one was opened for all six calls"
+        );
+    }
+
+    #[tokio::test]
     async fn strangers_and_frames_without_end_are_hung_up_on() {
         let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
         let stranger = ask(&transport, &server, "stranger").await;

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
@@ -38,14 +38,14 @@ pub(crate) use self::snapshots::{Filled, SnapshotFile, is_damaged, snapshot_name
 use crate::app::{App, Stamp};
 use crate::blocking::Blocking;
 use crate::codec;
+use crate::health::divergence::{CHECKPOINT_ENTRIES, Digests};
+use crate::identity::OwnCluster;
 use crate::log_store::completed;
-use crate::peers::OwnCluster;
 use crate::types::{
-    Entry, LogId, Members, NodeId, Reply, SnapshotMeta, StoredLogId, StoredMembership, Types,
+    Command, Entry, FIRST_FORMAT, LogId, Members, NodeId, Reply, SnapshotMeta, StoredLogId,
+    StoredMembership, Types,
 };
 
-/// How many entries are applied in one commit at most.
-const MAX_GROUP_ENTRIES: usize = 256;
 /// A group ends with the command that brings it to so many bytes. A long command is much work: a few hundred of them at once
 /// would keep consensus from its heartbeats for seconds.
 const MAX_GROUP_BYTES: usize = 32 << 10;
@@ -58,6 +58,9 @@ pub(crate) struct AppliedRecord {
     members: Members,
     /// Every node that was a member once and is none now. Node ids are never reused.
     removed: BTreeSet<NodeId>,
+    /// The active format, once it is later than the first. It is encoded behind the rest, which so keeps its bytes.
+    #[serde(skip)]
+    raised_to: Option<u32>,
 }
 
 impl AppliedRecord {
@@ -65,7 +68,26 @@ impl AppliedRecord {
         if applied.record.is_empty() {
             return Ok(Self::default());
         }
-        codec::decode(&applied.record).map_err(io::Error::other)
+        let (record, left) = codec::decode_first(&applied.record).map_err(io::Error::other)?;
+        let raised_to = match &applied.record[applied.record.len() - left..] {
+            [] => None,
+            format => Some(codec::decode(format).map_err(io::Error::other)?),
+        };
+        Ok(Self {
+            raised_to,
+            ..record
+        })
+    }
+
+    fn encode(&self) -> Vec<u8> {
+        let mut bytes = codec::encode(self);
+        bytes.extend(self.raised_to.iter().flat_map(codec::encode));
+        bytes
+    }
+
+    /// The active format.
+    pub(crate) fn format(&self) -> u32 {
+        self.raised_to.unwrap_or(FIRST_FORMAT)
     }
 
     pub(crate) fn is_removed(&self, node: NodeId) -> bool {
@@ -80,7 +102,7 @@ impl AppliedRecord {
     /// of the membership holds both sets for a while.
     pub(crate) fn has_room_for(&self, member: &crate::Member) -> bool {
         let one = codec::encode(member).len() + 32;
-        codec::encode(self).len() + 2 * one <= MAX_APPLIED_RECORD_BYTES
+        self.encode().len() + 2 * one <= MAX_APPLIED_RECORD_BYTES
     }
 
     fn change_members(&mut self, members: Members, log_id: StoredLogId) {
@@ -117,6 +139,23 @@ pub(crate) struct Progress {
     pub(crate) snapshot_index: watch::Sender<Option<u64>>,
     /// How many snapshots were given up because the disk was full.
     pub(crate) snapshots_without_room: AtomicU64,
+    /// The cluster's time, in milliseconds since the epoch.
+    pub(crate) now_ms: AtomicU64,
+    pub(crate) digests: Mutex<Digests>,
+}
+
+impl Progress {
+    /// Tells everyone where the state is now.
+    fn publish(&self, state: &State, record: &AppliedRecord) {
+        let (index, now_ms, digest) = state.read(|view| {
+            let applied = view.applied();
+            (applied.index, applied.now_ms, view.digest())
+        });
+        self.record.lock().clone_from(record);
+        self.now_ms.store(now_ms, Ordering::Relaxed);
+        self.digests.lock().record(index, digest);
+        self.applied.send_replace(index);
+    }
 }
 
 pub(crate) struct Machine {
@@ -144,6 +183,27 @@ struct Group {
     record: AppliedRecord,
 }
 
+impl Group {
+    fn decide(&mut self, app: &dyn App, state: &State, index: u64, command: &Command) -> Reply {
+        if command.format() > self.record.format() {
+            self.record.raised_to = Some(command.format());
+        }
+        if command.is_raise() {
+            return Reply::default();
+        }
+        self.command_bytes += command.bytes.len();
+        // Leaders' clocks differ; replicated time takes the later and never goes back.
+        self.now_ms = self.now_ms.max(command.time_ms());
+        let stamp = Stamp {
+            index,
+            now_ms: self.now_ms,
+            format: self.record.format(),
+        };
+        let transaction = self.transaction.get_or_insert_with(|| state.transaction());
+        Reply(Bytes::from(app.apply(transaction, stamp, &command.bytes)))
+    }
+}
+
 impl Machine {
     pub(crate) fn open(
         state: State,
@@ -162,7 +222,10 @@ impl Machine {
                 current.as_ref().and_then(|(meta, _)| index_of(meta)),
             ),
             snapshots_without_room: AtomicU64::new(0),
+            now_ms: AtomicU64::default(),
+            digests: Mutex::default(),
         });
+        progress.publish(&state, &record);
         let group = Group {
             now_ms: applied.now_ms,
             record,
@@ -194,14 +257,23 @@ impl Machine {
     }
 
     /// Forgets the cluster that the state came from: what follows is another one's, which has had no members but
-    /// `members`, and whose log goes on behind `log_id`.
+    /// `members`, and whose log goes on behind `log_id`. With `reset_time_ms`, its time is no later than that.
     pub(crate) async fn begin_anew(
         &mut self,
         log_id: StoredLogId,
         members: Members,
+        reset_time_ms: Option<u64>,
     ) -> Result<(), io::Error> {
         let group = self.group.get_mut();
-        group.record = AppliedRecord::default();
+        if let Some(now_ms) = reset_time_ms.filter(|now_ms| *now_ms < group.now_ms) {
+            group.now_ms = now_ms;
+            let transaction = group.transaction.insert(self.state.transaction());
+            self.app.reset_time(transaction, now_ms);
+        }
+        group.record = AppliedRecord {
+            raised_to: group.record.raised_to,
+            ..AppliedRecord::default()
+        };
         group.record.change_members(members, log_id);
         group.last = Some(log_id.into());
         self.commit_group().await
@@ -213,14 +285,24 @@ impl Machine {
         entry: Entry,
         responder: Option<ApplyResponder<Types>>,
     ) -> Result<(), io::Error> {
+        if let EntryPayload::Normal(command) = &entry.payload
+            && command.format() > *self.app.formats().end()
+        {
+            return Err(io::Error::other(format!(
+                "entry {} has format {}, which this build cannot run",
+                entry.log_id.index,
+                command.format()
+            )));
+        }
+        let index = entry.log_id.index;
+        let is_checkpoint = index > 0 && index.is_multiple_of(CHECKPOINT_ENTRIES);
         // A panic must stop the node, and openraft does not look after the task that it would end.
         let decided = catch_unwind(AssertUnwindSafe(|| self.decide(entry, responder)));
         decided.map_err(|unwound| match unwound.downcast::<StorageError>() {
             Ok(error) => io::Error::other(*error),
             Err(_) => io::Error::other("applying an entry panicked"),
         })?;
-        let group = self.group.get_mut();
-        if group.answers.len() >= MAX_GROUP_ENTRIES || group.command_bytes >= MAX_GROUP_BYTES {
+        if is_checkpoint || self.group.get_mut().command_bytes >= MAX_GROUP_BYTES {
             self.commit_group().await?;
             tokio::task::yield_now().await;
         }
@@ -238,21 +320,7 @@ impl Machine {
         let reply = match entry.payload {
             EntryPayload::Blank => Reply::default(),
             EntryPayload::Normal(command) => {
-                group.command_bytes += command.bytes.len();
-                // Leaders' clocks differ; replicated time takes the later and never goes back.
-                group.now_ms = group.now_ms.max(command.stamp_ms);
-                let stamp = Stamp {
-                    index: log_id.index,
-                    now_ms: group.now_ms,
-                };
-                let transaction = group
-                    .transaction
-                    .get_or_insert_with(|| self.state.transaction());
-                Reply(Bytes::from(self.app.apply(
-                    transaction,
-                    stamp,
-                    &command.bytes,
-                )))
+                group.decide(&*self.app, &self.state, log_id.index, &command)
             }
             EntryPayload::Membership(membership) => {
                 group
@@ -277,7 +345,7 @@ impl Machine {
             .transaction
             .take()
             .unwrap_or_else(|| self.state.transaction());
-        let record = codec::encode(&group.record);
+        let record = group.record.encode();
         let applied = Applied {
             index: last.index,
             now_ms: group.now_ms,
@@ -286,8 +354,7 @@ impl Machine {
         self.state
             .commit(transaction, applied)
             .map_err(io::Error::other)?;
-        self.progress.record.lock().clone_from(&group.record);
-        self.progress.applied.send_replace(last.index);
+        self.progress.publish(&self.state, &group.record);
         for (responder, reply) in group.answers.drain(..) {
             if let Some(responder) = responder {
                 responder.send(reply);
@@ -338,7 +405,6 @@ impl RaftStateMachine<Types> for Machine {
             suspicion: Arc::clone(&self.suspicion),
             cluster: Arc::clone(&self.cluster),
             building: Arc::clone(&self.building),
-            format: self.app.format(),
             is_needed: false,
         }
     }
@@ -369,8 +435,7 @@ impl RaftStateMachine<Types> for Machine {
             record: record.clone(),
             ..Group::default()
         };
-        *self.progress.record.lock() = record;
-        self.progress.applied.send_replace(applied.index);
+        self.progress.publish(&self.state, &record);
         let progress = &self.progress;
         let loser = make_current(&self.current, progress, meta.clone(), snapshot.name);
         remove_later(self.blocking, &self.files, loser);

@@ -69,7 +69,7 @@ pub(crate) struct PeerStatus {
     pub(crate) digest: String,
 }
 
-/// An operator's request to the leader.
+/// An operator's request to the leader. New ones go at the end; an older leader refuses them as malformed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) enum ControlRequest {
     TransferLeader {
@@ -82,6 +82,12 @@ pub(crate) enum ControlRequest {
     },
     RemoveNode {
         id: NodeId,
+    },
+    Upgrade,
+    UpdateNode {
+        id: NodeId,
+        peer: Option<String>,
+        http: Option<String>,
     },
 }
 

@@ -1,12 +1,13 @@
 //! openraft's view of the network: one client a peer and a lane, over [`Peers`].
 
 use std::future::Future;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream, Stream, StreamExt};
+use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{
     Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2, stream_append_sequential,
@@ -37,6 +38,10 @@ const SNAPSHOT_CHUNK_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long followers may hear later what is committed if no entries come by, unless one asks what to read.
 const COMMIT_DELAY: Duration = Duration::from_millis(1);
 
+/// Where openraft publishes the membership that is in force.
+pub(crate) type ServerMetrics =
+    openraft::alias::WatchReceiverOf<Types, openraft::metrics::RaftServerMetrics<Types>>;
+
 type AppendResult = Result<StreamAppendResult<Types>, RPCError<Types>>;
 
 #[derive(Clone)]
@@ -49,6 +54,8 @@ pub(crate) struct Network {
     pub(crate) commit_wanted: Arc<Notify>,
     /// Whom snapshots are sent to.
     pub(crate) brought_up: Holds,
+    /// Set once consensus runs. openraft keeps a client when its member's address changes, so each call looks the address up.
+    pub(crate) server: Arc<OnceLock<ServerMetrics>>,
 }
 
 pub(crate) struct Client {
@@ -93,10 +100,17 @@ impl Client {
         request: &Q,
         timeout: Duration,
     ) -> Result<A, RPCError<Types>> {
+        let server = self.network.server.get();
+        let membership =
+            server.map(|server| Arc::clone(&server.borrow_watched().membership_config));
+        let member = membership
+            .as_ref()
+            .and_then(|stored| stored.membership().get_node(&self.target));
+        let to = (self.target, member.unwrap_or(&self.member));
         let answer = self
             .network
             .peers
-            .call(lane, kind, (self.target, &self.member), request, timeout)
+            .call(lane, kind, to, request, timeout)
             .await;
         answer.map_err(|error| match error {
             // A peer that cannot be reached, or that refuses us, is tried again after a pause.
@@ -121,8 +135,17 @@ impl RaftNetworkV2<Types> for Client {
         } else {
             self.network.append_timeout
         };
-        self.ask(self.lane, Kind::AppendEntries, &rpc, timeout)
-            .await
+        let answer = self
+            .ask(self.lane, Kind::AppendEntries, &rpc, timeout)
+            .await;
+        // A heartbeat names the last entry that the member has acknowledged.
+        if self.lane == Lane::Heartbeat && matches!(answer, Ok(AppendEntriesResponse::Conflict)) {
+            tracing::warn!(
+                member = self.target,
+                "a member has lost log entries that it had acknowledged, and is sent them again: was its directory put back from a copy?"
+            );
+        }
+        answer
     }
 
     fn stream_append<'s, S>(

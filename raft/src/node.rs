@@ -10,6 +10,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -29,10 +30,15 @@ use tokio::time::Instant;
 mod control;
 mod errors;
 mod failure;
+mod forks;
 mod inspect;
+mod monitor;
+mod other_clusters;
 mod start;
 mod status;
+mod transfer;
 mod tuning;
+mod upgrade;
 
 pub use control::{Address, SNAPSHOT_TIMEOUT};
 pub use errors::{ControlError, ProposeError, ReadError, StartError};
@@ -46,16 +52,17 @@ pub use tuning::Tuning;
 use crate::app::{App, Clock};
 use crate::barrier::{Barrier, NoIndex, ReadIndex, barrier};
 use crate::blocking::Blocking;
+use crate::identity::Identity;
 use crate::log_store::{LogStore, completed};
 use crate::machine::{Machine, Progress};
 use crate::messages::{Outcome, ProposeBatch};
 use crate::network::Network;
-use crate::peers::{CallError, Identity, Peers};
+use crate::peers::{CallError, Peers};
 use crate::purge::Holds;
 use crate::receiver::Receiver;
 use crate::submit::{Queue, Submission, Traced, batcher};
 use crate::transport::{Lane, Receive, Transport};
-use crate::types::{Command, Member, NodeId, StorageId, Types};
+use crate::types::{Command, Member, NodeId, StorageId, StoredMembership, Types};
 use crate::wire::{ClusterKey, Kind};
 
 /// The most that one command may take, in bytes; below what one record of the log may.
@@ -68,8 +75,6 @@ const SMALL_TIMEOUT: Duration = Duration::from_millis(500);
 const PERSIST_INTERVAL: Duration = Duration::from_secs(10);
 /// How often this node makes sure of how fresh its state is.
 const FRESHNESS_INTERVAL: Duration = Duration::from_millis(100);
-/// How long that may fail before the log says so: longer than an election.
-const CONTACT_INTERVAL: Duration = Duration::from_secs(3);
 /// How often the other nodes are asked for their status.
 const STATUS_INTERVAL: Duration = Duration::from_millis(500);
 /// How long a proposer waits before it tries again, unless a leader turns up earlier.
@@ -100,7 +105,9 @@ pub struct NodeParts {
     pub transport: Arc<dyn Transport>,
     /// The key that all frames are authenticated with.
     pub key: ClusterKey,
-    /// The leader's wall clock.
+    /// The nodes of the configuration. They are compared with the membership, and asked whether they belong to another cluster.
+    pub configured: BTreeMap<NodeId, Address>,
+    /// This node's wall clock.
     pub clock: Arc<dyn Clock>,
     /// What is replicated.
     pub app: Arc<dyn App>,
@@ -145,7 +152,12 @@ pub(crate) struct Inner {
     barrier: RwLock<Option<Barrier>>,
     sync_timeout: Duration,
     fresh_at: Mutex<Option<Instant>>,
-    seen: Mutex<BTreeMap<NodeId, (Instant, Seen)>>,
+    /// Since when this process has belonged to a cluster.
+    member_since: Mutex<Instant>,
+    answers: Mutex<BTreeMap<NodeId, status::Answers>>,
+    monitor: monitor::Monitor,
+    /// The highest term of a leader that has called this node.
+    highest_term: AtomicU64,
     /// One change of the membership at a time; see [`Inner::turn_to_change`].
     changing: tokio::sync::Mutex<()>,
 }
@@ -323,22 +335,35 @@ impl Node {
 }
 
 impl Inner {
+    fn id(&self) -> NodeId {
+        self.peers.identity.node
+    }
+
+    /// The membership that is in force here, committed or not.
+    fn membership(&self) -> Arc<StoredMembership> {
+        Arc::clone(
+            &self
+                .raft
+                .server_metrics()
+                .borrow_watched()
+                .membership_config,
+        )
+    }
+
     fn leader(&self) -> Option<NodeId> {
         self.raft.server_metrics().borrow_watched().current_leader
     }
 
     fn route(&self) -> Route {
         match self.leader() {
-            Some(leader) if leader == self.peers.identity.party.node => Route::Here,
+            Some(leader) if leader == self.id() => Route::Here,
             Some(leader) => Route::To(leader),
             None => Route::Nowhere,
         }
     }
 
     fn member(&self, id: NodeId) -> Option<Member> {
-        let metrics = self.raft.server_metrics();
-        let membership = metrics.borrow_watched().membership_config.clone();
-        membership.membership().get_node(&id).cloned()
+        self.membership().get_node(&id).cloned()
     }
 
     /// One try: into the log where this node leads, to the leader where it may be forwarded.
@@ -477,16 +502,17 @@ impl Inner {
 }
 
 /// Writes a batch into the log of this node, the leader, and answers each command as it is applied.
-async fn write_batch(raft: Raft<Types, Machine>, clock: Arc<dyn Clock>, batch: Vec<Submission>) {
-    let stamp_ms = clock.now_ms();
-    let commands: Vec<_> = batch
-        .iter()
-        .map(|submission| Command {
-            stamp_ms,
-            bytes: submission.command.bytes.clone(),
-        })
-        .collect();
-    let mut answers = match raft.client_write_many(commands).await {
+async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
+    // A leader that hears no majority's clocks could commit nothing either.
+    let Some(clocks) = inner.await_clocks().await else {
+        return answer_all(batch, &Outcome::NotLeader);
+    };
+    let format = inner.peers.identity.format();
+    let stamped = |submission: &Submission| {
+        Command::new(clocks.now_ms, format, submission.command.bytes.clone())
+    };
+    let commands: Vec<_> = batch.iter().map(stamped).collect();
+    let mut answers = match inner.raft.client_write_many(commands).await {
         Ok(answers) => answers,
         Err(_) => return answer_all(batch, &Outcome::Unknown),
     };

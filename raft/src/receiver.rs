@@ -14,11 +14,12 @@ use tokio::sync::Mutex;
 
 use crate::codec;
 use crate::complaints::Complaints;
+use crate::identity::Identity;
 use crate::machine::{Filled, Progress, SnapshotFile, snapshot_name};
 use crate::messages::{ControlRequest, Introduction, ProposeBatch, SnapshotAnswer, SnapshotChunk};
 use crate::network::TransferLeader;
 use crate::node::Inner;
-use crate::peers::Identity;
+use crate::report;
 use crate::transport::Receive;
 use crate::types::{LogId, NodeId, SnapshotMeta, Types, Vote};
 use crate::wire::{ClusterKey, FrameError, Kind, Party, Refusal, Request, open_request};
@@ -80,9 +81,10 @@ impl Receiver {
     /// Checks that the message is meant for this node and comes from one that may speak to it.
     async fn admit(&self, request: &Request) -> Result<(), Refusal> {
         let header = &request.header;
-        let us = self.identity.party;
-        if header.from.format != us.format {
-            return Err(Refusal::Format { theirs: us.format });
+        let us = &self.identity;
+        if header.kind != Kind::Identify && !us.formats.contains(&header.from.format) {
+            let theirs = *us.formats.end();
+            return Err(Refusal::Format { theirs });
         }
         if header.to != us.node {
             return Err(Refusal::Node);
@@ -107,7 +109,9 @@ impl Receiver {
                 tracing::info!(%cluster, "this node was admitted to a cluster");
             }
         }
-        self.admit_sender(header.from)
+        self.admit_sender(header.from)?;
+        let raised = us.raise_format(header.from.format).await;
+        raised.map_err(|_| Refusal::NotRunning)
     }
 
     fn admit_sender(&self, from: Party) -> Result<(), Refusal> {
@@ -124,25 +128,29 @@ impl Receiver {
 
     async fn answer(&self, request: &Request) -> Result<Vec<u8>, Refusal> {
         let body = request.header.body();
-        if request.header.kind == Kind::Identify {
-            let us = self.identity.party;
-            let cluster = self.identity.cluster();
-            return Ok(codec::encode(&Introduction {
-                node: us.node,
-                storage: us.storage,
-                cluster,
-            }));
-        }
+        let (kind, from) = (request.header.kind, request.header.from.node);
         let node = self.node.get().ok_or(Refusal::NotRunning)?;
+        node.admit_call(kind, from)?;
         let raft = &node.raft;
-        match request.header.kind {
+        match kind {
             Kind::AppendEntries => {
                 let rpc: AppendEntriesRequest<Types> = read(body)?;
+                if !node.append_fits(from, &rpc) {
+                    return Err(Refusal::Diverged);
+                }
                 self.forget_what_others_sent(node, &rpc.vote);
                 reply(raft.append_entries(rpc).await)
             }
-            Kind::Vote => reply(raft.vote(read::<VoteRequest<Types>>(body)?).await),
-            Kind::PreVote => reply(raft.pre_vote(read::<VoteRequest<Types>>(body)?).await),
+            Kind::Vote | Kind::PreVote => {
+                let rpc: VoteRequest<Types> = read(body)?;
+                if !node.candidate_fits(from, rpc.last_log_id) {
+                    Err(Refusal::Diverged)
+                } else if kind == Kind::Vote {
+                    reply(raft.vote(rpc).await)
+                } else {
+                    reply(raft.pre_vote(rpc).await)
+                }
+            }
             Kind::TransferLeader => {
                 let wire: TransferLeader = read(body)?;
                 let last_log_id = wire.last_log_id.map(LogId::from);
@@ -151,9 +159,8 @@ impl Receiver {
             }
             Kind::SnapshotChunk => {
                 let chunk: SnapshotChunk = read(body)?;
-                Ok(codec::encode(
-                    &self.take_chunk(node, request.header.from.node, chunk).await,
-                ))
+                node.note_leader_term(chunk.vote.leader_id.term);
+                Ok(codec::encode(&self.take_chunk(node, from, chunk).await))
             }
             Kind::Propose => {
                 let batch: ProposeBatch = read(body)?;
@@ -165,12 +172,19 @@ impl Receiver {
                 node.commit_wanted.notify_waiters();
                 Ok(codec::encode(&index))
             }
-            Kind::Status => Ok(codec::encode(&node.own_status())),
+            Kind::Status => Ok(report::encode(body, &node.own_status(), || node.report())),
             Kind::Control => {
                 let control: ControlRequest = read(body)?;
                 Ok(codec::encode(&node.control_as_leader(control).await))
             }
-            Kind::Identify => Err(Refusal::Malformed),
+            Kind::Identify => {
+                let introduction = Introduction {
+                    node: self.identity.node,
+                    storage: self.identity.storage,
+                    cluster: self.identity.cluster(),
+                };
+                Ok(report::encode(body, &introduction, || node.report()))
+            }
         }
     }
 

@@ -19,7 +19,7 @@
 //!   numbered by the log (ids of bookings and sessions, positions in event streams) may be remembered by somebody. The new
 //!   log therefore begins at least [`INDEX_LEAP`] further, so that no index means two things.
 //!
-//! The state itself is not changed: its digest afterwards is that of the backup. Of remains, the entries behind the
+//! The format stays. Unless its time is reset, the state itself is not changed: its digest afterwards is that of the backup. Of remains, the entries behind the
 //! stored state are applied first, all of them: an entry on one disk may have been on a quorum's, and so acknowledged, and
 //! one that was not may be applied, too, because whoever proposed it was never told that it would not be.
 //!
@@ -28,6 +28,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
@@ -42,12 +43,13 @@ use thiserror::Error;
 use tokio::task::JoinHandle;
 
 use crate::app::App;
+use crate::backup::BackupInfo;
 use crate::blocking::Blocking;
 use crate::codec;
+use crate::identity::{Identity, stored, stored_format};
 use crate::log_store::{LogStore, completed, get_vote};
 use crate::machine::{AppliedRecord, Machine, snapshot_name};
 use crate::node::{Address, run_writer};
-use crate::peers::{Identity, check_format, stored};
 use crate::runtime::random_u128;
 use crate::types::{Entry, Member, Members, NodeId, StorageId, StoredLogId, Vote, decode_entry};
 use crate::wire::ClusterId;
@@ -107,8 +109,10 @@ pub struct Refounded {
     pub old_index: u64,
     /// The index that its own log begins behind.
     pub index: u64,
-    /// The state's digest, in hexadecimal.
+    /// The digest of the old cluster's state, in hexadecimal.
     pub digest: String,
+    /// The old cluster's time, in milliseconds since the epoch.
+    pub old_time_ms: u64,
 }
 
 /// What a stopped node's disk holds of its cluster. Opening it changes nothing that a start of the node would not.
@@ -119,6 +123,7 @@ pub struct Remains {
     node: Option<NodeId>,
     cluster: Option<ClusterId>,
     term: u64,
+    format: u32,
 }
 
 /// The remains in figures: what they vouch for, and what not.
@@ -140,14 +145,18 @@ pub struct RemainsInfo {
 }
 
 impl Remains {
-    /// Opens what `engine` holds of an application of this format.
+    /// Opens what `engine` holds in one of these formats.
     ///
     /// # Errors
     /// What keeps log or state from being read; that they do not belong together, or are another format's.
-    pub fn open(engine: Arc<dyn Engine>, format: u32) -> Result<Self, RefoundError> {
+    pub fn open(
+        engine: Arc<dyn Engine>,
+        formats: &RangeInclusive<u32>,
+    ) -> Result<Self, RefoundError> {
         // Both writers are dropped: nothing is written here any more.
         let (log, _) = Log::open(Arc::clone(&engine), LogOptions::default())?;
-        check_format(&log, format).map_err(|error| RefoundError::Unfit(error.to_string()))?;
+        let format =
+            stored_format(&log, formats).map_err(|error| RefoundError::Unfit(error.to_string()))?;
         let (state, _) = State::open(engine, &log, StateOptions::default())?;
         let record = AppliedRecord::decode(&state.applied())?;
         let (node, cluster) = stored(&log).map_err(io::Error::from)?;
@@ -159,6 +168,7 @@ impl Remains {
             node,
             cluster,
             term,
+            format,
         };
         if remains.cluster.is_none() {
             return Err(RefoundError::Unfit(
@@ -246,8 +256,8 @@ impl Remains {
     }
 }
 
-/// Founds a new cluster of the nodes that will live in `homes` on the state of `origin`. `app` must be what the old
-/// cluster ran. When this returns, everything is durable.
+/// Founds a new cluster of the nodes that will live in `homes` on the state of `origin`. `app` must run the old
+/// cluster's format. With `reset_time_ms`, the new cluster's time is no later than that. When this returns, everything is durable.
 ///
 /// # Errors
 /// What keeps a store from being read or written. The homes are of no use then.
@@ -256,8 +266,9 @@ pub fn refound(
     homes: Vec<Home>,
     app: Arc<dyn App>,
     blocking: Blocking,
+    reset_time_ms: Option<u64>,
 ) -> BoxFuture<'static, Result<Refounded, RefoundError>> {
-    Box::pin(found(origin, homes, app, blocking))
+    Box::pin(found(origin, homes, app, blocking, reset_time_ms))
 }
 
 async fn found(
@@ -265,6 +276,7 @@ async fn found(
     homes: Vec<Home>,
     app: Arc<dyn App>,
     blocking: Blocking,
+    reset_time_ms: Option<u64>,
 ) -> Result<Refounded, RefoundError> {
     let cluster = ClusterId(random_u128());
     let members = members_of(&homes);
@@ -272,7 +284,15 @@ async fn found(
     let first = homes
         .next()
         .ok_or_else(|| RefoundError::Unfit("a cluster needs a node to begin with".to_owned()))?;
-    let format = app.format();
+    let format = match &origin {
+        Origin::Backup(reader) => BackupInfo::read(reader.as_ref())?.format,
+        Origin::Remains(remains) => remains.format,
+    };
+    if !app.formats().contains(&format) {
+        return Err(RefoundError::Unfit(format!(
+            "this build cannot run format {format}"
+        )));
+    }
     let first = Room::open(first, cluster, format, blocking).await?;
     let term = match &origin {
         Origin::Backup(reader) => {
@@ -304,7 +324,11 @@ async fn found(
         term: old.term.max(term) + 1,
         index: old.index + INDEX_LEAP + u64::try_from(further).unwrap_or_default(),
     };
-    machine.begin_anew(begin, members).await?;
+    let (digest, old_time_ms) = (
+        first.state.digest().to_string(),
+        first.state.applied().now_ms,
+    );
+    machine.begin_anew(begin, members, reset_time_ms).await?;
     let snapshot = machine
         .get_snapshot_builder()
         .await
@@ -321,13 +345,13 @@ async fn found(
         room.restore(first.home.snapshots.open(&name)?).await?;
         room.settle(begin).await?;
     }
-    let digest = first.state.digest().to_string();
     first.settle(begin).await?;
     Ok(Refounded {
         cluster: cluster.to_string(),
         old_index: old.index,
         index: begin.index,
         digest,
+        old_time_ms,
     })
 }
 
@@ -374,7 +398,7 @@ impl Room {
         let (state, writer) = State::open(Arc::clone(&home.engine), &log, StateOptions::default())?;
         let state_writer = run_writer(writer, blocking, 1..=1);
         let failed = |error: &dyn std::fmt::Display| RefoundError::Unfit(error.to_string());
-        let identity = Identity::open(log.clone(), home.id, home.storage_id, format)
+        let identity = Identity::open(log.clone(), home.id, home.storage_id, format..=format)
             .await
             .map_err(|error| failed(&error))?;
         if state.applied().index > 0 || log.last().is_some() || identity.cluster().is_some() {

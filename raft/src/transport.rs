@@ -11,6 +11,7 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
@@ -20,6 +21,7 @@ use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf};
+use tokio::sync::oneshot;
 use tokio::time::Instant;
 
 use crate::wire::{Challenge, ClusterKey};
@@ -32,11 +34,11 @@ pub const MAX_FRAME_BYTES: usize = 8 << 20;
 pub enum Lane {
     /// Log entries.
     Log,
-    /// Heartbeats, votes, hand-overs and read indexes: small and urgent.
+    /// Heartbeats, votes, hand-overs, read indexes and status: small and urgent.
     Heartbeat,
     /// Snapshot chunks.
     Snapshot,
-    /// Forwarded commands, status and operators' requests.
+    /// Forwarded commands and operators' requests.
     Forward,
 }
 
@@ -50,6 +52,9 @@ pub(crate) const READ_BYTES: usize = 16 << 10;
 /// How many connections of a lane wait for the next call to one node at the most, and for how long.
 const MAX_IDLE: usize = 8;
 pub(crate) const IDLE_TIME: Duration = Duration::from_secs(30);
+/// How long a connection may take to open, with the lookup of a name and two round trips.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
+
 /// Why a call has no answer.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum TransportError {
@@ -141,15 +146,25 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Frames<S> {
 }
 
 /// Frames over connections that began as HTTP/1.1. A connection carries one call at a time, and waits for the next one
-/// afterwards; where a call is given up, its connection is closed.
+/// afterwards; where a call is given up, its connection is closed. A connection that is still being opened then is finished, for
+/// the next call: to a distant peer, that takes longer than a heartbeat may.
+#[derive(Clone)]
 pub struct HttpTransport {
     client: reqwest::Client,
     key: ClusterKey,
-    lanes: [Mutex<Idle>; LANES],
+    lanes: Arc<[Mutex<BTreeMap<String, Pool>>; LANES]>,
 }
 
-/// Connections that wait for the next call, by address, each with the time since when.
-type Idle = BTreeMap<String, Vec<(Instant, Frames<reqwest::Upgraded>)>>;
+type Connection = Frames<reqwest::Upgraded>;
+
+/// The connections of one lane to one address.
+#[derive(Default)]
+struct Pool {
+    /// Those that wait for the next call, each with the time since when.
+    idle: Vec<(Instant, Connection)>,
+    /// Held while one is being opened, so that a silent peer is not sent one attempt for each call.
+    opening: Arc<tokio::sync::Mutex<()>>,
+}
 
 impl HttpTransport {
     /// Connections are made when they are first needed, to nodes that share the key. Fails only where the HTTP client cannot be
@@ -164,26 +179,32 @@ impl HttpTransport {
         Ok(Self {
             client: client.build()?,
             key,
-            lanes: Default::default(),
+            lanes: Arc::default(),
         })
     }
 
-    async fn exchange(
-        &self,
-        lane: Lane,
-        address: &str,
-        frame: &[u8],
-    ) -> Result<Bytes, TransportError> {
-        let lost = || TransportError::Lost(address.to_owned());
-        let mut frames = match self.idle(lane, address) {
-            Some(frames) => frames,
-            None => self.connect(address).await?,
-        };
-        frames.send(frame).await.map_err(|_| lost())?;
-        let answer = frames.receive().await.map_err(|_| lost())?;
-        let answer = answer.ok_or_else(lost)?;
-        self.keep(lane, address, frames);
-        Ok(answer)
+    /// An idle connection, or a new one.
+    async fn connection(&self, lane: Lane, address: &str) -> Option<Connection> {
+        if let Some(idle) = self.idle(lane, address) {
+            return Some(idle);
+        }
+        let opening = self.with_pool(lane, address, |pool| Arc::clone(&pool.opening));
+        let turn = opening.lock_owned().await;
+        if let Some(idle) = self.idle(lane, address) {
+            return Some(idle);
+        }
+        let (sender, opened) = oneshot::channel();
+        let (transport, address) = (self.clone(), address.to_owned());
+        tokio::spawn(async move {
+            let opened = tokio::time::timeout(CONNECT_TIMEOUT, transport.connect(&address)).await;
+            if let Ok(Ok(connection)) = opened
+                && let Err(unwanted) = sender.send(connection)
+            {
+                transport.keep(lane, &address, unwanted);
+            }
+            drop(turn);
+        });
+        opened.await.ok()
     }
 
     pub(crate) async fn connect(
@@ -211,32 +232,42 @@ impl HttpTransport {
     /// How many connections wait for the next call.
     #[cfg(test)]
     pub(crate) fn idle_connections(&self) -> usize {
-        let of_lane = |lane: &Mutex<Idle>| lane.lock().values().map(Vec::len).sum::<usize>();
-        self.lanes.iter().map(of_lane).sum()
-    }
-
-    fn idle(&self, lane: Lane, address: &str) -> Option<Frames<reqwest::Upgraded>> {
-        let mut idle = self.lanes[lane as usize].lock();
-        let waiting = idle.get_mut(address)?;
-        loop {
-            let (since, mut frames) = waiting.pop()?;
-            if since.elapsed() < IDLE_TIME && frames.is_open() {
-                return Some(frames);
-            }
-        }
-    }
-
-    fn keep(&self, lane: Lane, address: &str, frames: Frames<reqwest::Upgraded>) {
-        let mut idle = self.lanes[lane as usize].lock();
-        let Some(waiting) = idle.get_mut(address) else {
-            // A new address is rare, and the time to forget old ones.
-            idle.retain(|_, waiting| waiting.iter().any(|(since, _)| since.elapsed() < IDLE_TIME));
-            idle.insert(address.to_owned(), vec![(Instant::now(), frames)]);
-            return;
+        let idle = |pools: &BTreeMap<String, Pool>| {
+            pools.values().map(|pool| pool.idle.len()).sum::<usize>()
         };
-        if waiting.len() < MAX_IDLE {
-            waiting.push((Instant::now(), frames));
+        self.lanes.iter().map(|lane| idle(&lane.lock())).sum()
+    }
+
+    fn with_pool<T>(&self, lane: Lane, address: &str, work: impl FnOnce(&mut Pool) -> T) -> T {
+        let mut pools = self.lanes[lane as usize].lock();
+        if let Some(pool) = pools.get_mut(address) {
+            return work(pool);
         }
+        // A new address is rare, and the time to forget old ones.
+        pools.retain(|_, pool| {
+            pool.idle.retain(|(since, _)| since.elapsed() < IDLE_TIME);
+            !pool.idle.is_empty() || Arc::strong_count(&pool.opening) > 1
+        });
+        work(pools.entry(address.to_owned()).or_default())
+    }
+
+    fn idle(&self, lane: Lane, address: &str) -> Option<Connection> {
+        self.with_pool(lane, address, |pool| {
+            loop {
+                let (since, mut connection) = pool.idle.pop()?;
+                if since.elapsed() < IDLE_TIME && connection.is_open() {
+                    return Some(connection);
+                }
+            }
+        })
+    }
+
+    fn keep(&self, lane: Lane, address: &str, connection: Connection) {
+        self.with_pool(lane, address, |pool| {
+            if pool.idle.len() < MAX_IDLE {
+                pool.idle.push((Instant::now(), connection));
+            }
+        });
     }
 }
 
@@ -249,9 +280,20 @@ impl Transport for HttpTransport {
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Bytes, TransportError>> {
         Box::pin(async move {
-            let exchange = self.exchange(lane, address, &frame);
-            let answer = tokio::time::timeout(timeout, exchange).await;
-            answer.unwrap_or_else(|_| Err(TransportError::Lost(address.to_owned())))
+            let end = Instant::now() + timeout;
+            let connection = tokio::time::timeout_at(end, self.connection(lane, address)).await;
+            let Ok(Some(mut connection)) = connection else {
+                return Err(TransportError::Unreachable(address.to_owned()));
+            };
+            let exchange = async {
+                connection.send(&frame).await?;
+                connection.receive().await
+            };
+            let Ok(Ok(Some(answer))) = tokio::time::timeout_at(end, exchange).await else {
+                return Err(TransportError::Lost(address.to_owned()));
+            };
+            self.keep(lane, address, connection);
+            Ok(answer)
         })
     }
 }

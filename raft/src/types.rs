@@ -35,13 +35,46 @@ pub(crate) type Entry = openraft::alias::EntryOf<Types>;
 pub(crate) type StoredMembership = openraft::alias::StoredMembershipOf<Types>;
 pub(crate) type SnapshotMeta = openraft::alias::SnapshotMetaOf<Types>;
 
-/// What a client wants done, with the time that the leader stamped on it.
+/// The format of the first release. Its entries and its applied record do not name it.
+pub(crate) const FIRST_FORMAT: u32 = 6;
+/// The bits of a stamp that hold the time, which reach beyond the year 10000.
+const TIME_BITS: u32 = 48;
+const MAX_TIME_MS: u64 = (1 << TIME_BITS) - 1;
+
+/// What a client wants done, with the time and the format that the leader stamped on it.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Command {
-    /// The leader's wall clock, in milliseconds since the epoch.
-    pub(crate) stamp_ms: u64,
+    /// Milliseconds since the epoch in the low bits. The format is above them, or zero for [`FIRST_FORMAT`], so that entries of
+    /// all formats have one layout on disk and between nodes.
+    stamp: u64,
     /// The application's own encoding.
     pub(crate) bytes: Bytes,
+}
+
+impl Command {
+    pub(crate) fn new(time_ms: u64, format: u32, bytes: Bytes) -> Self {
+        let format = if format > FIRST_FORMAT { format } else { 0 };
+        let stamp = (u64::from(format) << TIME_BITS) | time_ms.min(MAX_TIME_MS);
+        Self { stamp, bytes }
+    }
+
+    /// An entry that only raises the format.
+    pub(crate) fn raise(format: u32) -> Self {
+        Self::new(0, format, Bytes::new())
+    }
+
+    pub(crate) fn is_raise(&self) -> bool {
+        self.bytes.is_empty() && self.format() > FIRST_FORMAT
+    }
+
+    pub(crate) fn time_ms(&self) -> u64 {
+        self.stamp & MAX_TIME_MS
+    }
+
+    pub(crate) fn format(&self) -> u32 {
+        let format = u32::try_from(self.stamp >> TIME_BITS).expect("16 bits are left");
+        format.max(FIRST_FORMAT)
+    }
 }
 
 impl fmt::Debug for Command {
@@ -51,7 +84,7 @@ impl fmt::Debug for Command {
             f,
             "Command({} bytes at {} ms)",
             self.bytes.len(),
-            self.stamp_ms
+            self.time_ms()
         )
     }
 }

@@ -3,8 +3,8 @@
 //! A frame is `mac (32) | header | body`. The header names the cluster, the sender and the receiver, each node by its id
 //! *and* by the incarnation of its disk; the MAC is a BLAKE3 keyed hash over header and body under a key derived from
 //! the cluster's secret. A response's MAC also covers the request's, so that an answer cannot be passed off as the
-//! answer to something else. The receiver refuses, in this order: a wrong MAC, another protocol version, another format of
-//! the application, another node or disk than it is, another cluster, a sender that was removed or whose disk the cluster
+//! answer to something else. The receiver refuses, in this order: a wrong MAC, another protocol version, a format that its
+//! build cannot run, another node or disk than it is, another cluster, a sender that was removed or whose disk the cluster
 //! does not know.
 //!
 //! The protocol's number comes first in every header, and how it is refused never changes, so that builds which have nothing
@@ -104,7 +104,7 @@ impl fmt::Display for ClusterId {
     }
 }
 
-/// One end of a message: a node, the incarnation of its disk, and the format of its application.
+/// One end of a message: a node, the incarnation of its disk, and the format of that disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Party {
     pub(crate) node: NodeId,
@@ -183,14 +183,17 @@ pub enum Refusal {
     /// The body does not decode.
     #[error("the peer could not read the message")]
     Malformed,
-    /// Its application has another format than the sender's.
+    /// Its build cannot run the sender's format.
     #[error(
-        "the peer stores and decides by format {theirs}, which is not this node's: run the same build on all nodes"
+        "the peer's build runs formats up to {theirs} and not this node's: upgrade the older one"
     )]
     Format {
-        /// The refusing peer's.
+        /// The highest that the refusing peer runs.
         theirs: u32,
     },
+    /// Its state differs from the sender's.
+    #[error("the states of this node and of the peer differ")]
+    Diverged,
 }
 
 /// Why a frame is not accepted at all.

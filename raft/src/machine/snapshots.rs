@@ -16,8 +16,8 @@ use super::{AppliedRecord, Progress};
 use crate::backup::Provenance;
 use crate::blocking::Blocking;
 use crate::codec;
+use crate::identity::OwnCluster;
 use crate::log_store::completed;
-use crate::peers::OwnCluster;
 use crate::types::{SnapshotMeta, Types};
 
 /// A snapshot as openraft knows it.
@@ -94,7 +94,6 @@ pub(crate) struct Builder {
     pub(super) cluster: OwnCluster,
     /// Held by who builds one: two at once might write the same file.
     pub(super) building: Arc<AsyncMutex<()>>,
-    pub(super) format: u32,
     /// Whether a node cannot start without it: its log is purged, and it has no other.
     pub(super) is_needed: bool,
 }
@@ -110,9 +109,10 @@ impl Builder {
     async fn try_build(&self) -> Result<Attempt, io::Error> {
         // The image is what the state is now; from here on it is read while entries are applied.
         let image = self.state.image();
-        let meta = AppliedRecord::decode(image.applied())?.snapshot_meta()?;
+        let record = AppliedRecord::decode(image.applied())?;
+        let meta = record.snapshot_meta()?;
         let name = snapshot_name(&meta);
-        let from = codec::encode(&Provenance::of(*self.cluster.read(), self.format));
+        let from = codec::encode(&Provenance::of(*self.cluster.read(), record.format()));
         let begun = self
             .files
             .create(&name)

@@ -1,4 +1,4 @@
-//! What an operator does to a cluster: bootstrap, membership, hand-over, snapshots.
+//! What an operator does to a cluster: bootstrap, membership, snapshots.
 //!
 //! Bootstrap is explicit and happens once, on one node: it asks every founding node who it is, and refuses if one of
 //! them belongs to a cluster. Where two nodes are told to bootstrap at the same moment, at most one of the two clusters
@@ -20,14 +20,15 @@ use tokio::sync::MutexGuard;
 use tokio::time::Instant;
 
 use super::errors::{CHANGE_UNDER_WAY, broken, refused};
-use super::status::acknowledges;
-use super::{CallError, ControlError, HANDOVER_TIMEOUT, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT};
+use super::{CallError, ControlError, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT};
 use crate::backup::Backup;
+use crate::identity::describe_formats;
 use crate::messages::{ControlAnswer, ControlRequest, Introduction};
+use crate::report::Build;
 use crate::runtime::random_u128;
 use crate::transport::Lane;
 use crate::types::{Member, NodeId};
-use crate::wire::{ClusterId, Kind};
+use crate::wire::{ClusterId, Kind, Refusal};
 
 /// How long a change of the membership may take, with a learner catching up.
 const MEMBERSHIP_TIMEOUT: Duration = Duration::from_secs(60);
@@ -84,6 +85,16 @@ impl Node {
     /// Removes a node for good. Works on any node.
     pub fn remove_node(&self, id: NodeId) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(self.control(ControlRequest::RemoveNode { id }))
+    }
+
+    /// Changes the addresses of a member, which must be running at the new ones. Works on any node.
+    pub fn update_node(
+        &self,
+        id: NodeId,
+        peer: Option<String>,
+        http: Option<String>,
+    ) -> BoxFuture<'_, ControlAnswer> {
+        Box::pin(self.control(ControlRequest::UpdateNode { id, peer, http }))
     }
 
     /// Has this node build a snapshot now, and gives the last index that it covers.
@@ -157,7 +168,7 @@ impl Node {
         ))
     }
 
-    async fn control(&self, request: ControlRequest) -> ControlAnswer {
+    pub(super) async fn control(&self, request: ControlRequest) -> ControlAnswer {
         let inner = &self.inner;
         if inner.peers.identity.cluster().is_none() {
             return Err(ControlError::NotInitialized);
@@ -165,7 +176,7 @@ impl Node {
         let end = Instant::now() + SMALL_TIMEOUT * 6;
         loop {
             let answer = match inner.leader() {
-                Some(leader) if leader == inner.peers.identity.party.node => {
+                Some(leader) if leader == inner.id() => {
                     inner.control_as_leader(request.clone()).await
                 }
                 Some(leader) => inner.control_through(leader, &request).await,
@@ -182,7 +193,7 @@ impl Node {
 impl Inner {
     async fn bootstrap(&self, founders: BTreeMap<NodeId, Address>) -> Result<String, ControlError> {
         let identity = &self.peers.identity;
-        let us = identity.party;
+        let us = identity.party();
         let begun = identity.founded().map_err(|error| broken(&error))?;
         let unfinished = begun.is_some() && begun == identity.cluster();
         let initialized = self
@@ -199,11 +210,14 @@ impl Inner {
             ));
         }
         let mut members = BTreeMap::new();
+        let mut format = *identity.formats.end();
         for (id, address) in founders {
             let storage = if id == us.node {
                 us.storage
             } else {
-                self.introduce(id, &address.peer).await?.storage
+                let (introduction, build) = self.introduce(id, &address.peer).await?;
+                format = format.min(*build.formats.end());
+                introduction.storage
             };
             let member = Member {
                 peer: address.peer,
@@ -216,6 +230,8 @@ impl Inner {
             .found(ClusterId(random_u128()))
             .await
             .map_err(|error| broken(&error))?;
+        let raised = identity.raise_format(format).await;
+        raised.map_err(|error| broken(&error))?;
         self.raft
             .initialize(members)
             .await
@@ -239,6 +255,9 @@ impl Inner {
         match call.await {
             Ok(answer) => answer,
             Err(CallError::Lost(_)) => Err(ControlError::Unknown),
+            Err(CallError::Refused(Refusal::Malformed)) => Err(ControlError::Refused(format!(
+                "node {leader} leads and runs an older build, which cannot do this: upgrade it first"
+            ))),
             Err(CallError::Unreachable(_) | CallError::Refused(_) | CallError::NoCluster) => {
                 Err(ControlError::NoLeader)
             }
@@ -265,6 +284,14 @@ impl Inner {
                 ControlRequest::RemoveNode { id } => {
                     let _turn = inner.turn_to_change().await?;
                     inner.dismiss(id).await
+                }
+                ControlRequest::Upgrade => {
+                    let _turn = inner.turn_to_change().await?;
+                    inner.upgrade().await
+                }
+                ControlRequest::UpdateNode { id, peer, http } => {
+                    let _turn = inner.turn_to_change().await?;
+                    inner.change_address(id, peer, http).await
                 }
             }
         });
@@ -297,7 +324,7 @@ impl Inner {
                 if metrics.membership_config.log_id() == committed {
                     break committed.map_or(0, |id| id.index);
                 }
-                if metrics.current_leader != Some(self.peers.identity.party.node) {
+                if metrics.current_leader != Some(self.id()) {
                     return Err(ControlError::NoLeader);
                 }
             }
@@ -313,12 +340,13 @@ impl Inner {
     }
 
     /// Asks the node at `address` who it is, and makes sure that it is `id` and free to join.
-    async fn introduce(&self, id: NodeId, address: &str) -> Result<Introduction, ControlError> {
-        let answer = self
-            .peers
-            .identify::<Introduction>(id, address, SMALL_TIMEOUT * 4)
-            .await;
-        let introduction = answer.map_err(|error| {
+    async fn introduce(
+        &self,
+        id: NodeId,
+        address: &str,
+    ) -> Result<(Introduction, Build), ControlError> {
+        let answer = self.peers.identify(id, address, SMALL_TIMEOUT * 4).await;
+        let (introduction, report) = answer.map_err(|error| {
             ControlError::Refused(format!("node {id} at {address} does not answer: {error}"))
         })?;
         if introduction.node != id {
@@ -336,7 +364,50 @@ impl Inner {
                 "node {id} belongs to another cluster already"
             )));
         }
-        Ok(introduction)
+        let (build, format) = (Build::of(report.as_ref()), self.peers.identity.format());
+        if !build.formats.contains(&format) {
+            return Err(ControlError::Refused(format!(
+                "node {id} has mesto {}, which runs {}, and the cluster has format {format}",
+                build.version,
+                describe_formats(&build.formats)
+            )));
+        }
+        Ok((introduction, build))
+    }
+
+    /// Gives a member other addresses. The same disk must answer there, so a typing error cannot cost the cluster a member.
+    async fn change_address(
+        &self,
+        id: NodeId,
+        peer: Option<String>,
+        http: Option<String>,
+    ) -> ControlAnswer {
+        let refuse = |why: String| Err(ControlError::Refused(why));
+        let Some(old) = self.member(id) else {
+            return refuse(format!("node {id} is not a member"));
+        };
+        let new = Member {
+            peer: peer.unwrap_or_else(|| old.peer.clone()),
+            http: http.unwrap_or_else(|| old.http.clone()),
+            storage: old.storage,
+        };
+        if new == old {
+            return Ok(());
+        }
+        if !self.progress.record.lock().has_room_for(&new) {
+            return refuse(
+                "the cluster's record of members has no room for these addresses".to_owned(),
+            );
+        }
+        if new.peer != old.peer && self.introduce(id, &new.peer).await?.0.storage != old.storage {
+            return refuse(format!(
+                "the node at {} has another disk than node {id} joined with: add it under a new number",
+                new.peer
+            ));
+        }
+        let change = ChangeMembers::SetNodes(BTreeMap::from([(id, new)]));
+        let changed = self.raft.change_membership(change, true).await;
+        changed.map(drop).map_err(|error| refused(&error))
     }
 
     /// Takes a node in. Asked again, it goes on where it was left: a learner is waited for and promoted, a voter is
@@ -351,9 +422,13 @@ impl Inner {
         }
         let member = match self.member(id) {
             Some(member) if member.peer == peer && member.http == http => member,
-            Some(_) => return refuse(format!("node {id} is a member already, at another address")),
+            Some(_) => {
+                return refuse(format!(
+                    "node {id} is a member already, at another address; `mesto cluster update-node` changes that"
+                ));
+            }
             None => {
-                let storage = self.introduce(id, &peer).await?.storage;
+                let storage = self.introduce(id, &peer).await?.0.storage;
                 Member {
                     peer,
                     http,
@@ -396,11 +471,11 @@ impl Inner {
     /// Whether a member answers from another disk than it joined with. One that is down for a moment is a member all the same.
     async fn is_wiped(&self, id: NodeId, member: &Member) -> bool {
         // A newcomer may have come to lead before its operator asks again.
-        if id == self.peers.identity.party.node {
+        if id == self.id() {
             return false;
         }
         let there = self.introduce(id, &member.peer).await;
-        there.is_ok_and(|there| there.storage != member.storage)
+        there.is_ok_and(|(there, _)| there.storage != member.storage)
     }
 
     /// Waits until a learner has applied everything that was in the log when it came. A learner that is promoted before would
@@ -428,7 +503,7 @@ impl Inner {
             // To receive entries can be much quicker than to apply them, and a voter may have to lead at any moment.
             loop {
                 self.ask_members().await;
-                if self.seen.lock().get(&id).map(|(_, seen)| seen.applied) >= wanted {
+                if self.seen(id).map(|seen| seen.applied) >= wanted {
                     return Ok(());
                 }
                 if !self.raft.is_leader() {
@@ -478,13 +553,10 @@ impl Inner {
     /// Makes sure that the voters who are left can go on without `id`. Its removal counts from when it is in the log, and takes a
     /// majority of the rest to be decided: without one nothing would be decided ever after, not even to take it back.
     async fn check_the_rest(&self, id: NodeId, voters: &BTreeSet<NodeId>) -> ControlAnswer {
-        let began = Instant::now();
-        self.ask_members().await;
-        let us = self.peers.identity.party.node;
-        let seen = self.seen.lock();
+        let said = self.ask_members().await;
         let answers = |voter: &&NodeId| {
-            let said = seen.get(voter).filter(|(at, _)| *at >= began);
-            **voter == us || said.is_some_and(|(_, seen)| acknowledges(&seen.state))
+            let seen = said.get(voter).and_then(|answer| answer.as_ref().ok());
+            **voter == self.id() || seen.is_some_and(|seen| self.acknowledges(**voter, seen))
         };
         let rest: Vec<&NodeId> = voters.iter().filter(|voter| **voter != id).collect();
         let silent: Vec<_> = rest.iter().filter(|voter| !answers(voter)).collect();
@@ -506,78 +578,12 @@ impl Inner {
 
     /// The voters, and whether they are being changed just now.
     fn voters(&self) -> (BTreeSet<NodeId>, bool) {
-        let metrics = self.raft.server_metrics();
-        let membership = metrics.borrow_watched().membership_config.clone();
-        let membership = membership.membership();
+        let stored = self.membership();
+        let membership = stored.membership();
         (
             membership.voter_ids().collect(),
             membership.get_joint_config().len() > 1,
         )
-    }
-
-    /// Hands leadership over and waits until another node leads.
-    pub(super) async fn hand_over(&self, to: Option<NodeId>) -> ControlAnswer {
-        let us = self.peers.identity.party.node;
-        let to = match to {
-            Some(to) if to == us => return Ok(()),
-            Some(to) => to,
-            None => self.furthest_other_voter().ok_or_else(|| {
-                ControlError::Refused("no other voter is up to take leadership".to_owned())
-            })?,
-        };
-        let mut metrics = self.raft.server_metrics();
-        let is_voter = metrics
-            .borrow_watched()
-            .membership_config
-            .membership()
-            .voter_ids()
-            .any(|voter| voter == to);
-        if !is_voter {
-            return Err(ControlError::Refused(format!("node {to} is not a voter")));
-        }
-        self.raft
-            .trigger()
-            .transfer_leader(to)
-            .await
-            .map_err(|error| broken(&error))?;
-        let handed = async {
-            loop {
-                let leader = metrics.borrow_and_update().current_leader;
-                if leader.is_some_and(|leader| leader != us) || metrics.changed().await.is_err() {
-                    return;
-                }
-            }
-        };
-        tokio::time::timeout(HANDOVER_TIMEOUT, handed)
-            .await
-            .map_err(|_| ControlError::Unknown)
-    }
-
-    fn furthest_other_voter(&self) -> Option<NodeId> {
-        let us = self.peers.identity.party.node;
-        let metrics = self.raft.metrics();
-        let metrics = metrics.borrow_watched();
-        let replication = metrics.replication.as_ref()?;
-        let voters = metrics
-            .membership_config
-            .membership()
-            .voter_ids()
-            .filter(|id| *id != us);
-        let heard = |id: &NodeId| {
-            metrics
-                .heartbeat
-                .as_ref()
-                .and_then(|beats| beats.get(id))
-                .copied()
-                .flatten()
-        };
-        // Of two that are equally far, the one heard of last is the likelier to be up.
-        voters.max_by_key(|id| {
-            (
-                replication.get(id).copied().flatten().map(|log| log.index),
-                heard(id),
-            )
-        })
     }
 }
 

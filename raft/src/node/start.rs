@@ -1,6 +1,7 @@
 //! Putting a node together, and the tasks that it runs.
 
 use std::ops::RangeInclusive;
+use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
@@ -13,13 +14,16 @@ use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
+use super::monitor::{self, Monitor};
+use super::upgrade::finish_raises;
 use super::{
-    Barrier, Blocking, CONTACT_INTERVAL, FRESHNESS_INTERVAL, Identity, Inner, LogStore, Machine,
-    Network, Node, NodeParts, PERSIST_INTERVAL, Peers, Queue, Receiver, SMALL_TIMEOUT,
-    STATUS_INTERVAL, StartError, Submission, answer_all, barrier, batcher, completed, write_batch,
+    Barrier, Blocking, FRESHNESS_INTERVAL, Identity, Inner, LogStore, Machine, Network, Node,
+    NodeParts, PERSIST_INTERVAL, Peers, Queue, Receiver, SMALL_TIMEOUT, STATUS_INTERVAL,
+    StartError, Submission, answer_all, barrier, batcher, completed, write_batch,
 };
 use crate::barrier::NoIndex;
 use crate::complaints::Complaints;
+use crate::log_store::get_vote;
 use crate::machine::{SnapshotFile, is_damaged};
 use crate::messages::Outcome;
 use crate::purge::{Holds, keep_purged};
@@ -40,8 +44,8 @@ impl Node {
         let options = parts.state_options.clone();
         let (state, writer) = State::open(Arc::clone(&parts.engine), &log, options)?;
         let state_writer = run_writer(writer, parts.blocking, 1..=1);
-        let format = parts.app.format();
-        let identity = Identity::open(log.clone(), parts.id, parts.storage_id, format).await;
+        let formats = parts.app.formats();
+        let identity = Identity::open(log.clone(), parts.id, parts.storage_id, formats).await;
         let identity = Arc::new(identity.map_err(|error| StartError::Identity(error.to_string()))?);
         let peers = Peers::new(
             Arc::clone(&identity),
@@ -60,12 +64,15 @@ impl Node {
         let append_timeout = Duration::from_millis(parts.tuning.append_timeout_ms);
         let commit_wanted = Arc::new(Notify::new());
         let brought_up = Holds::default();
+        let server = Arc::new(OnceLock::new());
+        let highest_term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
         let network = Network {
             peers: peers.clone(),
             append_timeout,
             blocking: parts.blocking,
             commit_wanted: Arc::clone(&commit_wanted),
             brought_up: brought_up.clone(),
+            server: Arc::clone(&server),
         };
         let raft = Raft::new(
             parts.id,
@@ -81,19 +88,21 @@ impl Node {
         )
         .await;
         let raft = raft.map_err(|error| StartError::Consensus(error.to_string()))?;
+        // Once consensus answers, its metrics show the membership.
+        let running = raft.is_initialized().await;
+        running.map_err(|error| StartError::Consensus(error.to_string()))?;
+        server.get_or_init(|| raft.server_metrics());
 
         if identity.cluster().is_none() {
             tracing::warn!(
                 "this node belongs to no cluster yet: bootstrap one, or add this node to one"
             );
         }
-        let (clock, written) = (Arc::clone(&parts.clock), raft.clone());
         let capacity = parts.tuning.max_waiting_commands;
-        let (local, run_local) = batcher(capacity, Pace::LOG, move |batch| {
-            write_batch(written.clone(), Arc::clone(&clock), batch)
-        });
         let own = Arc::new(OnceLock::<Weak<Inner>>::new());
-        let (remote, run_remote) = forwarder(capacity, Arc::clone(&own));
+        let (local, run_local) = queue(capacity, Pace::LOG, Arc::clone(&own), write_batch);
+        let forward = |inner: Arc<Inner>, batch| async move { inner.forward(batch).await };
+        let (remote, run_remote) = queue(capacity, Pace::FORWARD, Arc::clone(&own), forward);
         let (reads, run_reads) = reader(Arc::clone(&own));
 
         let inner = Arc::new(Inner {
@@ -111,7 +120,10 @@ impl Node {
             barrier: RwLock::new(Some(reads)),
             sync_timeout: Duration::from_millis(parts.tuning.sync_timeout_ms),
             fresh_at: Mutex::new(None),
-            seen: Mutex::default(),
+            member_since: Mutex::new(Instant::now()),
+            answers: Mutex::default(),
+            monitor: Monitor::new(parts.id, parts.clock, parts.configured, &parts.tuning),
+            highest_term: AtomicU64::new(highest_term),
             changing: tokio::sync::Mutex::default(),
         });
         own.set(Arc::downgrade(&inner))
@@ -132,7 +144,11 @@ impl Node {
         tasks.push(tokio::spawn(keep_fresh(Arc::clone(&inner))));
         tasks.push(tokio::spawn(keep_status(Arc::clone(&inner))));
         tasks.push(tokio::spawn(keep_persisted(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(tell_contact(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(monitor::run(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(watch_addresses(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(finish_raises(Arc::clone(&inner))));
+        let heartbeat = Duration::from_millis(parts.tuning.heartbeat_ms);
+        tasks.push(tokio::spawn(send_heartbeats(Arc::clone(&inner), heartbeat)));
         tasks.push(tokio::spawn(tell_leaders(Arc::clone(&inner))));
         let (keep, most) = (parts.tuning.keep_log_entries, parts.tuning.hold_log_entries);
         tasks.push(tokio::spawn(keep_purged(Arc::clone(&inner), keep, most)));
@@ -237,15 +253,18 @@ pub(crate) fn run_writer<W: Writer>(
     }
 }
 
-fn forwarder(
+/// A queue whose batches go to `send`.
+fn queue<Sent: Future<Output = ()> + Send + 'static>(
     capacity: usize,
+    pace: Pace,
     own: Arc<OnceLock<Weak<Inner>>>,
+    send: fn(Arc<Inner>, Vec<Submission>) -> Sent,
 ) -> (Queue, impl Future<Output = ()> + Send + 'static) {
-    batcher(capacity, Pace::FORWARD, move |batch: Vec<Submission>| {
+    batcher(capacity, pace, move |batch: Vec<Submission>| {
         let inner = own.get().and_then(Weak::upgrade);
         async move {
             match inner {
-                Some(inner) => inner.forward(batch).await,
+                Some(inner) => send(inner, batch).await,
                 None => answer_all(batch, &Outcome::NotLeader),
             }
         }
@@ -311,28 +330,29 @@ async fn check_snapshot(inner: Arc<Inner>, file: SnapshotFile) {
     }
 }
 
-/// Asks the other members again and again how they are, for the status page.
+/// Asks the other members again and again how they are, and sooner where the health monitor needs to know.
 async fn keep_status(inner: Arc<Inner>) {
     loop {
         inner.ask_members().await;
-        tokio::time::sleep(STATUS_INTERVAL).await;
+        let _ = tokio::time::timeout(STATUS_INTERVAL, inner.monitor.poll_now.notified()).await;
     }
 }
 
-/// Logs when this node has been out of step with a majority for a while, and when that is over. Who leads says nothing of it: a node
-/// that is left alone goes on naming the last leader.
-async fn tell_contact(inner: Arc<Inner>) {
-    let mut was_lost = false;
+/// Looks for other clusters again and again.
+async fn watch_addresses(inner: Arc<Inner>) {
     loop {
-        let (began, was_member) = (Instant::now(), inner.peers.identity.cluster().is_some());
-        tokio::time::sleep(CONTACT_INTERVAL).await;
-        let is_lost = was_member && inner.fresh_at.lock().is_none_or(|at| at < began);
-        match (was_lost, is_lost) {
-            (false, true) => tracing::warn!("this node reaches no majority, or is far behind it"),
-            (true, false) => tracing::info!("this node is in step with a majority again"),
-            (false, false) | (true, true) => {}
+        tokio::time::sleep(STATUS_INTERVAL / 2).await;
+        inner.look_for_other_clusters().await;
+    }
+}
+
+/// Has a leader send its heartbeats; see [`Tuning`](super::Tuning).
+async fn send_heartbeats(inner: Arc<Inner>, interval: Duration) {
+    loop {
+        tokio::time::sleep(interval).await;
+        if inner.raft.is_leader() && inner.raft.trigger().heartbeat().await.is_err() {
+            return;
         }
-        was_lost = is_lost;
     }
 }
 

@@ -1,6 +1,7 @@
 //! How a node and its cluster are.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use futures_util::FutureExt;
@@ -9,10 +10,11 @@ use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
 use super::{CallError, Inner, Node, SMALL_TIMEOUT};
+use crate::health::Severity;
+use crate::health::clocks::Reading;
 use crate::messages::PeerStatus;
-use crate::transport::Lane;
+use crate::report::{Build, Report};
 use crate::types::{Member, NodeId};
-use crate::wire::Kind;
 
 /// The cluster as this node sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +41,8 @@ pub struct Status {
     pub purged: Option<u64>,
     /// The state's digest, in hexadecimal.
     pub digest: String,
+    /// The format of this node's disk.
+    pub format: u32,
     /// Every member.
     pub members: Vec<MemberStatus>,
 }
@@ -59,17 +63,48 @@ pub struct MemberStatus {
 /// What a member said of itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// `leader`, `follower`, `candidate`, `learner` or `stopped`; `lost-log` where its log is shorter than what it has
-    /// acknowledged.
+    /// `leader`, `follower`, `candidate`, `learner` or `stopped`.
     pub state: String,
     /// The last index it applied.
     pub applied: u64,
     /// Its state's digest at that index.
     pub digest: String,
+    /// Its build.
+    pub build: Build,
+    /// Why it is not ready, where it knows a cause.
+    pub problem: Option<String>,
+    pub(super) is_refusing: bool,
+    pub(super) stalled: bool,
 }
 
-/// The state of a member whose disk no longer has what it acknowledged.
-const LOST_LOG: &str = "lost-log";
+impl Seen {
+    fn new(status: PeerStatus, report: Option<Report>) -> Self {
+        Self {
+            state: status.state,
+            applied: status.applied,
+            digest: status.digest,
+            build: Build::of(report.as_ref()),
+            is_refusing: report.as_ref().is_some_and(|report| report.refusing),
+            stalled: report.as_ref().is_some_and(|report| report.stalled),
+            problem: report.and_then(|report| report.problem),
+        }
+    }
+}
+
+/// What came of asking one member.
+#[derive(Default)]
+pub(super) struct Answers {
+    last: Option<(Instant, Seen)>,
+    /// Why the last question got none.
+    error: Option<CallError>,
+}
+
+impl Answers {
+    fn recent(&self) -> Option<&Seen> {
+        let (at, seen) = self.last.as_ref()?;
+        (at.elapsed() <= SEEN_FOR).then_some(seen)
+    }
+}
 
 /// The state of a member that runs, but takes no part any more.
 const STOPPED: &str = "stopped";
@@ -86,27 +121,20 @@ impl Node {
 
 impl Inner {
     fn status(&self) -> Status {
-        let own = self.own_status();
+        let own = self.own_seen();
         let metrics = self.raft.metrics().borrow_watched().clone();
-        let us = self.peers.identity.party.node;
+        let us = self.id();
         let membership = metrics.membership_config.membership();
         let voters: Vec<NodeId> = membership.voter_ids().collect();
-        let mut seen = self.seen.lock().clone();
-        let now = Instant::now();
-        let mine = Seen {
-            state: own.state.clone(),
-            applied: own.applied,
-            digest: own.digest.clone(),
-        };
-        seen.insert(us, (now, mine));
         let members = membership.nodes().map(|(id, member)| MemberStatus {
             id: *id,
             member: member.clone(),
             voter: voters.contains(id),
-            seen: seen
-                .remove(id)
-                .filter(|(at, _)| now - *at <= SEEN_FOR)
-                .map(|(_, seen)| seen),
+            seen: if *id == us {
+                Some(own.clone())
+            } else {
+                self.seen(*id)
+            },
         });
         Status {
             cluster: self.peers.identity.cluster().map(|id| id.to_string()),
@@ -119,7 +147,8 @@ impl Inner {
             applied: own.applied,
             snapshot: *self.progress.snapshot_index.borrow(),
             purged: metrics.purged.map(|id| id.index),
-            digest: own.digest,
+            digest: own.digest.clone(),
+            format: self.peers.identity.format(),
             members: members.collect(),
         }
     }
@@ -148,90 +177,130 @@ impl Inner {
             state: state_name(self.runs(), state).to_owned(),
             last_log,
             applied,
-            digest: hexadecimal(digest.to_bytes()),
+            digest: digest.to_string(),
         }
     }
 
-    pub(super) async fn ask_members(&self) {
-        let us = self.peers.identity.party.node;
-        let metrics = self.raft.server_metrics();
-        let membership = metrics.borrow_watched().membership_config.clone();
-        let asked = membership
-            .membership()
-            .nodes()
-            .filter(|(id, _)| **id != us)
-            .map(|(id, member)| async move {
-                let call = self.peers.call(
-                    Lane::Forward,
-                    Kind::Status,
-                    (*id, member),
-                    &(),
-                    SMALL_TIMEOUT,
-                );
-                (*id, call.await)
-            });
-        // What a leader knows each member to have, and to be committed: no sane log is ever shorter.
-        let owed = self.owed_logs();
-        let answers = futures_util::future::join_all(asked).await;
-        for (id, answer) in answers {
-            self.note_status(id, answer, owed.get(&id).copied());
+    pub(crate) fn report(&self) -> Report {
+        let leads_in = {
+            let metrics = self.raft.server_metrics();
+            let metrics = metrics.borrow_watched();
+            metrics
+                .state
+                .is_leader()
+                .then_some(metrics.vote.leader_id.term)
+        };
+        // In this order, since a purge moves entries from the first to the second.
+        let logged = self.log.last().map(|record| record.index);
+        let logged = logged.max(self.log.purged_index()).unwrap_or(0);
+        let checkpoint = self.progress.digests.lock().last_checkpoint();
+        let (clock, problem) = (
+            self.monitor.read_clock(),
+            self.monitor.problem(Severity::NotReady),
+        );
+        Report {
+            build: Build {
+                version: env!("CARGO_PKG_VERSION").to_owned(),
+                formats: self.peers.identity.formats.clone(),
+            },
+            clock_ms: clock.clock_ms,
+            clock_confirmed: clock.confirmed,
+            leads_in,
+            last_index: logged.max(*self.progress.applied.borrow()),
+            checkpoint: checkpoint.map(|(index, digest)| (index, digest.to_string())),
+            differs: self.peers.divergence.found(),
+            stalled: self.monitor.stalled.load(Ordering::Relaxed),
+            refusing: problem
+                .as_ref()
+                .is_some_and(|problem| problem.severity == Severity::Refusing),
+            problem: problem.map(|problem| problem.message),
         }
     }
 
-    /// The last committed index that each member has acknowledged, where this node leads.
-    fn owed_logs(&self) -> BTreeMap<NodeId, u64> {
+    pub(super) fn own_seen(&self) -> Seen {
+        Seen::new(self.own_status(), Some(self.report()))
+    }
+
+    /// What another member said of itself, where it answered lately.
+    pub(super) fn seen(&self, id: NodeId) -> Option<Seen> {
+        self.answers.lock().get(&id)?.recent().cloned()
+    }
+
+    /// The members that did not answer the last time, and why.
+    pub(super) fn silent_members(&self) -> Vec<(NodeId, CallError)> {
+        let (membership, answers) = (self.membership(), self.answers.lock());
+        let silent = |(id, _): (&NodeId, _)| Some((*id, answers.get(id)?.error.clone()?));
+        membership.nodes().filter_map(silent).collect()
+    }
+
+    /// The commit index, where this node leads and has entries after it.
+    pub(super) fn uncommitted_after(&self) -> Option<u64> {
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
-        let committed = metrics.local_committed.map_or(0, |id| id.index);
-        let matched = metrics.replication.iter().flatten();
-        matched
-            .filter_map(|(id, matched)| Some((*id, matched.as_ref()?.index.min(committed))))
+        let commit = metrics.local_committed.map_or(0, |id| id.index);
+        (metrics.state.is_leader() && metrics.last_log_index > Some(commit)).then_some(commit)
+    }
+
+    /// Whether a member that answers can acknowledge what this node sends it.
+    pub(super) fn acknowledges(&self, id: NodeId, seen: &Seen) -> bool {
+        seen.state != STOPPED && self.peers.divergence.index_of(id).is_none()
+    }
+
+    /// Asks all other members how they are.
+    pub(super) async fn ask_members(&self) -> BTreeMap<NodeId, Result<Seen, CallError>> {
+        let membership = self.membership();
+        let others = membership.nodes().filter(|(id, _)| **id != self.id());
+        let asked =
+            others.map(|(id, member)| async move { (*id, self.ask_member(*id, member).await) });
+        futures_util::future::join_all(asked)
+            .await
+            .into_iter()
             .collect()
     }
 
-    fn note_status(&self, id: NodeId, answer: Result<PeerStatus, CallError>, owed: Option<u64>) {
-        let now = Instant::now();
-        let mut seen = self.seen.lock();
-        let before = seen.get(&id).filter(|(at, _)| now - *at <= SEEN_FOR);
-        let before = before.map(|(_, seen)| seen.state.clone());
+    /// Asks a member how it is, and compares its clock and its state with this node's.
+    pub(super) async fn ask_member(&self, id: NodeId, member: &Member) -> Result<Seen, CallError> {
+        let (position, began) = (self.position(), Instant::now());
+        let answer = self.peers.status((id, member), SMALL_TIMEOUT).await;
+        let answer = answer.map(|(status, report)| {
+            // A process that was paused meanwhile cannot tell when the clock was read.
+            if began.elapsed() <= SMALL_TIMEOUT {
+                let reading = report.as_ref().map(|report| Reading {
+                    clock_ms: report.clock_ms,
+                    confirmed: report.clock_confirmed,
+                });
+                let read_at = began + began.elapsed() / 2;
+                self.monitor.clocks.lock().record(id, read_at, reading);
+            }
+            self.compare_status(id, position, &status, report.as_ref());
+            Seen::new(status, report)
+        });
+        self.note_answer(id, answer.clone());
+        answer
+    }
+
+    fn note_answer(&self, id: NodeId, answer: Result<Seen, CallError>) {
+        let mut answers = self.answers.lock();
+        let known = answers.entry(id).or_default();
+        let was_up = known.recent().is_some();
         match answer {
-            Ok(status) => {
-                let lost = matches!((status.last_log, owed), (Some(has), Some(owed)) if has < owed);
-                let state = if lost { LOST_LOG } else { &status.state };
-                if lost && before.as_deref() != Some(LOST_LOG) {
-                    tracing::error!(
-                        member = id,
-                        has = status.last_log,
-                        acknowledged = owed,
-                        "a member has lost log entries that it had acknowledged: remove it, and let a new node join"
-                    );
-                } else if before.is_none() {
-                    tracing::info!(
-                        member = id,
-                        state,
-                        applied = status.applied,
-                        "a member is up"
-                    );
+            Ok(seen) => {
+                if !was_up {
+                    let (state, applied, version) =
+                        (&seen.state, seen.applied, &seen.build.version);
+                    tracing::info!(member = id, state, applied, version, "a member is up");
                 }
-                let now_seen = Seen {
-                    state: state.to_owned(),
-                    applied: status.applied,
-                    digest: status.digest,
-                };
-                seen.insert(id, (now, now_seen));
+                (known.last, known.error) = (Some((Instant::now(), seen)), None);
             }
-            // Said once, when it stops answering, and not again every half second.
-            Err(error) if before.is_none() && seen.remove(&id).is_some() => {
-                tracing::warn!(member = id, %error, "a member is down");
+            Err(error) => {
+                // Said once, when it stops answering, and not again every half second.
+                if !was_up && known.last.take().is_some() {
+                    tracing::warn!(member = id, %error, "a member is down");
+                }
+                known.error = Some(error);
             }
-            Err(_) => {}
         }
     }
-}
-
-/// Whether a member in this state can acknowledge what it is sent.
-pub(super) fn acknowledges(state: &str) -> bool {
-    ![LOST_LOG, STOPPED].contains(&state)
 }
 
 fn state_name(running: bool, state: ServerState) -> &'static str {
@@ -243,8 +312,4 @@ fn state_name(running: bool, state: ServerState) -> &'static str {
         ServerState::Leader => "leader",
         ServerState::Shutdown => STOPPED,
     }
-}
-
-fn hexadecimal(bytes: [u8; 16]) -> String {
-    format!("{:032x}", u128::from_be_bytes(bytes))
 }

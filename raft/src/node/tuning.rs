@@ -17,6 +17,8 @@ pub struct Tuning {
     pub election_max_ms: u64,
     /// How long a leader without a quorum is silent before it probes again; at least twice `election_max_ms`.
     pub quorum_loss_probe_ms: u64,
+    /// How far this node's clock may be from the voters' median.
+    pub max_clock_skew_ms: u64,
     /// How long an append with entries may take.
     pub append_timeout_ms: u64,
     /// How long a whole snapshot may take to be sent and installed.
@@ -51,6 +53,7 @@ impl Default for Tuning {
             election_min_ms: 200,
             election_max_ms: 400,
             quorum_loss_probe_ms: 800,
+            max_clock_skew_ms: 5_000,
             append_timeout_ms: 1_000,
             snapshot_timeout_ms: 60_000,
             max_append_entries: 300,
@@ -70,7 +73,14 @@ impl Tuning {
     pub(super) fn config(&self) -> Result<Config, StartError> {
         let config = Config {
             cluster_name: self.cluster_name.clone(),
-            heartbeat_interval: self.heartbeat_ms,
+            // openraft gives a heartbeat up after this interval, which would rule out peers that are further away than one
+            // heartbeat. So this is only that time limit, and `send_heartbeats` sets the pace.
+            heartbeat_interval: self.heartbeat_ms.max(self.election_min_ms * 3 / 4),
+            enable_heartbeat: false,
+            // The health monitor lets a node stand once its clock is known to be right.
+            enable_elect: false,
+            // A follower whose disk was put back from a copy is sent what it lost, instead of being stuck until the next election.
+            allow_log_reversion: Some(true),
             election_timeout_min: self.election_min_ms,
             election_timeout_max: self.election_max_ms,
             quorum_loss_probe_interval: Some(self.quorum_loss_probe_ms),

@@ -141,10 +141,7 @@ async fn a_snapshot_that_was_overtaken_while_it_was_built_is_thrown_away() {
     let sent = sent.expect("there is one");
     let (mut log, mut machine) = open_with(disk.engine(), disk.snapshots(), Blocking::Inline);
     let mut entry = blanks(1).next().expect("one entry");
-    entry.payload = EntryPayload::Normal(Command {
-        stamp_ms: 0,
-        bytes: "desk=x".into(),
-    });
+    entry.payload = EntryPayload::Normal(Command::new(0, 6, "desk=x".into()));
     log.blocking_append([entry.clone()])
         .await
         .expect("it is appended");

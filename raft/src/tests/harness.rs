@@ -2,6 +2,7 @@
 //! replicated application.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -19,21 +20,34 @@ use crate::types::{NodeId, StorageId};
 use crate::wire::ClusterKey;
 
 /// A register a key: `key=value` writes and answers `old>new@index`. The same command again answers as the first time,
-/// which is what an application must do.
-#[derive(Clone, Copy)]
+/// which is what an application must do. `format` holds the active format, blanks do nothing, and `defect=N` is decided otherwise on node N.
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct Register {
-    format: u32,
+    newest_format: u32,
+    node: NodeId,
 }
 
-/// The register of today's build.
-pub(crate) const REGISTER: Register = Register { format: 7 };
+/// The register of a build with the first format only.
+pub(crate) const REGISTER: Register = Register {
+    newest_format: 6,
+    node: 0,
+};
+/// That of the next build.
+pub(crate) const NEW: Register = Register {
+    newest_format: 7,
+    node: 0,
+};
 
 impl App for Register {
-    fn format(&self) -> u32 {
-        self.format
+    fn formats(&self) -> RangeInclusive<u32> {
+        6..=self.newest_format
     }
 
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {
+        transaction.put(b"key/format", stamp.format.to_string().into_bytes());
+        if command.starts_with(b" ") || command == format!("defect={}", self.node).as_bytes() {
+            return Vec::new();
+        }
         let answered = [b"answer/", blake3::hash(command).as_bytes().as_slice()].concat();
         if let Some(answer) = transaction.get(&answered) {
             return answer;
@@ -54,19 +68,26 @@ impl App for Register {
     }
 }
 
-/// A wall clock that can be set.
+/// The wall clocks of all nodes, which stand still until they are set.
 #[derive(Default)]
-pub(crate) struct TestClock(AtomicU64);
+pub(crate) struct TestClock {
+    now_ms: AtomicU64,
+    offsets_ms: Mutex<BTreeMap<NodeId, i64>>,
+}
 
 impl TestClock {
     pub(crate) fn set(&self, now_ms: u64) {
-        self.0.store(now_ms, Ordering::SeqCst);
+        self.now_ms.store(now_ms, Ordering::SeqCst);
     }
 }
 
-impl Clock for TestClock {
+struct NodeClock(Arc<TestClock>, NodeId);
+
+impl Clock for NodeClock {
     fn now_ms(&self) -> u64 {
-        self.0.load(Ordering::SeqCst)
+        let offset_ms = self.0.offsets_ms.lock().get(&self.1).copied();
+        let now_ms = self.0.now_ms.load(Ordering::SeqCst);
+        now_ms.saturating_add_signed(offset_ms.unwrap_or(0))
     }
 }
 
@@ -81,6 +102,8 @@ pub(crate) struct Wires {
     pub(crate) frames: AtomicU64,
     /// How much longer large frames take.
     pub(crate) large_frames_ms: AtomicU64,
+    /// How much longer every frame takes, each way.
+    pub(crate) distance_ms: AtomicU64,
 }
 
 /// One node's end of the network.
@@ -107,7 +130,8 @@ impl Transport for End {
                 } else {
                     self.wires.large_frames_ms.load(Ordering::SeqCst)
                 };
-                tokio::time::sleep(Duration::from_millis(2 + larger_ms)).await;
+                let way_ms = 2 + self.wires.distance_ms.load(Ordering::SeqCst);
+                tokio::time::sleep(Duration::from_millis(way_ms + larger_ms)).await;
                 if self
                     .wires
                     .cut
@@ -120,7 +144,7 @@ impl Transport for End {
                 let receiver =
                     receiver.ok_or_else(|| TransportError::Unreachable(address.to_owned()))?;
                 let answer = receiver.receive(frame).await.ok_or_else(lost)?;
-                tokio::time::sleep(Duration::from_millis(2)).await;
+                tokio::time::sleep(Duration::from_millis(way_ms)).await;
                 Ok(answer)
             };
             tokio::time::timeout(timeout, travel)
@@ -146,7 +170,10 @@ pub(crate) struct Cluster {
     pub(crate) blocking: Blocking,
     /// What lies over the disks of nodes that are started.
     pub(crate) layer: Option<Layer>,
-    app: Register,
+    /// The build that nodes are started with.
+    pub(crate) app: Register,
+    /// The configuration that nodes are started with. One that it does not name is at its [`place`].
+    pub(crate) configured: BTreeMap<NodeId, Address>,
 }
 
 pub(crate) fn address(id: NodeId) -> String {
@@ -183,12 +210,26 @@ impl Cluster {
             blocking: Blocking::Inline,
             layer: None,
             app: REGISTER,
+            configured: BTreeMap::new(),
         }
     }
 
-    /// From now on nodes are started with a build to come.
-    pub(crate) fn upgrade(&mut self) {
-        self.app.format += 1;
+    /// Restarts node `id` with this build, and waits for a leader.
+    pub(crate) async fn restart_with(&mut self, id: NodeId, build: Register) {
+        self.kill(id).await;
+        self.app = build;
+        self.start(id).await;
+        self.leader().await;
+    }
+
+    /// Puts an earlier copy in the place of a stopped node's disk.
+    pub(crate) fn put_back(&mut self, id: NodeId, copy: MemoryDisk) {
+        self.disks.get_mut(&id).expect("it has one").0 = copy;
+    }
+
+    /// Sets the clock of node `id` that far from the right time.
+    pub(crate) fn offset_clock(&self, id: NodeId, offset_ms: i64) {
+        self.clock.offsets_ms.lock().insert(id, offset_ms);
     }
 
     /// A cluster of nodes 1 to `size`, bootstrapped, with a leader.
@@ -251,15 +292,20 @@ impl Cluster {
                 from: id,
             }),
             key: ClusterKey::from_secret(self.secret),
-            clock: Arc::clone(&self.clock) as Arc<dyn Clock>,
-            app: Arc::new(self.app),
+            configured: self.configured.clone(),
+            clock: Arc::new(NodeClock(Arc::clone(&self.clock), id)),
+            app: Arc::new(Register {
+                node: id,
+                ..self.app
+            }),
             tuning: self.tuning.clone(),
         };
         let node = Node::start(parts).await?;
-        self.wires
-            .receivers
-            .lock()
-            .insert(address(id), node.receiver());
+        let address = self
+            .configured
+            .get(&id)
+            .map_or_else(|| address(id), |own| own.peer.clone());
+        self.wires.receivers.lock().insert(address, node.receiver());
         self.nodes.insert(id, node);
         Ok(())
     }

@@ -4,6 +4,8 @@ mod cluster;
 mod conformance;
 mod failures;
 mod harness;
+mod health;
 mod refound;
 mod snapshots;
+mod upgrade;
 mod write_behind;

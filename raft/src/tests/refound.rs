@@ -6,7 +6,7 @@ use std::sync::Arc;
 use mesto_storage::snapshot::SnapshotRestore;
 use mesto_storage::{Log, LogOptions, MemoryDisk, SnapshotReader, State, StateOptions};
 
-use super::harness::{Cluster, REGISTER, place, snapshots_every};
+use super::harness::{Cluster, NEW, REGISTER, place, snapshots_every};
 use crate::app::App;
 use crate::backup::BackupInfo;
 use crate::blocking::Blocking;
@@ -43,6 +43,17 @@ async fn found(origin: Origin, ids: &[NodeId]) -> Result<(Refounded, Disks), Ref
 }
 
 async fn found_on(origin: Origin, disks: &Disks) -> Result<Refounded, RefoundError> {
+    refound(
+        origin,
+        homes(disks),
+        Arc::new(REGISTER),
+        Blocking::Inline,
+        None,
+    )
+    .await
+}
+
+fn homes(disks: &Disks) -> Vec<Home> {
     let home = |(id, (disk, storage_id)): (&NodeId, &(MemoryDisk, StorageId))| Home {
         id: *id,
         address: place(*id),
@@ -50,8 +61,7 @@ async fn found_on(origin: Origin, disks: &Disks) -> Result<Refounded, RefoundErr
         engine: disk.engine(),
         snapshots: disk.snapshots(),
     };
-    let homes = disks.iter().map(home).collect();
-    refound(origin, homes, Arc::new(REGISTER), Blocking::Inline).await
+    disks.iter().map(home).collect()
 }
 
 /// Starts what was founded.
@@ -78,8 +88,11 @@ async fn a_backup_becomes_a_new_cluster_with_the_same_state() {
     let (info, pairs) = BackupInfo::check(reader(&bytes).as_ref()).expect("it is sound");
     assert_eq!((info.index, &info.digest), (index, &digest));
     assert_eq!(info.cluster, cluster.nodes[&1].status().cluster);
-    assert_eq!(info.format, REGISTER.format());
-    assert_eq!(pairs, 202, "a value and an answer for each command");
+    assert_eq!(info.format, 6);
+    assert_eq!(
+        pairs, 203,
+        "a value and an answer for each command, and the format"
+    );
 
     let origin = Origin::Backup(reader(&bytes));
     let (founded, disks) = found(origin, &[1, 2, 3]).await.expect("a new cluster");
@@ -153,14 +166,13 @@ async fn the_last_disk_of_a_cluster_gives_all_that_is_in_its_log() {
     for id in [1, 3, 2] {
         cluster.kill(id).await;
     }
-    let format = REGISTER.format() + 1;
-    let refused = Remains::open(cluster.disks[&2].0.engine(), format).err();
+    let refused = Remains::open(cluster.disks[&2].0.engine(), &(7..=8)).err();
     assert!(
-        matches!(&refused, Some(RefoundError::Unfit(why)) if why.contains("format 7")),
+        matches!(&refused, Some(RefoundError::Unfit(why)) if why.contains("has format 6")),
         "another build's: {refused:?}"
     );
     let remains =
-        Remains::open(cluster.disks[&2].0.engine(), REGISTER.format()).expect("it is whole");
+        Remains::open(cluster.disks[&2].0.engine(), &REGISTER.formats()).expect("it is whole");
     let info = remains.info().expect("its log reads");
     assert_eq!(info.node, Some(2));
     assert_eq!(info.cluster, old);
@@ -211,7 +223,7 @@ async fn remains_are_left_as_they_were() {
     }
     for id in 1..=3 {
         let remains =
-            Remains::open(cluster.disks[&id].0.engine(), REGISTER.format()).expect("it is whole");
+            Remains::open(cluster.disks[&id].0.engine(), &REGISTER.formats()).expect("it is whole");
         let (founded, _) = found(Origin::Remains(remains), &[9])
             .await
             .expect("a new cluster");
@@ -250,7 +262,7 @@ async fn a_disk_whose_state_is_ahead_of_its_log_is_as_good() {
     drop((restore, state, log));
     engine.flush().expect("it is flushed");
 
-    let remains = Remains::open(engine, REGISTER.format()).expect("it is whole");
+    let remains = Remains::open(engine, &REGISTER.formats()).expect("it is whole");
     let info = remains.info().expect("its log reads");
     assert_eq!((info.applied, info.last.1), (index, index));
     let origin = Origin::Remains(remains);
@@ -282,11 +294,47 @@ async fn damage_is_refused_and_so_is_a_store_that_is_not_empty() {
     let (_, disks) = found(Origin::Backup(reader(&bytes)), &[1, 2])
         .await
         .expect("the whole one does");
-    let nothing = Remains::open(MemoryDisk::new().engine(), REGISTER.format()).err();
+    let nothing = Remains::open(MemoryDisk::new().engine(), &REGISTER.formats()).err();
     assert!(nothing.is_some(), "an empty disk is no cluster's");
     let refused = found_on(Origin::Backup(reader(&bytes)), &disks).await;
     assert!(
         matches!(&refused, Err(RefoundError::Unfit(why)) if why.contains("not empty")),
         "{refused:?}"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_cluster_keeps_the_format_and_may_have_its_time_set_back() {
+    for (build, format) in [(REGISTER, 6), (NEW, 7)] {
+        seed_this_thread(33);
+        let mut old = Cluster::empty(Tuning::default());
+        old.app = build;
+        old.clock.set(900_000);
+        let founders = BTreeMap::from([(1, place(1))]);
+        old.start(1)
+            .await
+            .initialize(founders)
+            .await
+            .expect("a first bootstrap");
+        old.propose(1, "desk=taken").await;
+        let origin = Origin::Backup(reader(&backup(&old, 1).await));
+        let disks = Disks::from([(1, (MemoryDisk::new(), StorageId(1)))]);
+        let founded = refound(
+            origin,
+            homes(&disks),
+            Arc::new(NEW),
+            Blocking::Inline,
+            Some(1_000),
+        );
+        assert_eq!(founded.await.expect("it is restored").old_time_ms, 900_000);
+
+        let mut new = Cluster::empty(Tuning::default());
+        new.app = NEW;
+        new.clock.set(2_000);
+        start(&mut new, disks).await;
+        new.propose(1, "other=taken").await;
+        assert_eq!(new.nodes[&1].state().applied().now_ms, 2_000);
+        assert_eq!(new.value(1, "format"), Some(format.to_string()));
+        assert_eq!(new.value(1, "desk").as_deref(), Some("=taken"));
+    }
 }

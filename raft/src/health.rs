@@ -1,0 +1,98 @@
+//! The problems that a node can find in itself and its cluster, and what each does to its service.
+
+pub(crate) mod clocks;
+pub(crate) mod divergence;
+
+/// Something that a node knows to be wrong.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// Which kind it is.
+    pub kind: ProblemKind,
+    /// What follows from it.
+    pub severity: Severity,
+    /// The cause and the remedy, for an operator.
+    pub message: String,
+}
+
+/// The kinds of problems.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProblemKind {
+    /// The states of this node and of another differ at one index.
+    Diverged,
+    /// Another cluster answers at an address of the configuration.
+    OtherCluster,
+    /// This node's clock is far from the majority's.
+    ClockSkew,
+    /// The cluster's time is ahead of the clocks.
+    TimeAhead,
+    /// This node's addresses are not those that the membership has.
+    AddressChanged,
+    /// The leader has entries that no majority stores.
+    WritesStalled,
+    /// This node is not in step with a majority.
+    NoMajority,
+}
+
+impl ProblemKind {
+    /// All kinds, each with its name in logs and metrics.
+    pub const ALL: [(Self, &'static str); 7] = [
+        (Self::Diverged, "diverged"),
+        (Self::OtherCluster, "other_cluster"),
+        (Self::ClockSkew, "clock_skew"),
+        (Self::TimeAhead, "time_ahead"),
+        (Self::AddressChanged, "address_changed"),
+        (Self::WritesStalled, "writes_stalled"),
+        (Self::NoMajority, "no_majority"),
+    ];
+
+    /// Its name in logs and metrics.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        Self::ALL[self as usize].1
+    }
+}
+
+/// What a problem does to a node's service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Severity {
+    /// The node serves whenever it reaches a leader.
+    Warning,
+    /// The node is not ready, but what it answers is right.
+    NotReady,
+    /// The node's answers could be wrong, so it must refuse requests.
+    Refusing,
+}
+
+/// A length of time in the largest unit of which it has at least two.
+#[must_use]
+pub fn describe_ms(ms: u64) -> String {
+    let units = [
+        (86_400_000, "days"),
+        (3_600_000, "hours"),
+        (60_000, "minutes"),
+        (1_000, "seconds"),
+    ];
+    let (unit_ms, name) = units
+        .into_iter()
+        .find(|(unit_ms, _)| ms >= 2 * unit_ms)
+        .unwrap_or((1, "ms"));
+    format!("{} {name}", ms.saturating_add(unit_ms / 2) / unit_ms)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_kind_has_its_own_name() {
+        for (kind, name) in ProblemKind::ALL {
+            assert_eq!(kind.name(), name);
+        }
+    }
+
+    #[test]
+    fn lengths_of_time_are_rounded() {
+        let described = [1_500, 59_998, 86_399_999, 31_535_999_990].map(describe_ms);
+        assert_eq!(described, ["1500 ms", "60 seconds", "24 hours", "365 days"]);
+    }
+}

@@ -1,0 +1,227 @@
+//! The clock guard: compares this node's wall clock with those of the voters.
+//!
+//! The cluster's time never runs backwards, so one stamp from a clock that is ahead would move it for good. Nodes therefore
+//! report their clocks to each other, and take the median as the right time. A reading is carried forward on the monotonic
+//! clock, so a jump of this node's wall clock shows at once, without asking anybody.
+//!
+//! An even number of clocks has two medians; with one node of three down, that is all there is. The better one is the clock
+//! that a majority has confirmed since it last jumped, then one that is not behind the cluster's time, then the earlier one,
+//! because a time that is behind can still be corrected.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::health::describe_ms;
+use crate::types::NodeId;
+
+/// How long a reading of another node's clock counts.
+const READING_LIFE: Duration = Duration::from_secs(5);
+
+/// What a wall clock showed.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Reading {
+    pub(crate) clock_ms: u64,
+    /// Whether a majority has confirmed the clock since it last jumped.
+    pub(crate) confirmed: bool,
+}
+
+/// How this node's clock compares with the voters'.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Comparison {
+    /// The time to stamp entries with: this node's own, or the median if its own is skewed.
+    pub(crate) now_ms: u64,
+    /// How far this node's clock is ahead of the median; negative if it is behind.
+    pub(crate) skew_ms: i64,
+    /// Whether that is more than allowed.
+    pub(crate) is_skewed: bool,
+}
+
+pub(crate) struct Clocks {
+    node: NodeId,
+    max_skew_ms: u64,
+    own: (Instant, Reading),
+    /// Whether it has jumped since [`Clocks::take_jump`].
+    has_jumped: bool,
+    /// `None` for a node whose build does not report its clock.
+    others: BTreeMap<NodeId, (Instant, Option<Reading>)>,
+}
+
+impl Clocks {
+    pub(crate) fn new(node: NodeId, max_skew_ms: u64, clock_ms: u64) -> Self {
+        let reading = Reading {
+            clock_ms,
+            confirmed: false,
+        };
+        Self {
+            node,
+            max_skew_ms,
+            own: (Instant::now(), reading),
+            has_jumped: false,
+            others: BTreeMap::new(),
+        }
+    }
+
+    /// Records what another node's clock showed at that moment.
+    pub(crate) fn record(&mut self, node: NodeId, at: Instant, reading: Option<Reading>) {
+        self.others.insert(node, (at, reading));
+    }
+
+    /// Records what this node's clock shows now, and notices a jump.
+    pub(crate) fn read_own(&mut self, clock_ms: u64) -> Reading {
+        let before = carried_forward(self.own);
+        let jump_ms = clock_ms.abs_diff(before.clock_ms);
+        let has_jumped = jump_ms > self.max_skew_ms;
+        if has_jumped {
+            self.has_jumped = true;
+            let direction = if clock_ms > before.clock_ms {
+                "forward"
+            } else {
+                "back"
+            };
+            let length = describe_ms(jump_ms);
+            tracing::warn!("the clock of this node has jumped {direction} by {length}");
+        }
+        let reading = Reading {
+            clock_ms,
+            confirmed: before.confirmed && !has_jumped,
+        };
+        self.own = (Instant::now(), reading);
+        reading
+    }
+
+    /// Whether this node's clock has jumped since this was last asked.
+    pub(crate) fn take_jump(&mut self, clock_ms: u64) -> bool {
+        self.read_own(clock_ms);
+        std::mem::take(&mut self.has_jumped)
+    }
+
+    /// Compares this node's clock with the voters'. `None` while too few of them have answered.
+    pub(crate) fn compare(
+        &mut self,
+        clock_ms: u64,
+        voters: &[NodeId],
+        cluster_ms: u64,
+    ) -> Option<Comparison> {
+        let own = self.read_own(clock_ms);
+        let answers = voters.iter().filter_map(|voter| {
+            if *voter == self.node {
+                return Some(Some(own));
+            }
+            let (at, reading) = *self.others.get(voter)?;
+            let reading = reading.map(|reading| carried_forward((at, reading)));
+            (at.elapsed() <= READING_LIFE).then_some(reading)
+        });
+        let answers: Vec<Option<Reading>> = answers.collect();
+        let is_majority = |count: usize| count * 2 > voters.len();
+        if !is_majority(answers.len()) {
+            return None;
+        }
+        let mut readings: Vec<Reading> = answers.into_iter().flatten().collect();
+        let median_ms = self.median(&mut readings, cluster_ms).unwrap_or(clock_ms);
+        let is_near = |other_ms: u64| clock_ms.abs_diff(other_ms) <= self.max_skew_ms;
+        let is_skewed = !is_near(median_ms);
+        let agreeing = readings.iter().filter(|other| is_near(other.clock_ms));
+        self.own.1.confirmed = !is_skewed && (own.confirmed || is_majority(agreeing.count()));
+        Some(Comparison {
+            now_ms: if is_skewed { median_ms } else { clock_ms },
+            skew_ms: clock_ms.wrapping_sub(median_ms).cast_signed(),
+            is_skewed,
+        })
+    }
+
+    fn median(&self, readings: &mut [Reading], cluster_ms: u64) -> Option<u64> {
+        readings.sort_by_key(|reading| reading.clock_ms);
+        let earlier = readings[readings.len().checked_sub(1)? / 2];
+        let later = readings[readings.len() / 2];
+        let rank = |reading: Reading| {
+            let is_possible = reading.clock_ms.saturating_add(self.max_skew_ms) >= cluster_ms;
+            (reading.confirmed, is_possible)
+        };
+        let better = if rank(later) > rank(earlier) {
+            later
+        } else {
+            earlier
+        };
+        Some(better.clock_ms)
+    }
+}
+
+/// What a clock shows now, if it has not jumped since the reading.
+fn carried_forward((at, reading): (Instant, Reading)) -> Reading {
+    let elapsed_ms = u64::try_from(at.elapsed().as_millis()).unwrap_or(u64::MAX);
+    Reading {
+        clock_ms: reading.clock_ms.saturating_add(elapsed_ms),
+        ..reading
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOW: u64 = 1_800_000_000_000;
+    const MINUTE: u64 = 60_000;
+
+    /// The time that node 1 of three stamps with.
+    fn stamp(own_ms: u64, others: &[Option<(u64, bool)>], cluster_ms: u64) -> Option<u64> {
+        let mut clocks = Clocks::new(1, 5_000, own_ms);
+        for (node, other) in (2..).zip(others) {
+            let reading = other.map(|(clock_ms, confirmed)| Reading {
+                clock_ms,
+                confirmed,
+            });
+            clocks.record(node, Instant::now(), reading);
+        }
+        let comparison = clocks.compare(own_ms, &[1, 2, 3], cluster_ms);
+        comparison.map(|comparison| comparison.now_ms)
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_median_counts_unless_the_own_clock_is_near_it() {
+        let right = Some((NOW, false));
+        assert_eq!(stamp(NOW + 5_000, &[right, right], 0), Some(NOW + 5_000));
+        assert_eq!(stamp(NOW + 5_001, &[right, right], 0), Some(NOW));
+        assert_eq!(stamp(NOW - MINUTE, &[right, right], 0), Some(NOW));
+        let ahead = Some((NOW + MINUTE, false));
+        assert_eq!(stamp(NOW - MINUTE, &[right, ahead], 0), Some(NOW));
+        assert_eq!(stamp(NOW, &[], 0), None, "nobody was heard");
+        assert_eq!(
+            stamp(NOW, &[None], 0),
+            Some(NOW),
+            "an old build tells no time"
+        );
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn of_two_clocks_the_confirmed_then_the_possible_then_the_earlier_counts() {
+        let behind = NOW - MINUTE;
+        assert_eq!(stamp(behind, &[Some((NOW, true))], 0), Some(NOW));
+        assert_eq!(stamp(behind, &[Some((NOW, false))], NOW), Some(NOW));
+        assert_eq!(stamp(behind, &[Some((NOW, false))], 0), Some(behind));
+        assert_eq!(stamp(NOW + MINUTE, &[Some((NOW, false))], NOW), Some(NOW));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_jump_ends_the_confirmation_and_readings_expire() {
+        let mut clocks = Clocks::new(1, 5_000, NOW);
+        let reading = Reading {
+            clock_ms: NOW,
+            confirmed: true,
+        };
+        clocks.record(2, Instant::now(), Some(reading));
+        clocks.compare(NOW, &[1, 2, 3], 0);
+        tokio::time::advance(Duration::from_secs(1)).await;
+        assert!(clocks.read_own(NOW + 1_000).confirmed);
+        let jumped = clocks.compare(NOW + 1_000 - MINUTE, &[1, 2, 3], 0);
+        let expected = Comparison {
+            now_ms: NOW + 1_000,
+            skew_ms: -60_000,
+            is_skewed: true,
+        };
+        assert_eq!(jumped, Some(expected));
+        tokio::time::advance(READING_LIFE).await;
+        assert_eq!(clocks.compare(NOW, &[1, 2, 3], 0), None);
+    }
+}

@@ -1,0 +1,187 @@
+//! Who a node is, as its disk records it: its id, its cluster, and its format.
+//!
+//! The format of a disk only rises, and it spreads as a Raft term does. Every frame names its sender's format, and a receiver
+//! writes a higher one to its own disk before it handles the frame, or refuses the frame if its build cannot run that
+//! format. So no entry or snapshot reaches a build that cannot read it, and no build starts on a disk that may hold one.
+
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use mesto_storage::Log;
+use parking_lot::RwLock;
+use thiserror::Error;
+
+use crate::log_store::{MetaError, get_meta, put_meta};
+use crate::types::{NodeId, StorageId};
+use crate::wire::{ClusterId, Party};
+
+const CLUSTER_META: &str = "cluster";
+const FOUNDED_META: &str = "founded";
+const NODE_META: &str = "node";
+const FORMAT_META: &str = "format";
+/// The format of disks on which none is written down.
+const UNNUMBERED_FORMAT: u32 = 1;
+
+/// The cluster that a node belongs to, once it does.
+pub(crate) type OwnCluster = Arc<RwLock<Option<ClusterId>>>;
+
+/// Who this node is: its id, the incarnation of its disk, and the cluster that it belongs to, once it does.
+pub(crate) struct Identity {
+    pub(crate) node: NodeId,
+    pub(crate) storage: StorageId,
+    /// The formats that this build can run.
+    pub(crate) formats: RangeInclusive<u32>,
+    format: AtomicU32,
+    cluster: OwnCluster,
+    writing: tokio::sync::Mutex<()>,
+    log: Log,
+}
+
+/// Why a node may not run on this disk under this id.
+#[derive(Debug, Error)]
+pub(crate) enum IdentityError {
+    #[error("this disk belongs to node {stored}, not to node {given}")]
+    OtherNode { stored: NodeId, given: NodeId },
+    #[error("this disk belongs to another cluster")]
+    OtherCluster,
+    #[error(
+        "this disk has format {stored}, and this build runs {}: start it with a build that runs format {stored}",
+        describe_formats(.ours)
+    )]
+    OtherFormat {
+        stored: u32,
+        ours: RangeInclusive<u32>,
+    },
+    #[error(transparent)]
+    Meta(#[from] MetaError),
+}
+
+/// The formats of a build in words, such as "formats 6 to 7".
+#[must_use]
+pub fn describe_formats(formats: &RangeInclusive<u32>) -> String {
+    match (formats.start(), formats.end()) {
+        (lowest, highest) if lowest == highest => format!("format {lowest} only"),
+        (lowest, highest) => format!("formats {lowest} to {highest}"),
+    }
+}
+
+impl Identity {
+    /// Reads who this disk belongs to. A fresh disk is claimed for `node` in the lowest format, so that it can join any cluster.
+    pub(crate) async fn open(
+        log: Log,
+        node: NodeId,
+        storage: StorageId,
+        formats: RangeInclusive<u32>,
+    ) -> Result<Self, IdentityError> {
+        // Before anything is written: what another build finds here must be what it left.
+        let format = stored_format(&log, &formats)?;
+        let (owner, cluster) = stored(&log)?;
+        match owner {
+            Some(stored) if stored != node => {
+                return Err(IdentityError::OtherNode {
+                    stored,
+                    given: node,
+                });
+            }
+            Some(_) => {}
+            None => {
+                // The format first: a disk that belongs to somebody has one.
+                put_meta(&log, FORMAT_META, &format).await?;
+                put_meta(&log, NODE_META, &node).await?;
+            }
+        }
+        Ok(Self {
+            node,
+            storage,
+            formats,
+            format: AtomicU32::new(format),
+            cluster: Arc::new(RwLock::new(cluster)),
+            writing: tokio::sync::Mutex::default(),
+            log,
+        })
+    }
+
+    /// The format of this disk.
+    pub(crate) fn format(&self) -> u32 {
+        self.format.load(Ordering::Acquire)
+    }
+
+    /// Raises the format of this disk for good, unless it is that high already. It is durable when this returns.
+    pub(crate) async fn raise_format(&self, format: u32) -> Result<(), MetaError> {
+        if format <= self.format() {
+            return Ok(());
+        }
+        let _one_at_a_time = self.writing.lock().await;
+        if format > self.format() {
+            put_meta(&self.log, FORMAT_META, &format).await?;
+            self.format.store(format, Ordering::Release);
+            tracing::info!(format, "the format of this node was raised");
+        }
+        Ok(())
+    }
+
+    /// This node as the sender of a frame.
+    pub(crate) fn party(&self) -> Party {
+        Party {
+            node: self.node,
+            storage: self.storage,
+            format: self.format(),
+        }
+    }
+
+    pub(crate) fn cluster(&self) -> Option<ClusterId> {
+        *self.cluster.read()
+    }
+
+    /// The same, for whoever looks at it again and again.
+    pub(crate) fn own_cluster(&self) -> OwnCluster {
+        Arc::clone(&self.cluster)
+    }
+
+    /// Makes this disk a part of `cluster`, for good; refuses where it is a part of another one.
+    pub(crate) async fn join(&self, cluster: ClusterId) -> Result<(), IdentityError> {
+        let _one_at_a_time = self.writing.lock().await;
+        match self.cluster() {
+            Some(ours) if ours == cluster => Ok(()),
+            Some(_) => Err(IdentityError::OtherCluster),
+            None => {
+                put_meta(&self.log, CLUSTER_META, &cluster).await?;
+                *self.cluster.write() = Some(cluster);
+                Ok(())
+            }
+        }
+    }
+
+    /// The cluster whose bootstrap was begun here.
+    pub(crate) fn founded(&self) -> Result<Option<ClusterId>, MetaError> {
+        get_meta(&self.log, FOUNDED_META)
+    }
+
+    /// Begins the bootstrap of `cluster`, or goes on with one that was begun, and gives its id. That it began here is
+    /// stored first: a disk that another node admitted must never be taken for one that may bootstrap.
+    pub(crate) async fn found(&self, cluster: ClusterId) -> Result<ClusterId, IdentityError> {
+        let cluster = self.founded()?.unwrap_or(cluster);
+        put_meta(&self.log, FOUNDED_META, &cluster).await?;
+        self.join(cluster).await?;
+        Ok(cluster)
+    }
+}
+
+/// The format of a disk, which must be one of `ours`. A fresh disk has the lowest.
+pub(crate) fn stored_format(log: &Log, ours: &RangeInclusive<u32>) -> Result<u32, IdentityError> {
+    if get_meta::<NodeId>(log, NODE_META)?.is_none() {
+        return Ok(*ours.start());
+    }
+    let stored = get_meta::<u32>(log, FORMAT_META)?.unwrap_or(UNNUMBERED_FORMAT);
+    if ours.contains(&stored) {
+        return Ok(stored);
+    }
+    let ours = ours.clone();
+    Err(IdentityError::OtherFormat { stored, ours })
+}
+
+/// Whose disk it is, by what is stored there: the node and its cluster.
+pub(crate) fn stored(log: &Log) -> Result<(Option<NodeId>, Option<ClusterId>), MetaError> {
+    Ok((get_meta(log, NODE_META)?, get_meta(log, CLUSTER_META)?))
+}

@@ -1,0 +1,131 @@
+//! Compares this node's state and log with what other members show of theirs; see [`crate::health::divergence`].
+
+use std::sync::atomic::Ordering;
+
+use openraft::async_runtime::watch::WatchReceiver;
+use openraft::raft::AppendEntriesRequest;
+use tokio::time::Instant;
+
+use super::Inner;
+use crate::messages::PeerStatus;
+use crate::report::Report;
+use crate::types::{LogId, NodeId, StoredLogId, Types, decode_entry};
+use crate::wire::{Kind, Refusal};
+
+/// How far this node had come at one moment.
+#[derive(Clone, Copy)]
+pub(super) struct Position {
+    applied: StoredLogId,
+    /// No lower than the term in which `applied` was committed, so every leader from this term on has that entry.
+    term: u64,
+}
+
+impl Inner {
+    pub(super) fn position(&self) -> Option<Position> {
+        let applied = self.progress.record.lock().log_id?;
+        // A follower's metrics show a term only after it has done what that term's leader asked for.
+        let shown = self
+            .raft
+            .server_metrics()
+            .borrow_watched()
+            .vote
+            .leader_id
+            .term;
+        let term = self.highest_term.load(Ordering::Relaxed).max(shown);
+        Some(Position { applied, term })
+    }
+
+    /// To be called before consensus sees a leader's request.
+    pub(crate) fn note_leader_term(&self, term: u64) {
+        self.highest_term.fetch_max(term, Ordering::Relaxed);
+    }
+
+    /// Refuses a member whose state differs everything but its questions about this node.
+    pub(crate) fn admit_call(&self, kind: Kind, from: NodeId) -> Result<(), Refusal> {
+        if kind == Kind::Identify {
+            return Ok(());
+        }
+        *self.monitor.reached_at.lock() = Instant::now();
+        if kind != Kind::Status && self.peers.divergence.index_of(from).is_some() {
+            return Err(Refusal::Diverged);
+        }
+        Ok(())
+    }
+
+    /// Compares a member's digests with this node's. `before` is where this node was when it asked.
+    pub(super) fn compare_status(
+        &self,
+        id: NodeId,
+        before: Option<Position>,
+        status: &PeerStatus,
+        report: Option<&Report>,
+    ) {
+        let divergence = &self.peers.divergence;
+        let told = report.and_then(|report| report.differs.get(&self.id()).copied());
+        divergence.record_status(id, status.applied, told);
+        let checkpoint = report.and_then(|report| report.checkpoint.as_ref());
+        let checkpoint = checkpoint.map(|(index, digest)| (*index, digest));
+        for (index, theirs) in checkpoint
+            .into_iter()
+            .chain([(status.applied, &status.digest)])
+        {
+            if let Some(ours) = self.progress.digests.lock().at(index) {
+                divergence.record_comparison(id, index, ours.to_string() == *theirs);
+            }
+        }
+        if let (Some(before), Some(report)) = (before, report)
+            && report.leads_in >= Some(before.term)
+            && report.last_index < before.applied.index
+        {
+            divergence.record_comparison(id, before.applied.index, false);
+        }
+    }
+
+    /// Whether an append fits what this node has applied. One that does not would replace committed entries.
+    pub(crate) fn append_fits(&self, from: NodeId, append: &AppendEntriesRequest<Types>) -> bool {
+        let term = append.vote.leader_id.term;
+        self.note_leader_term(term);
+        let Some(position) = self.position() else {
+            return true;
+        };
+        // Two logs that agree at one index agree before it, too.
+        let named = append.entries.iter().map(|entry| entry.log_id);
+        let mut named = append.prev_log_id.into_iter().chain(named);
+        let last = named.rfind(|id| id.index <= position.applied.index);
+        self.fits(from, last, position, term >= position.term)
+    }
+
+    /// Whether the end of a candidate's log fits what this node has applied.
+    pub(crate) fn candidate_fits(&self, from: NodeId, last: Option<LogId>) -> bool {
+        let position = self.position();
+        position.is_none_or(|position| self.fits(from, last, position, false))
+    }
+
+    fn fits(&self, from: NodeId, id: Option<LogId>, position: Position, is_leader: bool) -> bool {
+        let applied = position.applied;
+        let Some(id) = id
+            .map(StoredLogId::from)
+            .filter(|id| id.index <= applied.index)
+        else {
+            return true;
+        };
+        // Any node may have uncommitted entries of an earlier term, but a current leader may not.
+        let is_fork = id.term > applied.term
+            || (is_leader
+                && id.term < applied.term
+                && self.term_at(id.index).is_some_and(|term| term != id.term));
+        if is_fork {
+            self.peers
+                .divergence
+                .record_comparison(from, id.index, false);
+        }
+        !is_fork
+    }
+
+    fn term_at(&self, index: u64) -> Option<u64> {
+        let records = self.log.read(index, index + 1, usize::MAX).ok()?;
+        let record = records.first().filter(|record| record.index == index)?;
+        let entry = decode_entry(index, &record.bytes).ok()?;
+        Some(*entry.log_id.leader_id)
+    }
+}

@@ -1,0 +1,375 @@
+//! The health monitor: finds a node's problems, logs them, and keeps an unfit node from leading.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
+use std::time::Duration;
+
+use futures_util::future::BoxFuture;
+use parking_lot::{Mutex, RwLock};
+use tokio::sync::Notify;
+use tokio::time::Instant;
+
+use super::{Address, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT, Tuning};
+use crate::app::Clock;
+use crate::health::clocks::{Clocks, Comparison, Reading};
+use crate::health::{Problem, ProblemKind, Severity, describe_ms};
+use crate::types::NodeId;
+use crate::wire::ClusterId;
+
+/// How often the monitor checks.
+const CHECK_INTERVAL: Duration = Duration::from_millis(100);
+/// After so many checks without a commit, a leader with uncommitted entries is stalled. Checks are counted and not time, so that
+/// a process that was paused does not blame its followers.
+const STALLED_CHECKS: u32 = 20;
+/// How long a leader must be unfit before it hands over. When all clocks jump together, each seems skewed for a moment.
+const HANDOVER_DELAY: Duration = Duration::from_secs(1);
+/// From how far ahead the cluster's time makes a node not ready. Below that, most bookings can still be made.
+const DAY_MS: u64 = 86_400_000;
+
+/// What the monitor knows.
+pub(super) struct Monitor {
+    clock: Arc<dyn Clock>,
+    pub(super) clocks: Mutex<Clocks>,
+    max_skew_ms: u64,
+    skew_ms: AtomicI64,
+    /// Longer than any election that goes well.
+    patience: Duration,
+    /// The nodes of the configuration.
+    pub(super) configured: BTreeMap<NodeId, Address>,
+    /// Those of them that belong to another cluster.
+    pub(super) other_clusters: Mutex<BTreeMap<NodeId, ClusterId>>,
+    /// Whether this node leads and cannot commit.
+    pub(super) stalled: AtomicBool,
+    /// When a peer last reached this node.
+    pub(super) reached_at: Mutex<Instant>,
+    /// Has the members asked for their status now.
+    pub(super) poll_now: Notify,
+    /// The worst first.
+    problems: RwLock<Vec<Problem>>,
+}
+
+impl Monitor {
+    pub(super) fn new(
+        node: NodeId,
+        clock: Arc<dyn Clock>,
+        configured: BTreeMap<NodeId, Address>,
+        tuning: &Tuning,
+    ) -> Self {
+        let max_skew_ms = tuning.max_clock_skew_ms;
+        Self {
+            clocks: Mutex::new(Clocks::new(node, max_skew_ms, clock.now_ms())),
+            clock,
+            max_skew_ms,
+            skew_ms: AtomicI64::new(0),
+            patience: Duration::from_millis(4 * tuning.election_max_ms),
+            configured,
+            other_clusters: Mutex::default(),
+            stalled: AtomicBool::new(false),
+            reached_at: Mutex::new(Instant::now()),
+            poll_now: Notify::new(),
+            problems: RwLock::default(),
+        }
+    }
+
+    pub(super) fn read_clock(&self) -> Reading {
+        self.clocks.lock().read_own(self.clock.now_ms())
+    }
+
+    /// The worst problem, if it is at least that severe.
+    pub(super) fn problem(&self, severity: Severity) -> Option<Problem> {
+        let problems = self.problems.read();
+        problems
+            .first()
+            .filter(|worst| worst.severity >= severity)
+            .cloned()
+    }
+
+    /// Replaces the problems, and logs those that begin or end.
+    fn publish(&self, mut problems: Vec<Problem>) {
+        problems.sort_by_key(|problem| std::cmp::Reverse(problem.severity));
+        let before = std::mem::replace(&mut *self.problems.write(), problems.clone());
+        for new in &problems {
+            let is_known = |old: &Problem| (old.kind, old.severity) == (new.kind, new.severity);
+            let (problem, message) = (new.kind.name(), &new.message);
+            match new.severity {
+                _ if before.iter().any(is_known) => {}
+                Severity::Warning => tracing::warn!(problem, "{message}"),
+                Severity::NotReady | Severity::Refusing => tracing::error!(problem, "{message}"),
+            }
+        }
+        for old in before {
+            if problems.iter().all(|new| new.kind != old.kind) {
+                tracing::info!(problem = old.kind.name(), "the problem is over");
+            }
+        }
+    }
+}
+
+impl Node {
+    /// What this node knows to be wrong, the worst first.
+    pub fn problems(&self) -> Vec<Problem> {
+        self.inner.monitor.problems.read().clone()
+    }
+
+    /// The worst problem, if it is at least that severe. Cheap enough for every request.
+    pub fn problem(&self, severity: Severity) -> Option<Problem> {
+        let (inner, monitor) = (&self.inner, &self.inner.monitor);
+        // Until the next check, a request would be served by the wrong time.
+        let has_jumped = monitor.clocks.lock().take_jump(monitor.clock.now_ms());
+        if has_jumped {
+            inner.check(inner.compare_clocks());
+        }
+        monitor.problem(severity)
+    }
+
+    /// How far this node's clock is ahead of the voters' median, in milliseconds; negative if it is behind.
+    pub fn clock_skew_ms(&self) -> i64 {
+        self.inner.monitor.skew_ms.load(Ordering::Relaxed)
+    }
+
+    /// Whether this node is in step with a majority and has no problem that keeps it from serving.
+    pub fn is_ready(&self) -> bool {
+        let patience = self.inner.monitor.patience;
+        self.staleness().is_some_and(|age| age <= patience)
+            && self.problem(Severity::NotReady).is_none()
+    }
+
+    /// Asks the other nodes now, and brings [`Node::problems`] up to date. To be awaited before the first client is served.
+    pub fn check_health(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async {
+            let inner = &self.inner;
+            tokio::join!(inner.ask_members(), inner.look_for_other_clusters());
+            inner.check(inner.compare_clocks());
+        })
+    }
+}
+
+impl Inner {
+    fn compare_clocks(&self) -> Option<Comparison> {
+        let membership = self.membership();
+        let voters: Vec<NodeId> = membership.voter_ids().collect();
+        let cluster_ms = self.progress.now_ms.load(Ordering::Relaxed);
+        let monitor = &self.monitor;
+        let mut clocks = monitor.clocks.lock();
+        clocks.compare(monitor.clock.now_ms(), &voters, cluster_ms)
+    }
+
+    /// Compares the clocks, and waits a moment for a majority's if they are not known.
+    pub(super) async fn await_clocks(&self) -> Option<Comparison> {
+        let end = Instant::now() + SMALL_TIMEOUT;
+        loop {
+            let comparison = self.compare_clocks();
+            if comparison.is_some() || Instant::now() >= end {
+                return comparison;
+            }
+            self.monitor.poll_now.notify_one();
+            tokio::time::sleep(RETRY_PAUSE).await;
+        }
+    }
+
+    /// Finds and publishes the problems.
+    fn check(&self, clocks: Option<Comparison>) {
+        let skew_ms = clocks.map_or(0, |clocks| clocks.skew_ms);
+        self.monitor.skew_ms.store(skew_ms, Ordering::Relaxed);
+        let problems = [
+            self.diverged(),
+            self.other_cluster(),
+            clocks.and_then(|clocks| self.clock_skew(clocks)),
+            clocks.and_then(|clocks| self.time_ahead(clocks)),
+            self.address_changed(),
+            self.writes_stalled(),
+            self.no_majority(),
+        ];
+        self.monitor
+            .publish(problems.into_iter().flatten().collect());
+    }
+
+    /// Whether this node has been out of step with a majority for longer than an election takes.
+    fn is_out_of_step(&self) -> bool {
+        let since = self.fresh_at.lock().unwrap_or(*self.member_since.lock());
+        since.elapsed() > self.monitor.patience
+    }
+
+    fn diverged(&self) -> Option<Problem> {
+        let stored = self.membership();
+        let membership = stored.membership();
+        let differs = |(id, _): (&NodeId, _)| Some((*id, self.peers.divergence.index_of(*id)?));
+        let differing: BTreeMap<NodeId, u64> = membership.nodes().filter_map(differs).collect();
+        let index = differing.values().min()?;
+        let nodes = name_nodes(differing.keys());
+        let (agreeing, others): (Vec<_>, Vec<_>) = membership
+            .voter_ids()
+            .partition(|voter| !differing.contains_key(voter));
+        let (severity, verdict) = if agreeing.len() <= others.len() || self.is_out_of_step() {
+            let verdict = "no majority agrees with this node, so it does not serve. If the others serve, \
+                           keep its directory for an inquiry and replace it by a new node";
+            (Severity::Refusing, verdict)
+        } else {
+            (Severity::Warning, "this node serves on with the majority")
+        };
+        Some(Problem {
+            kind: ProblemKind::Diverged,
+            severity,
+            message: format!(
+                "the state of this node differs from that of {nodes} at index {index}: {verdict}"
+            ),
+        })
+    }
+
+    fn clock_skew(&self, clocks: Comparison) -> Option<Problem> {
+        let direction = if clocks.skew_ms > 0 {
+            "ahead of"
+        } else {
+            "behind"
+        };
+        clocks.is_skewed.then(|| Problem {
+            kind: ProblemKind::ClockSkew,
+            severity: Severity::Refusing,
+            message: format!(
+                "the clock of this node is {} {direction} the other nodes' (raft.max_clock_skew_ms is {}): set it right",
+                describe_ms(clocks.skew_ms.unsigned_abs()),
+                self.monitor.max_skew_ms
+            ),
+        })
+    }
+
+    fn time_ahead(&self, clocks: Comparison) -> Option<Problem> {
+        let cluster_ms = self.progress.now_ms.load(Ordering::Relaxed);
+        let ahead_ms = cluster_ms.saturating_sub(clocks.now_ms);
+        // The leader's clock and this one may each be off the median by the most that is allowed.
+        (ahead_ms > self.monitor.max_skew_ms.saturating_mul(2)).then(|| Problem {
+            kind: ProblemKind::TimeAhead,
+            severity: if ahead_ms >= DAY_MS { Severity::NotReady } else { Severity::Warning },
+            message: format!(
+                "the cluster's time is {} ahead of the clock, so earlier slots count as past: if the clock is right, \
+                 wait, or take a backup and run `mesto restore --reset-time`",
+                describe_ms(ahead_ms)
+            ),
+        })
+    }
+
+    fn address_changed(&self) -> Option<Problem> {
+        let id = self.id();
+        let (member, own) = (self.member(id)?, self.monitor.configured.get(&id)?);
+        (member.peer != own.peer || member.http != own.http).then(|| Problem {
+            kind: ProblemKind::AddressChanged,
+            severity: Severity::Warning,
+            message: format!(
+                "this node is configured with peer {} and http {}, but the cluster knows it at peer {} and http {}: \
+                 run `mesto cluster update-node --id {id} --peer {} --http {}`",
+                own.peer, own.http, member.peer, member.http, own.peer, own.http
+            ),
+        })
+    }
+
+    fn writes_stalled(&self) -> Option<Problem> {
+        let leader = self.leader()?;
+        let is_stalled = if leader == self.id() {
+            self.monitor.stalled.load(Ordering::Relaxed)
+        } else {
+            self.seen(leader).is_some_and(|seen| seen.stalled)
+        };
+        // Without a majority nothing else is to be expected, and that is the better explanation.
+        (is_stalled && !self.is_out_of_step()).then(|| Problem {
+            kind: ProblemKind::WritesStalled,
+            severity: Severity::NotReady,
+            message: format!(
+                "node {leader} leads, but no majority stores what it writes: the other nodes are down, catching up, or \
+                 have slow disks"
+            ),
+        })
+    }
+
+    fn no_majority(&self) -> Option<Problem> {
+        if self.peers.identity.cluster().is_none() || !self.is_out_of_step() {
+            return None;
+        }
+        let mut message = "this node reaches no majority, or is far behind it".to_owned();
+        for (id, error) in self.silent_members() {
+            message.push_str(&format!("; node {id}: {error}"));
+        }
+        Some(Problem {
+            kind: ProblemKind::NoMajority,
+            severity: Severity::Warning,
+            message,
+        })
+    }
+
+    /// Whether this node has moved to an address at which its peers do not call it. As a leader it would get no forwarded write.
+    fn is_unreachable(&self) -> bool {
+        let monitor = &self.monitor;
+        monitor.reached_at.lock().elapsed() > monitor.patience && self.address_changed().is_some()
+    }
+}
+
+/// "node 1", or "node 1 and node 2".
+pub(super) fn name_nodes<'a>(ids: impl IntoIterator<Item = &'a NodeId>) -> String {
+    let names: Vec<String> = ids.into_iter().map(|id| format!("node {id}")).collect();
+    names.join(" and ")
+}
+
+/// Runs the monitor until the node ends.
+pub(super) async fn run(inner: Arc<Inner>) {
+    warn_of_time_passed(&inner);
+    let mut stall = Stall::default();
+    let mut unfit_since = None;
+    loop {
+        if inner.peers.identity.cluster().is_none() {
+            *inner.member_since.lock() = Instant::now();
+        }
+        let is_stalled = stall.check(inner.uncommitted_after());
+        inner.monitor.stalled.store(is_stalled, Ordering::Relaxed);
+        let clocks = inner.compare_clocks();
+        inner.check(clocks);
+        let is_skewed = clocks.is_some_and(|clocks| clocks.is_skewed);
+        if clocks.is_none() || is_skewed {
+            inner.monitor.poll_now.notify_one();
+        }
+        let is_unfit = is_skewed || inner.is_unreachable();
+        unfit_since = is_unfit.then(|| unfit_since.unwrap_or_else(Instant::now));
+        let unfit_for = unfit_since.map(|since: Instant| since.elapsed());
+        // An unfit node may have the longest log, and then no other can be elected until it has led for a moment.
+        let is_needed = unfit_for > Some(inner.monitor.patience) && inner.is_out_of_step();
+        let may_stand = clocks.is_some() && (!is_unfit || is_needed);
+        inner.raft.runtime_config().elect(may_stand);
+        if is_skewed && unfit_for > Some(HANDOVER_DELAY) && inner.raft.is_leader() {
+            // If it fails, the next check tries again.
+            let _ = inner.hand_over(None).await;
+        }
+        tokio::time::sleep(CHECK_INTERVAL).await;
+    }
+}
+
+/// A cluster of one has no other clock to compare with, so it can only point out a long step.
+fn warn_of_time_passed(inner: &Inner) {
+    let cluster_ms = inner.progress.now_ms.load(Ordering::Relaxed);
+    let passed_ms = inner.monitor.clock.now_ms().saturating_sub(cluster_ms);
+    if inner.membership().voter_ids().count() == 1 && cluster_ms > 0 && passed_ms >= DAY_MS {
+        tracing::warn!(
+            "the clock is {} ahead of the last write, and no other node can confirm it: if the clock is wrong, stop this \
+             node, because the cluster's time never runs backwards",
+            describe_ms(passed_ms)
+        );
+    }
+}
+
+/// Counts the checks during which a leader's commit index stands still below the end of its log.
+#[derive(Default)]
+struct Stall {
+    commit: Option<u64>,
+    checks: u32,
+}
+
+impl Stall {
+    fn check(&mut self, commit: Option<u64>) -> bool {
+        let stands_still = commit.is_some() && commit == self.commit;
+        self.checks = if stands_still {
+            self.checks.saturating_add(1)
+        } else {
+            0
+        };
+        self.commit = commit;
+        self.checks >= STALLED_CHECKS
+    }
+}

@@ -1,0 +1,92 @@
+//! Transfers leadership to another voter.
+
+use openraft::async_runtime::watch::WatchReceiver;
+
+use super::errors::broken;
+use super::status::Seen;
+use super::{ControlError, HANDOVER_TIMEOUT, Inner};
+use crate::messages::ControlAnswer;
+use crate::types::NodeId;
+
+impl Inner {
+    /// Hands leadership over and waits until another node leads.
+    pub(super) async fn hand_over(&self, to: Option<NodeId>) -> ControlAnswer {
+        let us = self.id();
+        let target = match to {
+            Some(to) if to == us => return Ok(()),
+            Some(to) => self.check_successor(to).await?,
+            None => self.choose_successor().await?,
+        };
+        let mut metrics = self.raft.server_metrics();
+        let begun = self.raft.trigger().transfer_leader(target).await;
+        begun.map_err(|error| broken(&error))?;
+        let handed = async {
+            loop {
+                let leader = metrics.borrow_and_update().current_leader;
+                if leader.is_some_and(|leader| leader != us) || metrics.changed().await.is_err() {
+                    return leader;
+                }
+            }
+        };
+        match tokio::time::timeout(HANDOVER_TIMEOUT, handed).await {
+            Ok(Some(leader)) if to.is_some_and(|to| to != leader) => Err(ControlError::Refused(
+                format!("node {target} did not take over in time; node {leader} leads"),
+            )),
+            Ok(_) => Ok(()),
+            Err(_) => Err(ControlError::Unknown),
+        }
+    }
+
+    async fn check_successor(&self, id: NodeId) -> Result<NodeId, ControlError> {
+        let refuse = |why: &str| Err(ControlError::Refused(format!("node {id} {why}")));
+        let is_voter = self.membership().voter_ids().any(|voter| voter == id);
+        let Some(member) = self.member(id).filter(|_| is_voter) else {
+            return refuse("is not a voter");
+        };
+        match self.ask_member(id, &member).await {
+            Ok(seen) => match self.obstacle(id, &seen) {
+                Some(why) => refuse(&format!("cannot lead: {why}")),
+                None => Ok(id),
+            },
+            Err(error) => refuse(&format!("is down ({error})")),
+        }
+    }
+
+    async fn choose_successor(&self) -> Result<NodeId, ControlError> {
+        if let Some(id) = self.furthest_fit_voter() {
+            return Ok(id);
+        }
+        // One may have come back since the members were last asked.
+        self.ask_members().await;
+        let none = || ControlError::Refused("no other voter is up to take leadership".to_owned());
+        self.furthest_fit_voter().ok_or_else(none)
+    }
+
+    /// Why a member that answers cannot lead.
+    fn obstacle(&self, id: NodeId, seen: &Seen) -> Option<String> {
+        if seen.is_refusing {
+            return seen.problem.clone();
+        }
+        let cannot_vote = || "it has stopped, or its state differs from the leader's".to_owned();
+        (!self.acknowledges(id, seen)).then(cannot_vote)
+    }
+
+    fn furthest_fit_voter(&self) -> Option<NodeId> {
+        let is_fit = |id: &NodeId| {
+            *id != self.id()
+                && self
+                    .seen(*id)
+                    .is_some_and(|seen| self.obstacle(*id, &seen).is_none())
+        };
+        let voters: Vec<NodeId> = self.membership().voter_ids().filter(is_fit).collect();
+        let metrics = self.raft.metrics();
+        let metrics = metrics.borrow_watched();
+        let replication = metrics.replication.as_ref()?;
+        let heard = |id: &NodeId| *metrics.heartbeat.as_ref()?.get(id)?;
+        // Of two that are equally far, the one heard of last is the likelier to be up.
+        voters.into_iter().max_by_key(|id| {
+            let matched = replication.get(id).copied().flatten();
+            (matched.map(|log| log.index), heard(id))
+        })
+    }
+}
