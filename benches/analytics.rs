@@ -42,6 +42,7 @@ impl Year {
             draw: None,
         };
         let stamp = Stamp {
+            format: mesto::booking::format::NEWEST,
             index: self.index,
             now: Instant::from_ms(20_000 * DAY_MS),
         };

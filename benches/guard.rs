@@ -150,6 +150,7 @@ fn booking_on_disk() -> Work {
         let stamp = mesto_raft::Stamp {
             index,
             now_ms: Space::now().as_ms(),
+            format: mesto::booking::format::NEWEST,
         };
         let reply =
             decode_reply(&BookingApp.apply(&mut transaction, stamp, &bytes)).expect("a reply");

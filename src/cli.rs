@@ -16,10 +16,12 @@ mod output;
 mod restore;
 mod serve;
 mod status;
+mod upgrade;
 mod verify;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use anyhow::Context as _;
@@ -30,15 +32,22 @@ pub use client::{Answer, Client, ClientError, Method};
 pub use output::say;
 
 use crate::config::{Address, Config, OPERATOR_TOKEN_VARIABLE, Secret};
+use crate::replica::{COMMIT, FORMATS, VERSION};
 
 /// How long a client command tries, unless told otherwise.
 const DEFAULT_TIMEOUT_S: u64 = 15;
+
+/// What `--version` prints behind the name.
+static BUILD: LazyLock<String> = LazyLock::new(|| {
+    let [lowest, highest] = FORMATS;
+    format!("{VERSION} (commit {COMMIT}, formats {lowest} to {highest})")
+});
 
 /// The command line, parsed.
 #[derive(Debug, Parser)]
 #[command(
     name = "mesto",
-    version,
+    version = BUILD.as_str(),
     about = "Books desks in coworking spaces on a replicated cluster",
     long_about = "Books desks in coworking spaces on a replicated cluster: three or more equal nodes \
                   that agree on every booking, so that a desk is never booked twice, and that keep \

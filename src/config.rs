@@ -154,6 +154,8 @@ pub struct RaftSettings {
     pub election_max_ms: u64,
     /// How long a leader that has lost its majority is silent before it tries to reach the others again.
     pub quorum_loss_probe_ms: u64,
+    /// How far a node's clock may be from the voters' median before the node stops serving.
+    pub max_clock_skew_ms: u64,
     /// How long one append to a peer may take, before it is tried again.
     pub append_timeout_ms: u64,
     /// How long it may take to send a whole snapshot and have it installed.
@@ -365,6 +367,7 @@ impl Default for RaftSettings {
             election_min_ms: 200,
             election_max_ms: 400,
             quorum_loss_probe_ms: 800,
+            max_clock_skew_ms: 5_000,
             append_timeout_ms: 1_000,
             install_snapshot_timeout_ms: 300_000,
             max_append_entries: 300,

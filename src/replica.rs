@@ -21,7 +21,14 @@ use thiserror::Error;
 
 pub use local::{Fault, LocalReplica};
 
-use crate::booking::Store;
+use crate::booking::{Store, format};
+
+/// The release of this build.
+pub const VERSION: &str = env!("CARGO_PKG_VERSION");
+/// The commit that this build was made from.
+pub const COMMIT: &str = env!("MESTO_BUILT_FROM");
+/// The lowest and the highest format that this build can run.
+pub const FORMATS: [u32; 2] = [format::OLDEST, format::NEWEST];
 
 /// One node of the replicated state machine.
 pub trait Replica: Send + Sync + 'static {
@@ -60,6 +67,16 @@ pub trait Replica: Send + Sync + 'static {
     fn leads(&self) -> bool {
         self.cluster().state == "leader"
     }
+
+    /// The newest format of commands that may be proposed here.
+    fn format(&self) -> u32 {
+        self.cluster().format
+    }
+
+    /// The kind of problem for which this node must refuse clients, if it has one. Asked for every request.
+    fn refuses_clients(&self) -> Option<&'static str> {
+        None
+    }
 }
 
 /// What an operator does to a cluster. Implemented by the node beside [`Replica`].
@@ -83,6 +100,17 @@ pub trait Control: Send + Sync + 'static {
 
     /// Removes a node from the membership for good.
     fn remove_node(&self, id: u64) -> BoxFuture<'_, Result<(), ControlError>>;
+
+    /// Changes the addresses of a member; one that is left out stays.
+    fn update_node(
+        &self,
+        id: u64,
+        http: Option<String>,
+        peer: Option<String>,
+    ) -> BoxFuture<'_, Result<(), ControlError>>;
+
+    /// Raises the format to the highest that every member can run.
+    fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>>;
 }
 
 /// The bytes of a backup, in order.
@@ -207,8 +235,51 @@ pub struct ClusterView {
     pub digest: String,
     /// How old this node's state may be, in milliseconds; absent where it cannot vouch for any bound.
     pub staleness_ms: Option<u64>,
+    /// The active format.
+    pub format: u32,
+    /// The release that this node runs.
+    pub version: &'static str,
+    /// The lowest and the highest format that this node can run.
+    pub formats: [u32; 2],
+    /// What this node knows to be wrong, the worst first.
+    pub problems: Vec<NodeProblem>,
     /// Every member, by id.
     pub nodes: Vec<NodeView>,
+}
+
+/// Something that a node knows to be wrong.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct NodeProblem {
+    /// A stable name, such as `clock_skew`.
+    pub kind: &'static str,
+    /// Whether it alone makes the node not ready.
+    pub blocking: bool,
+    /// The cause and the remedy, for an operator.
+    pub message: String,
+}
+
+/// How far an upgrade has come that has not raised the format yet.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Upgrade {
+    /// Some nodes can run a higher format; others cannot, or are down.
+    Rolling,
+    /// All nodes can run a higher format.
+    Waiting,
+}
+
+impl Upgrade {
+    /// From the active format and each node's highest, where that is known.
+    pub fn of(format: u32, highest: impl IntoIterator<Item = Option<u32>>) -> Option<Self> {
+        let (new, others): (Vec<_>, Vec<_>) = highest
+            .into_iter()
+            .partition(|highest| *highest > Some(format));
+        match (new.is_empty(), others.is_empty()) {
+            (true, _) => None,
+            (false, false) => Some(Self::Rolling),
+            (false, true) => Some(Self::Waiting),
+        }
+    }
 }
 
 /// One member of the cluster as another sees it.
@@ -232,4 +303,10 @@ pub struct NodeView {
     pub digest: Option<String>,
     /// How many entries it is behind the answering node's commit index, as far as is known.
     pub lag: Option<u64>,
+    /// The release that it runs, as far as is known.
+    pub version: Option<String>,
+    /// The lowest and the highest format that it can run, as far as is known.
+    pub formats: Option<[u32; 2]>,
+    /// Why it is not ready, where it knows a cause.
+    pub problem: Option<String>,
 }

@@ -164,6 +164,7 @@ impl Space {
     pub(crate) fn submit(&mut self, bytes: &[u8]) -> Vec<u8> {
         self.index += 1;
         let stamp = Stamp {
+            format: mesto::booking::format::NEWEST,
             index: self.index,
             now: Space::now(),
         };

@@ -8,7 +8,7 @@ use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
 use super::client::{ClientError, new_key, root_cause};
-use super::{Client, ClusterArgs, Method, say, status};
+use super::{Client, ClusterArgs, Method, say, status, upgrade};
 use crate::config::{Address, create_secret_file};
 
 /// How often a waiting command looks again.
@@ -38,6 +38,13 @@ pub(super) enum ClusterCommand {
     AddNode(AddNodeArgs),
     /// Remove a node for good; its number is never used again
     RemoveNode(RemoveNodeArgs),
+    /// Change the addresses of a node; it must be running at the new ones, with its data
+    UpdateNode(UpdateNodeArgs),
+    /// Finish an upgrade: raise the format to the highest that every member can run
+    ///
+    /// Refused while a member is down or has an older build. Afterwards older builds no longer start
+    /// on the members' disks. Running it twice is harmless.
+    Upgrade(ClusterArgs),
 }
 
 #[derive(Debug, Args)]
@@ -122,6 +129,22 @@ pub(super) struct RemoveNodeArgs {
     cluster: ClusterArgs,
 }
 
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("address").required(true).multiple(true))]
+pub(super) struct UpdateNodeArgs {
+    /// The number of the node
+    #[arg(long, value_name = "N")]
+    id: u64,
+    /// Where clients reach it from now on
+    #[arg(long, value_name = "HOST:PORT", group = "address")]
+    http: Option<Address>,
+    /// Where the other nodes reach it from now on
+    #[arg(long, value_name = "HOST:PORT", group = "address")]
+    peer: Option<Address>,
+    #[command(flatten)]
+    cluster: ClusterArgs,
+}
+
 pub(super) async fn run(command: ClusterCommand) -> anyhow::Result<ExitCode> {
     match command {
         ClusterCommand::Secrets(args) => secrets(&args)?,
@@ -132,6 +155,8 @@ pub(super) async fn run(command: ClusterCommand) -> anyhow::Result<ExitCode> {
         ClusterCommand::Snapshot(args) => snapshot(&args).await?,
         ClusterCommand::AddNode(args) => add_node(&args).await?,
         ClusterCommand::RemoveNode(args) => remove_node(&args).await?,
+        ClusterCommand::UpdateNode(args) => update_node(&args).await?,
+        ClusterCommand::Upgrade(args) => upgrade::run(&args.client()?).await?,
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -219,7 +244,10 @@ async fn wait(args: &WaitArgs) -> anyhow::Result<()> {
         loop {
             let failure = match client.try_once(node, Method::GET, path, None, "").await {
                 Ok(answer) if answer.is_success() => break,
-                Ok(answer) => format!("it answers {} {}", answer.status, answer.code()),
+                Ok(answer) => {
+                    let cause = answer.body["detail"].as_str().unwrap_or_default();
+                    format!("it answers {} {}: {cause}", answer.status, answer.code())
+                }
                 Err(error) => root_cause(&error),
             };
             if Instant::now() >= deadline {
@@ -276,8 +304,8 @@ async fn transfer_leader(args: &TransferArgs) -> anyhow::Result<()> {
         .expect(Method::POST, "/api/v1/cluster/transfer-leader", Some(&body))
         .await?;
     match args.to {
-        Some(leader) => say(&format!("node {leader} was asked to lead")),
-        None => say("another node was asked to lead; `mesto cluster status` tells which"),
+        Some(leader) => say(&format!("node {leader} leads")),
+        None => say("another node leads; `mesto cluster status` tells which"),
     }
     Ok(())
 }
@@ -346,6 +374,20 @@ async fn remove_node(args: &RemoveNodeArgs) -> anyhow::Result<()> {
         .await?;
     say(&format!(
         "node {} is no member any more; stop it, and never use its number again",
+        args.id
+    ));
+    Ok(())
+}
+
+async fn update_node(args: &UpdateNodeArgs) -> anyhow::Result<()> {
+    let [http, peer] =
+        [&args.http, &args.peer].map(|address| address.as_ref().map(Address::to_string));
+    let path = format!("/api/v1/cluster/nodes/{}", args.id);
+    let body = json!({ "http": http, "peer": peer });
+    let client = args.cluster.client()?;
+    client.expect(Method::PATCH, &path, Some(&body)).await?;
+    say(&format!(
+        "node {} has its new addresses; put them into the configuration of every machine",
         args.id
     ));
     Ok(())

@@ -11,13 +11,13 @@ use std::time::Duration;
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 use mesto_raft::{
-    Address, BackupInfo, Blocking, Home, Origin, Refounded, Remains, RemainsInfo, StorageId,
-    refound,
+    Address, App as _, BackupInfo, Blocking, Home, Origin, Refounded, Remains, RemainsInfo,
+    StorageId, describe_formats, refound,
 };
 use mesto_storage::{DataDir, DataDirOptions, snapshot};
 
 use super::{Answer, Client, Method, backup, say};
-use crate::booking::FORMAT;
+use crate::clock::{Clock as _, SystemClock};
 use crate::config::{Config, DATA_DIR_VARIABLE, NodeSettings};
 use crate::node::BookingApp;
 
@@ -52,7 +52,7 @@ pub(super) struct RecoverArgs {
     target: TargetArgs,
 }
 
-/// Which configuration tells where nodes live.
+/// What the new cluster is like.
 #[derive(Debug, Args)]
 struct TargetArgs {
     /// The configuration of the new cluster
@@ -63,6 +63,12 @@ struct TargetArgs {
         default_value = "cluster.toml"
     )]
     config: PathBuf,
+    /// Set the new cluster's time back to this machine's clock, after a wrong clock has moved it into the future
+    ///
+    /// Bookings that only the wrong time made past are active again. What timers did meanwhile is not undone:
+    /// waitlist entries that ended, reminders that were due, desks that were released.
+    #[arg(long)]
+    reset_time: bool,
 }
 
 pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
@@ -77,7 +83,7 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     refuse_beside_a_living_one(&config, &ids).await?;
     let targets = Targets::begin(&config, &ids)?;
     let origin = Origin::Backup(snapshot::open_file(&args.file)?);
-    let founded = targets.found(origin).await?;
+    let founded = targets.found(origin, &args.target).await?;
     ensure!(
         founded.digest == info.digest,
         "the restored state has the digest {}, but the backup {}",
@@ -86,19 +92,20 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     );
     targets.finish()?;
     tell(&founded, &targets);
+    tell_time(&founded, &args.target, &config);
     Ok(ExitCode::SUCCESS)
 }
 
-/// Refuses a backup that another format stored: what its bytes mean, and what is decided on them, may differ.
+/// Refuses a backup of a format that this build cannot run.
 pub(super) fn check_format(file: &Path, info: &BackupInfo) -> anyhow::Result<()> {
+    let ours = BookingApp.formats();
     ensure!(
-        info.format == FORMAT,
-        "{} was written by mesto {}, which stores by format {}, and this build does so by format {FORMAT}: restore it with a \
-         build of format {}",
+        ours.contains(&info.format),
+        "{} was written by mesto {} in format {}, and this build runs {}: restore it with a build that runs its format",
         file.display(),
         info.version,
         info.format,
-        info.format
+        describe_formats(&ours)
     );
     Ok(())
 }
@@ -117,7 +124,8 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
          recover from where it is then",
     )?;
     let data = DataDir::open(survivor, &options(&config)).context("cannot open the node's data")?;
-    let remains = Remains::open(data.engine(), FORMAT).context("cannot read what the node has")?;
+    let remains = Remains::open(data.engine(), &BookingApp.formats())
+        .context("cannot read what the node has")?;
     let info = remains.info().context("cannot read the node's log")?;
     tell_remains(&info);
     refuse_if_it_lives(&config, &info).await?;
@@ -130,10 +138,13 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
         return Ok(ExitCode::FAILURE);
     }
     let targets = Targets::begin(&config, &[args.node])?;
-    let founded = targets.found(Origin::Remains(remains)).await?;
+    let founded = targets
+        .found(Origin::Remains(remains), &args.target)
+        .await?;
     targets.finish()?;
     say("");
     tell(&founded, &targets);
+    tell_time(&founded, &args.target, &config);
     say(&format!(
         "{} was left as it was; keep it until you are content",
         survivor.display()
@@ -175,7 +186,7 @@ impl Targets {
         Ok(Self { nodes: nodes? })
     }
 
-    async fn found(&self, origin: Origin) -> anyhow::Result<Refounded> {
+    async fn found(&self, origin: Origin, args: &TargetArgs) -> anyhow::Result<Refounded> {
         let home = |(settings, _, data): &(NodeSettings, PathBuf, DataDir)| Home {
             id: settings.id,
             address: Address {
@@ -187,7 +198,15 @@ impl Targets {
             snapshots: data.snapshots(),
         };
         let homes = self.nodes.iter().map(home).collect();
-        let founded = refound(origin, homes, Arc::new(BookingApp), Blocking::Threads).await;
+        let now_ms = args.reset_time.then(|| SystemClock.now_ms());
+        let founded = refound(
+            origin,
+            homes,
+            Arc::new(BookingApp),
+            Blocking::Threads,
+            now_ms,
+        )
+        .await;
         founded.context("no cluster was founded; empty the directories before you try again")
     }
 
@@ -229,6 +248,24 @@ fn tell(founded: &Refounded, targets: &Targets) {
     say("start these nodes; nothing has to be initialized");
     if targets.nodes.len() == 1 {
         say("one node bears no failure: let others join, empty, with mesto cluster add-node");
+    }
+}
+
+/// Says whether the data is from the future, and what was done about it.
+fn tell_time(founded: &Refounded, args: &TargetArgs, config: &Config) {
+    let ahead_ms = founded.old_time_ms.saturating_sub(SystemClock.now_ms());
+    let ahead = mesto_raft::describe_ms(ahead_ms);
+    match (args.reset_time, ahead_ms > config.raft.max_clock_skew_ms) {
+        (true, true) => say(&format!(
+            "the time was set back by {ahead}, which may have changed the digest. Waitlist entries that ended, reminders that \
+             were due and desks that were released meanwhile stay so"
+        )),
+        (true, false) => say("the data was not ahead of this machine's clock"),
+        (false, true) => say(&format!(
+            "warning: the data's time is {ahead} ahead of this machine's clock, so earlier slots count as past. If the clock is \
+             right, empty the directories and run this again with --reset-time"
+        )),
+        (false, false) => {}
     }
 }
 

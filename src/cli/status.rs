@@ -15,8 +15,10 @@ use serde_json::{Value, json};
 
 use super::client::{new_key, root_cause};
 use super::output::table;
+use super::upgrade::{self, Build};
 use super::{Client, Method};
 use crate::config::Address;
+use crate::replica::Upgrade;
 
 /// What a node says about itself, without waiting for anyone else.
 pub(super) const VIEW_PATH: &str = "/api/v1/cluster?consistency=local";
@@ -64,6 +66,8 @@ struct NodeStatus {
     troubles: Vec<String>,
     /// What is worth knowing, but no trouble.
     note: Option<&'static str>,
+    /// What it runs, by its own word or another node's.
+    build: Option<Build>,
     view: Value,
 }
 
@@ -199,6 +203,7 @@ async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus 
         lag: None,
         troubles,
         note: None,
+        build: None,
         view,
     };
     let down = |trouble: String| blank("unreachable", false, vec![trouble], Value::Null);
@@ -284,6 +289,7 @@ fn strangers(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
                 lag: None,
                 troubles: Vec::new(),
                 note: Some("not in the configuration, so its state was not asked for"),
+                build: Build::of(member).filter(|_| member["version"].is_string()),
                 view: Value::Null,
             });
         }
@@ -297,6 +303,22 @@ impl Status {
     pub(super) fn is_healthy(&self) -> bool {
         let agrees = !matches!(self.digests, Agreement::Differ { .. });
         self.leader.is_some() && agrees && self.nodes.iter().all(NodeStatus::is_healthy)
+    }
+
+    /// The active format, and how far an upgrade has come; unknown where no node told.
+    fn format(&self) -> Option<(u32, Option<Upgrade>)> {
+        let ours = self
+            .nodes
+            .iter()
+            .filter(|node| node.view["cluster"].as_str() == self.cluster.as_deref());
+        let format = ours
+            .filter_map(|node| Some(Build::of(&node.view)?.format))
+            .max()?;
+        let members = self.nodes.iter().filter(|node| node.member != Some(false));
+        let highest = members.map(|node| Some(node.build.as_ref()?.formats[1]));
+        self.cluster
+            .is_some()
+            .then(|| (format, Upgrade::of(format, highest)))
     }
 
     fn headline(&self) -> String {
@@ -339,6 +361,8 @@ impl Status {
             "cluster": self.cluster,
             "leader": self.leader,
             "term": self.term,
+            "format": self.format().map(|(format, _)| format),
+            "upgrade": self.format().and_then(|(_, upgrade)| upgrade),
             "healthy": self.is_healthy(),
             "digests": digests,
             "nodes": nodes,
@@ -349,16 +373,25 @@ impl Status {
     pub(super) fn to_lines(&self) -> Vec<String> {
         let mut lines = vec![self.headline(), String::new()];
         let heading = [
-            "node", "http", "state", "ready", "applied", "commit", "snapshot", "lag", "digest", "",
+            "node", "http", "state", "ready", "applied", "commit", "snapshot", "lag", "digest",
+            "version", "",
         ];
         let mut rows = vec![heading.map(str::to_owned).to_vec()];
         rows.extend(self.nodes.iter().map(NodeStatus::to_row));
         lines.extend(table(&rows));
         lines.push(String::new());
+        for node in &self.nodes {
+            let messages = node.problems("message");
+            lines.extend(messages.map(|message| format!("node {}: {message}", node.id)));
+        }
+        lines.extend(
+            self.format()
+                .map(|(format, upgrade)| upgrade::describe(format, upgrade)),
+        );
         lines.push(match &self.digests {
             Agreement::Equal { index, nodes } => format!("{nodes} nodes have the same state at index {index}"),
             Agreement::Differ { index } => {
-                format!("THE STATES DIFFER at index {index}: stop the cluster and keep its data for an inquiry")
+                format!("THE STATES DIFFER at index {index}: keep the data of the node that differs for an inquiry, and replace that node")
             }
             Agreement::NotCompared => "no two nodes were met at one index, so their states were not compared".to_owned(),
         });
@@ -378,6 +411,12 @@ impl NodeStatus {
         !self.view.is_null()
     }
 
+    /// One field of each problem that it reports.
+    fn problems(&self, field: &str) -> impl Iterator<Item = &str> {
+        let problems = self.view["problems"].as_array().into_iter().flatten();
+        problems.filter_map(move |problem| problem[field].as_str())
+    }
+
     fn is_healthy(&self) -> bool {
         self.up && self.ready == Some(true) && self.troubles.is_empty()
     }
@@ -389,6 +428,7 @@ impl NodeStatus {
 
     /// Holds what it says against what the others know.
     fn judge(&mut self, cluster: Option<&str>, members: &BTreeSet<u64>, commit: Option<u64>) {
+        self.build = Build::of(&self.view).or(self.build.take());
         if !members.is_empty() {
             self.member = Some(members.contains(&self.id));
         }
@@ -414,6 +454,8 @@ impl NodeStatus {
         if self.up && self.ready == Some(false) {
             self.troubles.push("not ready".to_owned());
         }
+        let kinds: Vec<String> = self.problems("kind").map(str::to_owned).collect();
+        self.troubles.extend(kinds);
         if let Some(lag) = self.lag
             && (lag > MAX_LAG || (lag > 0 && self.ready == Some(false)))
         {
@@ -430,6 +472,8 @@ impl NodeStatus {
             "applied": self.view["applied"],
             "ready": self.ready,
             "member": self.member,
+            "version": self.build.as_ref().map(|build| &build.version),
+            "formats": self.build.as_ref().map(|build| build.formats),
             "healthy": self.is_healthy(),
         });
         for name in [
@@ -442,6 +486,7 @@ impl NodeStatus {
             "digest",
             "staleness_ms",
             "voter",
+            "problems",
         ] {
             if !self.view[name].is_null() {
                 object[name] = self.view[name].clone();
@@ -491,6 +536,10 @@ impl NodeStatus {
             number("snapshot"),
             lag,
             digest,
+            self.build
+                .as_ref()
+                .map_or("-", |build| &build.version)
+                .to_owned(),
         ]);
         row.push(self.remarks());
         row
@@ -498,240 +547,4 @@ impl NodeStatus {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn node(id: u64, view: Value) -> NodeStatus {
-        NodeStatus {
-            id,
-            http: format!("127.0.0.1:{}", 8100 + id),
-            state: view["state"].as_str().unwrap_or("unreachable").to_owned(),
-            up: !view.is_null(),
-            ready: Some(!view.is_null()),
-            member: None,
-            lag: None,
-            troubles: if view.is_null() {
-                vec!["connection refused".to_owned()]
-            } else {
-                Vec::new()
-            },
-            note: None,
-            view,
-        }
-    }
-
-    fn view(
-        id: u64,
-        state: &str,
-        term: u64,
-        leader: Option<u64>,
-        applied: u64,
-        digest: &str,
-    ) -> NodeStatus {
-        node(
-            id,
-            json!({
-                "cluster": "c-1", "node": id, "state": state, "term": term, "leader": leader,
-                "applied": applied, "commit": applied, "digest": digest,
-            }),
-        )
-    }
-
-    fn status(nodes: Vec<NodeStatus>) -> Status {
-        let mut digests = Digests::default();
-        for node in &nodes {
-            digests.note(node.id, &node.view);
-        }
-        let mut nodes = nodes;
-        nodes.extend(strangers(&nodes));
-        assemble(nodes, &digests)
-    }
-
-    #[test]
-    fn a_whole_cluster_is_healthy_and_says_what_the_contract_says() {
-        let status = status(vec![
-            view(1, "follower", 5, Some(2), 812, "aa"),
-            view(2, "leader", 5, Some(2), 812, "aa"),
-            view(3, "follower", 5, Some(2), 811, "bb"),
-        ]);
-        assert!(status.is_healthy());
-        let json = status.to_json();
-        assert_eq!(
-            (json["leader"].as_u64(), json["term"].as_u64()),
-            (Some(2), Some(5))
-        );
-        assert_eq!(json["nodes"][0]["id"], 1);
-        assert_eq!(json["nodes"][0]["http"], "127.0.0.1:8101");
-        assert_eq!(json["nodes"][0]["state"], "follower");
-        assert_eq!(json["nodes"][0]["up"], true);
-        assert_eq!(json["nodes"][0]["applied"], 812);
-        assert_eq!(
-            json["digests"],
-            json!({ "verdict": "equal", "index": 812, "nodes": 2 })
-        );
-    }
-
-    #[test]
-    fn different_digests_at_one_index_are_shouted_about() {
-        let status = status(vec![
-            view(1, "follower", 5, Some(2), 812, "aa"),
-            view(2, "leader", 5, Some(2), 812, "bb"),
-        ]);
-        assert!(!status.is_healthy());
-        assert_eq!(status.digests, Agreement::Differ { index: 812 });
-        assert!(
-            status
-                .to_lines()
-                .join("\n")
-                .contains("THE STATES DIFFER at index 812")
-        );
-    }
-
-    #[test]
-    fn different_indexes_are_no_disagreement() {
-        let status = status(vec![
-            view(1, "follower", 5, Some(2), 811, "aa"),
-            view(2, "leader", 5, Some(2), 812, "bb"),
-        ]);
-        assert_eq!(status.digests, Agreement::NotCompared);
-        assert!(status.is_healthy());
-    }
-
-    #[test]
-    fn a_deposed_leader_is_not_believed() {
-        let status = status(vec![
-            view(1, "leader", 4, Some(1), 700, "aa"),
-            view(2, "leader", 5, Some(2), 812, "bb"),
-            node(3, Value::Null),
-        ]);
-        assert_eq!((status.leader, status.term), (Some(2), Some(5)));
-        assert!(!status.is_healthy(), "node 3 is down");
-        let json = status.to_json();
-        assert_eq!(json["nodes"][2]["state"], "unreachable");
-        assert_eq!(json["nodes"][2]["up"], false);
-        // What the contract names is there, also where it is not known.
-        assert_eq!(json["nodes"][2].get("applied"), Some(&Value::Null));
-    }
-
-    #[test]
-    fn a_leader_that_does_not_answer_is_not_named() {
-        let status = status(vec![
-            view(1, "follower", 5, Some(2), 812, "aa"),
-            node(2, Value::Null),
-            view(3, "follower", 5, Some(2), 812, "aa"),
-        ]);
-        assert!(!status.is_healthy());
-        assert_eq!(status.to_json()["leader"], Value::Null);
-        let headline = &status.to_lines()[0];
-        assert!(headline.contains("node 2 was the leader"), "{headline}");
-    }
-
-    #[test]
-    fn nobody_up_is_said_plainly() {
-        let status = status(vec![node(1, Value::Null), node(2, Value::Null)]);
-        assert!(!status.is_healthy());
-        assert_eq!(status.to_json()["leader"], Value::Null);
-        let headline = &status.to_lines()[0];
-        assert!(headline.contains("nothing is known of it"), "{headline}");
-        assert!(!headline.contains("not initialized") && !headline.contains("term"));
-    }
-
-    #[test]
-    fn a_member_that_the_configuration_does_not_name_is_shown() {
-        let mut first = view(1, "leader", 5, Some(1), 812, "aa");
-        first.view["nodes"] = json!([
-            { "id": 1, "http": "127.0.0.1:8101", "state": "leader", "up": true },
-            { "id": 4, "http": "127.0.0.1:8104", "state": "learner", "up": true, "applied": 800 },
-        ]);
-        let json = status(vec![first]).to_json();
-        assert_eq!(json["nodes"][1]["id"], 4);
-        assert_eq!(json["nodes"][1]["state"], "learner");
-        let trouble = json["nodes"][1]["trouble"].as_str().unwrap_or_default();
-        assert!(trouble.contains("not in the configuration"), "{trouble}");
-    }
-
-    /// Three nodes of which the third is changed; it must make the whole unhealthy, for this reason.
-    fn third_is_out(change: impl FnOnce(&mut NodeStatus), reason: &str) {
-        let nodes = json!([{ "id": 1 }, { "id": 2 }, { "id": 3 }]);
-        let mut three: Vec<NodeStatus> = vec![
-            view(1, "follower", 5, Some(2), 812, "aa"),
-            view(2, "leader", 5, Some(2), 812, "aa"),
-            view(3, "follower", 5, Some(2), 812, "aa"),
-        ];
-        for node in &mut three {
-            node.view["nodes"] = nodes.clone();
-        }
-        assert!(status(three.clone()).is_healthy());
-        change(&mut three[2]);
-        let status = status(three);
-        assert!(!status.is_healthy(), "{reason}");
-        assert_eq!(status.leader, Some(2));
-        let json = status.to_json();
-        let trouble = json["nodes"][2]["trouble"].as_str().unwrap_or_default();
-        assert!(trouble.contains(reason), "{trouble}");
-    }
-
-    #[test]
-    fn a_node_that_answers_but_is_out_is_not_healthy() {
-        third_is_out(|node| node.ready = Some(false), "not ready");
-        third_is_out(
-            |node| {
-                // It knows of no later entries, so that its own commit tells nothing; and it has
-                // tried to be elected since, in vain.
-                node.ready = Some(false);
-                node.view["applied"] = json!(800);
-                node.view["commit"] = json!(800);
-                node.view["term"] = json!(9);
-                node.view["leader"] = Value::Null;
-            },
-            "12 entries behind",
-        );
-        third_is_out(
-            |node| {
-                node.view["cluster"] = Value::Null;
-                node.view["applied"] = json!(0);
-                node.view["nodes"] = json!([]);
-            },
-            "is a member, but has no data",
-        );
-        third_is_out(
-            |node| node.view["cluster"] = json!("c-2"),
-            "another cluster, c-2",
-        );
-    }
-
-    #[test]
-    fn far_behind_is_not_healthy_and_a_little_behind_is() {
-        let with_lag = |lag: u64| {
-            status(vec![
-                view(1, "leader", 5, Some(1), 5_000, "aa"),
-                view(2, "follower", 5, Some(1), 5_000 - lag, "bb"),
-            ])
-        };
-        assert!(with_lag(MAX_LAG).is_healthy());
-        let far = with_lag(MAX_LAG + 1);
-        assert!(!far.is_healthy());
-        assert_eq!(far.to_json()["nodes"][1]["lag"], MAX_LAG + 1);
-    }
-
-    #[test]
-    fn a_removed_node_is_no_member() {
-        let mut leader = view(1, "leader", 5, Some(1), 812, "aa");
-        leader.view["nodes"] = json!([{ "id": 1 }]);
-        let status = status(vec![leader, view(2, "follower", 4, Some(1), 700, "bb")]);
-        assert!(!status.is_healthy());
-        let json = status.to_json();
-        assert_eq!(json["nodes"][1]["member"], false);
-        assert!(status.to_lines().join("\n").contains("not a member"));
-    }
-
-    #[test]
-    fn a_leader_without_a_quorum_does_not_lead() {
-        let mut alone = view(3, "leader", 5, Some(3), 812, "aa");
-        alone.ready = Some(false);
-        let status = status(vec![node(1, Value::Null), node(2, Value::Null), alone]);
-        assert!(!status.is_healthy());
-        assert_eq!(status.to_json()["leader"], Value::Null);
-        assert!(status.to_lines()[0].contains("no quorum confirms it"));
-    }
-}
+mod tests;

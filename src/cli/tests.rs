@@ -463,10 +463,12 @@ fn a_backup_is_for_builds_of_its_format_whatever_their_release() {
         digest: String::new(),
     };
     let check = |format| restore::check_format("old.backup".as_ref(), &info(format));
-    let ours = crate::booking::FORMAT;
-    check(ours).expect("another release of the same format");
-    let refused = check(ours + 1).expect_err("another format").to_string();
-    for named in [format!("format {ours}:"), format!("format {}", ours + 1)] {
+    let [lowest, highest] = crate::replica::FORMATS;
+    check(lowest).expect("an older format");
+    check(highest).expect("another release of the same format");
+    check(lowest - 1).expect_err("a format from before the first release");
+    let refused = check(highest + 1).expect_err("a later format").to_string();
+    for named in [format!("to {highest}:"), format!("format {}", highest + 1)] {
         assert!(refused.contains(&named), "{refused}");
     }
 }

@@ -117,6 +117,7 @@ mod tests {
             let stamp = Stamp {
                 index: index.into(),
                 now_ms: 1_772_433_000_000,
+                format: 6,
             };
             BookingApp.apply(&mut transaction, stamp, &envelope.encode());
         }

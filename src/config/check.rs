@@ -159,6 +159,13 @@ fn listens_apart(node: &NodeSettings) -> bool {
 
 fn raft(config: &Config, found: &mut Found) {
     let raft = &config.raft;
+    // A clock is read over the network, which takes up to half a second.
+    found.range(
+        "raft.max_clock_skew_ms",
+        raft.max_clock_skew_ms,
+        250,
+        86_400_000,
+    );
     found.range("raft.heartbeat_ms", raft.heartbeat_ms, 10, 10_000);
     let least = raft.heartbeat_ms.saturating_mul(MIN_MISSED_HEARTBEATS);
     found.unless(

@@ -40,6 +40,27 @@ pub struct NodeRequest {
     pub peer: String,
 }
 
+/// New addresses of a member. One that is left out stays.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NodeChange {
+    /// Where it serves clients.
+    #[serde(default)]
+    #[schema(example = "127.0.0.1:8104")]
+    pub http: Option<String>,
+    /// Where it serves its peers.
+    #[serde(default)]
+    #[schema(example = "127.0.0.1:8204")]
+    pub peer: Option<String>,
+}
+
+/// The result of an upgrade.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct FormatBody {
+    /// The active format.
+    pub format: u32,
+}
+
 /// A cluster that was made.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ClusterId {
@@ -63,10 +84,10 @@ pub struct Confirmation {
 
 /// The cluster
 ///
-/// As this node sees it at once, whatever consistency is asked for: who leads, and how far each node is.
+/// As this node sees it at once, whatever consistency is asked for: who leads, how far each node is, which builds they run, and what is wrong.
 #[utoipa::path(get, path = "/api/v1/cluster", tag = "cluster", operation_id = "show_cluster", responses(
     (status = 200, description = "The cluster", body = serde_json::Value, example = json!({
-        "leader": 2, "term": 5, "node": 1,
+        "leader": 2, "term": 5, "node": 1, "format": 7, "version": "0.2.0", "formats": [6, 7], "problems": [],
         "nodes": [{"id": 1, "http": "127.0.0.1:8101", "state": "follower", "up": true, "applied": 812}]
     })),
 ))]
@@ -138,15 +159,7 @@ pub(super) async fn add_node(
     request: Json<NodeRequest>,
 ) -> Result<Answer<Confirmation>, Problem> {
     let NodeRequest { id, http, peer } = request.value;
-    for (pointer, address) in [("/http", &http), ("/peer", &peer)] {
-        if !is_address(address) {
-            return Err(Problem::field(
-                pointer,
-                "malformed",
-                "an address is a host and a port",
-            ));
-        }
-    }
+    check_addresses(Some(&http), Some(&peer))?;
     control(&app)?.add_node(NewNode { id, http, peer }).await?;
     Ok(answer(&app, Confirmation { done: true }))
 }
@@ -169,6 +182,55 @@ pub(super) async fn remove_node(
     let id = id_in_path(&id, "node")?;
     control(&app)?.remove_node(id).await?;
     Ok(answer(&app, Confirmation { done: true }))
+}
+
+/// Change a node's addresses
+///
+/// It must be running at the new ones, with the data directory that it had.
+#[utoipa::path(patch, path = "/api/v1/cluster/nodes/{id}", tag = "cluster", request_body = NodeChange,
+    params(("id" = u64, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The membership has these addresses", body = Confirmation),
+        (status = 409, description = "`cluster_refused`"),
+))]
+pub(super) async fn update_node(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    PathText(id): PathText,
+    request: Json<NodeChange>,
+) -> Result<Answer<Confirmation>, Problem> {
+    let id = id_in_path(&id, "node")?;
+    let NodeChange { http, peer } = request.value;
+    check_addresses(http.as_deref(), peer.as_deref())?;
+    control(&app)?.update_node(id, http, peer).await?;
+    Ok(answer(&app, Confirmation { done: true }))
+}
+
+/// Raise the format
+///
+/// To the highest that every member can run. Afterwards older builds no longer start on the members' disks. Asking again changes nothing.
+#[utoipa::path(post, path = "/api/v1/cluster/upgrade", tag = "cluster", operation_id = "upgrade_cluster", responses(
+    (status = 200, description = "The format is as high as it can be", body = FormatBody),
+    (status = 409, description = "`cluster_refused`: a member is down or has an older build"),
+))]
+pub(super) async fn upgrade(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    _: NoBody,
+) -> Result<Answer<FormatBody>, Problem> {
+    control(&app)?.upgrade().await?;
+    let format = app.service.replica().format();
+    Ok(answer(&app, FormatBody { format }))
+}
+
+fn check_addresses(http: Option<&str>, peer: Option<&str>) -> Result<(), Problem> {
+    for (pointer, address) in [("/http", http), ("/peer", peer)] {
+        if address.is_some_and(|address| !is_address(address)) {
+            let detail = "an address is a host and a port";
+            return Err(Problem::field(pointer, "malformed", detail));
+        }
+    }
+    Ok(())
 }
 
 pub(crate) fn control(app: &App) -> Result<&Arc<dyn Control>, Problem> {

@@ -11,7 +11,11 @@ use axum::{
 };
 use serde_json::json;
 
-use super::{App, problem::Problem};
+use super::{
+    App,
+    problem::{Code, Problem},
+};
+use crate::replica::ReadError;
 
 /// How long a probe waits for the cluster.
 const PROBE: Duration = Duration::from_millis(1_000);
@@ -40,11 +44,49 @@ pub(super) async fn livez() -> Response {
 
 /// Ready
 ///
-/// This node can serve: a linearizable read goes through now.
+/// This node can serve a booking: it knows of nothing that prevents it, and a linearizable read goes through now. Otherwise the
+/// answer is 503, with the cause in `detail`. Either way `problems` names the kinds of problems that the node has.
 #[utoipa::path(get, path = "/readyz", tag = "health", operation_id = "check_ready", security(()), responses((status = 200, description = "It can")))]
 pub(super) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Problem> {
-    let index = app.service.replica().read_barrier(PROBE).await?;
-    Ok(axum::Json(json!({"status": "ready", "index": index})).into_response())
+    let replica = app.service.replica();
+    let read = match replica.refuses_clients() {
+        Some(_) => Err(ReadError::Unavailable),
+        None => replica.read_barrier(PROBE).await,
+    };
+    let problems = replica.cluster().problems;
+    let kinds: Vec<&str> = problems.iter().map(|problem| problem.kind).collect();
+    let messages: Vec<&str> = problems.iter().map(|problem| &*problem.message).collect();
+    let causes = messages.join(". Also, ");
+    let problem = match read {
+        _ if problems.iter().any(|problem| problem.blocking) => {
+            Problem::new(Code::Unavailable, causes)
+        }
+        Ok(index) => {
+            let ready = json!({"status": "ready", "index": index, "problems": kinds});
+            return Ok(axum::Json(ready).into_response());
+        }
+        Err(error @ (ReadError::NoLeader | ReadError::Timeout)) if !causes.is_empty() => {
+            Problem::from(error).saying(&causes)
+        }
+        Err(ReadError::NoLeader) => Problem::new(
+            Code::NoLeader,
+            "this node reaches no leader with a majority",
+        ),
+        Err(error) => error.into(),
+    };
+    Err(problem.with("problems", kinds))
+}
+
+/// Refuses a client's request while this node's answers could be wrong. What an operator needs to repair that is let through.
+pub(super) fn check_serving(app: &App, path: &str) -> Result<(), Problem> {
+    let Some(kind) = app.service.replica().refuses_clients() else {
+        return Ok(());
+    };
+    if path.starts_with("/api/v1/cluster") || path.starts_with("/assets/") {
+        return Ok(());
+    }
+    let detail = format!("this node does not serve ({kind}); ask another, and see its /readyz");
+    Err(Problem::new(Code::Unavailable, detail))
 }
 
 /// Metrics

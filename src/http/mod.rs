@@ -237,7 +237,8 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(cluster::snapshot))
         .routes(routes!(backup::take))
         .routes(routes!(cluster::add_node))
-        .routes(routes!(cluster::remove_node))
+        .routes(routes!(cluster::remove_node, cluster::update_node))
+        .routes(routes!(cluster::upgrade))
         // Health.
         .routes(routes!(health::livez))
         .routes(routes!(health::readyz))

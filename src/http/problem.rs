@@ -223,6 +223,8 @@ codes! {
     NotInitialized = "not_initialized", SERVICE_UNAVAILABLE, true, "The cluster is not initialized yet";
     /// The cluster cannot do this now.
     ClusterRefused = "cluster_refused", CONFLICT, false, "The cluster does not do this";
+    /// The request needs a higher format than the active one.
+    UpgradePending = "upgrade_pending", CONFLICT, false, "This needs an upgrade that is not finished yet";
 
     // What is wrong with us.
     /// Too many failed tries, or letters.
@@ -547,6 +549,12 @@ impl From<Failure> for Problem {
                 "too many tries have failed; wait before the next",
             )
             .retry_after_s(retry_after_s),
+            Failure::UpgradePending(format) => Self::new(
+                Code::UpgradePending,
+                format!(
+                    "this needs format {format}; an operator finishes the upgrade with `mesto cluster upgrade`"
+                ),
+            ),
             Failure::Busy => Self::new(
                 Code::Overloaded,
                 "the node works at its limit; come back soon",

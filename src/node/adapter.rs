@@ -3,6 +3,7 @@
 //! The domain's store cannot fail; a real one can. A transaction latches a failure and refuses to commit after it, so
 //! nothing that was decided on a failed read ever becomes state. Whoever meets one, deciding or reading, is stopped there.
 
+use std::ops::RangeInclusive;
 use std::panic::resume_unwind;
 
 use mesto_raft::{App, Stamp};
@@ -15,16 +16,21 @@ use crate::booking::{self, Instant, Order, Pair, Store, StoreMut};
 pub struct BookingApp;
 
 impl App for BookingApp {
-    fn format(&self) -> u32 {
-        booking::FORMAT
+    fn formats(&self) -> RangeInclusive<u32> {
+        booking::format::OLDEST..=booking::format::NEWEST
     }
 
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {
         let stamp = booking::Stamp {
             index: stamp.index,
             now: Instant::from_ms(stamp.now_ms),
+            format: stamp.format,
         };
         booking::apply(&mut Writing(transaction), stamp, command)
+    }
+
+    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
+        booking::reset_time(&mut Writing(transaction), Instant::from_ms(now_ms));
     }
 }
 

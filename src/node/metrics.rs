@@ -1,10 +1,11 @@
-//! What a node says of itself to Prometheus: its place in the cluster, its log, its store.
+//! What a node says of itself to Prometheus: its health, its place in the cluster, its log, its store.
 
 use std::fmt;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use mesto_raft::Node;
+use mesto_raft::{Node, ProblemKind, Severity};
 use mesto_storage::{Engine, SYNC_BOUNDS_US, SyncTimes};
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric, MetricEncoder, NoLabelSet};
@@ -12,15 +13,51 @@ use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::gauge::ConstGauge;
 
+use crate::replica::{COMMIT, FORMATS, VERSION};
+
 /// Reads everything at the moment it is asked.
 pub(super) struct NodeMetrics {
     node: Node,
     engine: Arc<dyn Engine>,
+    data_dir: PathBuf,
 }
 
 impl NodeMetrics {
-    pub(super) fn new(node: Node, engine: Arc<dyn Engine>) -> Self {
-        Self { node, engine }
+    pub(super) fn new(node: Node, engine: Arc<dyn Engine>, data_dir: PathBuf) -> Self {
+        Self {
+            node,
+            engine,
+            data_dir,
+        }
+    }
+
+    /// The metrics that have labels or fractions.
+    fn encode_health(&self, encoder: &mut DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
+        let help = "1 while this node has a problem of this kind";
+        let mut family =
+            encoder.encode_descriptor("mesto_problem", help, None, MetricType::Gauge)?;
+        let problems = self.node.problems();
+        for (kind, name) in ProblemKind::ALL {
+            let is_present = problems.iter().any(|problem| problem.kind == kind);
+            family
+                .encode_family(&[("kind", name)])?
+                .encode_gauge(&i64::from(is_present))?;
+        }
+        let help = "Always 1; the labels describe this node's build";
+        let mut family =
+            encoder.encode_descriptor("mesto_build_info", help, None, MetricType::Gauge)?;
+        let [lowest, highest] = FORMATS.map(|format| format.to_string());
+        let labels = [
+            ("version", VERSION),
+            ("commit", COMMIT),
+            ("lowest_format", &lowest),
+            ("highest_format", &highest),
+        ];
+        family.encode_family(&labels)?.encode_gauge(&1_i64)?;
+        let help = "How far this node's clock is ahead of the voters' median";
+        let mut skew =
+            encoder.encode_descriptor("mesto_clock_skew_seconds", help, None, MetricType::Gauge)?;
+        skew.encode_gauge(&(self.node.clock_skew_ms() as f64 / 1_000.0))
     }
 }
 
@@ -32,6 +69,7 @@ impl fmt::Debug for NodeMetrics {
 
 impl Collector for NodeMetrics {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
+        self.encode_health(&mut encoder)?;
         let status = self.node.status();
         let log = self.node.log_stats();
         let state = self.node.state_stats();
@@ -45,6 +83,32 @@ impl Collector for NodeMetrics {
             let metric = ConstGauge::new(i64::try_from(value).unwrap_or(i64::MAX));
             metric.encode(encoder.encode_descriptor(name, help, None, metric.metric_type())?)
         };
+        let ready = u64::from(self.node.is_ready());
+        gauge(
+            "mesto_ready",
+            "1 where this node can serve a booking",
+            ready,
+        )?;
+        let worst = self.node.problem(Severity::Refusing);
+        gauge(
+            "mesto_state_diverged",
+            "1 where this node has stopped serving because its state differs from the others'",
+            u64::from(worst.is_some_and(|problem| problem.kind == ProblemKind::Diverged)),
+        )?;
+        gauge("mesto_format", "The active format", status.format.into())?;
+        if let Ok(disk) = rustix::fs::statvfs(&self.data_dir) {
+            let bytes = |blocks: u64| blocks.saturating_mul(disk.f_frsize);
+            gauge(
+                "mesto_disk_free_bytes",
+                "Bytes that this node may still write to the disk of its data",
+                bytes(disk.f_bavail),
+            )?;
+            gauge(
+                "mesto_disk_size_bytes",
+                "The size of that disk",
+                bytes(disk.f_blocks),
+            )?;
+        }
         gauge("mesto_raft_term", "Current term", status.term)?;
         gauge(
             "mesto_raft_is_leader",

@@ -7,15 +7,15 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::{FutureExt, StreamExt, stream};
-use mesto_raft::{Address, Node};
+use mesto_raft::{Address, Node, Severity};
 use mesto_storage::StorageError;
 use tokio::sync::watch;
 
 use super::adapter::Reading;
 use crate::booking::Store;
 use crate::replica::{
-    ClusterView, Control, ControlError, Decided, NewNode, NodeView, Pieces, ProposeError,
-    ReadError, Replica, Viewed,
+    ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem, NodeView, Pieces,
+    ProposeError, ReadError, Replica, VERSION, Viewed,
 };
 
 // Whoever asks for a snapshot waits for as long as consensus does.
@@ -110,13 +110,24 @@ impl Replica for ClusterReplica {
     }
 
     fn leads(&self) -> bool {
-        self.node.vitals().leads
+        // What only a leader does, such as sending email, is not for a node that refuses clients.
+        self.node.vitals().leads && self.refuses_clients().is_none()
+    }
+
+    fn format(&self) -> u32 {
+        self.node.format()
+    }
+
+    fn refuses_clients(&self) -> Option<&'static str> {
+        let problem = self.node.problem(Severity::Refusing)?;
+        Some(problem.kind.name())
     }
 
     fn cluster(&self) -> ClusterView {
         let status = self.node.status();
         let nodes = status.members.into_iter().map(|member| {
             let seen = member.seen;
+            let build = seen.as_ref().map(|seen| &seen.build);
             NodeView {
                 id: member.id,
                 http: member.member.http,
@@ -130,10 +141,22 @@ impl Replica for ClusterReplica {
                 lag: seen
                     .as_ref()
                     .map(|seen| status.commit.saturating_sub(seen.applied)),
+                version: build.map(|build| build.version.clone()),
+                formats: build.map(|build| [*build.formats.start(), *build.formats.end()]),
+                problem: seen.as_ref().and_then(|seen| seen.problem.clone()),
                 digest: seen.map(|seen| seen.digest),
             }
         });
+        let problems = self.node.problems().into_iter().map(|problem| NodeProblem {
+            kind: problem.kind.name(),
+            blocking: problem.severity >= Severity::NotReady,
+            message: problem.message,
+        });
         ClusterView {
+            format: status.format,
+            version: VERSION,
+            formats: FORMATS,
+            problems: problems.collect(),
             nodes: nodes.collect(),
             cluster: status.cluster,
             node: status.node,
@@ -200,6 +223,20 @@ impl Control for ClusterReplica {
 
     fn remove_node(&self, id: u64) -> BoxFuture<'_, Result<(), ControlError>> {
         async move { self.node.remove_node(id).await.map_err(control_error) }.boxed()
+    }
+
+    fn update_node(
+        &self,
+        id: u64,
+        http: Option<String>,
+        peer: Option<String>,
+    ) -> BoxFuture<'_, Result<(), ControlError>> {
+        let updated = self.node.update_node(id, peer, http);
+        async move { updated.await.map_err(control_error) }.boxed()
+    }
+
+    fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>> {
+        async move { self.node.upgrade().await.map_err(control_error) }.boxed()
     }
 }
 
@@ -302,6 +339,7 @@ mod tests {
             },
             transport: Arc::new(Alone),
             key: ClusterKey::from_secret(b"secret"),
+            configured: BTreeMap::new(),
             clock: Arc::new(Clock),
             app: Arc::new(BookingApp),
             tuning: Tuning::default(),
@@ -359,6 +397,7 @@ mod tests {
         let stamp = mesto_raft::Stamp {
             index: 9,
             now_ms: 0,
+            format: 6,
         };
         let apply = || mesto_raft::App::apply(&BookingApp, &mut transaction, stamp, &[]);
         let unwound = catch_unwind(AssertUnwindSafe(apply));

@@ -83,6 +83,8 @@ pub async fn serve(config: Config, id: u64, consensus: &Handle) -> anyhow::Resul
         Box::pin(told(peers_stopped)),
     ));
 
+    // A node with a wrong clock, or beside another cluster, must know it before its first client comes.
+    node.check_health().await;
     let replica = Arc::new(ClusterReplica::new(node.clone(), founders(&config)));
     let letters = super::mail::mail(&config, &settings, &folder)?;
     let service = Service::new(Parts {
@@ -98,7 +100,11 @@ pub async fn serve(config: Config, id: u64, consensus: &Handle) -> anyhow::Resul
     let mailing_service = Arc::clone(&service);
     let delivering_service = Arc::clone(&service);
     let mut registry = Registry::default();
-    registry.register_collector(Box::new(NodeMetrics::new(node.clone(), data.engine())));
+    registry.register_collector(Box::new(NodeMetrics::new(
+        node.clone(),
+        data.engine(),
+        folder.clone(),
+    )));
     let router = http::router(
         Arc::clone(&service),
         Some(replica),
@@ -115,7 +121,7 @@ pub async fn serve(config: Config, id: u64, consensus: &Handle) -> anyhow::Resul
         told(clients_stopped),
         grace,
     ));
-    tracing::info!(node = id, http = %settings.http, peer = %settings.peer, data = %folder.display(), "serving");
+    tracing::info!(node = id, version = crate::replica::VERSION, format = node.format(), http = %settings.http, peer = %settings.peer, data = %folder.display(), "serving");
 
     let sealing = tokio::spawn(keep_sealed(Arc::clone(&data)));
     let (stop_mail, mail_stopped) = watch::channel(false);
@@ -214,6 +220,7 @@ fn parts(
         },
         transport: Arc::new(transport.context("cannot set up the HTTP client for peers")?),
         key,
+        configured: founders(config),
         clock: Arc::new(LeaderClock(clock)),
         app: Arc::new(BookingApp),
         tuning: tuning(&config.cluster.name, &config.raft),
@@ -227,6 +234,7 @@ fn tuning(cluster_name: &str, raft: &RaftSettings) -> Tuning {
         election_min_ms: raft.election_min_ms,
         election_max_ms: raft.election_max_ms,
         quorum_loss_probe_ms: raft.quorum_loss_probe_ms,
+        max_clock_skew_ms: raft.max_clock_skew_ms,
         append_timeout_ms: raft.append_timeout_ms,
         snapshot_timeout_ms: raft.install_snapshot_timeout_ms,
         max_append_entries: raft.max_append_entries,

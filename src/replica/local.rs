@@ -10,7 +10,9 @@ use futures_util::{FutureExt, future::BoxFuture};
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
 
-use super::{ClusterView, Decided, NodeView, ProposeError, ReadError, Replica, Viewed};
+use super::{
+    ClusterView, Decided, FORMATS, NodeView, ProposeError, ReadError, Replica, VERSION, Viewed,
+};
 use crate::{
     booking::{self, Instant, MemoryStore, Order, Pair, Stamp, Store, StoreMut},
     clock::Clock,
@@ -37,6 +39,7 @@ pub struct LocalReplica {
     state: RwLock<LocalState>,
     applied: watch::Sender<u64>,
     fault: Mutex<Option<Fault>>,
+    format: Mutex<u32>,
     clock: Arc<dyn Clock>,
 }
 
@@ -103,6 +106,7 @@ impl LocalReplica {
             state: RwLock::new(LocalState::default()),
             applied: watch::Sender::new(0),
             fault: Mutex::new(None),
+            format: Mutex::new(booking::format::NEWEST),
             clock,
         }
     }
@@ -110,6 +114,11 @@ impl LocalReplica {
     /// From now on fails in this way, or not any more.
     pub fn set_fault(&self, fault: Option<Fault>) {
         *self.fault.lock() = fault;
+    }
+
+    /// From now on decides in this format.
+    pub fn set_format(&self, format: u32) {
+        *self.format.lock() = format;
     }
 
     /// A digest of all keys and values: equal digests mean equal states.
@@ -141,6 +150,7 @@ impl LocalReplica {
             let stamp = Stamp {
                 index: state.index,
                 now: Instant::from_ms(state.now_ms),
+                format: *self.format.lock(),
             };
             state.map.index = stamp.index;
             let reply = booking::apply(&mut state.map, stamp, command);
@@ -232,6 +242,10 @@ impl Replica for LocalReplica {
             purged: None,
             digest: digest.clone(),
             staleness_ms: up.then_some(0),
+            format: *self.format.lock(),
+            version: VERSION,
+            formats: FORMATS,
+            problems: Vec::new(),
             nodes: vec![NodeView {
                 id: 1,
                 http: "127.0.0.1:0".to_owned(),
@@ -242,6 +256,9 @@ impl Replica for LocalReplica {
                 applied: Some(index),
                 digest: Some(digest),
                 lag: Some(0),
+                version: Some(VERSION.to_owned()),
+                formats: Some(FORMATS),
+                problem: None,
             }],
         }
     }

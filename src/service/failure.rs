@@ -41,6 +41,8 @@ pub enum Failure {
         /// When the next may be made.
         retry_after_s: u64,
     },
+    /// The command needs this format, which is not active yet.
+    UpgradePending(u32),
     /// A queue is full.
     Busy,
     /// What was asked took effect, wholly or in part, before this went wrong.

@@ -334,6 +334,8 @@ impl Sight<'_> {
         Stamp {
             index: self.index,
             now: self.stamped,
+            // Reads do not depend on it.
+            format: crate::booking::format::NEWEST,
         }
     }
 }

@@ -16,8 +16,8 @@ use tokio::time::Instant;
 use super::{Consistency, Context, Failure, Service, entropy::random};
 use crate::{
     booking::{
-        Actor, Command, DedupKey, Envelope, Fingerprint, Outcome, Refusal, Reply, decode_reply,
-        ids::UserId, query,
+        Actor, Command, DedupKey, Envelope, Fingerprint, Outcome, Refusal, Reply, codec,
+        decode_reply, format, ids::UserId, query,
     },
     limits::{CATCH_UP_TRIES, IDEMPOTENCY_KEY_BYTES, SCHEDULE_RETRIES},
     replica::ProposeError,
@@ -146,6 +146,7 @@ impl Service {
         if bytes.len() > crate::booking::command::MAX_COMMAND_BYTES {
             return Err(ProposeError::TooLarge.into());
         }
+        self.require_format(codec::format_of(&bytes)).await?;
         let bytes = Bytes::from(bytes);
         let end = Instant::now() + Duration::from_millis(self.limits.write_ms);
         let mut tries = 0;
@@ -168,6 +169,18 @@ impl Service {
                 _ => return Ok(reply),
             }
         }
+    }
+
+    /// Refuses a command that needs a higher format than the active one.
+    async fn require_format(&self, needed: u32) -> Result<(), Failure> {
+        let is_active = || needed == format::OLDEST || needed <= self.replica.format();
+        if !is_active() {
+            // This node may not have heard of an upgrade yet.
+            self.replica.read_barrier(self.read_deadline()).await?;
+        }
+        is_active()
+            .then_some(())
+            .ok_or(Failure::UpgradePending(needed))
     }
 
     /// Lays a command out by the schedule that this node has, and proposes it: again, a bounded number of times, where the schedule

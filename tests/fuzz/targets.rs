@@ -153,6 +153,7 @@ fn stamp(index: u64) -> Stamp {
     Stamp {
         index,
         now: Instant::from_ms(1_700_000_000_000 + index),
+        format: mesto::booking::format::NEWEST,
     }
 }
 

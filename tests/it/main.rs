@@ -25,6 +25,7 @@ mod api_settings;
 mod api_sockets;
 mod api_suggest;
 mod api_surface;
+mod api_upgrade;
 mod api_waiting;
 mod api_webhooks;
 mod api_world;

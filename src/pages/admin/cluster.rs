@@ -13,7 +13,7 @@ use super::{Manager, Section, done, page, pressed};
 use crate::{
     http::{App, cluster::control},
     pages::{Shown, form::Form, session::Guest},
-    replica::{ClusterView, NodeView},
+    replica::{ClusterView, NodeView, Upgrade},
     service::Failure,
 };
 
@@ -39,11 +39,15 @@ enum Verdict {
     Differ { one: u64, other: u64 },
     /// There is one node only, or two: none may fail.
     Alone,
+    /// A node knows why it is not ready.
+    NotReady { node: u64, cause: String },
+    /// Nodes run a newer build, and the format has not been raised.
+    Upgrade(Upgrade),
 }
 
 impl Verdict {
     const fn is_bad(&self) -> bool {
-        !matches!(self, Self::Well { .. } | Self::Alone)
+        !matches!(self, Self::Well { .. } | Self::Alone | Self::Upgrade(_))
     }
 
     /// The message, whose reason is the one with `-why`, and what it speaks of.
@@ -63,6 +67,9 @@ impl Verdict {
             Self::Behind { node, lag } => ("verdict-behind", vec![("min", node), ("count", lag)]),
             Self::Differ { one, other } => ("verdict-differ", vec![("min", one), ("max", other)]),
             Self::Alone => ("verdict-alone", Vec::new()),
+            Self::NotReady { node, .. } => ("verdict-not-ready", vec![("min", node)]),
+            Self::Upgrade(Upgrade::Rolling) => ("verdict-upgrade-rolling", Vec::new()),
+            Self::Upgrade(Upgrade::Waiting) => ("verdict-upgrade-waiting", Vec::new()),
         }
     }
 }
@@ -109,6 +116,14 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
             verdicts.push(Verdict::Behind { node: node.id, lag });
         }
     }
+    for node in &view.nodes {
+        if let Some(cause) = node.problem.clone() {
+            verdicts.push(Verdict::NotReady {
+                node: node.id,
+                cause,
+            });
+        }
+    }
     if voters.len() < 3 {
         verdicts.push(Verdict::Alone);
     }
@@ -117,6 +132,11 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
             survives: voters.len() - needed,
         });
     }
+    let highest = view
+        .nodes
+        .iter()
+        .map(|node| node.formats.map(|[_, highest]| highest));
+    verdicts.extend(Upgrade::of(view.format, highest).map(Verdict::Upgrade));
     verdicts
 }
 
@@ -154,12 +174,14 @@ fn now(guest: &Guest, view: &ClusterView) -> Markup {
                     li.verdict.bad[verdict.is_bad()] {
                         strong { (reader.say_with(id, &with)) }
                         p { (reader.say_with(&format!("{id}-why"), &with)) }
+                        @if let Verdict::NotReady { cause, .. } = &verdict { p lang="en" { samp { (cause) } } }
                     }
                 }
             }
             dl.facts.strip {
                 (fact("cluster-leader", view.leader.map_or_else(|| "–".to_owned(), |leader| reader.say_with("cluster-node", &[("node", leader.to_string().into())]))))
                 (fact("cluster-term", view.term.to_string()))
+                (fact("cluster-format", view.format.to_string()))
                 (fact("cluster-commit", view.commit.to_string()))
                 (fact("cluster-snapshot", or_none(view.snapshot)))
                 (fact("cluster-log", (view.last_log - view.purged.unwrap_or(0).min(view.last_log)).to_string()))
@@ -170,6 +192,7 @@ fn now(guest: &Guest, view: &ClusterView) -> Markup {
                 thead { tr {
                     th scope="col" { (reader.say("cluster-name")) } th scope="col" { (reader.say("state")) } th scope="col" { (reader.say("cluster-address")) }
                     th scope="col" { (reader.say("cluster-applied")) } th scope="col" { (reader.say("cluster-lag")) } th scope="col" { (reader.say("cluster-digest")) }
+                    th scope="col" { (reader.say("cluster-version")) }
                 } }
                 tbody { @for node in &view.nodes {
                     tr data-id=(node.id) data-lag=[node.lag] {
@@ -179,6 +202,7 @@ fn now(guest: &Guest, view: &ClusterView) -> Markup {
                         td data-word=(reader.say("cluster-applied")) { (or_none(node.applied)) }
                         td data-word=(reader.say("cluster-lag")) { (or_none(node.lag)) }
                         td data-word=(reader.say("cluster-digest")) { code { (node.digest.as_deref().map_or("–", |digest| digest.get(..12).unwrap_or(digest))) } }
+                        td data-word=(reader.say("cluster-version")) { (node.version.as_deref().unwrap_or("–")) }
                     }
                 } }
             } }
@@ -279,6 +303,9 @@ mod tests {
             applied: up.then_some(10),
             digest: up.then(|| "abc".to_owned()),
             lag: up.then_some(0),
+            version: up.then(|| "0.2.0".to_owned()),
+            formats: up.then_some([6, 7]),
+            problem: None,
         }
     }
 
@@ -296,6 +323,10 @@ mod tests {
             purged: None,
             digest: "abc".to_owned(),
             staleness_ms: Some(0),
+            format: 7,
+            version: "0.2.0",
+            formats: [6, 7],
+            problems: Vec::new(),
             nodes,
         }
     }
@@ -332,6 +363,15 @@ mod tests {
         torn.nodes[2].applied = Some(9);
         assert_eq!(judge(&torn), [Verdict::Well { survives: 1 }]);
         assert_eq!(judge(&view(vec![node(1, true)])), [Verdict::Alone]);
+        let mut upgrading = three(true, true);
+        upgrading.format = 6;
+        assert_eq!(judge(&upgrading)[1], Verdict::Upgrade(Upgrade::Waiting));
+        upgrading.nodes[0].formats = Some([6, 6]);
+        assert_eq!(judge(&upgrading)[1], Verdict::Upgrade(Upgrade::Rolling));
+        let mut skewed = three(true, true);
+        let cause = "its clock".to_owned();
+        skewed.nodes[1].problem = Some(cause.clone());
+        assert_eq!(judge(&skewed), [Verdict::NotReady { node: 2, cause }]);
         let mut nothing = three(true, true);
         nothing.cluster = None;
         assert_eq!(judge(&nothing), [Verdict::NotMade]);

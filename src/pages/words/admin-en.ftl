@@ -266,6 +266,8 @@ ed-picture-bad = This file cannot be shown as a picture.
 ## The cluster
 cluster-leader = Leader
 cluster-term = Term
+cluster-format = Storage format
+cluster-version = Version
 cluster-commit = Decided entries
 cluster-snapshot = Snapshot up to
 cluster-log = Entries in the log
@@ -324,6 +326,12 @@ verdict-behind = Node { $min } is { $count } entries behind
 verdict-behind-why = If it has just started, it catches up by itself. If this grows, its disk or its network is too slow.
 verdict-differ = Nodes { $min } and { $max } differ
 verdict-differ-why = They have come equally far to different states, which must never be. Take backups of both, stop the one that was restored or changed last, and compare with mesto verify.
+verdict-not-ready = Node { $min } is not ready
+verdict-not-ready-why = It reports this cause:
+verdict-upgrade-rolling = An upgrade is under way
+verdict-upgrade-rolling-why = Some nodes run the new version. Restart the others with it, one at a time.
+verdict-upgrade-waiting = An upgrade is waiting
+verdict-upgrade-waiting-why = All nodes run the new version. To finish, run mesto cluster upgrade. After that, the old version no longer starts.
 verdict-alone = No spare node
 verdict-alone-why = With fewer than three nodes the loss of one stops booking. Three or five are right. To add one, start it empty under a new number, then run mesto cluster add-node.
 

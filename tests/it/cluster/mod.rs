@@ -5,6 +5,7 @@
 mod api;
 mod disaster;
 mod failover;
+mod health;
 mod main_job;
 mod processes;
 mod recovery;

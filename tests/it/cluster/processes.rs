@@ -78,6 +78,16 @@ impl Cluster {
         id
     }
 
+    /// Gives a stopped node another peer port in the configuration.
+    pub(crate) fn move_peer_port(&mut self, id: u64) {
+        let (_, old) = self.addresses(id);
+        let node = self.nodes.iter_mut().find(|node| node.id == id);
+        node.expect("a node of this cluster").peer = free_ports(1)[0];
+        let config = fs::read_to_string(self.config()).expect("it was written before");
+        let config = config.replace(&old, &self.addresses(id).1);
+        fs::write(self.config(), config).expect("the folder is writable");
+    }
+
     fn entry(id: u64, http: u16, peer: u16) -> String {
         format!(
             "[[nodes]]\nid = {id}\nhttp = \"127.0.0.1:{http}\"\npeer = \"127.0.0.1:{peer}\"\ndata = \"node-{id}\"\n"

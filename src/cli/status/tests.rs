@@ -1,0 +1,287 @@
+//! How the nodes' answers become one status.
+
+use super::*;
+
+fn node(id: u64, view: Value) -> NodeStatus {
+    NodeStatus {
+        id,
+        http: format!("127.0.0.1:{}", 8100 + id),
+        state: view["state"].as_str().unwrap_or("unreachable").to_owned(),
+        up: !view.is_null(),
+        ready: Some(!view.is_null()),
+        member: None,
+        lag: None,
+        troubles: if view.is_null() {
+            vec!["connection refused".to_owned()]
+        } else {
+            Vec::new()
+        },
+        note: None,
+        build: None,
+        view,
+    }
+}
+
+fn view(
+    id: u64,
+    state: &str,
+    term: u64,
+    leader: Option<u64>,
+    applied: u64,
+    digest: &str,
+) -> NodeStatus {
+    node(
+        id,
+        json!({
+            "cluster": "c-1", "node": id, "state": state, "term": term, "leader": leader,
+            "applied": applied, "commit": applied, "digest": digest,
+        }),
+    )
+}
+
+fn status(nodes: Vec<NodeStatus>) -> Status {
+    let mut digests = Digests::default();
+    for node in &nodes {
+        digests.note(node.id, &node.view);
+    }
+    let mut nodes = nodes;
+    nodes.extend(strangers(&nodes));
+    assemble(nodes, &digests)
+}
+
+#[test]
+fn a_whole_cluster_is_healthy_and_says_what_the_contract_says() {
+    let status = status(vec![
+        view(1, "follower", 5, Some(2), 812, "aa"),
+        view(2, "leader", 5, Some(2), 812, "aa"),
+        view(3, "follower", 5, Some(2), 811, "bb"),
+    ]);
+    assert!(status.is_healthy());
+    let json = status.to_json();
+    assert_eq!(
+        (json["leader"].as_u64(), json["term"].as_u64()),
+        (Some(2), Some(5))
+    );
+    assert_eq!(json["nodes"][0]["id"], 1);
+    assert_eq!(json["nodes"][0]["http"], "127.0.0.1:8101");
+    assert_eq!(json["nodes"][0]["state"], "follower");
+    assert_eq!(json["nodes"][0]["up"], true);
+    assert_eq!(json["nodes"][0]["applied"], 812);
+    assert_eq!(
+        json["digests"],
+        json!({ "verdict": "equal", "index": 812, "nodes": 2 })
+    );
+}
+
+#[test]
+fn different_digests_at_one_index_are_shouted_about() {
+    let status = status(vec![
+        view(1, "follower", 5, Some(2), 812, "aa"),
+        view(2, "leader", 5, Some(2), 812, "bb"),
+    ]);
+    assert!(!status.is_healthy());
+    assert_eq!(status.digests, Agreement::Differ { index: 812 });
+    assert!(
+        status
+            .to_lines()
+            .join("\n")
+            .contains("THE STATES DIFFER at index 812")
+    );
+}
+
+#[test]
+fn different_indexes_are_no_disagreement() {
+    let status = status(vec![
+        view(1, "follower", 5, Some(2), 811, "aa"),
+        view(2, "leader", 5, Some(2), 812, "bb"),
+    ]);
+    assert_eq!(status.digests, Agreement::NotCompared);
+    assert!(status.is_healthy());
+}
+
+#[test]
+fn a_deposed_leader_is_not_believed() {
+    let status = status(vec![
+        view(1, "leader", 4, Some(1), 700, "aa"),
+        view(2, "leader", 5, Some(2), 812, "bb"),
+        node(3, Value::Null),
+    ]);
+    assert_eq!((status.leader, status.term), (Some(2), Some(5)));
+    assert!(!status.is_healthy(), "node 3 is down");
+    let json = status.to_json();
+    assert_eq!(json["nodes"][2]["state"], "unreachable");
+    assert_eq!(json["nodes"][2]["up"], false);
+    // What the contract names is there, also where it is not known.
+    assert_eq!(json["nodes"][2].get("applied"), Some(&Value::Null));
+}
+
+#[test]
+fn a_leader_that_does_not_answer_is_not_named() {
+    let status = status(vec![
+        view(1, "follower", 5, Some(2), 812, "aa"),
+        node(2, Value::Null),
+        view(3, "follower", 5, Some(2), 812, "aa"),
+    ]);
+    assert!(!status.is_healthy());
+    assert_eq!(status.to_json()["leader"], Value::Null);
+    let headline = &status.to_lines()[0];
+    assert!(headline.contains("node 2 was the leader"), "{headline}");
+}
+
+#[test]
+fn nobody_up_is_said_plainly() {
+    let status = status(vec![node(1, Value::Null), node(2, Value::Null)]);
+    assert!(!status.is_healthy());
+    assert_eq!(status.to_json()["leader"], Value::Null);
+    let headline = &status.to_lines()[0];
+    assert!(headline.contains("nothing is known of it"), "{headline}");
+    assert!(!headline.contains("not initialized") && !headline.contains("term"));
+}
+
+#[test]
+fn a_member_that_the_configuration_does_not_name_is_shown() {
+    let mut first = view(1, "leader", 5, Some(1), 812, "aa");
+    first.view["nodes"] = json!([
+        { "id": 1, "http": "127.0.0.1:8101", "state": "leader", "up": true },
+        { "id": 4, "http": "127.0.0.1:8104", "state": "learner", "up": true, "applied": 800 },
+    ]);
+    let json = status(vec![first]).to_json();
+    assert_eq!(json["nodes"][1]["id"], 4);
+    assert_eq!(json["nodes"][1]["state"], "learner");
+    let trouble = json["nodes"][1]["trouble"].as_str().unwrap_or_default();
+    assert!(trouble.contains("not in the configuration"), "{trouble}");
+}
+
+/// Three nodes of which the third is changed; it must make the whole unhealthy, for this reason.
+fn third_is_out(change: impl FnOnce(&mut NodeStatus), reason: &str) {
+    let nodes = json!([{ "id": 1 }, { "id": 2 }, { "id": 3 }]);
+    let mut three: Vec<NodeStatus> = vec![
+        view(1, "follower", 5, Some(2), 812, "aa"),
+        view(2, "leader", 5, Some(2), 812, "aa"),
+        view(3, "follower", 5, Some(2), 812, "aa"),
+    ];
+    for node in &mut three {
+        node.view["nodes"] = nodes.clone();
+    }
+    assert!(status(three.clone()).is_healthy());
+    change(&mut three[2]);
+    let status = status(three);
+    assert!(!status.is_healthy(), "{reason}");
+    assert_eq!(status.leader, Some(2));
+    let json = status.to_json();
+    let trouble = json["nodes"][2]["trouble"].as_str().unwrap_or_default();
+    assert!(trouble.contains(reason), "{trouble}");
+}
+
+#[test]
+fn a_node_that_answers_but_is_out_is_not_healthy() {
+    third_is_out(|node| node.ready = Some(false), "not ready");
+    third_is_out(
+        |node| {
+            // It knows of no later entries, so that its own commit tells nothing; and it has
+            // tried to be elected since, in vain.
+            node.ready = Some(false);
+            node.view["applied"] = json!(800);
+            node.view["commit"] = json!(800);
+            node.view["term"] = json!(9);
+            node.view["leader"] = Value::Null;
+        },
+        "12 entries behind",
+    );
+    third_is_out(
+        |node| {
+            node.view["cluster"] = Value::Null;
+            node.view["applied"] = json!(0);
+            node.view["nodes"] = json!([]);
+        },
+        "is a member, but has no data",
+    );
+    third_is_out(
+        |node| node.view["cluster"] = json!("c-2"),
+        "another cluster, c-2",
+    );
+}
+
+#[test]
+fn far_behind_is_not_healthy_and_a_little_behind_is() {
+    let with_lag = |lag: u64| {
+        status(vec![
+            view(1, "leader", 5, Some(1), 5_000, "aa"),
+            view(2, "follower", 5, Some(1), 5_000 - lag, "bb"),
+        ])
+    };
+    assert!(with_lag(MAX_LAG).is_healthy());
+    let far = with_lag(MAX_LAG + 1);
+    assert!(!far.is_healthy());
+    assert_eq!(far.to_json()["nodes"][1]["lag"], MAX_LAG + 1);
+}
+
+#[test]
+fn a_removed_node_is_no_member() {
+    let mut leader = view(1, "leader", 5, Some(1), 812, "aa");
+    leader.view["nodes"] = json!([{ "id": 1 }]);
+    let status = status(vec![leader, view(2, "follower", 4, Some(1), 700, "bb")]);
+    assert!(!status.is_healthy());
+    let json = status.to_json();
+    assert_eq!(json["nodes"][1]["member"], false);
+    assert!(status.to_lines().join("\n").contains("not a member"));
+}
+
+#[test]
+fn a_leader_without_a_quorum_does_not_lead() {
+    let mut alone = view(3, "leader", 5, Some(3), 812, "aa");
+    alone.ready = Some(false);
+    let status = status(vec![node(1, Value::Null), node(2, Value::Null), alone]);
+    assert!(!status.is_healthy());
+    assert_eq!(status.to_json()["leader"], Value::Null);
+    assert!(status.to_lines()[0].contains("no quorum confirms it"));
+}
+
+#[test]
+fn versions_are_shown_and_so_is_an_upgrade() {
+    let cluster = |new_builds: u64, format: u32| {
+        let node = |id| {
+            let mut node = view(id, "follower", 5, Some(1), 812, "aa");
+            if id <= new_builds {
+                node.view["version"] = json!("0.2.0");
+                node.view["formats"] = json!([6, 7]);
+                node.view["format"] = json!(format);
+            }
+            node
+        };
+        status((1..=3).map(node).collect())
+    };
+    let mixed = cluster(2, 6).to_json();
+    assert_eq!(
+        (&mixed["format"], &mixed["upgrade"]),
+        (&json!(6), &json!("rolling"))
+    );
+    assert_eq!(mixed["nodes"][1]["formats"], json!([6, 7]));
+    assert_eq!(mixed["nodes"][2]["formats"], json!([6, 6]));
+    assert_eq!(mixed["nodes"][2]["version"], "0.1.0");
+    let waiting = cluster(3, 6);
+    assert!(waiting.is_healthy());
+    assert!(
+        waiting
+            .to_lines()
+            .join("\n")
+            .contains("an upgrade is waiting")
+    );
+    assert_eq!(cluster(3, 7).to_json()["upgrade"], Value::Null);
+}
+
+#[test]
+fn a_problem_that_a_node_reports_is_shown_with_its_cause() {
+    let problems = json!([{ "kind": "clock_skew", "message": "the clock is ahead" }]);
+    third_is_out(
+        |node| node.view["problems"] = problems.clone(),
+        "clock_skew",
+    );
+    let mut alone = view(1, "leader", 5, Some(1), 812, "aa");
+    alone.view["problems"] = problems;
+    assert!(
+        status(vec![alone])
+            .to_lines()
+            .contains(&"node 1: the clock is ahead".to_owned())
+    );
+}

@@ -1,0 +1,147 @@
+//! What real nodes say when something is wrong: in `/readyz`, in their log, and in a metric.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use serde_json::Value;
+
+use super::processes::{Cluster, OPERATOR};
+
+async fn text_of(cluster: &Cluster, id: u64, path: &str) -> Option<(u16, String)> {
+    let answer = cluster.http.get(cluster.url(id, path)).send().await.ok()?;
+    Some((answer.status().as_u16(), answer.text().await.ok()?))
+}
+
+/// Waits until a node is not ready for this kind of problem, checks its log and metrics, and gives the cause.
+async fn cause_of(cluster: &Cluster, id: u64, kind: &str) -> String {
+    let cause = async || {
+        let (status, body) = text_of(cluster, id, "/readyz").await?;
+        let body: Value = serde_json::from_str(&body).ok()?;
+        let has_it = status == 503 && body["problems"].as_array()?.contains(&kind.into());
+        body["detail"]
+            .as_str()
+            .filter(|_| has_it)
+            .map(str::to_owned)
+    };
+    let what = format!("node {id} is not ready: {kind}");
+    cluster
+        .until(&what, || async { cause().await.is_some() })
+        .await;
+    let shows = async |line: &str| {
+        let metrics = text_of(cluster, id, "/metrics").await;
+        metrics.is_some_and(|(_, text)| text.lines().any(|shown| shown == line))
+    };
+    let problem = format!("mesto_problem{{kind=\"{kind}\"}} 1");
+    cluster.until(&problem, || shows(&problem)).await;
+    cluster
+        .until("mesto_ready 0", || shows("mesto_ready 0"))
+        .await;
+    assert!(cluster.logged(id).contains(kind));
+    cause().await.expect("it lasts")
+}
+
+fn copy(from: &Path, to: &Path) {
+    let copied = Command::new("cp").arg("-a").args([from, to]).status();
+    assert!(copied.is_ok_and(|status| status.success()));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_node_that_differs_from_a_restored_majority_stops_serving() {
+    let mut cluster = Cluster::start("").await;
+    cluster.space("house", 5).await;
+    let people = cluster.people("member", 3).await;
+    let aside = |cluster: &Cluster, id| cluster.folder().join(format!("copy-{id}"));
+    for id in [1, 2] {
+        cluster.terminate(id);
+        copy(&cluster.data(id), &aside(&cluster, id));
+        cluster.spawn(id);
+        cluster.ready().await;
+    }
+    assert!(cluster.book_day(3, &people, 1).await > 0);
+    cluster.converge().await;
+    for id in [3, 1, 2] {
+        cluster.terminate(id);
+    }
+    for id in [1, 2] {
+        fs::remove_dir_all(cluster.data(id)).expect("its folder");
+        copy(&aside(&cluster, id), &cluster.data(id));
+        cluster.spawn(id);
+    }
+    cluster.ready().await;
+    assert!(cluster.book_day(1, &people[..1], 2).await > 0);
+
+    cluster.spawn(3);
+    let cause = cause_of(&cluster, 3, "diverged").await;
+    assert!(cause.contains("differs from that of node"), "{cause}");
+    let local = cluster
+        .get(3, "/bookings?consistency=local", &people[0].token)
+        .await;
+    assert_eq!(local.code(), "unavailable");
+    assert!(cluster.book_day(2, &people, 3).await > 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn clusters_that_were_restored_side_by_side_take_no_writes() {
+    let mut cluster = Cluster::start("").await;
+    let file = cluster.folder().join("mesto.backup");
+    let file = file.to_str().expect("a path of ours is text");
+    cluster.done(&["backup", file]);
+    for id in cluster.ids() {
+        cluster.kill(id);
+        fs::remove_dir_all(cluster.data(id)).expect("its folder");
+    }
+    for id in cluster.ids() {
+        cluster.done(&["restore", file, "--node", &id.to_string()]);
+    }
+    for id in cluster.ids() {
+        cluster.spawn(id);
+    }
+    for id in cluster.ids() {
+        let cause = cause_of(&cluster, id, "other_cluster").await;
+        assert!(cause.contains("add-node"), "{cause}");
+        let user = serde_json::json!({"email": "anna@example.com", "password": "a-long-password"});
+        assert_eq!(
+            cluster.post(id, "/users", OPERATOR, &user).await.code(),
+            "unavailable"
+        );
+    }
+    // What the message says is the way out.
+    for id in [2, 3] {
+        cluster.kill(id);
+        fs::remove_dir_all(cluster.data(id)).expect("its folder");
+        cluster.spawn(id);
+        cluster.done(&["cluster", "wait", "--live", "--node", &id.to_string()]);
+        cluster.add(id, 1);
+    }
+    cluster.ready().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_node_on_another_port_names_both_and_is_updated() {
+    let mut cluster = Cluster::start("").await;
+    let (_, old) = cluster.addresses(3);
+    cluster.terminate(3);
+    cluster.move_peer_port(3);
+    let (_, new) = cluster.addresses(3);
+    cluster.spawn(3);
+    let cause = cause_of(&cluster, 3, "address_changed").await;
+    for part in [&old, &new, "update-node"] {
+        assert!(cause.contains(part), "{cause}");
+    }
+    let dead = cluster
+        .mesto(&["cluster", "transfer-leader", "--to", "3"])
+        .output();
+    let dead = dead.expect("mesto runs");
+    assert_eq!(dead.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&dead.stderr).contains("node 3 is down"));
+
+    cluster.done(&["cluster", "update-node", "--id", "3", "--peer", &new]);
+    cluster.ready().await;
+    for _twice in 0..2 {
+        assert_eq!(
+            cluster.done(&["cluster", "upgrade"]),
+            "the cluster has format 7\n"
+        );
+    }
+}
