@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
-use base64::Engine as _;
 use reqwest::{Method, Response};
 use serde_json::{Value, json};
 
@@ -15,7 +14,6 @@ use crate::nodes::{Cluster, OPERATOR};
 pub(crate) struct Person {
     pub(crate) name: Id,
     pub(crate) token: String,
-    email: String,
 }
 
 /// The desks and slots of one epoch. A slot is named by the hour that it starts at, counted from 1970.
@@ -296,25 +294,18 @@ pub(crate) async fn make_person(cluster: &Cluster, number: usize) -> anyhow::Res
             .as_str()
             .context("a session has a token")?
             .to_owned(),
-        email,
     })
 }
 
-/// When a node says that it issues a token, in seconds since 1970 by its own clock; nothing if it does not issue one now.
-pub(crate) async fn issue_time(cluster: &Cluster, node: u64, person: &Person) -> Option<i64> {
-    let account = json!({ "email": person.email, "password": PASSWORD });
-    let request = cluster
-        .http
-        .post(cluster.url(node, "/api/v1/sessions"))
-        .json(&account);
+/// The value of a node's metric without labels; nothing if the node does not answer now.
+pub(crate) async fn metric(cluster: &Cluster, node: u64, name: &str) -> Option<f64> {
+    let request = cluster.http.get(cluster.url(node, "/metrics"));
     let answer = request.timeout(Duration::from_secs(2)).send().await.ok()?;
-    let session: Value = answer.error_for_status().ok()?.json().await.ok()?;
-    let claims = session["access_token"].as_str()?.split('.').nth(1)?;
-    let claims = base64::engine::general_purpose::URL_SAFE_NO_PAD
-        .decode(claims)
-        .ok()?;
-    let claims: Value = serde_json::from_slice(&claims).ok()?;
-    claims["iat"].as_i64()
+    let text = answer.text().await.ok()?;
+    let mut values = text
+        .lines()
+        .filter_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    values.next()?.parse().ok()
 }
 
 /// The grid of epoch `number`: a day of its own.

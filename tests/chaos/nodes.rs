@@ -30,8 +30,8 @@ pub(crate) struct SmallDisk {
 /// How long a cluster that is healed may take until every node serves again.
 const RECOVERY_LIMIT: Duration = Duration::from_secs(45);
 
-/// Settings that differ from the defaults: snapshots and purges come within minutes, sessions outlive the run even when
-/// a clock is an hour ahead, and reads and writes that find no leader are told so while the fault lasts.
+/// Settings that differ from the defaults: snapshots and purges come within minutes, sessions outlive the run,
+/// and reads and writes that find no leader are told so while the fault lasts.
 fn settings() -> String {
     format!(
         "[raft]\nsnapshot_every_entries = 1000\nkeep_log_entries = 200\n\

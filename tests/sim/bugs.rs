@@ -5,6 +5,7 @@
 //! things in another order.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -78,6 +79,8 @@ bugs! {
     StalenessDenied = "staleness-denied", "bounded staleness", 60, [PartitionOne, PartitionOneWay, LongOutage], "a node says that its state is fresh, whatever it is";
     AcknowledgedEarly = "acknowledged-early", "audit", 10, [Crash, PartitionLeader], "a write is answered before it is committed";
     UnknownDenied = "unknown-denied", "linearizability", 40, [Crash, PowerCut, PartitionLeader, PauseLeader, Loss], "an unknown outcome is called not applied";
+    FormatUnchecked = "format-unchecked", "equal application", 20, [Upgrade], "an entry of a new format reaches an old build";
+    ClockUnchecked = "clock-unchecked", "replicated time", 20, [WrongClock], "a leader stamps with its own clock, however wrong";
 }
 
 impl Bug {
@@ -110,6 +113,7 @@ impl Bug {
     pub(crate) fn app(self, app: Arc<dyn App>, node: NodeId, clock: WallClock) -> Arc<dyn App> {
         match self {
             Self::DedupForgotten
+            | Self::FormatUnchecked
             | Self::OwnClock
             | Self::EntrySkipped
             | Self::ConflictCheckOff
@@ -187,8 +191,11 @@ struct BadApp {
 }
 
 impl App for BadApp {
-    fn format(&self) -> u32 {
-        self.app.format()
+    fn formats(&self) -> RangeInclusive<u32> {
+        match self.bug {
+            Bug::FormatUnchecked => mesto::node::BookingApp.formats(),
+            _ => self.app.formats(),
+        }
     }
 
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {
@@ -304,7 +311,7 @@ impl BadReplica {
         if !booking {
             return None;
         }
-        let mut guessed = None;
+        let (mut guessed, format) = (None, self.replica.format());
         let read = self.replica.view(&mut |store, viewed| {
             let mut overlay = Overlay {
                 store,
@@ -314,6 +321,7 @@ impl BadReplica {
             let stamp = booking::Stamp {
                 index,
                 now: Instant::from_ms(viewed.now_ms),
+                format,
             };
             let reply = Bytes::from(booking::apply(&mut overlay, stamp, command));
             guessed = Some(Decided { index, reply });

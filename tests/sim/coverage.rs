@@ -46,6 +46,7 @@ events! {
     PartitionClients = "partition: clients from a node";
     LinkHeld = "network: link held, then released at once";
     LinkSlow = "network: link slow";
+    DistantPeers = "network: all peers 100 ms of round trip apart";
     // Processes and machines.
     Crash = "process: killed";
     CrashAll = "process: all killed at once";
@@ -64,6 +65,8 @@ events! {
     ClockJumpBack = "clock: jumped back";
     ClocksForward = "clock: all forward at once";
     ClockDrift = "clock: runs faster or slower";
+    ClockWrong = "clock: beyond the tolerance";
+    LeaderClockWrong = "clock: the leader's beyond the tolerance";
     // Disks.
     FlushFailed = "disk: flush failed, node stopped";
     DiskFull = "disk: full, node stopped";
@@ -73,7 +76,14 @@ events! {
     StateDamageFound = "disk: unreadable state found";
     SnapshotDamaged = "disk: a snapshot damaged";
     Wiped = "disk: wiped under its old id, refused";
+    OldCopy = "disk: put back from an older copy";
     // Operators.
+    RolledBack = "upgrade: a node got the old build again";
+    UpgradeRefused = "upgrade: refused";
+    UpgradePending = "upgrade: a new command refused before it";
+    FormatRaised = "upgrade: format raised";
+    NewCommand = "upgrade: a new command decided";
+    OldBuildRefused = "upgrade: the old build refused a disk";
     NodeAdded = "membership: node added";
     NodeRemoved = "membership: node removed";
     LeaderTransferred = "leader handed over";

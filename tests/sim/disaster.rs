@@ -5,8 +5,10 @@
 
 use std::sync::Arc;
 
-use mesto::{booking::FORMAT, node::BookingApp};
-use mesto_raft::{Blocking, Home, NodeId, Origin, Remains, StorageId, random_u128, refound};
+use mesto::node::BookingApp;
+use mesto_raft::{
+    App as _, Blocking, Home, NodeId, Origin, Remains, StorageId, random_u128, refound,
+};
 use mesto_storage::{LogOptions, MemoryDisk, Order, State, StateOptions};
 
 use crate::coverage::Event;
@@ -84,13 +86,14 @@ impl World {
             .build()
             .map_err(|error| error.to_string())?;
         let founded = runtime.block_on(async {
-            let remains = Remains::open(self.machines[&id].disk.engine(), FORMAT)?;
+            let remains = Remains::open(self.machines[&id].disk.engine(), &BookingApp.formats())?;
             let origin = Origin::Remains(remains);
             refound(
                 origin,
                 homes.collect(),
                 Arc::new(BookingApp),
                 Blocking::Inline,
+                None,
             )
             .await
         });

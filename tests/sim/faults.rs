@@ -4,18 +4,21 @@
 //! is that a quorum's data is never destroyed for good: disks are damaged, wiped or replaced only while the healthy
 //! voters are a majority of every membership that may be in force. Everything else may happen to everyone at once.
 
+mod builds;
 mod disks;
 mod links;
 mod members;
 mod processes;
+mod wrong_clocks;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_raft::NodeId;
+use mesto_storage::MemoryDisk;
 
 use crate::coverage::Event;
 use crate::dice::Dice;
-use crate::machine::Machine;
+use crate::machine::{Build, Machine};
 use crate::net::{CLIENTS, Host, name};
 use crate::plan::{Fault, Plan};
 use crate::shared::Shared;
@@ -47,6 +50,12 @@ enum Later {
     FreeDisk(NodeId),
     /// Replace a node whose disk is lost.
     Replace(NodeId),
+    /// Bring the peers close to each other again.
+    Approach,
+    /// Set the wrong clock right.
+    SetClockRight,
+    /// Put the copy in the place of its node's disk, and start the node.
+    PutBack,
 }
 
 /// What a node may stop of.
@@ -81,6 +90,13 @@ pub(crate) struct Director {
     wiped: BTreeMap<NodeId, bool>,
     /// Nodes that stay as they are until the end of the run.
     pub(crate) forsaken: BTreeSet<NodeId>,
+    /// The node whose clock is beyond the tolerance, and by how much.
+    wrong_clock: Option<(NodeId, i64)>,
+    next_wrong_clock_ms: u64,
+    /// The latest time that any other clock has shown.
+    latest_right_ms: u64,
+    /// A copy of a follower's disk, with the term and the leader of that moment.
+    copy: Option<(NodeId, MemoryDisk, (u64, Option<NodeId>))>,
 }
 
 impl Director {
@@ -101,6 +117,10 @@ impl Director {
             jumped_ms: 0,
             wiped: BTreeMap::new(),
             forsaken: BTreeSet::new(),
+            wrong_clock: None,
+            next_wrong_clock_ms: 0,
+            latest_right_ms: 0,
+            copy: None,
         }
     }
 
@@ -174,6 +194,9 @@ impl World {
                 self.start(id);
             }
             Later::Replace(id) => self.replace(id),
+            Later::Approach => self.net.set_distance_ms(0),
+            Later::SetClockRight => self.set_clock_right(),
+            Later::PutBack => self.put_back(),
         }
     }
 
@@ -236,6 +259,10 @@ impl World {
             Fault::DamageState => self.damage_state(),
             Fault::DamageSnapshot => self.damage_snapshot(),
             Fault::Wipe => self.wipe(),
+            Fault::OldCopy => self.copy_or_stop(),
+            Fault::DistantPeers => self.move_apart(),
+            Fault::WrongClock => self.set_clock_wrong(),
+            Fault::Upgrade => self.upgrade(),
             Fault::Membership => self.change_membership(),
             Fault::Transfer => self.queue(Job::Transfer),
             Fault::Snapshot => {
@@ -260,7 +287,12 @@ impl World {
 
     /// Ends every fault but those of forsaken nodes, whose links are left as they are.
     pub(crate) fn mend(&mut self) {
+        // An old build may have been shut out.
+        for id in self.old_builds() {
+            self.restart_with(id, Build::New);
+        }
         self.director.later.clear();
+        self.set_clock_right();
         self.net.calm();
         let ids: Vec<_> = self.machines.keys().copied().collect();
         let forsaken = self.director.forsaken.clone();

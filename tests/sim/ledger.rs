@@ -4,6 +4,7 @@
 //! replicated time and the reply; every other node, and the same one after each restart, must come to the same.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use mesto::booking::command::{DedupKey, Envelope};
@@ -21,6 +22,7 @@ use crate::shared::{Shared, note};
 struct Entry {
     command: [u8; 16],
     now_ms: u64,
+    format: u32,
     reply: [u8; 16],
     by: NodeId,
 }
@@ -53,11 +55,20 @@ impl Ledger {
         book.entries.last_key_value().map_or(0, |(index, _)| *index)
     }
 
+    /// The replicated time of that entry.
+    pub(crate) fn time_ms(&self) -> u64 {
+        let book = self.book.lock();
+        book.entries
+            .last_key_value()
+            .map_or(0, |(_, entry)| entry.now_ms)
+    }
+
     fn enter(&self, node: NodeId, stamp: Stamp, command: &[u8], reply: &[u8]) {
         let mut book = self.book.lock();
         let entry = Entry {
             command: hash(command),
             now_ms: stamp.now_ms,
+            format: stamp.format,
             reply: hash(reply),
             by: node,
         };
@@ -65,6 +76,7 @@ impl Ledger {
             let what = match entry {
                 Entry { command, .. } if command != first.command => "another command",
                 Entry { now_ms, .. } if now_ms != first.now_ms => "at another replicated time",
+                Entry { format, .. } if format != first.format => "in another format",
                 Entry { reply, .. } if reply != first.reply => "with another reply",
                 _ => return,
             };
@@ -126,8 +138,8 @@ pub(crate) struct Entered {
 }
 
 impl App for Entered {
-    fn format(&self) -> u32 {
-        self.app.format()
+    fn formats(&self) -> RangeInclusive<u32> {
+        self.app.formats()
     }
 
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {

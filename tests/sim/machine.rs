@@ -5,6 +5,7 @@
 //! runtime is to kill it. Its clock may run faster or slower than others'.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,9 +14,10 @@ use axum::Router;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
+use mesto::booking::format::OLDEST;
 use mesto::http;
 use mesto::limits::Limits;
-use mesto::node::ClusterReplica;
+use mesto::node::{BookingApp, ClusterReplica};
 use mesto::replica::{Control, Replica};
 use mesto::service::courier::Courier;
 use mesto::service::entropy::SeededEntropy;
@@ -23,10 +25,10 @@ use mesto::service::mailer::Mailer;
 use mesto::service::passwords::PasswordCost;
 use mesto::service::{Parts, Service};
 use mesto_raft::{
-    Address, Blocking, ClusterKey, Lane, Node, NodeId, NodeParts, Receive, StorageId, Transport,
-    TransportError, Tuning, random_u128,
+    Address, App, Blocking, ClusterKey, Lane, Node, NodeId, NodeParts, Receive, Stamp, StorageId,
+    Transport, TransportError, Tuning, random_u128,
 };
-use mesto_storage::{LogOptions, MemoryDisk, PowerLoss, StateOptions};
+use mesto_storage::{LogOptions, MemoryDisk, PowerLoss, StateOptions, Transaction};
 use parking_lot::Mutex;
 use prometheus_client::registry::Registry;
 use tokio::runtime::{Builder, RngSeed, Runtime, UnhandledPanic};
@@ -59,9 +61,38 @@ pub(crate) struct Site {
     pub(crate) bug: Option<Bug>,
 }
 
+/// Which binary a machine has.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Build {
+    /// One that runs the oldest format only. Its consensus is today's; `scripts/verify upgrade` has the released binary.
+    Old,
+    New,
+}
+
+/// The application of [`Build::Old`], which decides by its one format whatever it is given.
+struct OldApp;
+
+impl App for OldApp {
+    fn formats(&self) -> RangeInclusive<u32> {
+        OLDEST..=OLDEST
+    }
+
+    fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {
+        BookingApp.apply(
+            transaction,
+            Stamp {
+                format: OLDEST,
+                ..stamp
+            },
+            command,
+        )
+    }
+}
+
 /// A machine.
 pub(crate) struct Machine {
     pub(crate) id: NodeId,
+    pub(crate) build: Build,
     pub(crate) disk: MemoryDisk,
     pub(crate) sickness: Sickness,
     pub(crate) clock: WallClock,
@@ -123,6 +154,7 @@ impl Machine {
     pub(crate) fn new(site: &Site, id: NodeId) -> Self {
         Self {
             id,
+            build: Build::New,
             disk: MemoryDisk::new(),
             sickness: Sickness::default(),
             clock: WallClock::new(Arc::clone(&site.shared)),
@@ -196,7 +228,10 @@ impl Machine {
             ..
         } = &self.site;
         let engine = self.sickness.infect(self.disk.engine());
-        let app = Arc::new(mesto::node::BookingApp);
+        let app: Arc<dyn App> = match self.build {
+            Build::Old => Arc::new(OldApp),
+            Build::New => Arc::new(BookingApp),
+        };
         NodeParts {
             id: self.id,
             storage_id: self.storage,
@@ -226,6 +261,10 @@ impl Machine {
                 shared: Arc::clone(&self.site.shared),
             }),
             key: ClusterKey::from_secret(b"the secret of the simulation"),
+            configured: (1..=self.site.founders)
+                .chain([self.id])
+                .map(|id| (id, place(id)))
+                .collect(),
             clock: Arc::new(self.clock.clone()),
             app: Arc::new(Entered {
                 app: match bug {
@@ -241,6 +280,10 @@ impl Machine {
                 max_append_entries: tuning.max_append_entries,
                 max_append_bytes: tuning.max_append_bytes,
                 snapshot_timeout_ms: 5_000,
+                max_clock_skew_ms: match bug {
+                    Some(Bug::ClockUnchecked) => u64::MAX,
+                    _ => tuning.max_clock_skew_ms,
+                },
                 simulated_sync_ms: tuning.sync_ms,
                 planted_bug_leader_restore: *bug == Some(Bug::LeaderRestore),
                 ..Tuning::default()

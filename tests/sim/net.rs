@@ -89,6 +89,8 @@ pub(crate) struct Net {
 struct Table {
     dice: Dice,
     plan: NetworkPlan,
+    /// How much longer every message between two nodes takes.
+    distance_ms: u64,
     ports: BTreeMap<Host, Port>,
     addresses: BTreeMap<Host, IpAddr>,
     parcels: BTreeMap<u64, (Parcel, u8)>,
@@ -105,6 +107,7 @@ impl Net {
             table: Mutex::new(Table {
                 dice: Dice::new(seed, "network"),
                 plan,
+                distance_ms: 0,
                 ports: BTreeMap::new(),
                 addresses: BTreeMap::new(),
                 parcels: BTreeMap::new(),
@@ -167,6 +170,12 @@ impl Net {
         table.plan.loss = 0.0;
         table.plan.duplicates = 0.0;
         table.plan.delayed.0 = 0.0;
+        table.distance_ms = 0;
+    }
+
+    /// From now on every message between two nodes takes so much longer.
+    pub(crate) fn set_distance_ms(&self, distance_ms: u64) {
+        self.table.lock().distance_ms = distance_ms;
     }
 
     /// A number for a call.
@@ -203,6 +212,9 @@ impl Net {
                 delay_ms = table.dice.between(1, most_ms);
             } else if copy > 0 {
                 delay_ms = table.dice.between(0, 50);
+            }
+            if from != CLIENTS && to != CLIENTS {
+                delay_ms += table.distance_ms;
             }
             if let Some(port) = table.ports.get(&from) {
                 // A card that is gone sends nothing, as it should.

@@ -25,6 +25,8 @@ const PATIENCE_MS: u64 = 8_000;
 pub(crate) struct Operator {
     town: Arc<Town>,
     dice: Dice,
+    /// Whether it was told that the format is raised.
+    is_raised: bool,
 }
 
 impl Operator {
@@ -33,6 +35,7 @@ impl Operator {
         Self {
             town: Arc::clone(town),
             dice: Dice::new(town.plan.seed, "operator"),
+            is_raised: false,
         }
     }
 
@@ -59,6 +62,7 @@ impl Operator {
             Job::Open => self.open().await,
             Job::Add(id) => self.add(id).await,
             Job::Remove(id) => self.remove(id).await,
+            Job::Upgrade => self.upgrade().await,
             Job::Transfer => {
                 let request =
                     Request::new("POST", "/api/v1/cluster/transfer-leader").body(json!({}));
@@ -136,6 +140,34 @@ impl Operator {
         let index = space.index.unwrap_or(0);
         self.town.lay_out([0, 1, 2].map(desks), index);
         self.town.jobs.lock().open = true;
+        "done"
+    }
+
+    async fn upgrade(&mut self) -> &'static str {
+        let request = Request::new("POST", "/api/v1/cluster/upgrade");
+        if let Told::Answer(response) = self.ask(None, request).await {
+            if response.body["format"] == 7 {
+                self.town.count(Event::FormatRaised);
+                self.is_raised = true;
+            } else if response.status == 409 {
+                self.town.count(Event::UpgradeRefused);
+            }
+        }
+        let email = format!("wide-{}@example.com", self.town.shared.tick());
+        let body = json!({"email": email, "password": "a password of a probe", "display_name": "桌".repeat(100)});
+        let register = Request::new("POST", "/api/v1/users").body(body).key(&email);
+        let node = *self.dice.pick(&self.town.nodes.lock());
+        match self.town.ask(node, register, PATIENCE_MS).await {
+            Told::Answer(response) if response.is_success() => self.town.count(Event::NewCommand),
+            Told::Answer(response) if response.code() == "upgrade_pending" && !self.is_raised => {
+                self.town.count(Event::UpgradePending);
+            }
+            Told::Answer(response) if response.status < 500 && response.status != 429 => {
+                let what = format!("node {node} answered a command of format 7 with {response}");
+                self.town.shared.fail("formats", what);
+            }
+            _ => {}
+        }
         "done"
     }
 

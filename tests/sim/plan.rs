@@ -55,6 +55,10 @@ faults! {
     Membership = "membership";
     Transfer = "transfer";
     Snapshot = "snapshot";
+    DistantPeers = "distant-peers";
+    WrongClock = "wrong-clock";
+    OldCopy = "old-copy";
+    Upgrade = "upgrade";
 }
 
 impl Fault {
@@ -75,6 +79,7 @@ impl Fault {
     fn weight(self) -> u64 {
         match self {
             Self::Crash | Self::PowerCut | Self::PartitionLeader | Self::PauseLeader => 3,
+            Self::Upgrade => 6,
             Self::Transfer | Self::Snapshot | Self::Membership => 2,
             _ => 1,
         }
@@ -134,6 +139,7 @@ pub(crate) struct TuningPlan {
     pub(crate) read_ms: u64,
     /// How long a sync of the log takes at the most, in milliseconds.
     pub(crate) sync_ms: u64,
+    pub(crate) max_clock_skew_ms: u64,
 }
 
 /// What clients do.
@@ -184,10 +190,16 @@ impl Plan {
         let gap_ms = lasting_ms * dice.pick(&[2, 4, 8, 16]) / 4;
         let trouble_ms = dice.between(6_000, 20_000);
         let network = NetworkPlan::draw(&mut dice, &enabled);
-        let tuning = TuningPlan::draw(&mut dice, seed);
+        let mut tuning = TuningPlan::draw(&mut dice, seed);
         let load = LoadPlan::draw(&mut dice, seed);
         if load.watched > 0.0 && chosen.is_none() && !quiet {
             events.push((PASSING_TIME, Fault::ClockJump));
+        }
+        if enabled.contains(&Fault::ClockSkew)
+            || events.iter().any(|(_, fault)| *fault == Fault::ClockJump)
+        {
+            // These leave all clocks apart for good, and test what a cluster does with the skew that it tolerates.
+            tuning.max_clock_skew_ms = 30 * 86_400_000;
         }
         Self {
             seed,
@@ -264,6 +276,7 @@ impl TuningPlan {
             write_ms: *dice.pick(&[150, 600, 5_000]),
             read_ms: *dice.pick(&[150, 600, 3_000]),
             sync_ms: *Dice::new(seed, "syncs").pick(&[2, 6, 20]),
+            max_clock_skew_ms: 5_000,
         }
     }
 }

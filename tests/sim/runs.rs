@@ -28,6 +28,7 @@ const QUICK_BUGS: &[Bug] = &[
     Bug::DedupForgotten,
     Bug::OwnClock,
     Bug::ConflictCheckOff,
+    Bug::FormatUnchecked,
 ];
 /// Most failures that are shown in full.
 const SHOWN_FAILURES: usize = 3;

@@ -115,6 +115,8 @@ pub(crate) enum Job {
     Transfer,
     /// Take a snapshot on a node.
     Snapshot(NodeId),
+    /// Try to raise the format, and then a command that needs it.
+    Upgrade,
 }
 
 impl Town {

@@ -10,12 +10,13 @@
 //! | nothing goes back | term, commit, applied of a process only grow |
 //! | applied within commit | what a node has applied is on a quorum's disks, or another node holds it to be committed |
 //! | equal digests | states at the same index are equal |
+//! | no false alarm | no node takes another's state for a different one |
 //! | runs until it is stopped | a node ends only of what was done to its disk |
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use mesto_raft::{EntryMark, NodeId, Vitals};
+use mesto_raft::{EntryMark, NodeId, ProblemKind, Vitals};
 
 use crate::coverage::Event;
 use crate::machine::{Machine, Running};
@@ -26,6 +27,8 @@ use crate::shared::{Shared, note};
 struct Copy {
     marks: BTreeMap<u64, (u64, [u8; 16])>,
     durable: u64,
+    /// The greatest index that was ever in its log.
+    last_log: u64,
     /// The process that `seen` is about.
     seen: Option<Vitals>,
     /// Entries up to here were compared with what is committed.
@@ -107,6 +110,18 @@ impl Watch {
         copy.lost_at = Some(last.max(copy.durable));
     }
 
+    /// The highest term and the last index that a node was seen with.
+    pub(crate) fn reached(&self, id: NodeId) -> (u64, u64) {
+        self.copies
+            .get(&id)
+            .map_or((0, 0), |copy| (copy.term, copy.last_log))
+    }
+
+    /// A node's disk was put back from a copy, so it owes nothing that it had.
+    pub(crate) fn forget(&mut self, id: NodeId) {
+        self.copies.remove(&id);
+    }
+
     /// Looks at every node.
     pub(crate) fn look(&mut self, machines: &BTreeMap<NodeId, Machine>) {
         let mut leaders = Vec::new();
@@ -123,6 +138,7 @@ impl Watch {
             let vitals = running.node.vitals();
             let mut copy = self.copies.remove(id).unwrap_or_default();
             copy.commit = copy.commit.max(vitals.commit);
+            copy.last_log = copy.last_log.max(vitals.last_log);
             if !vitals.running || machine.ended().is_some() {
                 // It says nothing any more, but what it made durable before it stopped still counts.
                 self.read_log(*id, &mut copy, vitals, &running);
@@ -168,6 +184,11 @@ impl Watch {
                     digest.1, vitals.applied
                 ),
             );
+        }
+        let mut problems = running.node.problems().into_iter();
+        if let Some(alarm) = problems.find(|problem| problem.kind == ProblemKind::Diverged) {
+            self.shared
+                .fail("no false alarm", format!("node {id}: {}", alarm.message));
         }
         self.count(copy.seen, vitals);
         copy.term = copy.term.max(vitals.term);

@@ -25,10 +25,10 @@ use crate::coverage::Coverage;
 use crate::dice::Dice;
 use crate::faults::Director;
 use crate::ledger::Ledger;
-use crate::machine::{Machine, Site};
+use crate::machine::{Build, Machine, Site};
 use crate::net::{CLIENTS, Net};
 use crate::operator::Operator;
-use crate::plan::Plan;
+use crate::plan::{Fault, Plan};
 use crate::shared::{Failure, Shared, note};
 use crate::town::{Crowd, Job, Town};
 use crate::trace::{Trace, TraceId};
@@ -181,6 +181,9 @@ impl World {
         let mut machine = Machine::new(&self.site, id);
         self.director
             .set_clock(&self.plan, &mut machine, &self.shared);
+        if self.plan.has(Fault::Upgrade) && id <= self.plan.founders {
+            machine.build = Build::Old;
+        }
         machine.start();
         self.machines.insert(id, machine);
     }
@@ -236,6 +239,7 @@ impl World {
         self.do_what_is_due();
         if self.ticks.is_multiple_of(WATCH_TICKS) {
             self.watch.look(&self.machines);
+            self.check_time();
             let leader = self.leader();
             self.town.note_leader(leader);
         }

@@ -1,11 +1,11 @@
 //! Processes that end, stop for a while, or have a wrong clock.
 
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 use anyhow::Context as _;
 
 use super::{Chaos, Held};
-use crate::api::issue_time;
+use crate::api::metric;
 use crate::nodes::OPERATOR;
 use crate::stalls::Patience;
 
@@ -69,20 +69,20 @@ impl Chaos<'_> {
         Ok(self.held(vec![id], format!("{seconds:+} s")))
     }
 
-    /// Waits until a node's clock is wrong by so many seconds, as the tokens say that it issues: it looks at its clock's
-    /// file about once a second.
+    /// Waits until a node reports that its clock is wrong by so many seconds, and is ready only if it is right. It looks at its
+    /// clock's file about once a second.
     async fn await_clock(&self, id: u64, seconds: i64) -> anyhow::Result<()> {
         let mut patience = Patience::of(Duration::from_secs(15));
         loop {
-            let issued_s = issue_time(self.cluster, id, &self.probe.person).await;
-            let now = SystemTime::now().duration_since(UNIX_EPOCH)?;
-            let now_s = i64::try_from(now.as_secs())?;
-            if issued_s.is_some_and(|issued_s| (issued_s - now_s).abs_diff(seconds) < 60) {
+            let skew_s = metric(self.cluster, id, "mesto_clock_skew_seconds").await;
+            let ready = metric(self.cluster, id, "mesto_ready").await;
+            let is_reported = skew_s.is_some_and(|skew_s| (skew_s - seconds as f64).abs() < 5.0);
+            if is_reported && ready == Some(f64::from(seconds == 0)) {
                 return Ok(());
             }
             anyhow::ensure!(
                 !patience.is_over(),
-                "the clock of node {id} is to be {seconds:+} s wrong, but issues tokens at {issued_s:?} when it is {now_s}"
+                "the clock of node {id} is to be {seconds:+} s wrong, but it reports a skew of {skew_s:?} and readiness {ready:?}"
             );
             tokio::time::sleep(Duration::from_millis(200)).await;
         }

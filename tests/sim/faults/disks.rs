@@ -144,6 +144,56 @@ impl World {
         }
     }
 
+    /// Copies a follower's disk; the next time, stops that node so that the copy can be put back.
+    pub(super) fn copy_or_stop(&mut self) {
+        if let Some((id, ..)) = self.director.copy {
+            self.kill(id);
+            self.later(300, Later::PutBack);
+        } else if let Some(id) = self.someone_without_excuse()
+            && let Some(vitals) = self.machines[&id]
+                .running()
+                .map(|running| running.node.vitals())
+            && vitals.leader.is_some_and(|leader| leader != id)
+        {
+            let copy = self.machines[&id].disk.copy();
+            self.director.copy = Some((id, copy, (vitals.term, vitals.leader)));
+        }
+    }
+
+    /// No protocol bears a disk that forgets a vote, or an entry that a majority needs it for. So the copy is put back only while
+    /// its leader is still in office, and every other node has all that this one had.
+    pub(super) fn put_back(&mut self) {
+        let Some((id, copy, office)) = self.director.copy.take() else {
+            return;
+        };
+        let (term, last_log) = self.watch.reached(id);
+        let members = self.town.jobs.lock().members.clone();
+        let has_all = |other: &NodeId| {
+            let vitals = self.machines[other]
+                .running()
+                .map(|running| running.node.vitals());
+            vitals.is_some_and(|vitals| {
+                (vitals.term, vitals.leader) == office
+                    && vitals.commit >= last_log
+                    && vitals.durable_log >= last_log
+            })
+        };
+        let is_safe = term == office.0
+            && self.director.lost.is_empty()
+            && !self.director.excused.contains_key(&id)
+            && members.iter().filter(|other| **other != id).all(has_all);
+        if let Some(machine) = self.machines.get_mut(&id)
+            && machine.process.is_none()
+            && is_safe
+        {
+            note!(self.shared, "the disk of node {id} is put back from a copy");
+            self.shared.count(Event::OldCopy);
+            machine.disk = copy;
+            self.watch.forget(id);
+        }
+        self.start(id);
+    }
+
     pub(super) fn wipe(&mut self) {
         let Some(id) = self.someone_to_lose() else {
             return;

@@ -114,6 +114,14 @@ impl World {
         }
     }
 
+    pub(super) fn move_apart(&mut self) {
+        note!(self.shared, "all peers are 100 ms of round trip apart");
+        self.shared.count(Event::DistantPeers);
+        self.net.set_distance_ms(50);
+        let lasting_ms = 2 * self.lasting_ms();
+        self.later(lasting_ms, Later::Approach);
+    }
+
     pub(super) fn set_speed(&self, a: Host, b: Host, most_ms: u64) {
         let most = std::time::Duration::from_millis(most_ms);
         self.sim

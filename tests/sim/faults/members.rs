@@ -109,6 +109,9 @@ impl World {
     }
 
     pub(super) fn ended(&mut self, id: NodeId, end: &End) {
+        if self.old_build_refused(id, end) {
+            return;
+        }
         let Some(cause) = self.cause_of_end(id) else {
             let why = match end {
                 End::NotStarted(why) => format!("does not start: {why}"),

@@ -1,0 +1,61 @@
+//! Nodes of two builds: restarting them with the new one or the old one, and raising the format.
+
+use mesto_raft::NodeId;
+
+use super::Later;
+use crate::coverage::Event;
+use crate::machine::{Build, End};
+use crate::shared::note;
+use crate::town::Job;
+use crate::world::World;
+
+/// The part of restarts that go to the old build, whether or not the disk still allows it.
+const ROLLBACKS: f64 = 0.15;
+
+impl World {
+    /// One step of an operator who upgrades carelessly.
+    pub(super) fn upgrade(&mut self) {
+        let old = self.old_builds();
+        let rolls_back = self.director.dice.chance(ROLLBACKS);
+        if old.is_empty() || self.director.dice.chance(0.3) {
+            self.queue(Job::Upgrade);
+        }
+        if rolls_back && let Some(id) = self.someone() {
+            self.shared.count(Event::RolledBack);
+            self.restart_with(id, Build::Old);
+        } else if !old.is_empty() {
+            let id = *self.director.dice.pick(&old);
+            self.restart_with(id, Build::New);
+        }
+    }
+
+    /// The nodes that run the old build or would start with it.
+    pub(super) fn old_builds(&self) -> Vec<NodeId> {
+        let old = self.machines.iter().filter(|(id, machine)| {
+            machine.build == Build::Old && !self.director.forsaken.contains(id)
+        });
+        old.map(|(id, _)| *id).collect()
+    }
+
+    pub(super) fn restart_with(&mut self, id: NodeId, build: Build) {
+        note!(self.shared, "node {id} gets the build {build:?}");
+        self.kill(id);
+        if let Some(machine) = self.machines.get_mut(&id) {
+            machine.build = build;
+        }
+        let down_ms = self.director.dice.between(1, 100);
+        self.later(down_ms, Later::Start(id));
+    }
+
+    /// Whether this is the old build refusing a disk whose format was raised. The operator then goes forward again.
+    pub(super) fn old_build_refused(&mut self, id: NodeId, end: &End) -> bool {
+        let is_refusal =
+            matches!(end, End::NotStarted(why) if why.contains("this disk has format"));
+        let refused = is_refusal && self.machines[&id].build == Build::Old;
+        if refused {
+            self.shared.count(Event::OldBuildRefused);
+            self.restart_with(id, Build::New);
+        }
+        refused
+    }
+}
