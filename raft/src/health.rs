@@ -29,19 +29,25 @@ pub enum ProblemKind {
     AddressChanged,
     /// The leader has entries that no majority stores.
     WritesStalled,
+    /// The disk had no room for the last snapshot.
+    DiskFull,
+    /// A cluster calls this node by a disk that it no longer has.
+    DiskReplaced,
     /// This node is not in step with a majority.
     NoMajority,
 }
 
 impl ProblemKind {
     /// All kinds, each with its name in logs and metrics.
-    pub const ALL: [(Self, &'static str); 7] = [
+    pub const ALL: [(Self, &'static str); 9] = [
         (Self::Diverged, "diverged"),
         (Self::OtherCluster, "other_cluster"),
         (Self::ClockSkew, "clock_skew"),
         (Self::TimeAhead, "time_ahead"),
         (Self::AddressChanged, "address_changed"),
         (Self::WritesStalled, "writes_stalled"),
+        (Self::DiskFull, "disk_full"),
+        (Self::DiskReplaced, "disk_replaced"),
         (Self::NoMajority, "no_majority"),
     ];
 

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
@@ -139,6 +139,8 @@ pub(crate) struct Progress {
     pub(crate) snapshot_index: watch::Sender<Option<u64>>,
     /// How many snapshots were given up because the disk was full.
     pub(crate) snapshots_without_room: AtomicU64,
+    /// Whether that was the fate of the last one.
+    pub(crate) lacks_room: AtomicBool,
     /// The cluster's time, in milliseconds since the epoch.
     pub(crate) now_ms: AtomicU64,
     pub(crate) digests: Mutex<Digests>,
@@ -222,6 +224,7 @@ impl Machine {
                 current.as_ref().and_then(|(meta, _)| index_of(meta)),
             ),
             snapshots_without_room: AtomicU64::new(0),
+            lacks_room: AtomicBool::new(false),
             now_ms: AtomicU64::default(),
             digests: Mutex::default(),
         });

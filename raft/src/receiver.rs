@@ -94,6 +94,9 @@ impl Receiver {
         }
         // Before the cluster: a wiped disk under its old id must hear that it is not known, whatever cluster it is in.
         if header.to_storage != Some(us.storage) {
+            if let Some(node) = self.node.get() {
+                node.note_call_to_other_disk();
+            }
             return Err(Refusal::Storage);
         }
         let cluster = header.cluster.ok_or(Refusal::Cluster)?;

@@ -65,7 +65,9 @@ pub(super) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
             let ready = json!({"status": "ready", "index": index, "problems": kinds});
             return Ok(axum::Json(ready).into_response());
         }
-        Err(error @ (ReadError::NoLeader | ReadError::Timeout)) if !causes.is_empty() => {
+        Err(error @ (ReadError::NoLeader | ReadError::Timeout | ReadError::NotInitialized))
+            if !causes.is_empty() =>
+        {
             Problem::from(error).saying(&causes)
         }
         Err(ReadError::NoLeader) => Problem::new(

@@ -155,7 +155,12 @@ impl RaftSnapshotBuilder<Types> for Builder {
             // What comes of the one that is being built will do.
             return none;
         };
-        match self.try_build().await? {
+        let attempt = self.try_build().await?;
+        let lacks_room = matches!(attempt, Attempt::NoRoom);
+        self.progress
+            .lacks_room
+            .store(lacks_room, Ordering::Relaxed);
+        match attempt {
             Attempt::Built(meta, name) => {
                 let loser = make_current(&self.current, &self.progress, meta.clone(), name.clone());
                 remove_later(self.blocking, &self.files, loser);

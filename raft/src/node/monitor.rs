@@ -1,4 +1,4 @@
-//! The health monitor: finds a node's problems, logs them, and keeps an unfit node from leading.
+//! The health monitor: runs a node's checks, logs its problems, and keeps an unfit node from leading.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,10 +10,11 @@ use parking_lot::{Mutex, RwLock};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
+use super::checks::DAY_MS;
 use super::{Address, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT, Tuning};
 use crate::app::Clock;
 use crate::health::clocks::{Clocks, Comparison, Reading};
-use crate::health::{Problem, ProblemKind, Severity, describe_ms};
+use crate::health::{Problem, Severity, describe_ms};
 use crate::types::NodeId;
 use crate::wire::ClusterId;
 
@@ -24,17 +25,15 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(100);
 const STALLED_CHECKS: u32 = 20;
 /// How long a leader must be unfit before it hands over. When all clocks jump together, each seems skewed for a moment.
 const HANDOVER_DELAY: Duration = Duration::from_secs(1);
-/// From how far ahead the cluster's time makes a node not ready. Below that, most bookings can still be made.
-const DAY_MS: u64 = 86_400_000;
 
 /// What the monitor knows.
 pub(super) struct Monitor {
     clock: Arc<dyn Clock>,
     pub(super) clocks: Mutex<Clocks>,
-    max_skew_ms: u64,
-    skew_ms: AtomicI64,
+    pub(super) max_skew_ms: u64,
+    pub(super) skew_ms: AtomicI64,
     /// Longer than any election that goes well.
-    patience: Duration,
+    pub(super) patience: Duration,
     /// The nodes of the configuration.
     pub(super) configured: BTreeMap<NodeId, Address>,
     /// Those of them that belong to another cluster.
@@ -43,6 +42,8 @@ pub(super) struct Monitor {
     pub(super) stalled: AtomicBool,
     /// When a peer last reached this node.
     pub(super) reached_at: Mutex<Instant>,
+    /// When a peer last called it by another disk.
+    pub(super) mistaken_at: Mutex<Option<Instant>>,
     /// Has the members asked for their status now.
     pub(super) poll_now: Notify,
     /// The worst first.
@@ -67,6 +68,7 @@ impl Monitor {
             other_clusters: Mutex::default(),
             stalled: AtomicBool::new(false),
             reached_at: Mutex::new(Instant::now()),
+            mistaken_at: Mutex::new(None),
             poll_now: Notify::new(),
             problems: RwLock::default(),
         }
@@ -86,7 +88,7 @@ impl Monitor {
     }
 
     /// Replaces the problems, and logs those that begin or end.
-    fn publish(&self, mut problems: Vec<Problem>) {
+    pub(super) fn publish(&self, mut problems: Vec<Problem>) {
         problems.sort_by_key(|problem| std::cmp::Reverse(problem.severity));
         let before = std::mem::replace(&mut *self.problems.write(), problems.clone());
         for new in &problems {
@@ -167,146 +169,6 @@ impl Inner {
             tokio::time::sleep(RETRY_PAUSE).await;
         }
     }
-
-    /// Finds and publishes the problems.
-    fn check(&self, clocks: Option<Comparison>) {
-        let skew_ms = clocks.map_or(0, |clocks| clocks.skew_ms);
-        self.monitor.skew_ms.store(skew_ms, Ordering::Relaxed);
-        let problems = [
-            self.diverged(),
-            self.other_cluster(),
-            clocks.and_then(|clocks| self.clock_skew(clocks)),
-            clocks.and_then(|clocks| self.time_ahead(clocks)),
-            self.address_changed(),
-            self.writes_stalled(),
-            self.no_majority(),
-        ];
-        self.monitor
-            .publish(problems.into_iter().flatten().collect());
-    }
-
-    /// Whether this node has been out of step with a majority for longer than an election takes.
-    fn is_out_of_step(&self) -> bool {
-        let since = self.fresh_at.lock().unwrap_or(*self.member_since.lock());
-        since.elapsed() > self.monitor.patience
-    }
-
-    fn diverged(&self) -> Option<Problem> {
-        let stored = self.membership();
-        let membership = stored.membership();
-        let differs = |(id, _): (&NodeId, _)| Some((*id, self.peers.divergence.index_of(*id)?));
-        let differing: BTreeMap<NodeId, u64> = membership.nodes().filter_map(differs).collect();
-        let index = differing.values().min()?;
-        let nodes = name_nodes(differing.keys());
-        let (agreeing, others): (Vec<_>, Vec<_>) = membership
-            .voter_ids()
-            .partition(|voter| !differing.contains_key(voter));
-        let (severity, verdict) = if agreeing.len() <= others.len() || self.is_out_of_step() {
-            let verdict = "no majority agrees with this node, so it does not serve. If the others serve, \
-                           keep its directory for an inquiry and replace it by a new node";
-            (Severity::Refusing, verdict)
-        } else {
-            (Severity::Warning, "this node serves on with the majority")
-        };
-        Some(Problem {
-            kind: ProblemKind::Diverged,
-            severity,
-            message: format!(
-                "the state of this node differs from that of {nodes} at index {index}: {verdict}"
-            ),
-        })
-    }
-
-    fn clock_skew(&self, clocks: Comparison) -> Option<Problem> {
-        let direction = if clocks.skew_ms > 0 {
-            "ahead of"
-        } else {
-            "behind"
-        };
-        clocks.is_skewed.then(|| Problem {
-            kind: ProblemKind::ClockSkew,
-            severity: Severity::Refusing,
-            message: format!(
-                "the clock of this node is {} {direction} the other nodes' (raft.max_clock_skew_ms is {}): set it right",
-                describe_ms(clocks.skew_ms.unsigned_abs()),
-                self.monitor.max_skew_ms
-            ),
-        })
-    }
-
-    fn time_ahead(&self, clocks: Comparison) -> Option<Problem> {
-        let cluster_ms = self.progress.now_ms.load(Ordering::Relaxed);
-        let ahead_ms = cluster_ms.saturating_sub(clocks.now_ms);
-        // The leader's clock and this one may each be off the median by the most that is allowed.
-        (ahead_ms > self.monitor.max_skew_ms.saturating_mul(2)).then(|| Problem {
-            kind: ProblemKind::TimeAhead,
-            severity: if ahead_ms >= DAY_MS { Severity::NotReady } else { Severity::Warning },
-            message: format!(
-                "the cluster's time is {} ahead of the clock, so earlier slots count as past: if the clock is right, \
-                 wait, or take a backup and run `mesto restore --reset-time`",
-                describe_ms(ahead_ms)
-            ),
-        })
-    }
-
-    fn address_changed(&self) -> Option<Problem> {
-        let id = self.id();
-        let (member, own) = (self.member(id)?, self.monitor.configured.get(&id)?);
-        (member.peer != own.peer || member.http != own.http).then(|| Problem {
-            kind: ProblemKind::AddressChanged,
-            severity: Severity::Warning,
-            message: format!(
-                "this node is configured with peer {} and http {}, but the cluster knows it at peer {} and http {}: \
-                 run `mesto cluster update-node --id {id} --peer {} --http {}`",
-                own.peer, own.http, member.peer, member.http, own.peer, own.http
-            ),
-        })
-    }
-
-    fn writes_stalled(&self) -> Option<Problem> {
-        let leader = self.leader()?;
-        let is_stalled = if leader == self.id() {
-            self.monitor.stalled.load(Ordering::Relaxed)
-        } else {
-            self.seen(leader).is_some_and(|seen| seen.stalled)
-        };
-        // Without a majority nothing else is to be expected, and that is the better explanation.
-        (is_stalled && !self.is_out_of_step()).then(|| Problem {
-            kind: ProblemKind::WritesStalled,
-            severity: Severity::NotReady,
-            message: format!(
-                "node {leader} leads, but no majority stores what it writes: the other nodes are down, catching up, or \
-                 have slow disks"
-            ),
-        })
-    }
-
-    fn no_majority(&self) -> Option<Problem> {
-        if self.peers.identity.cluster().is_none() || !self.is_out_of_step() {
-            return None;
-        }
-        let mut message = "this node reaches no majority, or is far behind it".to_owned();
-        for (id, error) in self.silent_members() {
-            message.push_str(&format!("; node {id}: {error}"));
-        }
-        Some(Problem {
-            kind: ProblemKind::NoMajority,
-            severity: Severity::Warning,
-            message,
-        })
-    }
-
-    /// Whether this node has moved to an address at which its peers do not call it. As a leader it would get no forwarded write.
-    fn is_unreachable(&self) -> bool {
-        let monitor = &self.monitor;
-        monitor.reached_at.lock().elapsed() > monitor.patience && self.address_changed().is_some()
-    }
-}
-
-/// "node 1", or "node 1 and node 2".
-pub(super) fn name_nodes<'a>(ids: impl IntoIterator<Item = &'a NodeId>) -> String {
-    let names: Vec<String> = ids.into_iter().map(|id| format!("node {id}")).collect();
-    names.join(" and ")
 }
 
 /// Runs the monitor until the node ends.

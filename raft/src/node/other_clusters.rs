@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::monitor::name_nodes;
+use super::checks::name_nodes;
 use super::{Inner, SMALL_TIMEOUT};
 use crate::health::{Problem, ProblemKind, Severity};
 use crate::types::NodeId;

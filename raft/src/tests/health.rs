@@ -331,3 +331,21 @@ async fn leadership_is_not_handed_to_a_dead_node() {
     );
     assert_eq!(cluster.leader().await, leader);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_full_disk_and_an_empty_one_are_named() {
+    let (mut cluster, leader, [wiped, _]) = three(79).await;
+    cluster.kill(wiped).await;
+    cluster.disks.remove(&wiped);
+    cluster.start(wiped).await;
+    for is_full in [true, false] {
+        cluster.disks[&leader].0.fail_snapshots(is_full);
+        assert_eq!(cluster.nodes[&leader].snapshot().await.is_err(), is_full);
+        sleep(Duration::from_secs(1)).await;
+        assert_eq!(
+            problem(&cluster, leader, ProblemKind::DiskFull).is_some(),
+            is_full
+        );
+    }
+    assert!(problem(&cluster, wiped, ProblemKind::DiskReplaced).is_some());
+}

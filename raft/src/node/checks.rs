@@ -1,0 +1,186 @@
+//! The health checks: one function for each kind of problem.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::Ordering;
+
+use tokio::time::Instant;
+
+use super::Inner;
+use crate::health::clocks::Comparison;
+use crate::health::{Problem, ProblemKind, Severity, describe_ms};
+use crate::types::NodeId;
+
+/// From how far ahead the cluster's time makes a node not ready. Below that, most bookings can still be made.
+pub(super) const DAY_MS: u64 = 86_400_000;
+
+impl Inner {
+    /// Finds and publishes the problems.
+    pub(super) fn check(&self, clocks: Option<Comparison>) {
+        let skew_ms = clocks.map_or(0, |clocks| clocks.skew_ms);
+        self.monitor.skew_ms.store(skew_ms, Ordering::Relaxed);
+        let problems = [
+            self.diverged(),
+            self.other_cluster(),
+            clocks.and_then(|clocks| self.clock_skew(clocks)),
+            clocks.and_then(|clocks| self.time_ahead(clocks)),
+            self.address_changed(),
+            self.writes_stalled(),
+            self.disk_full(),
+            self.disk_replaced(),
+            self.no_majority(),
+        ];
+        self.monitor
+            .publish(problems.into_iter().flatten().collect());
+    }
+
+    /// Whether this node has been out of step with a majority for longer than an election takes.
+    pub(super) fn is_out_of_step(&self) -> bool {
+        let since = self.fresh_at.lock().unwrap_or(*self.member_since.lock());
+        since.elapsed() > self.monitor.patience
+    }
+
+    fn diverged(&self) -> Option<Problem> {
+        let stored = self.membership();
+        let membership = stored.membership();
+        let differs = |(id, _): (&NodeId, _)| Some((*id, self.peers.divergence.index_of(*id)?));
+        let differing: BTreeMap<NodeId, u64> = membership.nodes().filter_map(differs).collect();
+        let index = differing.values().min()?;
+        let nodes = name_nodes(differing.keys());
+        let (agreeing, others): (Vec<_>, Vec<_>) = membership
+            .voter_ids()
+            .partition(|voter| !differing.contains_key(voter));
+        let (severity, verdict) = if agreeing.len() <= others.len() || self.is_out_of_step() {
+            let verdict = "no majority agrees with this node, so it does not serve. If the others serve, \
+                           keep its directory for an inquiry and replace it by a new node";
+            (Severity::Refusing, verdict)
+        } else {
+            (Severity::Warning, "this node serves on with the majority")
+        };
+        Some(Problem {
+            kind: ProblemKind::Diverged,
+            severity,
+            message: format!(
+                "the state of this node differs from that of {nodes} at index {index}: {verdict}"
+            ),
+        })
+    }
+
+    fn clock_skew(&self, clocks: Comparison) -> Option<Problem> {
+        let direction = if clocks.skew_ms > 0 {
+            "ahead of"
+        } else {
+            "behind"
+        };
+        clocks.is_skewed.then(|| Problem {
+            kind: ProblemKind::ClockSkew,
+            severity: Severity::Refusing,
+            message: format!(
+                "the clock of this node is {} {direction} the other nodes' (raft.max_clock_skew_ms is {}): set it right",
+                describe_ms(clocks.skew_ms.unsigned_abs()),
+                self.monitor.max_skew_ms
+            ),
+        })
+    }
+
+    fn time_ahead(&self, clocks: Comparison) -> Option<Problem> {
+        let cluster_ms = self.progress.now_ms.load(Ordering::Relaxed);
+        let ahead_ms = cluster_ms.saturating_sub(clocks.now_ms);
+        // The leader's clock and this one may each be off the median by the most that is allowed.
+        (ahead_ms > self.monitor.max_skew_ms.saturating_mul(2)).then(|| Problem {
+            kind: ProblemKind::TimeAhead,
+            severity: if ahead_ms >= DAY_MS { Severity::NotReady } else { Severity::Warning },
+            message: format!(
+                "the cluster's time is {} ahead of the clock, so earlier slots count as past: if the clock is right, \
+                 wait, or take a backup and run `mesto restore --reset-time`",
+                describe_ms(ahead_ms)
+            ),
+        })
+    }
+
+    fn address_changed(&self) -> Option<Problem> {
+        let id = self.id();
+        let (member, own) = (self.member(id)?, self.monitor.configured.get(&id)?);
+        (member.peer != own.peer || member.http != own.http).then(|| Problem {
+            kind: ProblemKind::AddressChanged,
+            severity: Severity::Warning,
+            message: format!(
+                "this node is configured with peer {} and http {}, but the cluster knows it at peer {} and http {}: \
+                 run `mesto cluster update-node --id {id} --peer {} --http {}`",
+                own.peer, own.http, member.peer, member.http, own.peer, own.http
+            ),
+        })
+    }
+
+    fn writes_stalled(&self) -> Option<Problem> {
+        let leader = self.leader()?;
+        let is_stalled = if leader == self.id() {
+            self.monitor.stalled.load(Ordering::Relaxed)
+        } else {
+            self.seen(leader).is_some_and(|seen| seen.stalled)
+        };
+        // Without a majority nothing else is to be expected, and that is the better explanation.
+        (is_stalled && !self.is_out_of_step()).then(|| Problem {
+            kind: ProblemKind::WritesStalled,
+            severity: Severity::NotReady,
+            message: format!(
+                "node {leader} leads, but no majority stores what it writes: the other nodes are down, catching up, or \
+                 have slow disks"
+            ),
+        })
+    }
+
+    fn disk_full(&self) -> Option<Problem> {
+        let lacks_room = self.progress.lacks_room.load(Ordering::Relaxed);
+        lacks_room.then(|| Problem {
+            kind: ProblemKind::DiskFull,
+            severity: Severity::Warning,
+            message: "the disk had no room for a snapshot, so the log grows: make room, then run `mesto cluster snapshot` on this node"
+                .to_owned(),
+        })
+    }
+
+    pub(crate) fn note_call_to_other_disk(&self) {
+        *self.monitor.mistaken_at.lock() = Some(Instant::now());
+    }
+
+    fn disk_replaced(&self) -> Option<Problem> {
+        let mistaken_at = (*self.monitor.mistaken_at.lock())?;
+        let is_empty = self.peers.identity.cluster().is_none();
+        (is_empty && mistaken_at.elapsed() <= self.monitor.patience).then(|| Problem {
+            kind: ProblemKind::DiskReplaced,
+            severity: Severity::Warning,
+            message: format!(
+                "a cluster knows node {} with data, but this directory is empty: start the node on its own directory, or add \
+                 it under a new number",
+                self.id()
+            ),
+        })
+    }
+
+    fn no_majority(&self) -> Option<Problem> {
+        if self.peers.identity.cluster().is_none() || !self.is_out_of_step() {
+            return None;
+        }
+        let mut message = "this node reaches no majority, or is far behind it".to_owned();
+        for (id, error) in self.silent_members() {
+            message.push_str(&format!("; node {id}: {error}"));
+        }
+        Some(Problem {
+            kind: ProblemKind::NoMajority,
+            severity: Severity::Warning,
+            message,
+        })
+    }
+
+    /// Whether this node has moved to an address at which its peers do not call it. As a leader it would get no forwarded write.
+    pub(super) fn is_unreachable(&self) -> bool {
+        let monitor = &self.monitor;
+        monitor.reached_at.lock().elapsed() > monitor.patience && self.address_changed().is_some()
+    }
+}
+
+/// "node 1", or "node 1 and node 2".
+pub(super) fn name_nodes<'a>(ids: impl IntoIterator<Item = &'a NodeId>) -> String {
+    let names: Vec<String> = ids.into_iter().map(|id| format!("node {id}")).collect();
+    names.join(" and ")
+}
