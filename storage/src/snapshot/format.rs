@@ -8,7 +8,7 @@ pub(super) const MAGIC: &[u8; 8] = b"MESTOSN2";
 const MAGIC_BEFORE: &[u8; 8] = b"MESTOSN1";
 /// The largest payload of a block, in bytes.
 pub(super) const MAX_BLOCK_BYTES: usize = 4 * 1024 * 1024;
-const BLOCK_HEADER_BYTES: usize = 9;
+pub(super) const BLOCK_HEADER_BYTES: usize = 9;
 
 /// What a snapshot file begins with.
 #[derive(Clone, PartialEq, Eq)]

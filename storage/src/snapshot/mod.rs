@@ -27,6 +27,7 @@ mod files;
 mod format;
 pub(crate) mod fuzzing;
 mod restore;
+mod stream;
 
 use std::sync::Arc;
 
@@ -35,6 +36,7 @@ pub use self::files::{DirSnapshots, open_file};
 pub(crate) use self::files::{check_name, sync_directory};
 pub use self::format::{SnapshotHeader, read_header};
 pub use self::restore::{SnapshotRestore, SnapshotSummary, check};
+pub use self::stream::StreamCheck;
 use crate::StorageError;
 
 /// A place for whole, immutable files. Names consist of letters, digits, `-`, `_` and `.`.

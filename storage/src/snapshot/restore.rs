@@ -94,32 +94,69 @@ pub struct SnapshotSummary {
 /// # Errors
 /// `Corruption` that names the block; `Io`.
 pub fn check(reader: &dyn SnapshotReader) -> Result<SnapshotSummary, StorageError> {
-    let (mut pages, header) = Pages::begin(reader)?;
-    let mut digest = Digest::EMPTY;
-    let mut last: Option<Vec<u8>> = None;
-    while let Some(pairs) = pages.next(reader)? {
+    Check::begin(reader)?.finish(reader)
+}
+
+/// A check under way, one page a step.
+pub(super) struct Check {
+    pages: Pages,
+    header: SnapshotHeader,
+    digest: Digest,
+    last_key: Option<Vec<u8>>,
+}
+
+impl Check {
+    pub(super) fn begin(reader: &dyn SnapshotReader) -> Result<Check, StorageError> {
+        let (pages, header) = Pages::begin(reader)?;
+        Ok(Check {
+            pages,
+            header,
+            digest: Digest::EMPTY,
+            last_key: None,
+        })
+    }
+
+    /// The bytes before the next block.
+    pub(super) fn offset(&self) -> u64 {
+        self.pages.blocks.offset()
+    }
+
+    /// Checks one block. `false` once the footer was read.
+    pub(super) fn step(&mut self, reader: &dyn SnapshotReader) -> Result<bool, StorageError> {
+        let Some(pairs) = self.pages.next(reader)? else {
+            return Ok(false);
+        };
         for (key, value) in pairs {
-            if last.as_ref().is_some_and(|last| *last >= key) {
+            if self.last_key.as_ref().is_some_and(|last| *last >= key) {
                 return Err(StorageError::corruption(format!(
                     "the snapshot's key {} does not rise",
                     crate::hex(&key)
                 )));
             }
-            digest.add(&key, &value);
-            last = Some(key);
+            self.digest.add(&key, &value);
+            self.last_key = Some(key);
         }
+        Ok(true)
     }
-    if digest != header.digest {
-        return Err(StorageError::corruption(format!(
-            "the snapshot's pairs have the digest {digest}, but its header says {}",
-            header.digest
-        )));
+
+    /// Checks the remaining blocks and the digest.
+    pub(super) fn finish(
+        mut self,
+        reader: &dyn SnapshotReader,
+    ) -> Result<SnapshotSummary, StorageError> {
+        while self.step(reader)? {}
+        if self.digest != self.header.digest {
+            return Err(StorageError::corruption(format!(
+                "the snapshot's pairs have the digest {}, but its header says {}",
+                self.digest, self.header.digest
+            )));
+        }
+        Ok(SnapshotSummary {
+            header: self.header,
+            pairs: self.pages.counted.pairs,
+            bytes: reader.len(),
+        })
     }
-    Ok(SnapshotSummary {
-        header,
-        pairs: pages.counted.pairs,
-        bytes: reader.len(),
-    })
 }
 
 /// Walks the pages and checks the footer.
