@@ -37,6 +37,7 @@ mod outbox;
 pub(crate) mod packed;
 pub mod problem;
 mod refusal;
+mod request_log;
 mod series;
 mod serve;
 mod settings;
@@ -61,7 +62,7 @@ pub use self::{
     serve::serve,
     shell::{MESTO_INDEX, MESTO_MIN_INDEX, X_REQUEST_ID},
 };
-use self::{metrics::Metrics, shell::Admission};
+use self::{metrics::Metrics, request_log::RequestLog, shell::Admission};
 use crate::{limits, network::Network, pages, replica::Control, service::Service};
 
 /// The calls that are sent with `POST`, because they have a body, and only read.
@@ -84,6 +85,7 @@ pub struct App {
     admission: Admission,
     backups: Arc<Semaphore>,
     metrics: Metrics,
+    request_log: RequestLog,
     settings: Settings,
 }
 
@@ -114,6 +116,7 @@ pub fn router(
         ),
         backups: Arc::new(Semaphore::new(limits::BACKUPS_MAX)),
         metrics: Metrics::new(registry),
+        request_log: RequestLog::default(),
         service,
         control,
         settings,

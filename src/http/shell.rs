@@ -30,6 +30,7 @@ use super::{
     extract::log_index,
     health::is_probe,
     problem::{Code, Problem},
+    request_log,
 };
 use crate::{
     limits,
@@ -335,17 +336,16 @@ fn record(
     (request_id, user): (&str, &str),
     started: Instant,
 ) {
-    let status = response.status().as_u16();
-    let elapsed = started.elapsed();
-    app.metrics.observe(method, route, status, elapsed);
-    let code = response
-        .extensions()
-        .get::<Code>()
-        .map_or("", |code| code.as_str());
-    let duration_us = u64::try_from(elapsed.as_micros()).unwrap_or(u64::MAX);
-    if is_probe(route) {
-        tracing::debug!(%method, route, status, duration_us, request_id, "probe");
-    } else {
-        tracing::info!(%method, route, status, duration_us, request_id, user, code, "request");
-    }
+    let (status, elapsed) = (response.status(), started.elapsed());
+    app.metrics.observe(method, route, status.as_u16(), elapsed);
+    let code = response.extensions().get::<Code>();
+    app.request_log.write(&request_log::Line {
+        method,
+        route,
+        status,
+        elapsed,
+        request_id,
+        user,
+        code: code.map_or("", |code| code.as_str()),
+    });
 }

@@ -213,7 +213,10 @@ fn told(guest: &Guest, problem: &Problem) -> Response {
         "why": errors::explained(reader, problem), "retry": problem.code().retryable(),
         "errors": wrong.collect::<Vec<_>>(),
     });
-    (problem.code().status(), Json(body)).into_response()
+    let mut response = (problem.code().status(), Json(body)).into_response();
+    // For the request's log line.
+    response.extensions_mut().insert(problem.code());
+    response
 }
 
 /// Takes a desk out of service, or back.
