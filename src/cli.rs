@@ -73,7 +73,8 @@ pub struct CommandLine {
 enum Command {
     /// Run one node until Ctrl-C or SIGTERM
     ///
-    /// On a signal the node hands leadership over, finishes the requests in flight, and stops.
+    /// On either signal the node hands leadership over, finishes the requests in flight, and stops.
+    /// On SIGHUP it reloads log.level and the operator token.
     Serve(serve::ServeArgs),
     /// See and change the cluster
     #[command(subcommand)]

@@ -24,6 +24,7 @@
 //! node listens and stores.
 
 mod address;
+mod changes;
 mod check;
 mod secret;
 
@@ -35,6 +36,7 @@ use serde::Deserialize;
 use thiserror::Error;
 
 pub use address::{Address, AddressError};
+pub use changes::changed_keys;
 pub use secret::{MIN_SECRET_CHARS, Secret, SecretError, create_secret_file};
 
 use crate::limits::Limits;
@@ -510,6 +512,11 @@ fn list(problems: &[Problem]) -> String {
 impl Config {
     /// Reads and checks a file. Relative paths in it are resolved against its directory.
     pub fn load(path: &Path) -> Result<Self, ConfigError> {
+        Self::load_with_text(path).map(|(config, _)| config)
+    }
+
+    /// Like [`Config::load`], and also returns the text of the file, for [`changed_keys`].
+    pub fn load_with_text(path: &Path) -> Result<(Self, String), ConfigError> {
         let name = path.display().to_string();
         let text = fs::read_to_string(path).map_err(|source| ConfigError::Read {
             path: name.clone(),
@@ -518,7 +525,8 @@ impl Config {
         let directory = path
             .parent()
             .filter(|parent| !parent.as_os_str().is_empty());
-        Self::parse(&text, &name, directory.unwrap_or_else(|| Path::new(".")))
+        let config = Self::parse(&text, &name, directory.unwrap_or_else(|| Path::new(".")))?;
+        Ok((config, text))
     }
 
     /// Checks a text; `name` is what errors call it, `directory` what relative paths start from.

@@ -11,10 +11,12 @@ mod adapter;
 mod listen;
 mod mail;
 mod metrics;
+mod reload;
 mod replica;
 mod serve;
 mod webhooks;
 
 pub use adapter::BookingApp;
+pub use reload::{RELOAD_LOG_TARGET, Reloader, SetLogLevel};
 pub use replica::ClusterReplica;
 pub use serve::serve;

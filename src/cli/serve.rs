@@ -13,10 +13,14 @@ use anyhow::Context as _;
 use clap::Args;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::runtime::{Handle, Runtime};
+use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::oneshot;
-use tracing_subscriber::EnvFilter;
+use tracing_subscriber::layer::SubscriberExt as _;
+use tracing_subscriber::util::SubscriberInitExt as _;
+use tracing_subscriber::{EnvFilter, fmt, reload};
 
 use crate::config::{Config, LogFormat, LogSettings};
+use crate::node::{RELOAD_LOG_TARGET, Reloader, SetLogLevel};
 
 /// How long what blocks may take to end when the process stops.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
@@ -37,7 +41,11 @@ pub(super) struct ServeArgs {
 }
 
 pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
-    let mut config = Config::load(&args.config)?;
+    // First of all: until it is handled, SIGHUP ends the process.
+    let clients = client_runtime()?;
+    let hangups = clients.block_on(async { signal(SignalKind::hangup()) });
+    let hangups = hangups.context("cannot listen for SIGHUP")?;
+    let (mut config, text) = Config::load_with_text(&args.config)?;
     anyhow::ensure!(
         config.node(args.node).is_some(),
         "{} names no node {}; it has {}",
@@ -45,14 +53,19 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
         args.node,
         ids(&config)
     );
-    start_log(&config.log)?;
+    let reloader = Reloader {
+        hangups,
+        path: args.config.clone(),
+        started_with: text,
+        log_level: config.log.level.clone(),
+        set_log_level: start_log(&config.log)?,
+    };
     for warning in config.warnings() {
         tracing::warn!("{warning}");
     }
     share_files(&mut config);
-    let clients = client_runtime()?;
     let consensus = ConsensusThread::start()?;
-    let serving = crate::node::serve(config, args.node, &consensus.handle);
+    let serving = crate::node::serve(config, args.node, &consensus.handle, reloader);
     let ended = clients.block_on(Box::pin(serving));
     // What still blocks then, a snapshot that is being built for instance, is given up.
     clients.shutdown_timeout(SHUTDOWN_TIMEOUT);
@@ -156,22 +169,30 @@ fn ids(config: &Config) -> String {
     ids.join(", ")
 }
 
-fn start_log(settings: &LogSettings) -> anyhow::Result<()> {
+fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
+    let mut directives = format!("{level},{RELOAD_LOG_TARGET}=info");
     // Consensus reports each failed heartbeat to a dead peer; the node itself says once that the peer is down.
-    let level = if settings.level.contains("openraft") {
-        settings.level.clone()
-    } else {
-        format!("{},openraft=error", settings.level)
-    };
-    let filter = EnvFilter::try_new(level).context("log.level cannot be understood")?;
-    let builder = tracing_subscriber::fmt().with_env_filter(filter);
+    if !level.contains("openraft") {
+        directives += ",openraft=error";
+    }
+    EnvFilter::try_new(directives).context("log.level cannot be understood")
+}
+
+fn start_log(settings: &LogSettings) -> anyhow::Result<SetLogLevel> {
+    let (filter, handle) = reload::Layer::new(log_filter(&settings.level)?);
+    let filtered = tracing_subscriber::registry().with(filter);
+    // A node outlives its terminal. Reporting a failed write there would panic.
+    let lines = fmt::layer().log_internal_errors(false);
     let started = match settings.format {
-        LogFormat::Json => builder.json().flatten_event(true).try_init(),
-        LogFormat::Text => builder
-            .with_ansi(std::io::stdout().is_terminal())
+        LogFormat::Json => filtered.with(lines.json().flatten_event(true)).try_init(),
+        LogFormat::Text => filtered
+            .with(lines.with_ansi(std::io::stdout().is_terminal()))
             .try_init(),
     };
-    started.map_err(|error| anyhow::anyhow!("cannot start the log: {error}"))
+    started.context("cannot start the log")?;
+    Ok(Box::new(
+        move |level| Ok(handle.reload(log_filter(level)?)?),
+    ))
 }
 
 #[cfg(test)]

@@ -20,7 +20,7 @@ use tokio::sync::watch;
 
 use super::listen::listen;
 use super::metrics::NodeMetrics;
-use super::{BookingApp, ClusterReplica};
+use super::{BookingApp, ClusterReplica, Reloader};
 use crate::booking;
 use crate::clock::{Clock, SystemClock};
 use crate::config::{Config, NodeSettings, RaftSettings};
@@ -46,7 +46,12 @@ const SEAL_INTERVAL: Duration = Duration::from_secs(5);
 ///
 /// # Errors
 /// What keeps it from starting, or the failure that ended it: a store that can no longer be written is final.
-pub async fn serve(config: Config, id: u64, consensus: &Handle) -> anyhow::Result<()> {
+pub async fn serve(
+    config: Config,
+    id: u64,
+    consensus: &Handle,
+    reloader: Reloader,
+) -> anyhow::Result<()> {
     let settings = config
         .node(id)
         .with_context(|| format!("no node {id} is configured"))?
@@ -59,7 +64,8 @@ pub async fn serve(config: Config, id: u64, consensus: &Handle) -> anyhow::Resul
     let data = DataDir::open(&folder, &options).context("cannot open the node's data")?;
     let data = Arc::new(data);
     let clock = Arc::new(SystemClock);
-    let key = ClusterKey::from_secret(config.cluster_secret()?.expose().as_bytes());
+    let secret = config.cluster_secret()?;
+    let key = ClusterKey::from_secret(secret.expose().as_bytes());
     let starting = Node::start(parts(&config, id, &data, Arc::clone(&clock), key.clone())?);
     let node = consensus
         .spawn(starting)
@@ -97,6 +103,7 @@ pub async fn serve(config: Config, id: u64, consensus: &Handle) -> anyhow::Resul
         postman: letters.postman,
         callable_networks: config.webhooks.allowed_networks.clone(),
     });
+    tokio::spawn(reloader.run(Arc::downgrade(&service), secret));
     let mailing_service = Arc::clone(&service);
     let delivering_service = Arc::clone(&service);
     let mut registry = Registry::default();

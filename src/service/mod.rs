@@ -64,6 +64,7 @@ mod write;
 
 use std::{fmt, sync::Arc, time::Duration};
 
+use parking_lot::RwLock;
 use subtle::ConstantTimeEq;
 
 pub use failure::{Failure, FieldError, Refused, RefusedPart};
@@ -135,7 +136,7 @@ pub struct Service {
     letters_by_address: Attempts,
     postman: Arc<dyn Postman>,
     callable_networks: Vec<Network>,
-    operator_token: Option<[u8; 32]>,
+    operator_token: RwLock<Option<[u8; 32]>>,
     known_tokens: KnownTokens,
     free: Answers,
     layouts: Layouts,
@@ -388,7 +389,7 @@ impl Service {
             ),
             postman,
             callable_networks,
-            operator_token: operator_token.map(|token| token_digest(&token)),
+            operator_token: RwLock::new(operator_token.map(|token| token_digest(&token))),
             known_tokens: KnownTokens::new(KNOWN_TOKENS),
             free: Answers::new(KEPT_ANSWERS_BYTES),
             layouts: Layouts::default(),
@@ -434,8 +435,13 @@ impl Service {
     /// Whether this is the operator's token. Takes the same time whatever is wrong with it.
     #[must_use]
     pub fn is_operator_token(&self, token: &str) -> bool {
-        self.operator_token
-            .is_some_and(|ours| bool::from(ours.ct_eq(&token_digest(token))))
+        let ours = *self.operator_token.read();
+        ours.is_some_and(|ours| bool::from(ours.ct_eq(&token_digest(token))))
+    }
+
+    /// Replaces the operator's token; the old one stops working at once.
+    pub fn set_operator_token(&self, token: &str) {
+        *self.operator_token.write() = Some(token_digest(token));
     }
 
     /// Looks at the state as fresh as asked, once, in the same view in which the caller is read anew.

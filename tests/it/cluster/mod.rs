@@ -9,4 +9,5 @@ mod health;
 mod main_job;
 mod processes;
 mod recovery;
+mod reload;
 mod waiting;

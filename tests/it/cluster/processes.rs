@@ -34,7 +34,8 @@ impl Cluster {
         cluster.begin().await
     }
 
-    fn prepare(size: u64, raft: &str) -> Self {
+    /// Writes the configuration of `size` nodes, and starts none.
+    pub(crate) fn prepare(size: u64, raft: &str) -> Self {
         let folder = TempDir::new().expect("a temporary folder");
         let ports = free_ports(usize::try_from(size * 2).expect("a few"));
         let mut config = format!("[raft]\n{raft}\n");
@@ -162,7 +163,8 @@ impl Cluster {
             .expect("a node of this cluster")
     }
 
-    fn config(&self) -> PathBuf {
+    /// The configuration file.
+    pub(crate) fn config(&self) -> PathBuf {
         self.folder.path().join("cluster.toml")
     }
 
@@ -223,7 +225,8 @@ impl Cluster {
         self.spawn_as(id, command);
     }
 
-    fn spawn_as(&mut self, id: u64, mut command: Command) {
+    /// Starts `command` as node `id`.
+    pub(crate) fn spawn_as(&mut self, id: u64, mut command: Command) {
         let log = fs::File::options()
             .create(true)
             .append(true)

@@ -1,0 +1,114 @@
+//! Reloads the configuration on SIGHUP.
+//!
+//! `log.level` and the operator token take effect at once. Every other change is logged as one that needs a restart. A reload
+//! applies everything or nothing: if a file is bad, the node keeps its running configuration.
+
+use std::path::PathBuf;
+use std::sync::Weak;
+
+use tokio::signal::unix::Signal;
+
+use crate::config::{Config, ConfigError, Secret, changed_keys};
+use crate::service::Service;
+
+/// The log target of this module. The log filter always lets it through, so that a reload to `warn` is confirmed too.
+pub const RELOAD_LOG_TARGET: &str = module_path!();
+
+const LOG_LEVEL: &str = "log.level";
+const OPERATOR_TOKEN: &str = "security.operator_token_file";
+const CLUSTER_SECRET: &str = "security.secret_file";
+
+/// Replaces the log filter with the one for a value of `log.level`.
+pub type SetLogLevel = Box<dyn Fn(&str) -> anyhow::Result<()> + Send>;
+
+/// What a node needs to reload its configuration.
+pub struct Reloader {
+    /// SIGHUP. One that arrived during start-up is handled when the node serves.
+    pub hangups: Signal,
+    /// The configuration file.
+    pub path: PathBuf,
+    /// Its text when the node started.
+    pub started_with: String,
+    /// The `log.level` in effect.
+    pub log_level: String,
+    /// Changes it.
+    pub set_log_level: SetLogLevel,
+}
+
+/// The keys that differ from the running configuration.
+struct Changes {
+    applied: Vec<&'static str>,
+    need_restart: Vec<String>,
+}
+
+impl Reloader {
+    /// Handles each SIGHUP while the service exists. `cluster_secret` is the one that the node started with.
+    pub(super) async fn run(mut self, service: Weak<Service>, cluster_secret: Secret) {
+        while self.hangups.recv().await.is_some() {
+            let Some(service) = service.upgrade() else {
+                return;
+            };
+            match tokio::task::block_in_place(|| self.reload(&service, &cluster_secret)) {
+                Ok(changes) => changes.log(),
+                Err(error) => tracing::error!(
+                    error = describe(&error),
+                    "cannot reload the configuration; the running one stays in effect"
+                ),
+            }
+        }
+    }
+
+    fn reload(&mut self, service: &Service, cluster_secret: &Secret) -> anyhow::Result<Changes> {
+        let (config, text) = Config::load_with_text(&self.path)?;
+        let token = config.operator_token()?;
+        let secret_changed = config.cluster_secret()?.expose() != cluster_secret.expose();
+
+        let mut applied = Vec::new();
+        // The only step that can still fail comes first.
+        if config.log.level != self.log_level {
+            (self.set_log_level)(&config.log.level)?;
+            self.log_level = config.log.level;
+            applied.push(LOG_LEVEL);
+        }
+        if !service.is_operator_token(token.expose()) {
+            service.set_operator_token(token.expose());
+            applied.push(OPERATOR_TOKEN);
+        }
+
+        let mut need_restart = changed_keys(&self.started_with, &text);
+        // For a secret the content of the file counts, not its name.
+        need_restart.retain(|key| ![LOG_LEVEL, OPERATOR_TOKEN, CLUSTER_SECRET].contains(&&**key));
+        need_restart.extend(secret_changed.then(|| CLUSTER_SECRET.to_owned()));
+        Ok(Changes {
+            applied,
+            need_restart,
+        })
+    }
+}
+
+impl Changes {
+    fn log(&self) {
+        let applied = match self.applied.as_slice() {
+            [] => "nothing".to_owned(),
+            keys => keys.join(", "),
+        };
+        tracing::info!(applied, "reloaded the configuration");
+        if !self.need_restart.is_empty() {
+            let keys = self.need_restart.join(", ");
+            tracing::warn!(keys, "these changed keys need a restart");
+        }
+    }
+}
+
+/// The error on one line. A TOML error quotes the faulty line as `12 | text`; that is left out, because it may be a secret
+/// that was put into the file by mistake.
+fn describe(error: &anyhow::Error) -> String {
+    let is_syntax = matches!(error.downcast_ref(), Some(ConfigError::Syntax { .. }));
+    let is_quote = |line: &str| {
+        let rest = line.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
+        is_syntax && rest.starts_with('|')
+    };
+    let text = error.to_string();
+    let lines = text.lines().filter(|line| !is_quote(line));
+    lines.map(str::trim).collect::<Vec<_>>().join(" ")
+}
