@@ -86,9 +86,9 @@ enum Command {
     ///
     /// Creates the space `nevsky` with two halls and 44 desks, and the accounts admin@example.com
     /// and member@example.com with well-known passwords. Never do this in a cluster that others can
-    /// reach.
+    /// reach. A cluster that has any other account or space is refused.
     Demo(DemoArgs),
-    /// Fetch a backup of a running cluster into a file
+    /// Fetch a backup of a running cluster into a file or a stream
     ///
     /// The whole state at one log index, with everything that was acknowledged before; the cluster
     /// serves on meanwhile. The file is checked before it gets its name, and is readable by its
@@ -181,6 +181,12 @@ impl ClusterArgs {
 
 #[derive(Debug, Args)]
 struct DemoArgs {
+    /// Fill the example even into a cluster that has other accounts or spaces
+    #[arg(long)]
+    force: bool,
+    /// Succeed without doing anything if the cluster has other accounts or spaces
+    #[arg(long, conflicts_with = "force")]
+    if_unused: bool,
     #[command(flatten)]
     cluster: ClusterArgs,
 }
@@ -224,6 +230,18 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
 
 async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
     let client = args.cluster.client()?;
+    if !args.force
+        && let Some(found) = crate::demo::other_data(&client).await?
+    {
+        let refusal =
+            format!("the cluster is in use (it has {found}), so the example was not added");
+        anyhow::ensure!(
+            args.if_unused,
+            "{refusal}. Its administrator has a published password; --force adds it anyway"
+        );
+        output::complain(&refusal);
+        return Ok(ExitCode::SUCCESS);
+    }
     for line in crate::demo::fill(&client).await? {
         say(&line);
     }

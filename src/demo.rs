@@ -1,11 +1,11 @@
 //! The example space and the example accounts.
 //!
 //! They go in through the public API, as an administrator would do it by hand, so the example is
-//! also a test of what can be done by hand. What exists already is left as it is: an operator may
-//! run this at every start, and a visitor may have moved a desk.
+//! also a test of what can be done by hand. What exists already is left as it is: a visitor may
+//! have moved a desk.
 //!
 //! The passwords are public. `mesto demo` is the only way to these accounts; no node creates them
-//! by itself.
+//! by itself, and the command refuses a cluster that is in use.
 
 use serde_json::{Map, Value, json};
 
@@ -13,6 +13,7 @@ use crate::cli::{Client, ClientError, Method, role_path};
 
 /// The slug of the example space.
 pub const SPACE: &str = "nevsky";
+const SPACE_NAME: &str = "Nevsky 28";
 /// The example administrator: e-mail address and password.
 pub const ADMIN: (&str, &str) = ("admin@example.com", "admin-example-password");
 /// The example member: e-mail address and password.
@@ -20,6 +21,28 @@ pub const MEMBER: (&str, &str) = ("member@example.com", "member-example-password
 
 /// How far apart two desks of a row stand, in plan units (centimetres).
 const ROW_STEP: u32 = 150;
+
+/// Names an account or a space that is not the example's, if the cluster has one.
+pub async fn other_data(client: &Client) -> Result<Option<String>, ClientError> {
+    // The example has two accounts and one space, so the first page of each list decides.
+    let users = first_page(client, "/api/v1/admin/users").await?;
+    let is_other = |user: &&Value| user["email"] != ADMIN.0 && user["email"] != MEMBER.0;
+    if let Some(user) = users.iter().find(is_other) {
+        return Ok(Some(match user["email"].as_str() {
+            Some(email) => format!("the account {email}"),
+            None => "an erased account".to_owned(),
+        }));
+    }
+    let spaces = first_page(client, "/api/v1/spaces").await?;
+    let is_other = |space: &&Value| space["slug"] != SPACE || space["name"] != SPACE_NAME;
+    let other = spaces.iter().find(is_other);
+    Ok(other.map(|space| format!("the space {}", space["name"])))
+}
+
+async fn first_page(client: &Client, path: &str) -> Result<Vec<Value>, ClientError> {
+    let page = client.expect(Method::GET, path, None).await?;
+    Ok(page["items"].as_array().cloned().unwrap_or_default())
+}
 
 /// Creates what does not exist yet; answers what was done, in lines for people.
 pub async fn fill(client: &Client) -> Result<Vec<String>, ClientError> {
@@ -83,7 +106,7 @@ async fn create_account(
 pub fn space() -> Value {
     json!({
         "slug": SPACE,
-        "name": "Nevsky 28",
+        "name": SPACE_NAME,
         "time_zone": "Europe/Moscow",
         "slot_minutes": 60,
         "opening_hours": opening_hours(),

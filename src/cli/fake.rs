@@ -9,11 +9,13 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::Router;
+use axum::body::Body;
 use axum::extract::{Path as Segment, Request, State};
 use axum::http::{HeaderMap, StatusCode};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::{delete, get, post, put};
+use futures_util::{StreamExt as _, stream};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::sync::oneshot;
@@ -37,8 +39,10 @@ pub(crate) struct Memory {
     pub(crate) former_leader: Option<u64>,
     /// So many requests to add a node are answered 503 because it is still being sent the state.
     pub(crate) catching_up: u32,
+    /// Its backup, which is never a sound one, ends with a broken connection.
+    pub(crate) cuts_backups: bool,
     learner: Option<u64>,
-    emails: BTreeSet<String>,
+    pub(crate) emails: BTreeSet<String>,
     taken: BTreeMap<(String, String), u64>,
     booked: u64,
 }
@@ -161,6 +165,8 @@ fn router(memory: Shared) -> Router {
         )
         .route("/api/v1/cluster/nodes", post(add_member))
         .route("/api/v1/cluster/nodes/{id}", delete(remove_member))
+        .route("/api/v1/cluster/backup", get(backup))
+        .route("/api/v1/spaces", get(spaces))
         .route("/api/v1/spaces/{slug}", get(space))
         .route(
             "/api/v1/spaces/{slug}/availability",
@@ -284,6 +290,25 @@ async fn remove_member(State(memory): State<Shared>, Segment(id): Segment<u64>) 
     } else {
         problem(StatusCode::NOT_FOUND, "not_found")
     }
+}
+
+/// All that a fake sends of a backup.
+pub(crate) const BACKUP_START: &str = "MESTOSN2";
+
+async fn backup(State(memory): State<Shared>) -> Body {
+    if !memory.lock().cuts_backups {
+        return Body::from(BACKUP_START);
+    }
+    let cut = async {
+        // Lets the server flush the first piece.
+        tokio::task::yield_now().await;
+        Err(std::io::Error::other("cut"))
+    };
+    Body::from_stream(stream::iter([Ok(BACKUP_START)]).chain(stream::once(cut)))
+}
+
+async fn spaces(State(memory): State<Shared>) -> Answer {
+    done(json!({ "items": memory.lock().spaces.values().collect::<Vec<_>>() }))
 }
 
 async fn space(State(memory): State<Shared>, Segment(slug): Segment<String>) -> Answer {

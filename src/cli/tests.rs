@@ -292,6 +292,31 @@ fn the_example_is_made_once_and_found_again() {
 }
 
 #[test]
+fn the_example_is_refused_in_a_cluster_in_use() {
+    let space = |slug: &str| serde_json::json!({ "slug": slug, "name": "Ours" });
+    for (email, slug, named) in [
+        (Some("anna@example.org"), None, "account anna@example.org"),
+        (None, Some("ours"), "space \"Ours\""),
+        (None, Some(crate::demo::SPACE), "space \"Ours\""),
+    ] {
+        let cluster = fake::FakeCluster::start(1);
+        cluster.memory(0).emails.extend(email.map(str::to_owned));
+        let spaces = slug.map(|slug| (slug.to_owned(), space(slug)));
+        cluster.memory(0).spaces.extend(spaces);
+        let error = fails(&cluster, "mesto demo");
+        assert!(
+            error.contains(named) && error.contains("--force"),
+            "{error}"
+        );
+        succeeds(&cluster, "mesto demo --if-unused");
+        let requests = cluster.memory(0).requests.clone();
+        assert!(requests.iter().all(|(method, ..)| method == "GET"));
+        succeeds(&cluster, "mesto demo --force");
+        assert_eq!(cluster.memory(0).roles[crate::demo::ADMIN.0], "admin");
+    }
+}
+
+#[test]
 fn a_node_that_takes_long_to_get_the_state_is_waited_for() {
     let cluster = fake::FakeCluster::start(1);
     let add = "mesto cluster add-node --id 4 --http 127.0.0.1:4 --peer 127.0.0.1:5 --timeout-s 1";
