@@ -92,7 +92,8 @@ enum Command {
     ///
     /// The whole state at one log index, with everything that was acknowledged before; the cluster
     /// serves on meanwhile. The file is checked before it gets its name, and is readable by its
-    /// owner only: it holds the keys that sign access tokens.
+    /// owner only: it holds the keys that sign access tokens. A stream is checked as it is written;
+    /// discard it if the exit code is not 0.
     Backup(backup::BackupArgs),
     /// Found a new cluster on a backup
     ///

@@ -1,19 +1,20 @@
 //! `mesto backup`, and what is said of a backup's file.
 
-use std::fs::{self, File, OpenOptions};
-use std::io::Write as _;
-use std::os::unix::fs::OpenOptionsExt as _;
+mod destination;
+
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::Context as _;
 use clap::Args;
 use mesto_raft::BackupInfo;
 use mesto_storage::snapshot;
 
-use super::client::{LONG_TRY_TIMEOUT, root_cause};
-use super::{Client, ClusterArgs, say};
+use self::destination::Destination;
+use super::client::{Failover, LONG_TRY_TIMEOUT, NodeFailure};
+use super::output::complain;
+use super::{Client, ClusterArgs, Method, say};
 use crate::config::Address;
 
 const PATH: &str = "/api/v1/cluster/backup";
@@ -23,12 +24,13 @@ const FETCH_TIMEOUT: Duration = Duration::from_secs(6 * 3_600);
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long the node may be silent: before the first piece it builds a snapshot.
 const SILENCE_TIMEOUT: Duration = LONG_TRY_TIMEOUT;
-/// How long to wait between two rounds over all nodes.
-const PAUSE: Duration = Duration::from_millis(250);
+/// How many probes in a row a node may miss during a transfer, which is expensive to begin again.
+const MISSED_PROBES_MAX: u32 = 5;
 
 #[derive(Debug, Args)]
 pub(super) struct BackupArgs {
-    /// Where to put the backup; a file of this name is replaced once the new one is whole
+    /// Where to put the backup; a file of this name is replaced once the new one is whole. `-` is
+    /// standard output; a named pipe or a device is written to
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// Take what the asked node has, without a majority; it may lack what was acknowledged last
@@ -45,20 +47,21 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     } else {
         PATH.to_owned()
     };
-    let partial = Partial::beside(&args.file)?;
     // Before a node builds a snapshot for it.
-    drop(partial.create()?);
-    let node = fetch(&client, &path, &partial, args.cluster.timeout_s).await?;
-    let (info, pairs) = check(&partial.path)?;
-    let bytes = fs::metadata(&partial.path).context("cannot measure the backup")?;
-    partial.keep(&args.file)?;
-    say(&format!(
-        "{}: {pairs} pairs, {} bytes, from {node}",
-        args.file.display(),
-        bytes.len()
+    let mut destination = Destination::open(&args.file)?;
+    let node = fetch(&client, &path, &mut destination).await?;
+    let print = if destination.is_stream() {
+        complain
+    } else {
+        say
+    };
+    let (name, bytes) = (destination.name.clone(), destination.bytes);
+    let (info, pairs) = destination.finish()?;
+    print(&format!(
+        "{name}: {pairs} pairs, {bytes} bytes, from {node}"
     ));
-    tell(&info);
-    say("it holds hashes of passwords and the keys that sign access tokens: keep it like those");
+    tell(&info, print);
+    print("it holds hashes of passwords and the keys that sign access tokens: keep it like those");
     Ok(ExitCode::SUCCESS)
 }
 
@@ -66,7 +69,7 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
 pub(super) fn verify(file: &Path) -> anyhow::Result<ExitCode> {
     let (info, pairs) = check(file)?;
     say(&format!("{}: a backup of {pairs} pairs", file.display()));
-    tell(&info);
+    tell(&info, say);
     say("sound");
     Ok(ExitCode::SUCCESS)
 }
@@ -77,7 +80,7 @@ pub(super) fn check(file: &Path) -> anyhow::Result<(BackupInfo, u64)> {
         .with_context(|| format!("{} is no sound backup", file.display()))
 }
 
-fn tell(info: &BackupInfo) {
+fn tell(info: &BackupInfo, say: fn(&str)) {
     say(&format!(
         "cluster   {}",
         info.cluster.as_deref().unwrap_or("(unknown)")
@@ -94,113 +97,57 @@ fn tell(info: &BackupInfo) {
     ));
 }
 
-/// Fetches the backup from whichever node gives it, and tells which did.
-async fn fetch(
-    client: &Client,
+/// Fetches the backup from whichever node gives it, and tells which did. Only a node's failure is retried; a failure of the
+/// destination ends the command at once.
+async fn fetch<'a>(
+    client: &'a Client,
     path: &str,
-    partial: &Partial,
-    timeout_s: u64,
-) -> anyhow::Result<Address> {
-    let deadline = Instant::now() + Duration::from_secs(timeout_s);
+    destination: &mut Destination,
+) -> anyhow::Result<&'a Address> {
+    let mut failover = Failover::new(client, &Method::GET, path);
     loop {
-        let mut last = "no node is known".to_owned();
-        for node in client.nodes() {
-            let answer = client.open(node, path, FETCH_TIMEOUT);
-            let Ok(answer) = tokio::time::timeout(ANSWER_TIMEOUT, answer).await else {
-                last = format!("{node} does not answer");
-                continue;
-            };
-            match answer {
-                Ok(Ok(response)) => match store(response, partial).await {
-                    Ok(()) => return Ok(node.clone()),
-                    Err(error) => last = format!("{node} broke off: {error:#}"),
-                },
-                Ok(Err(answer)) if !answer.is_retryable() => {
-                    return Err(answer.refused(&super::Method::GET, path).into());
+        let node = failover.node()?;
+        let opening = client.unless_hung(node, 1, client.open(node, path, FETCH_TIMEOUT));
+        let failure = match within(ANSWER_TIMEOUT, opening).await {
+            Ok(Ok(response)) => match copy(client, node, response, destination).await? {
+                Ok(()) => return Ok(node),
+                Err(failure) => {
+                    let broken = format!("the transfer broke off: {failure}");
+                    destination
+                        .restart()
+                        .with_context(|| format!("{node}: {broken}"))?;
+                    NodeFailure::NoAnswer(broken)
                 }
-                Ok(Err(answer)) => {
-                    last = format!("{node} answered {} {}", answer.status, answer.code());
-                }
-                Err(error) => last = format!("{node}: {}", root_cause(&error)),
-            }
-        }
-        if Instant::now() + PAUSE >= deadline {
-            bail!("no node gave a backup within {timeout_s} s; the last failure was: {last}");
-        }
-        tokio::time::sleep(PAUSE).await;
-    }
-}
-
-async fn store(mut response: reqwest::Response, partial: &Partial) -> anyhow::Result<()> {
-    let mut file = partial.create()?;
-    loop {
-        let piece = tokio::time::timeout(SILENCE_TIMEOUT, response.chunk());
-        let piece = piece.await.context("it fell silent")?;
-        match piece.map_err(|error| anyhow::anyhow!(root_cause(&error)))? {
-            Some(piece) => file.write_all(&piece).context("cannot write the backup")?,
-            None => break,
-        }
-    }
-    file.sync_all().context("cannot sync the backup")
-}
-
-/// The file while it is being fetched; it disappears unless it is kept.
-struct Partial {
-    path: PathBuf,
-    directory: PathBuf,
-}
-
-impl Partial {
-    fn beside(file: &Path) -> anyhow::Result<Self> {
-        let name = file
-            .file_name()
-            .with_context(|| format!("{} names no file", file.display()))?;
-        let directory = match file.parent() {
-            Some(parent) if !parent.as_os_str().is_empty() => parent.to_owned(),
-            _ => PathBuf::from("."),
+            },
+            Ok(Err(answer)) if answer.is_retryable() => NodeFailure::Unavailable(answer),
+            Ok(Err(answer)) => return Err(answer.refused(&Method::GET, path).into()),
+            Err(failure) => failure,
         };
-        ensure!(
-            directory.is_dir(),
-            "there is no directory {} to put the backup into",
-            directory.display()
-        );
-        ensure!(
-            !file.is_dir(),
-            "{} is a directory: name a file in it",
-            file.display()
-        );
-        let name = format!("{}.partial", name.to_string_lossy());
-        Ok(Self {
-            path: directory.join(name),
-            directory,
-        })
-    }
-
-    /// Readable by its owner only, since it holds secrets.
-    fn create(&self) -> anyhow::Result<File> {
-        // One that was left behind may be readable by others.
-        self.remove();
-        let mut options = OpenOptions::new();
-        options.write(true).create_new(true).mode(0o600);
-        options
-            .open(&self.path)
-            .with_context(|| format!("cannot create {}", self.path.display()))
-    }
-
-    fn keep(self, file: &Path) -> anyhow::Result<()> {
-        fs::rename(&self.path, file)
-            .and_then(|()| File::open(&self.directory)?.sync_all())
-            .with_context(|| format!("cannot put the backup at {}", file.display()))
-    }
-
-    fn remove(&self) {
-        // It may not be there, or be in its place already.
-        drop(fs::remove_file(&self.path));
+        failover.failed(node, failure).await?;
     }
 }
 
-impl Drop for Partial {
-    fn drop(&mut self) {
-        self.remove();
+/// Copies the body of a response. The outer error is the destination's, the inner one the node's.
+async fn copy(
+    client: &Client,
+    node: &Address,
+    mut response: reqwest::Response,
+    destination: &mut Destination,
+) -> anyhow::Result<Result<(), NodeFailure>> {
+    loop {
+        let piece = client.unless_hung(node, MISSED_PROBES_MAX, response.chunk());
+        match within(SILENCE_TIMEOUT, piece).await {
+            Ok(Some(piece)) => destination.write(&piece)?,
+            Ok(None) => return Ok(Ok(())),
+            Err(failure) => return Ok(Err(failure)),
+        }
     }
+}
+
+async fn within<T>(
+    limit: Duration,
+    work: impl Future<Output = Result<T, NodeFailure>>,
+) -> Result<T, NodeFailure> {
+    let silent = |_| NodeFailure::NoAnswer(format!("it was silent for {} s", limit.as_secs()));
+    tokio::time::timeout(limit, work).await.map_err(silent)?
 }

@@ -4,18 +4,25 @@
 //! answer that says it may be retried, and a connection that broke, are tried again elsewhere after
 //! a pause, until the time is up. That is safe for writes because each carries an idempotency key:
 //! the second try of a write that had taken effect gets the answer of the first.
+//! `client/failover.rs` decides when to go on to the next node.
 //!
 //! It never follows redirections and uses no proxy: the operator token goes to the nodes that were
 //! named, and nowhere else.
 
-use std::fmt;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+mod failover;
 
+use std::collections::BTreeSet;
+use std::fmt;
+use std::sync::Arc;
+use std::sync::atomic::AtomicUsize;
+use std::time::Duration;
+
+use parking_lot::Mutex;
 use rand::Rng as _;
 use serde_json::Value;
 use thiserror::Error;
 
+pub(super) use failover::{Failover, NodeFailure};
 pub use reqwest::Method;
 
 use crate::config::Address;
@@ -26,8 +33,6 @@ const TRY_TIMEOUT: Duration = Duration::from_secs(10);
 pub(super) const LONG_TRY_TIMEOUT: Duration = Duration::from_secs(crate::limits::SNAPSHOT_S + 30);
 /// How long a connection may take to open.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
-/// The pause after every node was tried in vain.
-const PAUSE: Duration = Duration::from_millis(150);
 /// The longest answer that is read.
 const MAX_ANSWER_BYTES: usize = 16 * 1024 * 1024;
 
@@ -40,7 +45,10 @@ pub struct Client {
     timeout: Duration,
     /// How long one try may take.
     try_timeout: Duration,
-    next: std::sync::Arc<AtomicUsize>,
+    /// The position of the node that served last.
+    next: Arc<AtomicUsize>,
+    /// The warnings that were printed.
+    warnings: Arc<Mutex<BTreeSet<String>>>,
 }
 
 /// What a node answered.
@@ -58,15 +66,25 @@ pub enum ClientError {
     /// The client could not be built.
     #[error("cannot set up the HTTP client: {0}")]
     Setup(#[source] reqwest::Error),
-    /// No node answered in time.
-    #[error("no node answered {request} within {} s; the last failure was: {last}", .timeout.as_secs())]
+    /// No node served the request in time.
+    #[error("no node answered {request} with a result within {} s:{nodes}", .timeout.as_secs())]
     NoAnswer {
         /// Method and path.
         request: String,
-        /// The last failure, without addresses' secrets: what the connection said.
-        last: String,
+        /// The latest failure of each node, one a line.
+        nodes: String,
         /// How long it was tried.
         timeout: Duration,
+    },
+    /// The request failed, and the nodes that answer reach too few voters.
+    #[error("the cluster has no majority ({cause}), so {request} got no result:{nodes}")]
+    NoMajority {
+        /// Method and path.
+        request: String,
+        /// Which voters are missing.
+        cause: String,
+        /// The latest failure of each node, one a line.
+        nodes: String,
     },
     /// The cluster refused.
     #[error("{request} was refused with {status} {code}: {detail}")]
@@ -88,8 +106,16 @@ impl Answer {
         self.body["code"].as_str().unwrap_or_default()
     }
 
-    /// The error for an answer that is not what was wanted of this request.
-    pub fn refused(&self, method: &Method, path: &str) -> ClientError {
+    /// Status, code and detail of a problem, for people.
+    pub fn problem(&self) -> String {
+        let head = format!("{} {}", self.status, self.code());
+        match self.detail() {
+            detail if detail.is_empty() => head.trim_end().to_owned(),
+            detail => format!("{head}: {detail}"),
+        }
+    }
+
+    fn detail(&self) -> String {
         let text = |name: &str| self.body[name].as_str().unwrap_or_default().to_owned();
         let mut detail = text("detail");
         if detail.is_empty() {
@@ -102,11 +128,16 @@ impl Answer {
             detail.push_str(": ");
             detail.push_str(part("detail"));
         }
+        detail
+    }
+
+    /// The error for an answer that is not what was wanted of this request.
+    pub fn refused(&self, method: &Method, path: &str) -> ClientError {
         ClientError::Refused {
             request: format!("{method} {path}"),
             status: self.status,
-            code: text("code"),
-            detail,
+            code: self.code().to_owned(),
+            detail: self.detail(),
         }
     }
 
@@ -137,7 +168,8 @@ impl Client {
             token: None,
             timeout,
             try_timeout: TRY_TIMEOUT,
-            next: std::sync::Arc::default(),
+            next: Arc::default(),
+            warnings: Arc::default(),
         })
     }
 
@@ -183,31 +215,20 @@ impl Client {
         body: Option<&Value>,
     ) -> Result<Answer, ClientError> {
         let key = new_key();
-        let deadline = Instant::now() + self.timeout;
-        let mut last = "nothing was tried".to_owned();
-        for attempt in 0_usize.. {
-            let at = self.next.load(Ordering::Relaxed);
-            let Some(node) = self.nodes.get(at % self.nodes.len().max(1)) else {
-                break;
-            };
-            match self.try_once(node, method.clone(), path, body, &key).await {
-                Ok(answer) if !answer.is_retryable() => return Ok(answer),
-                Ok(answer) => last = format!("{node} answered {} {}", answer.status, answer.code()),
-                Err(error) => last = format!("{node}: {}", root_cause(&error)),
-            }
-            self.next.fetch_add(1, Ordering::Relaxed);
-            if (attempt + 1).is_multiple_of(self.nodes.len()) {
-                if Instant::now() + PAUSE >= deadline {
-                    break;
+        let mut failover = Failover::new(self, &method, path);
+        loop {
+            let node = failover.node()?;
+            let attempt = self.try_once(node, method.clone(), path, body, &key);
+            let failure = match self.unless_hung(node, 1, attempt).await {
+                Ok(answer) if answer.is_retryable() => NodeFailure::Unavailable(answer),
+                Ok(answer) => {
+                    failover.served(node);
+                    return Ok(answer);
                 }
-                tokio::time::sleep(PAUSE).await;
-            }
+                Err(failure) => failure,
+            };
+            Box::pin(failover.failed(node, failure)).await?;
         }
-        Err(ClientError::NoAnswer {
-            request: format!("{method} {path}"),
-            last,
-            timeout: self.timeout,
-        })
     }
 
     /// Sends a request, and takes only success for an answer.
@@ -219,10 +240,17 @@ impl Client {
     ) -> Result<Value, ClientError> {
         let answer = self.send(method.clone(), path, body).await?;
         if answer.is_success() {
-            Ok(answer.body)
-        } else {
-            Err(answer.refused(&method, path))
+            return Ok(answer.body);
         }
+        let mut error = answer.refused(&method, path);
+        // A leader that has lost its majority refuses a change by itself, and names only the nodes that this change needs.
+        if let ClientError::Refused { code, detail, .. } = &mut error
+            && code == "cluster_refused"
+            && let Some(cause) = Box::pin(self.missing_majority()).await
+        {
+            *detail += &format!("; the cluster has no majority ({cause})");
+        }
+        Err(error)
     }
 
     /// Sends a request to one node, once.

@@ -221,7 +221,7 @@ async fn view_of(client: &Client, node: &Address, deadline: Instant) -> anyhow::
             Ok(answer) if !answer.is_retryable() => {
                 return Err(answer.refused(&Method::GET, status::VIEW_PATH).into());
             }
-            Ok(answer) => format!("it answered {} {}", answer.status, answer.code()),
+            Ok(answer) => format!("it answered {}", answer.problem()),
             Err(error) => root_cause(&error),
         };
         if Instant::now() >= deadline {
@@ -244,10 +244,7 @@ async fn wait(args: &WaitArgs) -> anyhow::Result<()> {
         loop {
             let failure = match client.try_once(node, Method::GET, path, None, "").await {
                 Ok(answer) if answer.is_success() => break,
-                Ok(answer) => {
-                    let cause = answer.body["detail"].as_str().unwrap_or_default();
-                    format!("it answers {} {}: {cause}", answer.status, answer.code())
-                }
+                Ok(answer) => format!("it answers {}", answer.problem()),
                 Err(error) => root_cause(&error),
             };
             if Instant::now() >= deadline {

@@ -210,7 +210,7 @@ async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus 
     match tokio::time::timeout(ASK_TIMEOUT, call).await {
         Ok(Ok(answer)) if answer.is_success() => blank("unknown", true, Vec::new(), answer.body),
         Ok(Ok(answer)) => {
-            let said = format!("{} {}", answer.status, answer.code());
+            let said = answer.problem();
             let trouble = match answer.status {
                 401 | 403 => format!("refuses the operator token ({said})"),
                 _ => format!("does not tell its state ({said})"),

@@ -50,6 +50,8 @@ fn every_documented_command_is_understood() {
         "mesto admin grant someone@example.com --role member",
         "mesto admin grant someone@example.com --role front-desk --space nevsky",
         "mesto demo",
+        "mesto demo --force",
+        "mesto backup -",
         "mesto verify data/node-1",
         "mesto backup cluster.backup",
         "mesto backup cluster.backup --local --server 127.0.0.1:8102",
@@ -324,7 +326,7 @@ fn a_node_that_takes_long_to_get_the_state_is_waited_for() {
     succeeds(&cluster, add);
     assert!(cluster.memory(0).members.contains(&4));
     // Where it is not even a learner, nothing is under way that could be waited for.
-    cluster.memory(0).unavailable = 20;
+    cluster.memory(0).unavailable = 200;
     assert!(fails(&cluster, add).contains("no node answered"));
 }
 
@@ -369,6 +371,27 @@ fn a_dead_node_is_passed_over_and_dead_nodes_are_given_up() {
         error.contains("no node answered") && error.contains("refused"),
         "{error}"
     );
+}
+
+#[test]
+fn a_failure_shows_the_detail_of_a_living_node_before_a_dead_one() {
+    let mut cluster = fake::FakeCluster::start(2);
+    drop(cluster.nodes.pop());
+    cluster.memory(0).unavailable = u32::MAX;
+    let backup = format!("backup {}/backup", cluster.directory().display());
+    for command in [
+        "cluster remove-node --id 2",
+        "cluster wait",
+        "cluster init",
+        &backup,
+    ] {
+        let error = fails(&cluster, &format!("mesto {command} --timeout-s 1"));
+        let before_dead = error.split("refused").next().unwrap_or_default();
+        assert!(
+            before_dead.contains("503 no_leader: a fake says so"),
+            "{error}"
+        );
+    }
 }
 
 #[test]
@@ -475,6 +498,66 @@ fn where_a_backup_cannot_be_put_no_node_is_asked_for_one() {
     let error = fails(&cluster, &format!("mesto backup {folder}"));
     assert!(error.contains("is a directory"), "{error}");
     assert!(cluster.memory(0).requests.is_empty());
+}
+
+fn backups_asked_for(cluster: &fake::FakeCluster) -> usize {
+    let count = |node: &fake::FakeNode| {
+        let requests = &node.memory.lock().requests;
+        requests
+            .iter()
+            .filter(|(_, path, ..)| path.ends_with("/backup"))
+            .count()
+    };
+    cluster.nodes.iter().map(count).sum()
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_backup_to_a_full_disk_blames_no_node_and_is_not_retried() {
+    let cluster = fake::FakeCluster::start(2);
+    // Through a link, so that a faulty rename cannot replace the device.
+    let full = cluster.directory().join("full");
+    std::os::unix::fs::symlink("/dev/full", &full).expect("a link");
+    let error = fails(&cluster, &format!("mesto backup {}", full.display()));
+    assert!(
+        error.contains("No space left") && !error.contains("127.0.0.1"),
+        "{error}"
+    );
+    assert_eq!(backups_asked_for(&cluster), 1);
+}
+
+#[test]
+fn an_incomplete_backup_stream_fails_and_gets_no_second_copy() {
+    for cut in [true, false] {
+        let cluster = fake::FakeCluster::start(2);
+        cluster.memory(0).cuts_backups = cut;
+        let pipe = cluster.directory().join("pipe");
+        let made = std::process::Command::new("mkfifo").arg(&pipe).status();
+        assert!(made.expect("mkfifo runs").success());
+        let line = format!("mesto backup {}", pipe.display());
+        let reader = std::thread::spawn(|| std::fs::read_to_string(pipe));
+        let error = fails(&cluster, &line);
+        assert!(
+            error.contains("incomplete") && error.contains("discard"),
+            "{error}"
+        );
+        assert_eq!(error.contains("broke off"), cut, "{error}");
+        let read = reader.join().expect("it ends").expect("it reads");
+        assert_eq!(read, fake::BACKUP_START);
+        assert_eq!(backups_asked_for(&cluster), 1);
+    }
+}
+
+#[test]
+fn a_backup_file_that_breaks_off_is_asked_of_the_next_node() {
+    let cluster = fake::FakeCluster::start(2);
+    cluster.memory(0).cuts_backups = true;
+    let file = cluster.directory().join("backup");
+    std::fs::write(&file, "older").expect("it is written");
+    let error = fails(&cluster, &format!("mesto backup {}", file.display()));
+    assert!(error.contains("no sound backup"), "{error}");
+    assert_eq!(backups_asked_for(&cluster), 2);
+    assert_eq!(std::fs::read_to_string(file).expect("it stays"), "older");
 }
 
 #[test]

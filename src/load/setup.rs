@@ -270,11 +270,7 @@ async fn register(client: &Client, email: &str, password: &str) -> anyhow::Resul
         .send(Method::POST, "/api/v1/users", Some(&account))
         .await?;
     if !answer.is_success() && answer.code() != "email_taken" {
-        anyhow::bail!(
-            "registering was answered {} {}",
-            answer.status,
-            answer.code()
-        );
+        anyhow::bail!("registering was answered {}", answer.problem());
     }
     Ok(())
 }

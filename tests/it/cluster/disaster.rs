@@ -128,10 +128,7 @@ async fn a_backup_that_is_damaged_or_cut_off_is_refused() {
         cluster.terminate(id);
     }
     let unreachable = refused(&cluster, &["backup", text(&file), "--timeout-s", "1"]);
-    assert!(
-        unreachable.contains("no node gave a backup"),
-        "{unreachable}"
-    );
+    assert!(unreachable.contains("no node answered"), "{unreachable}");
     assert_eq!(
         fs::read(&file).expect("the backup"),
         whole,

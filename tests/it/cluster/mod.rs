@@ -3,6 +3,7 @@
 //! Each test has its own folder, its own free ports and its own nodes, which end with the test, whatever its outcome.
 
 mod api;
+mod commands;
 mod disaster;
 mod failover;
 mod health;

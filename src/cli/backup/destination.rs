@@ -1,0 +1,198 @@
+//! Where a backup goes: a file that is replaced atomically, or a stream that is written once.
+
+use std::fs::{self, File, Metadata, OpenOptions};
+use std::io::{self, ErrorKind, IsTerminal as _, Write as _};
+use std::os::fd::AsFd as _;
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, ensure};
+use mesto_raft::BackupInfo;
+use mesto_storage::snapshot::StreamCheck;
+
+/// An open destination.
+pub(super) struct Destination {
+    /// What messages call it.
+    pub(super) name: String,
+    /// How many bytes were written.
+    pub(super) bytes: u64,
+    file: File,
+    kind: Kind,
+}
+
+enum Kind {
+    /// A regular file: written under another name, checked, then renamed.
+    File(Partial),
+    /// Standard output, a pipe or a device: checked as it is written.
+    Stream(Box<StreamCheck>),
+}
+
+impl Destination {
+    /// Opens `path`; `-` is standard output. A named pipe blocks until it has a reader.
+    pub(super) fn open(path: &Path) -> anyhow::Result<Self> {
+        let name = path.display().to_string();
+        ensure!(!path.is_dir(), "{name} is a directory: name a file in it");
+        let stdout = io::stdout().as_fd().try_clone_to_owned().map(File::from);
+        let stdout = stdout.context("cannot open standard output")?;
+        if name == "-" {
+            return Self::stream("standard output".to_owned(), stdout);
+        }
+        match fs::metadata(path) {
+            Ok(found) if is_same(&found, &stdout) => Self::stream(name, stdout),
+            Ok(found) if !found.is_file() || is_descriptor(path) => {
+                let file = OpenOptions::new()
+                    .write(true)
+                    .append(found.is_file())
+                    .open(path);
+                let file = file.with_context(|| format!("cannot open {name}"))?;
+                Self::stream(name, file)
+            }
+            _ => {
+                let partial = Partial::beside(path)?;
+                Ok(Self {
+                    name,
+                    bytes: 0,
+                    file: partial.create()?,
+                    kind: Kind::File(partial),
+                })
+            }
+        }
+    }
+
+    fn stream(name: String, file: File) -> anyhow::Result<Self> {
+        ensure!(
+            !file.is_terminal(),
+            "{name} is a terminal, and a backup is binary and holds secrets: redirect it, or name a file"
+        );
+        Ok(Self {
+            name,
+            bytes: 0,
+            file,
+            kind: Kind::Stream(Box::default()),
+        })
+    }
+
+    pub(super) fn is_stream(&self) -> bool {
+        matches!(self.kind, Kind::Stream(_))
+    }
+
+    pub(super) fn write(&mut self, piece: &[u8]) -> anyhow::Result<()> {
+        if let Kind::Stream(check) = &mut self.kind {
+            check.push(piece).with_context(|| unsound(&self.name))?;
+        }
+        let written = self.file.write_all(piece);
+        written.with_context(|| format!("cannot write the backup to {}", self.name))?;
+        self.bytes += piece.len() as u64;
+        Ok(())
+    }
+
+    /// Discards what was written, so that another node's backup can take its place. A stream cannot take anything back.
+    pub(super) fn restart(&mut self) -> anyhow::Result<()> {
+        match &self.kind {
+            Kind::File(partial) => self.file = partial.create()?,
+            Kind::Stream(_) => ensure!(
+                self.bytes == 0,
+                "the {} bytes written to {} are an incomplete backup; discard them",
+                self.bytes,
+                self.name
+            ),
+        }
+        self.bytes = 0;
+        Ok(())
+    }
+
+    /// Syncs and checks the backup, and gives a file its name. Returns the backup's header and its number of pairs.
+    pub(super) fn finish(self) -> anyhow::Result<(BackupInfo, u64)> {
+        match self.file.sync_all() {
+            // Pipes and most devices cannot be synced.
+            Err(error) if self.is_stream() && error.kind() == ErrorKind::InvalidInput => {}
+            synced => synced.with_context(|| format!("cannot sync {}", self.name))?,
+        }
+        match self.kind {
+            Kind::File(partial) => {
+                let checked = super::check(&partial.path)?;
+                partial.keep()?;
+                Ok(checked)
+            }
+            Kind::Stream(mut check) => {
+                let summary = check.finish().with_context(|| unsound(&self.name))?;
+                let info = BackupInfo::read(check.head()).with_context(|| unsound(&self.name))?;
+                Ok((info, summary.pairs))
+            }
+        }
+    }
+}
+
+fn unsound(name: &str) -> String {
+    format!("the backup written to {name} is incomplete or damaged; discard it")
+}
+
+fn is_same(found: &Metadata, file: &File) -> bool {
+    let other = file.metadata();
+    other.is_ok_and(|other| (other.dev(), other.ino()) == (found.dev(), found.ino()))
+}
+
+/// Whether `path` names an open descriptor, as `/dev/stderr` and `/dev/fd/3` do. It may lead to a regular file, but a rename
+/// would replace the link.
+fn is_descriptor(path: &Path) -> bool {
+    let directory = directory_of(path).canonicalize().unwrap_or_default();
+    let is_special = directory == Path::new("/dev") || directory.starts_with("/proc");
+    (is_special && path.is_symlink()) || directory == Path::new("/dev/fd")
+}
+
+fn directory_of(path: &Path) -> &Path {
+    let parent = path.parent().filter(|parent| *parent != Path::new(""));
+    parent.unwrap_or(Path::new("."))
+}
+
+/// The file while it is being fetched; it disappears unless it is kept.
+struct Partial {
+    path: PathBuf,
+    target: PathBuf,
+}
+
+impl Partial {
+    fn beside(target: &Path) -> anyhow::Result<Self> {
+        let name = target
+            .file_name()
+            .with_context(|| format!("{} names no file", target.display()))?;
+        let directory = directory_of(target);
+        ensure!(
+            directory.is_dir(),
+            "there is no directory {} to put the backup into",
+            directory.display()
+        );
+        Ok(Self {
+            path: directory.join(format!("{}.partial", name.to_string_lossy())),
+            target: target.to_owned(),
+        })
+    }
+
+    /// Readable by its owner only, since it holds secrets.
+    fn create(&self) -> anyhow::Result<File> {
+        // One that was left behind may be readable by others.
+        self.remove();
+        let mut options = OpenOptions::new();
+        options.write(true).create_new(true).mode(0o600);
+        options
+            .open(&self.path)
+            .with_context(|| format!("cannot create {}", self.path.display()))
+    }
+
+    fn keep(self) -> anyhow::Result<()> {
+        fs::rename(&self.path, &self.target)
+            .and_then(|()| File::open(directory_of(&self.target))?.sync_all())
+            .with_context(|| format!("cannot put the backup at {}", self.target.display()))
+    }
+
+    fn remove(&self) {
+        // It may not be there, or be in its place already.
+        drop(fs::remove_file(&self.path));
+    }
+}
+
+impl Drop for Partial {
+    fn drop(&mut self) {
+        self.remove();
+    }
+}
