@@ -54,6 +54,8 @@ pub(crate) enum Fault {
     Lossy,
     /// All links have a delay.
     Slow,
+    /// All peers are 100 ms of round trip apart while the followers restart in turn; there must be no election.
+    DistantPeers,
     /// The leader's links carry little.
     Narrow,
     /// The leader's wall clock is an hour ahead, then right again.
@@ -83,6 +85,8 @@ pub(crate) enum Fault {
     Replace,
     /// A node comes back without its data; it must be refused, then it is replaced.
     WipedDisk,
+    /// A follower comes back with an older copy of its data; the leader must heal it.
+    RolledBackDisk,
 }
 
 /// How much of the cluster a fault takes away.
@@ -108,7 +112,9 @@ impl Fault {
     pub(crate) fn reach(self) -> Reach {
         match self {
             Self::KillAll | Self::IsolateAll | Self::Storm => Reach::Majority,
-            Self::Ring | Self::Bridge | Self::Lossy | Self::Slow => Reach::Network,
+            Self::Ring | Self::Bridge | Self::Lossy | Self::Slow | Self::DistantPeers => {
+                Reach::Network
+            }
             _ => Reach::OneNode,
         }
     }
@@ -247,6 +253,7 @@ impl Chaos<'_> {
             Fault::Bridge => self.bridge().await,
             Fault::Lossy => self.lossy().await,
             Fault::Slow => self.slow().await,
+            Fault::DistantPeers => self.distant_peers().await,
             Fault::Narrow => self.narrow().await,
             Fault::LeaderClockAhead => self.clock(true, 3_600).await,
             Fault::FollowerClockBehind => self.clock(false, -3_600).await,
@@ -261,6 +268,7 @@ impl Chaos<'_> {
             Fault::Storm => self.storm().await,
             Fault::Replace => self.replace().await,
             Fault::WipedDisk => self.wiped_disk().await,
+            Fault::RolledBackDisk => self.rolled_back_disk().await,
         }
     }
 

@@ -43,6 +43,8 @@ pub(crate) struct Rule {
     pub(crate) asks: Flow,
     /// On the way back.
     pub(crate) answers: Flow,
+    /// How long a new connection carries nothing, in milliseconds: the round trip of TCP's handshake.
+    pub(crate) connect_ms: u64,
     /// No connection is taken, and none stays.
     pub(crate) cut: bool,
     /// One piece of data in so many breaks its connection; 0 for none.
@@ -187,6 +189,10 @@ impl Net {
         };
         let link = self.link((asker, to));
         let mut rule = link.subscribe();
+        let connect_ms = rule.borrow().connect_ms;
+        if connect_ms > 0 {
+            tokio::time::sleep(Duration::from_millis(connect_ms)).await;
+        }
         let Some(early) = wait_for_way(&mut stream, &mut rule).await else {
             return;
         };

@@ -1,7 +1,9 @@
-//! Disks that are slow, fail, or are full.
+//! Disks that are slow, fail, are full, or go back to an older copy.
 
 use std::fs;
 use std::io::Write as _;
+use std::path::Path;
+use std::process::Command;
 use std::time::Duration;
 
 use anyhow::Context as _;
@@ -77,4 +79,43 @@ impl Chaos<'_> {
         };
         Ok(self.held(vec![id], note))
     }
+
+    pub(super) async fn rolled_back_disk(&mut self) -> anyhow::Result<Held> {
+        let id = self.target(false).await?;
+        let data = self.cluster.data(id);
+        let aside = tempfile::tempdir()?;
+        let older = aside.path().join("data");
+        self.cluster.terminate(id).await?;
+        copy_directory(&data, &older)?;
+        // The copy has nothing beyond this index.
+        let leader = self.target(true).await?;
+        let copied = self.least(&[leader], "last_log").await?;
+        self.cluster.spawn(id).await?;
+        self.await_applied(id, copied + 1).await?;
+        self.pass(500, 1_500).await;
+
+        let had = self.least(&[id], "applied").await?;
+        self.cluster.terminate(id).await?;
+        fs::remove_dir_all(&data)?;
+        copy_directory(&older, &data)?;
+        self.cluster.spawn(id).await?;
+        self.await_applied(id, had + 1).await?;
+        let note = format!("it went back from {had} to {copied} or less, and caught up");
+        Ok(self.held(vec![id], note))
+    }
+
+    async fn await_applied(&self, id: u64, index: u64) -> anyhow::Result<()> {
+        let has_applied = || async {
+            let applied = self.least(&[id], "applied").await;
+            applied.is_ok_and(|applied| applied >= index)
+        };
+        let what = format!("node {id} applies entry {index}");
+        self.cluster.until(&what, has_applied).await
+    }
+}
+
+fn copy_directory(from: &Path, to: &Path) -> anyhow::Result<()> {
+    let status = Command::new("cp").arg("-a").args([from, to]).status()?;
+    anyhow::ensure!(status.success(), "cannot copy {}", from.display());
+    Ok(())
 }

@@ -3,6 +3,9 @@
 use super::{Chaos, Held};
 use crate::proxy::{Flow, Rule};
 
+/// The delay between distant peers, each way.
+const DISTANCE_MS: u64 = 50;
+
 impl Chaos<'_> {
     /// How a link is dead: without a word, or by refusing.
     fn dead(&mut self) -> Rule {
@@ -185,6 +188,39 @@ impl Chaos<'_> {
             self.cluster.ids(),
             format!("{} to {most} ms each way", most / 2),
         ))
+    }
+
+    pub(super) async fn distant_peers(&mut self) -> anyhow::Result<Held> {
+        let leader = self.target(true).await?;
+        let term = self.least(&[leader], "term").await?;
+        let flow = Flow {
+            delay_ms: (DISTANCE_MS, DISTANCE_MS),
+            ..Flow::default()
+        };
+        let rule = Rule {
+            asks: flow,
+            answers: flow,
+            connect_ms: 2 * DISTANCE_MS,
+            ..Rule::default()
+        };
+        for link in self.links() {
+            self.cluster.net.rule(link, rule);
+        }
+        // A restart makes the leader open new connections over the distance.
+        for follower in self.others(leader) {
+            self.pass(1_000, 1_500).await;
+            self.cluster.terminate(follower).await?;
+            self.cluster.spawn(follower).await?;
+            self.cluster.ready().await?;
+        }
+        self.pass(1_000, 1_500).await;
+        let now = self.least(&[leader], "term").await?;
+        anyhow::ensure!(
+            now == term,
+            "with peers {DISTANCE_MS} ms apart the term went from {term} to {now}"
+        );
+        self.cluster.net.heal();
+        Ok(self.held(self.cluster.ids(), format!("node {leader} led throughout")))
     }
 
     pub(super) async fn narrow(&mut self) -> anyhow::Result<Held> {

@@ -189,7 +189,7 @@ impl Chaos<'_> {
     }
 
     /// The least of what these nodes say of themselves.
-    async fn least(&self, nodes: &[u64], what: &str) -> anyhow::Result<u64> {
+    pub(super) async fn least(&self, nodes: &[u64], what: &str) -> anyhow::Result<u64> {
         let mut least = u64::MAX;
         for id in nodes {
             let view = self.cluster.view(*id).await;
