@@ -179,12 +179,7 @@ fn waiting_twenty_times() -> (World, UserId, SpaceId, DeskId) {
 
 /// How many keys it reads to cancel a booking, in that entry and in the next one.
 fn keys_read_to_cancel(world: World, user: UserId, booking: BookingId) -> (usize, World) {
-    let World {
-        store,
-        index,
-        now,
-        format,
-    } = world;
+    let (store, index, now) = (world.store, world.index, world.now);
     let mut counted = Counted {
         store,
         keys: Cell::new(0),
@@ -219,8 +214,7 @@ fn keys_read_to_cancel(world: World, user: UserId, booking: BookingId) -> (usize
         World {
             store,
             index,
-            now,
-            format,
+            ..world
         },
     )
 }

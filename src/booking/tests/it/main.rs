@@ -21,6 +21,7 @@ mod model;
 mod properties;
 mod queries;
 mod queue;
+mod released;
 mod reset_time;
 mod scenarios;
 mod shown;

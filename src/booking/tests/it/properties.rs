@@ -46,7 +46,7 @@ pub(crate) struct Pair {
 }
 
 impl Pair {
-    fn new() -> Pair {
+    pub(crate) fn new() -> Pair {
         let mut world = World::new();
         let users = ["anna", "boris", "vera", "gleb"]
             .map(|name| (world.register(name), Role::Member, false));
@@ -135,6 +135,8 @@ impl Pair {
     /// Applies the same bytes to the world and to the replica.
     fn apply(&mut self, bytes: &[u8]) -> Result<Outcome, Refusal> {
         self.world.index += 1;
+        let entry = (self.world.index, self.world.now, bytes.to_vec());
+        self.world.log.push(entry);
         let stamp = Stamp {
             format: mesto_booking::format::NEWEST,
             index: self.world.index,
@@ -254,7 +256,7 @@ impl Pair {
         self.apply(&bytes).unwrap();
     }
 
-    fn step(&mut self, step: &Step) {
+    pub(crate) fn step(&mut self, step: &Step) {
         if let Step::Wait { minutes, away } = *step {
             return self.wait(minutes, away);
         }

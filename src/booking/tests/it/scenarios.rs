@@ -43,7 +43,7 @@ fn run(file: &Path) -> String {
     run_script(&file.display().to_string(), &script)
 }
 
-fn is_command(line: &str) -> bool {
+pub(crate) fn is_command(line: &str) -> bool {
     !line.is_empty() && !line.starts_with([' ', '#'])
 }
 

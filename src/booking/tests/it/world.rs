@@ -28,6 +28,8 @@ pub(crate) struct World {
     pub(crate) index: u64,
     pub(crate) now: Instant,
     pub(crate) format: u32,
+    /// Every entry that was applied: index, time and command bytes.
+    pub(crate) log: Vec<(u64, Instant, Vec<u8>)>,
 }
 
 impl World {
@@ -38,6 +40,7 @@ impl World {
             index: 0,
             now: moment(1, 7 * 60),
             format: mesto_booking::format::NEWEST,
+            log: Vec::new(),
         }
     }
 
@@ -69,6 +72,7 @@ impl World {
     /// Applies any bytes.
     pub(crate) fn submit_bytes(&mut self, bytes: &[u8]) -> Reply {
         self.index += 1;
+        self.log.push((self.index, self.now, bytes.to_vec()));
         let stamp = Stamp {
             format: self.format,
             index: self.index,
