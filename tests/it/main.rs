@@ -42,6 +42,7 @@ mod pages_told;
 mod pages_ways;
 mod pages_webhooks;
 mod pages_world;
+mod released;
 mod time_zones;
 
 #[path = "../checker/mod.rs"]

@@ -2,13 +2,13 @@
 //!
 //! Each test has its own folder, its own free ports and its own nodes, which end with the test, whatever its outcome.
 
-mod api;
+pub(crate) mod api;
 mod commands;
 mod disaster;
 mod failover;
 mod health;
 mod main_job;
-mod processes;
+pub(crate) mod processes;
 mod recovery;
 mod reload;
 mod waiting;

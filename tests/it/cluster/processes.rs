@@ -16,6 +16,7 @@ pub(crate) const OPERATOR: &str = "the-operator-token-of-a-test-0123456789";
 /// A cluster whose nodes are processes.
 pub(crate) struct Cluster {
     folder: TempDir,
+    binary: PathBuf,
     nodes: Vec<NodeProcess>,
     pub(crate) http: reqwest::Client,
 }
@@ -58,6 +59,7 @@ impl Cluster {
             .expect("an HTTP client");
         Self {
             folder,
+            binary: env!("CARGO_BIN_EXE_mesto").into(),
             nodes,
             http,
         }
@@ -128,7 +130,8 @@ impl Cluster {
         text(&output.stdout)
     }
 
-    async fn begin(mut self) -> Self {
+    /// Starts all nodes and initializes the cluster.
+    pub(crate) async fn begin(mut self) -> Self {
         for id in self.ids() {
             self.spawn(id);
         }
@@ -190,9 +193,14 @@ impl Cluster {
         self.folder.path().join(format!("node-{id}"))
     }
 
+    /// Runs later commands, and nodes that start later, with another binary.
+    pub(crate) fn use_binary(&mut self, binary: &Path) {
+        binary.clone_into(&mut self.binary);
+    }
+
     /// The `mesto` command with this cluster's configuration and secrets.
     pub(crate) fn mesto(&self, words: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_mesto"));
+        let mut command = Command::new(&self.binary);
         command
             .args(words)
             // Set for the whole shell, they would put all nodes into one folder.

@@ -1,0 +1,54 @@
+//! A webhook on the release's data delivers the bodies that the release delivered.
+
+use std::time::Duration;
+
+use axum::{Json, Router, routing::post};
+use reqwest::Method;
+use serde_json::{Value, json};
+use tokio::{net::TcpListener, sync::mpsc, time::timeout};
+
+use super::data::{unpack, wait_for_reads};
+use super::{json, read_text};
+use crate::cluster::processes::{Cluster, OPERATOR};
+
+#[tokio::test]
+async fn webhook_bodies_keep_their_fields() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let url = format!("http://{}/", listener.local_addr().expect("an address"));
+    let (sender, mut bodies) = mpsc::unbounded_channel();
+    let receive = async move |Json(body): Json<Value>| drop(sender.send(body));
+    let receiver = Router::new().route("/", post(receive));
+    tokio::spawn(axum::serve(listener, receiver).into_future());
+
+    // Deliveries stay off until the webhook points at this test's receiver.
+    let mut cluster = Cluster::prepare(
+        1,
+        "[webhooks]\nenabled = false\nallowed_networks = [\"127.0.0.1\"]",
+    );
+    unpack("stopped", cluster.folder());
+    cluster.spawn(1);
+    wait_for_reads(&cluster).await;
+    let webhooks = cluster.get(1, "/admin/webhooks", OPERATOR).await.body;
+    let id = webhooks["items"][0]["id"].as_str().expect("a webhook");
+    let (path, change) = (format!("/admin/webhooks/{id}"), json!({ "url": url }));
+    let changed = cluster.call(1, Method::PATCH, &path, Some(OPERATOR), None, Some(&change));
+    assert_eq!(changed.await.expect("an answer").status, 200);
+    let (replay, from) = (format!("{path}/replay"), json!({ "from_index": 1 }));
+    let replayed = cluster.post(1, &replay, OPERATOR, &from).await;
+    assert!(replayed.status.is_success(), "{replayed:?}");
+
+    cluster.terminate(1);
+    let config = cluster.folder().join("cluster.toml");
+    let text = std::fs::read_to_string(&config).expect("the configuration");
+    std::fs::write(config, text.replace("enabled = false", "")).expect("it is writable");
+    cluster.spawn(1);
+
+    let released = json::lines(&read_text("webhook-bodies.jsonl.gz"));
+    assert!(released.len() > 30, "{} bodies", released.len());
+    for released in released {
+        let today = timeout(Duration::from_secs(30), bodies.recv()).await;
+        let today = today.ok().flatten().expect("another delivery");
+        let differences = json::differences("", &released, &today);
+        assert!(differences.is_empty(), "{released}: {differences:?}");
+    }
+}

@@ -1,0 +1,135 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with node.sh and questions.sh
+# Fills a node through its API with one record of every kind. The node's clock starts at `$fake_now`.
+
+# Five minutes before noon in the spaces, whose time zone has a fixed offset that no update of the tz database will change.
+readonly fake_now=2090-03-06T08:55:00Z password=a-password-of-a-test
+
+# at DAY HOUR
+at() { printf '2090-03-%02dT%02d:00:00+03:00' "$1" "$2"; }
+
+# slot DESK DAY HOUR: the JSON members that name one slot.
+slot() { printf '"desk": "%s", "starts_at": "%s"' "$1" "$(at "$2" "$3")"; }
+
+credentials() { printf '"email": "%s@example.com", "password": "%s"' "$1" "$password"; }
+
+# sign_up NAME DISPLAY_NAME: prints the session.
+sign_up() {
+  call "" POST /users "{$(credentials "$1"), \"display_name\": \"$2\"}" >/dev/null
+  call "" POST /sessions "{$(credentials "$1")}"
+}
+
+# book TOKEN DESK DAY HOUR: prints the id.
+book() { call "$1" POST /bookings "{$(slot "$2" "$3" "$4")}" | jq -r .id; }
+
+# make_space SLUG: prints the ids of its desks.
+make_space() {
+  call "$operator" POST /admin/spaces "$(jq -n --arg slug "$1" '{
+    slug: $slug, name: "Коворкинг \($slug)", time_zone: "Etc/GMT-3",
+    opening_hours: ([{key: ("mon", "tue", "wed", "thu", "fri", "sat", "sun"), value: [["08:00", "20:00"]]}] | from_entries),
+    closures: [{date: "2090-05-01", reason: "Holiday"}],
+    rules: {days_ahead: 60, hours_per_week: 40, check_in: {opens_minutes_before: 15, release_minutes_after: 15}},
+    halls: [{
+      name: "Main", plan: {width: 100, height: 100},
+      zones: [{name: "Quiet", kind: "quiet", rules: {longest_slots: 2}}],
+      desks: [
+        {label: "A-1", x: 10, y: 10, features: ["monitor"]}, {label: "A-2", x: 20, y: 10},
+        {label: "A-3", x: 30, y: 10, rotation: 90}, {label: "静-1", x: 40, y: 10, zone: "Quiet"}]}]}')" >/dev/null
+  call "" GET "/spaces/$1" | jq -r '[.halls[0].desks[].id] | join(" ")'
+}
+
+# totp_code BASE32_SECRET: RFC 6238, at the node's time.
+totp_code() {
+  local key counter mac offset
+  key=$(base32 -d <<<"$1" | basenc --base16)
+  counter=$(printf '%016X' $((($(date +%s) + clock_offset_s) / 30)))
+  mac=$(basenc --base16 -d <<<"$counter" | openssl dgst -sha1 -mac HMAC -macopt "hexkey:$key" -r)
+  offset=$((16#${mac:39:1} * 2))
+  printf '%06d' $(((16#${mac:offset:8} & 0x7fffffff) % 1000000))
+}
+
+has_failed_email() { [[ $(call "$operator" GET /admin/outbox) == *'"refused"'* ]]; }
+
+reset_token() { grep -rhoP 'password-reset\?token=\K[\w-]+' "$work/mail"; }
+
+# Needs the mail server that refuses every recipient.
+fill_with_failing_mail() {
+  read -r a1 a2 a3 quiet < <(make_space nevsky)
+  anna_session=$(sign_up anna "Анна Иванова")
+  anna=$(jq -r .access_token <<<"$anna_session")
+  first_booking="{$(slot "$a1" 7 10)}"
+  call "$anna" POST /bookings "$first_booking" first-booking >/dev/null
+  wait_until has_failed_email
+}
+
+# Needs emails as files.
+fill_the_rest() {
+  local id secret moika
+  boris=$(sign_up boris Boris | jq -r .access_token)
+  vera=$(sign_up vera "薇拉" | jq -r .access_token)
+  gleb=$(sign_up gleb Gleb | jq -r .access_token)
+  call "$operator" PUT /admin/users/vera@example.com/role '{"role": "admin"}'
+  call "$gleb" DELETE /me
+
+  api_token=$(call "$anna" POST /me/tokens '{"name": "Script", "scopes": ["read"]}' | jq -r .token)
+  feed=$(call "$anna" POST /me/calendar-token | jq -r .path)
+  call "$anna" PUT /me/notifications "$(call "$anna" GET /me/notifications | jq '.language = "ru" | .reminder_minutes = 30')"
+  secret=$(call "$vera" POST /me/totp | jq -r .secret)
+  recovery_code=$(call "$vera" POST /me/totp/confirm "{\"code\": \"$(totp_code "$secret")\"}" | jq -r '.recovery_codes[0]')
+  call "" POST /password-resets '{"email": "boris@example.com"}'
+  wait_until reset_token
+  password_reset=$(reset_token)
+  invite=$(call "$vera" POST /admin/invites '{"role": "front_desk", "space": "nevsky"}' | jq -r .token)
+  call "$vera" PATCH /admin/settings '{"registration": {"policy": "invitation"}, "language": "ru"}'
+  webhook=$(call "$vera" POST /admin/webhooks "{\"url\": \"http://127.0.0.1:$webhook_port/\"}" | jq -r .id)
+
+  id=$(book "$anna" "$a1" 6 12)
+  call "$anna" POST "/bookings/$id/check-in"
+  id=$(book "$boris" "$a2" 7 10)
+  call "$boris" PATCH "/bookings/$id" "{$(slot "$quiet" 7 11)}"
+  id=$(book "$anna" "$a2" 8 10)
+  call "$boris" POST /waitlist "{$(slot "$a2" 8 10)}"
+  call "$anna" POST "/bookings/$id/cancel"
+  id=$(book "$anna" "$a2" 8 15)
+  call "$boris" POST /waitlist "{$(slot "$a2" 8 15), \"hold\": true}"
+  call "$anna" POST "/bookings/$id/cancel"
+  call "$vera" POST /waitlist "{$(slot "$a1" 7 10)}"
+  book "$anna" "$a3" 9 10
+  call "$vera" POST /admin/bookings/cancel \
+    "{\"space\": \"nevsky\", \"starts_at\": \"$(at 9 8)\", \"ends_at\": \"$(at 9 20)\", \"notice\": \"Power cut\"}"
+  call "$vera" POST /admin/spaces/nevsky/blocks \
+    "{\"desks\": [\"$a3\"], \"starts_at\": \"$(at 7 8)\", \"ends_at\": \"$(at 7 14)\", \"reason\": \"Repair\"}"
+  group=$(call "$anna" POST /bookings/group \
+    "{\"starts_at\": \"$(at 10 10)\", \"seats\": [{\"desk\": \"$a1\"}, {\"desk\": \"$a2\", \"email\": \"boris@example.com\"}]}" |
+    jq -r .id)
+  series=$(call "$anna" POST /bookings/series "{$(slot "$a1" 13 10), \"every\": \"week\", \"until\": \"2090-03-27\"}" | jq -r .id)
+  id=$(call "$anna" GET /me | jq -r .id)
+  call "$vera" POST /admin/bookings/import "{\"space\": \"nevsky\", \"bookings\": [{\"user\": \"$id\", $(slot "$a1" 1 10)}]}"
+
+  # The waitlist for `outdate_waitlist`.
+  read -r moika _ < <(make_space moika)
+  book "$boris" "$moika" 20 15
+  call "$vera" POST /waitlist "{$(slot "$moika" 20 15)}"
+}
+
+# Without jq, which takes too long to start.
+applied_index() { call "$operator" GET /cluster | grep -oP '"applied":\K\d+' | head -n 1; }
+
+has_applied_more_than() { (($(applied_index) > $1)); }
+
+change_schedule() {
+  schedule_changes=$((${schedule_changes:-0} + 1))
+  call "$operator" PATCH /admin/spaces/moika "{\"closures\": [{\"date\": \"2090-06-1$schedule_changes\"}]}" >/dev/null
+}
+
+# One kind of record exists only from a change of schedule until the leader's next timer tick, at most 250 ms later. This makes
+# one just after a tick. `$view` is the cluster at that moment.
+outdate_waitlist() {
+  local before
+  # Lets the mailer and earlier ticks finish, whose entries would be counted below.
+  sleep 2
+  before=$(applied_index)
+  change_schedule
+  wait_until has_applied_more_than $((before + 1))
+  change_schedule
+  view=$(call "$operator" GET /cluster)
+}

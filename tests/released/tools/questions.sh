@@ -1,0 +1,54 @@
+# shellcheck shell=bash disable=SC2154 # uses the variables of node.sh and fill.sh
+# The requests whose responses are recorded, in order.
+
+# ask TOKEN METHOD PATH [BODY [IDEMPOTENCY_KEY]]: prints the request and its response as a line of JSON. `$keep` is a jq filter
+# for the part of the response that is the same in every run. Of a problem only the code is kept, and of a calendar only the
+# lines that programs act on, since texts for people may change.
+ask() {
+  local response
+  response=$(request "$@")
+  jq -cn --arg token "$1" --arg method "$2" --arg path "$3" --argjson body "${4:-null}" --arg key "${5:-}" \
+    --argjson status "${response##*$'\n'}" --arg text "${response%$'\n'*}" '
+    {$method, $path, $token, $key, $body} | with_entries(select(.value != "" and .value != null)) + {$status, response: (
+      if $text == "" then null
+      elif $text | startswith("BEGIN:VCALENDAR") then $text / "\r\n" | map(select(test("^(UID|DTSTART|DTEND|STATUS|SEQUENCE):")))
+      elif $status >= 400 then $text | fromjson | {code}
+      else $text | fromjson | '"${keep:-.}"' end)}'
+}
+
+# ask_all LAST_INDEX
+ask_all() {
+  local path token
+  for token in "$anna" "$boris" "$vera"; do
+    for path in /me /me/notifications /me/totp /me/sessions /me/tokens '/bookings?limit=100'; do ask "$token" GET "$path"; done
+  done
+  ask "$gleb" GET /me
+  ask "$boris" GET /waitlist
+  ask "$anna" GET "/bookings/groups/$group"
+  ask "$anna" GET "/bookings/series/$series"
+  ask "$api_token" GET /me
+  ask "" GET "${feed#/api/v1}"
+  ask "" GET /spaces/nevsky
+  keep='del(.index)' ask "" GET '/spaces/nevsky/availability?date=2090-03-07'
+  for path in users settings invites outbox webhooks spaces/nevsky/blocks spaces/nevsky/export "desks/$a1/check-in-code" \
+    'bookings?space=nevsky&limit=100' "audit?to=$1&limit=100"; do
+    ask "$vera" GET "/admin/$path"
+  done
+  keep='del(.index)' ask "$vera" GET '/admin/spaces/nevsky/analytics?from=2090-03&to=2090-03'
+
+  # Writes that depend on old records. New ids depend on the log index, which differs from run to run.
+  ask "$anna" POST /bookings "$first_booking" first-booking
+  ask "$boris" POST /bookings "$first_booking"
+  ask "$boris" POST /bookings "{$(slot "$a3" 7 9)}"
+  ask "$anna" POST /bookings "{$(slot "$quiet" 7 14), \"ends_at\": \"$(at 7 17)\"}"
+  ask "$api_token" POST /bookings "{$(slot "$a2" 21 10)}"
+  keep='{desk, starts_at, ends_at, status}' ask "$anna" POST /bookings "{$(slot "$a2" 21 10)}"
+  ask "" POST /sessions '{"email": "anna@example.com", "password": "not-her-password"}'
+  keep='{token_type}' ask "" POST /sessions "{$(credentials anna)}"
+  keep='{token_type}' ask "" POST /sessions/refresh "$(jq -c '{refresh_token}' <<<"$anna_session")"
+  ask "" POST /sessions "{$(credentials vera)}"
+  keep='{token_type}' ask "" POST /sessions "{$(credentials vera), \"code\": \"$recovery_code\"}"
+  ask "" POST /password-resets/confirm "{\"token\": \"$password_reset\", \"password\": \"another-password-of-a-test\"}"
+  ask "" POST /users "{$(credentials dina)}"
+  keep='{email, role}' ask "" POST /users "{$(credentials dina), \"invite\": \"$invite\"}"
+}

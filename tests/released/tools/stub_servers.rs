@@ -1,0 +1,50 @@
+//! Two servers on loopback for `record-data`, which compiles this file by itself: `stub_servers SMTP_PORT HTTP_PORT`.
+//!
+//! The mail server refuses every recipient. The webhook receiver prints each request body on a line.
+
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::net::{TcpListener, TcpStream};
+use std::{env, thread};
+
+fn main() {
+    let servers: [fn(TcpStream) -> io::Result<()>; 2] = [refuse_mail, print_webhook];
+    thread::scope(|scope| {
+        for (port, serve) in env::args().skip(1).zip(servers) {
+            let listener = TcpListener::bind(format!("127.0.0.1:{port}")).expect("a free port");
+            scope.spawn(move || {
+                for stream in listener.incoming().flatten() {
+                    thread::spawn(move || serve(stream));
+                }
+            });
+        }
+    });
+}
+
+fn refuse_mail(mut stream: TcpStream) -> io::Result<()> {
+    stream.write_all(b"220 stub\r\n")?;
+    for line in BufReader::new(stream.try_clone()?).lines() {
+        let answer = match line?.get(..4) {
+            Some("RCPT") => "550 5.1.1 no such user\r\n",
+            Some("QUIT") => "221 bye\r\n",
+            _ => "250 ok\r\n",
+        };
+        stream.write_all(answer.as_bytes())?;
+    }
+    Ok(())
+}
+
+fn print_webhook(mut stream: TcpStream) -> io::Result<()> {
+    let mut reader = BufReader::new(stream.try_clone()?);
+    let mut length = 0;
+    for line in reader.by_ref().lines() {
+        let line = line?.to_lowercase();
+        if line.is_empty() {
+            break;
+        }
+        if let Some(value) = line.strip_prefix("content-length: ") {
+            length = value.parse().map_err(io::Error::other)?;
+        }
+    }
+    println!("{}", io::read_to_string(reader.take(length))?);
+    stream.write_all(b"HTTP/1.1 204 No Content\r\nconnection: close\r\n\r\n")
+}
