@@ -4,6 +4,7 @@
 //! the code.
 
 mod data;
+mod interfaces;
 mod json;
 mod webhooks;
 

@@ -1,0 +1,31 @@
+//! Nothing that the release offered vanishes, and nothing becomes required.
+//!
+//! Each module checks one interface, and shows with a changed copy that its check can fail.
+
+mod cluster_script;
+mod commands;
+mod config;
+mod metrics;
+mod openapi;
+mod problems;
+mod surface;
+
+#[track_caller]
+fn assert_compatible(breaks: &[String]) {
+    // One change to a shared schema shows in every operation that uses it.
+    let first = &breaks[..breaks.len().min(40)];
+    assert!(
+        breaks.is_empty(),
+        "{} changes break users of the release:\n{}",
+        breaks.len(),
+        first.join("\n")
+    );
+}
+
+#[track_caller]
+fn assert_reported(breaks: &[String], expected: &str) {
+    assert!(
+        breaks.iter().any(|line| line == expected),
+        "{expected:?} is not among {breaks:#?}"
+    );
+}

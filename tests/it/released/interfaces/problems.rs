@@ -1,0 +1,31 @@
+//! Problem codes, each with its status and whether it is retryable.
+
+use mesto::http::problem::Code;
+
+use super::assert_compatible;
+use crate::released::read_text;
+
+fn breaks(today: &[Code]) -> Vec<String> {
+    let line = |code: &Code| {
+        let retryable = if code.retryable() { "yes" } else { "no" };
+        format!("{} {} {retryable}", code.as_str(), code.status().as_u16())
+    };
+    let today: Vec<String> = today.iter().map(line).collect();
+    read_text("problems.txt")
+        .lines()
+        .filter(|released| !today.iter().any(|today| today == released))
+        .map(|released| format!("gone: {released}"))
+        .collect()
+}
+
+#[test]
+fn the_problem_codes_of_the_release_remain() {
+    assert_compatible(&breaks(Code::ALL));
+}
+
+#[test]
+fn a_removed_code_is_reported() {
+    let mut codes = Code::ALL.to_vec();
+    codes.retain(|code| code.as_str() != "slot_taken");
+    assert_eq!(breaks(&codes), ["gone: slot_taken 409 no"]);
+}
