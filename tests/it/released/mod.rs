@@ -6,6 +6,7 @@
 mod data;
 mod interfaces;
 mod json;
+mod upgrade;
 mod webhooks;
 
 use std::fs;

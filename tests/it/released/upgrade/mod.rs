@@ -1,0 +1,32 @@
+//! Upgrades of real nodes from the released binary. `scripts/upgrade` provides the binaries and runs these tests.
+
+mod digests;
+mod killed_cluster;
+mod load;
+mod rolling;
+
+use std::path::PathBuf;
+
+use mesto::booking::format::NEWEST;
+
+const RELEASED_FORMAT: u32 = 6;
+
+fn path_from(variable: &str) -> PathBuf {
+    let value = std::env::var_os(variable);
+    PathBuf::from(value.unwrap_or_else(|| panic!("{variable} is not set: run scripts/upgrade")))
+}
+
+fn released_binary() -> PathBuf {
+    path_from("MESTO_RELEASED_BIN")
+}
+
+fn new_binary() -> PathBuf {
+    path_from("MESTO_BIN")
+}
+
+/// Asserts that the output of `cluster status --json` shows this active format.
+#[track_caller]
+fn assert_format(status: &str, format: u32) {
+    let status: serde_json::Value = serde_json::from_str(status).expect("a status as JSON");
+    assert_eq!(status["format"], format, "{status}");
+}
