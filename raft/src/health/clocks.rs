@@ -5,8 +5,8 @@
 //! clock, so a jump of this node's wall clock shows at once, without asking anybody.
 //!
 //! An even number of clocks has two medians; with one node of three down, that is all there is. The better one is the clock
-//! that a majority has confirmed since it last jumped, then one that is not behind the cluster's time, then the earlier one,
-//! because a time that is behind can still be corrected.
+//! that a majority has confirmed since it last jumped, then one that is not behind the cluster's time, then the earlier one.
+//! The later one is stamped only if it is the confirmed one, because a time that is behind can still be corrected.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -30,8 +30,9 @@ pub(crate) struct Reading {
 /// How this node's clock compares with the voters'.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Comparison {
-    /// The time to stamp entries with: this node's own, or the median if its own is skewed.
+    /// The time to stamp entries with: this node's own, unless that is too far from the median.
     pub(crate) now_ms: u64,
+    pub(crate) median_ms: u64,
     /// How far this node's clock is ahead of the median; negative if it is behind.
     pub(crate) skew_ms: i64,
     /// Whether that is more than allowed.
@@ -119,19 +120,23 @@ impl Clocks {
             return None;
         }
         let mut readings: Vec<Reading> = answers.into_iter().flatten().collect();
-        let median_ms = self.median(&mut readings, cluster_ms).unwrap_or(clock_ms);
+        let (median_ms, safe_ms) = self
+            .median(&mut readings, cluster_ms)
+            .unwrap_or((clock_ms, clock_ms));
         let is_near = |other_ms: u64| clock_ms.abs_diff(other_ms) <= self.max_skew_ms;
         let is_skewed = !is_near(median_ms);
         let agreeing = readings.iter().filter(|other| is_near(other.clock_ms));
         self.own.1.confirmed = !is_skewed && (own.confirmed || is_majority(agreeing.count()));
         Some(Comparison {
-            now_ms: if is_skewed { median_ms } else { clock_ms },
+            now_ms: if is_near(safe_ms) { clock_ms } else { safe_ms },
+            median_ms,
             skew_ms: clock_ms.wrapping_sub(median_ms).cast_signed(),
             is_skewed,
         })
     }
 
-    fn median(&self, readings: &mut [Reading], cluster_ms: u64) -> Option<u64> {
+    /// The median that clocks are judged by, and the one that is safe to stamp.
+    fn median(&self, readings: &mut [Reading], cluster_ms: u64) -> Option<(u64, u64)> {
         readings.sort_by_key(|reading| reading.clock_ms);
         let earlier = readings[readings.len().checked_sub(1)? / 2];
         let later = readings[readings.len() / 2];
@@ -144,7 +149,12 @@ impl Clocks {
         } else {
             earlier
         };
-        Some(better.clock_ms)
+        let safe = if later.confirmed && !earlier.confirmed {
+            later
+        } else {
+            earlier
+        };
+        Some((better.clock_ms, safe.clock_ms))
     }
 }
 
@@ -195,12 +205,29 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn of_two_clocks_the_confirmed_then_the_possible_then_the_earlier_counts() {
+    async fn of_two_clocks_the_confirmed_or_else_the_earlier_is_stamped() {
         let behind = NOW - MINUTE;
         assert_eq!(stamp(behind, &[Some((NOW, true))], 0), Some(NOW));
-        assert_eq!(stamp(behind, &[Some((NOW, false))], NOW), Some(NOW));
+        let ahead = Some((NOW + 9 * MINUTE, false));
+        assert_eq!(stamp(NOW, &[ahead], NOW + MINUTE), Some(NOW));
         assert_eq!(stamp(behind, &[Some((NOW, false))], 0), Some(behind));
         assert_eq!(stamp(NOW + MINUTE, &[Some((NOW, false))], NOW), Some(NOW));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn of_two_unconfirmed_clocks_one_behind_the_clusters_time_is_blamed() {
+        let is_blamed = |cluster_ms| {
+            let mut clocks = Clocks::new(1, 5_000, NOW - MINUTE);
+            let reading = Reading {
+                clock_ms: NOW,
+                confirmed: false,
+            };
+            clocks.record(2, Instant::now(), Some(reading));
+            clocks
+                .compare(NOW - MINUTE, &[1, 2, 3], cluster_ms)
+                .map(|found| found.is_skewed)
+        };
+        assert_eq!([NOW, 0].map(is_blamed), [Some(true), Some(false)]);
     }
 
     #[tokio::test(start_paused = true)]
@@ -217,6 +244,7 @@ mod tests {
         let jumped = clocks.compare(NOW + 1_000 - MINUTE, &[1, 2, 3], 0);
         let expected = Comparison {
             now_ms: NOW + 1_000,
+            median_ms: NOW + 1_000,
             skew_ms: -60_000,
             is_skewed: true,
         };

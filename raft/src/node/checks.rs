@@ -84,7 +84,7 @@ impl Inner {
 
     fn time_ahead(&self, clocks: Comparison) -> Option<Problem> {
         let cluster_ms = self.progress.now_ms.load(Ordering::Relaxed);
-        let ahead_ms = cluster_ms.saturating_sub(clocks.now_ms);
+        let ahead_ms = cluster_ms.saturating_sub(clocks.median_ms);
         // The leader's clock and this one may each be off the median by the most that is allowed.
         (ahead_ms > self.monitor.max_skew_ms.saturating_mul(2)).then(|| Problem {
             kind: ProblemKind::TimeAhead,
