@@ -109,11 +109,14 @@ impl Inner {
         else {
             return true;
         };
-        // Any node may have uncommitted entries of an earlier term, but a current leader may not.
-        let is_fork = id.term > applied.term
-            || (is_leader
+        // A node that was cut off may have uncommitted entries of any past term, but a current leader may not.
+        let is_fork = if id.term > applied.term {
+            is_leader || id.term >= position.term
+        } else {
+            is_leader
                 && id.term < applied.term
-                && self.term_at(id.index).is_some_and(|term| term != id.term));
+                && self.term_at(id.index).is_some_and(|term| term != id.term)
+        };
         if is_fork {
             self.peers
                 .divergence
