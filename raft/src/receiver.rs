@@ -113,6 +113,12 @@ impl Receiver {
             }
         }
         self.admit_sender(header.from)?;
+        // The sender may not be able to read the reply. If it can, the next frame raises its format, and it asks again.
+        if header.kind == Kind::Propose && header.from.format < us.format() {
+            return Err(Refusal::Format {
+                theirs: us.format(),
+            });
+        }
         let raised = us.raise_format(header.from.format).await;
         raised.map_err(|_| Refusal::NotRunning)
     }

@@ -105,6 +105,9 @@ async fn an_old_build_on_a_disk_that_missed_the_raise_is_sent_nothing() {
         .read_barrier(Duration::from_secs(3))
         .await;
     assert!(read.is_err());
+    let write =
+        cluster.nodes[&late].propose(Bytes::from_static(b"a=x"), Duration::from_secs(1), "test");
+    assert!(write.await.is_err());
     assert_eq!(cluster.nodes[&late].status().last_log, last_log);
 
     // By now it needs a snapshot, which brings the format along.
