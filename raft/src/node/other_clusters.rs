@@ -5,6 +5,8 @@
 
 use std::collections::BTreeMap;
 
+use tokio::time::Instant;
+
 use super::checks::name_nodes;
 use super::{Inner, SMALL_TIMEOUT};
 use crate::health::{Problem, ProblemKind, Severity};
@@ -20,8 +22,15 @@ impl Inner {
         let strangers = self.monitor.configured.iter();
         let strangers = strangers.filter(|(id, _)| **id != self.id() && self.seen(**id).is_none());
         let asked = strangers.map(|(id, address)| async move {
-            let answer = self.peers.identify(*id, &address.peer, SMALL_TIMEOUT).await;
-            let theirs = answer.ok()?.0.cluster?;
+            let began = Instant::now();
+            let theirs = match self.peers.identify(*id, &address.peer, SMALL_TIMEOUT).await {
+                Ok((introduction, _)) => introduction.cluster,
+                // A node that is paused or cut off may still book. Only one that refuses the connection is known to be gone.
+                Err(_) if began.elapsed() >= SMALL_TIMEOUT => {
+                    self.monitor.other_clusters.lock().get(id).copied()
+                }
+                Err(_) => None,
+            }?;
             (theirs != ours).then_some((*id, theirs))
         });
         let found = futures_util::future::join_all(asked).await;
@@ -38,23 +47,29 @@ impl Inner {
     pub(super) fn other_cluster(&self) -> Option<Problem> {
         let found = self.monitor.other_clusters.lock().clone();
         let (first, cluster) = found.first_key_value()?;
-        let (severity, verdict) = if self.has_most_addresses(&found) {
-            (
-                Severity::Warning,
-                "this cluster has most of the configured nodes and serves on",
-            )
-        } else {
+        let (severity, verdict) = if !self.has_most_addresses(&found) {
             (
                 Severity::Refusing,
                 "both would book the same desks, so this node does not serve",
+            )
+        } else if self.is_out_of_step() {
+            (
+                Severity::Warning,
+                "this node's own cluster has no majority, so the other may be the one in use",
+            )
+        } else {
+            (
+                Severity::Warning,
+                "this cluster has most of the configured nodes and serves on",
             )
         };
         Some(Problem {
             kind: ProblemKind::OtherCluster,
             severity,
             message: format!(
-                "another cluster ({cluster}) answers at {}, and this node shares no cluster with {}: {verdict}. Keep one \
-                 cluster; stop the other nodes, empty their directories, and add them with `mesto cluster add-node`",
+                "another cluster ({cluster}) answers at {}, and this node shares no cluster with {}: {verdict}. Decide which cluster \
+                 to keep; stop the nodes of the other, move their directories away, and add them with `mesto cluster add-node`. If \
+                 that machine is gone for good, restart this node",
                 self.monitor.configured[first].peer,
                 name_nodes(found.keys())
             ),

@@ -312,6 +312,13 @@ async fn of_clusters_at_the_same_addresses_only_one_with_most_of_them_serves() {
         sleep(A_WHILE).await;
         assert_eq!(ready(&cluster), serving);
         assert!((1..=3).all(|id| problem(&cluster, id, ProblemKind::OtherCluster).is_some()));
+        cluster.cut(1, true);
+        sleep(A_WHILE).await;
+        assert!(
+            problem(&cluster, 1, ProblemKind::OtherCluster).is_some(),
+            "silence proves nothing"
+        );
+        cluster.cut(1, false);
         cluster.kill(3).await;
         cluster.kill(2).await;
         sleep(A_WHILE).await;

@@ -208,13 +208,18 @@ async fn the_survivor_of_a_lost_majority_founds_a_cluster_that_grows_again() {
     assert!(after["applied"].as_u64() > before["applied"].as_u64());
     assert_eq!(cluster.active(2, &people[0]).await.len(), kept);
 
-    // The old ones come back, with a majority of their own: neither has to do with the other.
+    assert!(cluster.book_day(2, &people, 2).await > 0);
+
+    // The old ones come back, with a majority of their own and of the addresses: they serve, and the new one does not.
     cluster.spawn(1);
     cluster.spawn(3);
-    cluster.ready().await;
+    for id in ["1", "3"] {
+        cluster.done(&["cluster", "wait", "--node", id, "--timeout-s", "60"]);
+    }
     let old = cluster.view(1).await.expect("an answer");
     assert_eq!(old["cluster"], before["cluster"]);
-    assert!(cluster.book_day(2, &people, 2).await > 0);
+    let stops = async || cluster.get(2, "/spaces", &people[0].token).await.code() == "unavailable";
+    cluster.until("the new one stops serving", stops).await;
     let new = cluster.view(2).await.expect("an answer");
     assert_ne!(new["digest"], old["digest"]);
     assert_eq!(new["nodes"].as_array().map(Vec::len), Some(1));
