@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use axum::{
     Router,
     extract::State,
-    http::{HeaderValue, StatusCode, header},
+    http::{HeaderValue, StatusCode, Uri, header},
     response::{IntoResponse, Response},
     routing::get,
 };
@@ -79,12 +79,17 @@ pub(super) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
     Err(problem.with("problems", kinds))
 }
 
-/// Refuses a client's request while this node's answers could be wrong. What an operator needs to repair that is let through.
-pub(super) fn check_serving(app: &App, path: &str) -> Result<(), Problem> {
+/// Refuses a client's request while this node's answers could be wrong. An operator may still ask for this node's own view and data.
+pub(super) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
     let Some(kind) = app.service.replica().refuses_clients() else {
         return Ok(());
     };
-    if path.starts_with("/api/v1/cluster") || path.starts_with("/assets/") {
+    let is_allowed = match uri.path() {
+        "/api/v1/cluster" => true,
+        "/api/v1/cluster/backup" => uri.query() == Some("consistency=local"),
+        path => path.starts_with("/assets/"),
+    };
+    if is_allowed {
         return Ok(());
     }
     let detail = format!("this node does not serve ({kind}); ask another, and see its /readyz");

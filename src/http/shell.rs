@@ -169,7 +169,7 @@ async fn admit(app: &App, head: &Parts) -> Result<Option<OwnedSemaphorePermit>, 
     if is_probe(uri.path()) {
         return Ok(None);
     }
-    super::health::check_serving(app, uri.path())?;
+    super::health::check_serving(app, uri)?;
     let turn = Arc::clone(&app.admission.turns).try_acquire_owned();
     turn.map(Some).map_err(|_| {
         Problem::new(

@@ -106,6 +106,11 @@ async fn clusters_that_were_restored_side_by_side_take_no_writes() {
             "unavailable"
         );
     }
+    let backup = cluster
+        .mesto(&["backup", file, "--timeout-s", "1"])
+        .output();
+    assert!(!backup.expect("mesto runs").status.success());
+    cluster.done(&["backup", file, "--local"]);
     // What the message says is the way out.
     for id in [2, 3] {
         cluster.kill(id);
