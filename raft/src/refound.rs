@@ -83,7 +83,7 @@ pub enum Origin {
     /// A backup.
     Backup(Arc<dyn SnapshotReader>),
     /// What a stopped node's disk holds.
-    Remains(Remains),
+    Remains(Box<Remains>),
 }
 
 /// Why no cluster was founded.

@@ -139,7 +139,7 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     }
     let targets = Targets::begin(&config, &[args.node])?;
     let founded = targets
-        .found(Origin::Remains(remains), &args.target)
+        .found(Origin::Remains(Box::new(remains)), &args.target)
         .await?;
     targets.finish()?;
     say("");

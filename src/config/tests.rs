@@ -93,7 +93,10 @@ fn every_default_is_written_and_explained_in_the_committed_file() {
         .filter_map(|word| word.strip_suffix(':'));
     for name in names {
         assert!(
-            text.contains(&format!("\n{name} = ")),
+            // A key that the first release refuses is commented out, so that a node can go back to it with this file.
+            ["\n", "\n# "]
+                .iter()
+                .any(|start| text.contains(&format!("{start}{name} = "))),
             "{name} is missing in cluster.toml"
         );
     }

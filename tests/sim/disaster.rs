@@ -87,7 +87,7 @@ impl World {
             .map_err(|error| error.to_string())?;
         let founded = runtime.block_on(async {
             let remains = Remains::open(self.machines[&id].disk.engine(), &BookingApp.formats())?;
-            let origin = Origin::Remains(remains);
+            let origin = Origin::Remains(Box::new(remains));
             refound(
                 origin,
                 homes.collect(),

@@ -189,7 +189,7 @@ async fn the_last_disk_of_a_cluster_gives_all_that_is_in_its_log() {
     assert_eq!(voters, [(1, true), (2, true), (3, true)]);
 
     // Under the old number and address, beside the others, which live after all.
-    let origin = Origin::Remains(remains);
+    let origin = Origin::Remains(Box::new(remains));
     let (founded, disks) = found(origin, &[2]).await.expect("a new cluster");
     assert_eq!((founded.old_index, &founded.digest), (index, &digest));
     cluster.start(1).await;
@@ -224,7 +224,7 @@ async fn remains_are_left_as_they_were() {
     for id in 1..=3 {
         let remains =
             Remains::open(cluster.disks[&id].0.engine(), &REGISTER.formats()).expect("it is whole");
-        let (founded, _) = found(Origin::Remains(remains), &[9])
+        let (founded, _) = found(Origin::Remains(Box::new(remains)), &[9])
             .await
             .expect("a new cluster");
         assert_eq!(
@@ -265,7 +265,7 @@ async fn a_disk_whose_state_is_ahead_of_its_log_is_as_good() {
     let remains = Remains::open(engine, &REGISTER.formats()).expect("it is whole");
     let info = remains.info().expect("its log reads");
     assert_eq!((info.applied, info.last.1), (index, index));
-    let origin = Origin::Remains(remains);
+    let origin = Origin::Remains(Box::new(remains));
     let (founded, _) = found(origin, &[9]).await.expect("a new cluster");
     assert_eq!((founded.old_index, &founded.digest), (index, &digest));
     cluster.start(away).await;
