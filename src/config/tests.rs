@@ -60,7 +60,7 @@ fn the_committed_file_states_the_defaults() {
 /// Whoever follows the guide to the end has all of its pieces in one file.
 #[test]
 fn the_configuration_of_the_guide_for_operators_is_sound() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/operating.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/operating/configuration.md");
     let guide = fs::read_to_string(path).expect("the guide is readable");
     let pieces: Vec<&str> = guide
         .split("```toml\n")

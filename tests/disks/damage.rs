@@ -9,7 +9,7 @@
 //! - stop later with a message, when it comes upon the damage, or its scrub does.
 //!
 //! What it may not do is to answer wrongly, to panic, to hang, or to serve on from what `mesto verify` calls damaged. A
-//! node whose disk is bad is replaced as docs/operating.md says, by a new node with a new number, and the cluster is whole
+//! node whose disk is bad is replaced as docs/operating/nodes.md says, by a new node with a new number, and the cluster is whole
 //! again.
 
 use std::fs;
@@ -62,7 +62,7 @@ enum Outcome {
     Refused(String),
     Harmless,
     StoppedLater(String),
-    /// It is not ready to serve, and stays so. The README names this limit: who is killed has not sealed what it wrote
+    /// It is not ready to serve, and stays so. docs/operating/troubleshooting.md names this limit: who is killed has not sealed what it wrote
     /// last, so a damaged end looks like one that was never written.
     StaysBehind,
 }
@@ -352,7 +352,7 @@ impl<'a> Field<'a> {
         Ok(Some(why.to_owned()))
     }
 
-    /// What docs/operating.md tells an operator to do about a dead machine: a new node with a new number takes its place.
+    /// What docs/operating/nodes.md tells an operator to do about a dead machine: a new node with a new number takes its place.
     async fn replace(&mut self, coverage: &mut Coverage) -> anyhow::Result<()> {
         let (old, new) = (self.patient, self.patient + 1);
         self.nodes.kill(old)?;

@@ -324,12 +324,12 @@ async fn a_request_can_be_followed_through_the_forward() {
     }
 }
 
-/// What `docs/operating.md` tells operators to watch is there, on a leader and on a follower.
+/// What `docs/operating/monitoring.md` tells operators to watch is there, on a leader and on a follower.
 #[tokio::test(flavor = "multi_thread")]
 async fn each_metric_of_the_operators_guide_is_served() {
     let cluster = Cluster::start("").await;
     cluster.person("anna").await;
-    let guide = include_str!("../../../docs/operating.md");
+    let guide = include_str!("../../../docs/operating/monitoring.md");
     let documented: BTreeSet<&str> = guide
         .split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_')
         .filter(|word| word.starts_with("mesto_"))

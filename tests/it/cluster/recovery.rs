@@ -155,7 +155,7 @@ async fn a_crowd_of_connections_leaves_a_node_its_files() {
     assert!(cluster.logged(node).contains("fewer connections"));
 }
 
-/// As docs/operating.md has it.
+/// As docs/operating/nodes.md has it.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dead_machine_is_replaced_by_a_new_one() {
     let mut cluster = Cluster::start("").await;
