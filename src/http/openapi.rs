@@ -28,7 +28,7 @@ use crate::booking::{ledger::EventKind, token::Scope};
 #[openapi(
     info(
         title = "Mesto",
-        description = "Books desks in coworking spaces. Any node answers any call; the guide docs/api.md tells about retries and consistency.",
+        description = "Books desks in coworking spaces. Any node answers any call; the guide docs/api/README.md tells about retries and consistency.",
         license(name = "MIT OR Apache-2.0"),
     ),
     servers((url = "/", description = "This node")),

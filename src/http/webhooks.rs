@@ -24,7 +24,7 @@ use crate::booking::ids::WebhookId;
 
 /// Make a webhook
 ///
-/// It is told of what happens from now on: the guide docs/notifications.md tells what is sent, and how to check
+/// It is told of what happens from now on: the guide docs/api/webhooks.md tells what is sent, and how to check
 /// the signature. The secret that signs is shown this once; a retry with the same `Idempotency-Key` shows it again.
 #[utoipa::path(post, path = "/api/v1/admin/webhooks", tag = "admin", operation_id = "create_webhook", request_body = NewWebhookBody, responses(
     (status = 201, description = "The webhook with its secret", body = MadeWebhookBody),

@@ -1,7 +1,7 @@
 """A program of somebody else is told what happens in a running cluster, whose leader is killed meanwhile.
 
 Every booking must be told, in order; what comes twice must have the same id and the same body. Each signature is checked twice: by the
-library of the Standard Webhooks convention, and by the function that docs/notifications.md prints.
+library of the Standard Webhooks convention, and by the function that docs/api/webhooks.md prints.
 
     webhooks.py [TRUSTED UNTRUSTED]
 
@@ -27,7 +27,7 @@ BOOKINGS = 24
 
 def documented():
     """The function of the guide, as it stands there."""
-    guide = pathlib.Path("docs/notifications.md").read_text()
+    guide = pathlib.Path("docs/api/webhooks.md").read_text()
     (source,) = re.findall(r"```python\n(.*?)```", guide, re.DOTALL)
     names = {}
     exec(source, names)
