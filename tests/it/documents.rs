@@ -4,16 +4,25 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Every document that a reader of the repository comes across.
+/// The Markdown files at the root, and those under `docs/` at any depth.
 fn documents(root: &Path) -> Vec<PathBuf> {
-    let inside = |folder: PathBuf| {
+    let inside = |folder: &Path| {
         let entries = fs::read_dir(folder).expect("a folder is read");
         entries.map(|entry| entry.expect("an entry is read").path())
     };
-    inside(root.to_owned())
-        .chain(inside(root.join("docs")))
-        .filter(|path| path.extension().is_some_and(|kind| kind == "md"))
-        .collect()
+    let mut paths: Vec<PathBuf> = inside(root).collect();
+    let mut folders = vec![root.join("docs")];
+    while let Some(folder) = folders.pop() {
+        for path in inside(&folder) {
+            if path.is_dir() {
+                folders.push(path);
+            } else {
+                paths.push(path);
+            }
+        }
+    }
+    paths.retain(|path| path.extension().is_some_and(|kind| kind == "md"));
+    paths
 }
 
 /// Where a text links to, each with the title that the link has, if any: `](target)` and `[name]: target "title"`.
@@ -100,9 +109,15 @@ fn every_link_leads_to_what_it_names() {
 }
 
 #[test]
+fn documents_in_nested_folders_are_checked() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    assert!(documents(root).contains(&root.join("docs/guide/ru/members.md")));
+}
+
+#[test]
 fn a_dead_link_is_noticed() {
     let document = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/nobody.md");
-    let text = "# One thing\n[here](#one-thing) [there](rules.md) [x](nothing.md) [y](rules.md#nothing)\n\
+    let text = "# One thing\n[here](#one-thing) [there](upgrading.md) [x](nothing.md) [y](upgrading.md#nothing)\n\
                 [t]: ../tests/it/documents.rs \"a_dead_link_is_noticed\"\n\
                 [u]: ../tests/it/main.rs \"a_test_that_nobody_wrote\"\n";
     fs::metadata(&document).expect_err("it is a name alone");
@@ -117,7 +132,7 @@ fn a_dead_link_is_noticed() {
         [
             "#one-thing",
             "nothing.md",
-            "rules.md#nothing",
+            "upgrading.md#nothing",
             "../tests/it/main.rs"
         ]
     );
