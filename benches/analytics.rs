@@ -1,5 +1,5 @@
 //! What a year of analytics costs: over a thousand desks, each booked on every working day, from the records that apply has
-//! kept. The store is a map in memory; how long a node takes with its disk is measured through HTTP, see docs/admins.md.
+//! kept. The store is a map in memory, so this leaves out a node's disk.
 
 use criterion::{Criterion, criterion_group, criterion_main};
 use mesto::booking::calendar::{LocalDate, LocalStart, Opening, OpeningHours};

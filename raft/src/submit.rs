@@ -33,7 +33,7 @@ pub(crate) struct Pace {
 
 impl Pace {
     /// Into the log. Overlapping hides the time of a slow disk while there are few commands. In a crowd it only splits them over
-    /// more syncs: 40 % more with 256 clients, at no higher rate (docs/performance.md).
+    /// more syncs: 40 % more with 256 clients, at no higher rate.
     pub(crate) const LOG: Self = Self {
         in_flight: 3,
         crowd: Some(32),
