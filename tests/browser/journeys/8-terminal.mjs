@@ -1,4 +1,4 @@
-// Without a browser: what docs/members.md shows, run as it stands there.
+// Without a browser: what docs/guide/members.md shows, run as it stands there.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -8,7 +8,7 @@ import { api, node, somebody, token, withinTheHour } from "../lib.mjs";
 
 export const journeys = {
   async "a desk is booked with curl and a cookie jar, as the manual says"() {
-    const manual = readFileSync(new URL("../../../docs/members.md", import.meta.url), "utf8");
+    const manual = readFileSync(new URL("../../../docs/guide/members.md", import.meta.url), "utf8");
     const section = manual.split("\n## Without JavaScript")[1];
     const script = section.match(/```sh\n([\s\S]*?)```/)[1];
     const account = await somebody();
