@@ -87,7 +87,7 @@ pub(super) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
     let is_allowed = match uri.path() {
         "/api/v1/cluster" => true,
         "/api/v1/cluster/backup" => uri.query() == Some("consistency=local"),
-        path => path.starts_with("/assets/"),
+        path => is_probe(path) || path.starts_with("/assets/"),
     };
     if is_allowed {
         return Ok(());

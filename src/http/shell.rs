@@ -28,7 +28,7 @@ use tracing::Instrument;
 use super::{
     App, READS_BY_POST,
     extract::log_index,
-    health::is_probe,
+    health::{check_serving, is_probe},
     problem::{Code, Problem},
     request_log,
 };
@@ -127,9 +127,15 @@ pub async fn surround(State(app): State<Arc<App>>, request: Request, next: Next)
     let span = tracing::info_span!("request", request_id);
     let response = match admit(&app, &head).await {
         Ok(_turn) => {
-            run(&app, Request::from_parts(head, body), next)
-                .instrument(span)
-                .await
+            let uri = head.uri.clone();
+            let running = run(&app, Request::from_parts(head, body), next);
+            let response = running.instrument(span).await;
+            // If the clock jumped meanwhile, the response shows the wrong time.
+            let serving = check_serving(&app, &uri);
+            serving.map_or_else(
+                |problem| problem.outcome_unknown().into_response(),
+                |()| response,
+            )
         }
         Err(problem) => problem.into_response(),
     };
@@ -169,7 +175,7 @@ async fn admit(app: &App, head: &Parts) -> Result<Option<OwnedSemaphorePermit>, 
     if is_probe(uri.path()) {
         return Ok(None);
     }
-    super::health::check_serving(app, uri)?;
+    check_serving(app, uri)?;
     let turn = Arc::clone(&app.admission.turns).try_acquire_owned();
     turn.map(Some).map_err(|_| {
         Problem::new(
