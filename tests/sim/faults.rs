@@ -54,6 +54,10 @@ enum Later {
     Approach,
     /// Set the wrong clock right.
     SetClockRight,
+    /// Take the next step of the upgrade.
+    Upgrade,
+    /// Stop the node whose disk was copied.
+    StopCopied(NodeId),
     /// Put the copy in the place of its node's disk, and start the node.
     PutBack,
 }
@@ -196,6 +200,11 @@ impl World {
             Later::Replace(id) => self.replace(id),
             Later::Approach => self.net.set_distance_ms(0),
             Later::SetClockRight => self.set_clock_right(),
+            Later::Upgrade => self.upgrade(),
+            Later::StopCopied(id) => {
+                self.kill(id);
+                self.later(200, Later::PutBack);
+            }
             Later::PutBack => self.put_back(),
         }
     }
@@ -259,10 +268,10 @@ impl World {
             Fault::DamageState => self.damage_state(),
             Fault::DamageSnapshot => self.damage_snapshot(),
             Fault::Wipe => self.wipe(),
-            Fault::OldCopy => self.copy_or_stop(),
+            Fault::OldCopy => self.copy_disk(),
             Fault::DistantPeers => self.move_apart(),
             Fault::WrongClock => self.set_clock_wrong(),
-            Fault::Upgrade => self.upgrade(),
+            Fault::Upgrade => self.begin_upgrade(),
             Fault::Membership => self.change_membership(),
             Fault::Transfer => self.queue(Job::Transfer),
             Fault::Snapshot => {

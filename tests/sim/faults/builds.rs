@@ -13,8 +13,21 @@ use crate::world::World;
 const ROLLBACKS: f64 = 0.15;
 
 impl World {
-    /// One step of an operator who upgrades carelessly.
+    pub(super) fn begin_upgrade(&mut self) {
+        if !self
+            .director
+            .later
+            .values()
+            .any(|later| *later == Later::Upgrade)
+        {
+            self.upgrade();
+        }
+    }
+
+    /// One step of an operator who upgrades carelessly, and goes on until the trouble is over.
     pub(super) fn upgrade(&mut self) {
+        let in_ms = self.director.dice.between(300, 1_500);
+        self.later(in_ms, Later::Upgrade);
         let old = self.old_builds();
         let rolls_back = self.director.dice.chance(ROLLBACKS);
         if old.is_empty() || self.director.dice.chance(0.3) {

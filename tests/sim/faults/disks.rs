@@ -144,12 +144,10 @@ impl World {
         }
     }
 
-    /// Copies a follower's disk; the next time, stops that node so that the copy can be put back.
-    pub(super) fn copy_or_stop(&mut self) {
-        if let Some((id, ..)) = self.director.copy {
-            self.kill(id);
-            self.later(300, Later::PutBack);
-        } else if let Some(id) = self.someone_without_excuse()
+    /// Copies a follower's disk, to put it back soon.
+    pub(super) fn copy_disk(&mut self) {
+        if self.director.copy.is_none()
+            && let Some(id) = self.someone_without_excuse()
             && let Some(vitals) = self.machines[&id]
                 .running()
                 .map(|running| running.node.vitals())
@@ -157,6 +155,8 @@ impl World {
         {
             let copy = self.machines[&id].disk.copy();
             self.director.copy = Some((id, copy, (vitals.term, vitals.leader)));
+            let in_ms = self.director.dice.between(50, 500);
+            self.later(in_ms, Later::StopCopied(id));
         }
     }
 
