@@ -3,356 +3,356 @@
 ## Everywhere
 admin-spaces = Spaces
 admin-bookings = Bookings
-admin-users = People
+admin-users = Users
 admin-cluster = Cluster
 any = Any
 admin-done-saved = Saved.
-admin-done-cancelled = The booking is cancelled.
+admin-done-cancelled = Booking cancelled.
 admin-done-removed = Removed.
-admin-done-blocked = Blocked.
-admin-done-booked = Booked.
-admin-done-role = The role is changed.
-admin-done-barred = Suspended, and signed out everywhere. Bookings stay.
+admin-done-blocked = Desks blocked.
+admin-done-booked = Booking confirmed.
+admin-done-role = Role changed.
+admin-done-barred = User suspended and signed out everywhere. Their bookings are kept.
 admin-done-admitted = Access restored.
-admin-done-factor = The second factor is off. The password alone opens the account now.
-admin-done-handed = Another node leads, or is about to.
-field-unknown-user = Nobody has an account with this address.
-field-unknown-time-zone = There is no such time zone.
-field-duplicate = This is there twice.
+admin-done-factor = Two-factor authentication is off. This user can now sign in with just their password.
+admin-done-handed = Leadership has been transferred, or will be shortly.
+field-unknown-user = No account uses this email address.
+field-unknown-time-zone = Unknown time zone.
+field-duplicate = This is a duplicate.
 field-in-line = Line { $line }: { $what }
-field-slug-malformed = Only small Latin letters, digits and hyphens, as in my-space.
-field-closures-malformed = It begins with a date, as in 2026-05-01.
-field-opening-hours-malformed = Hours are written as 08:00–20:00.
-field-opening-hours-out-of-range = Each opening ends after it begins, and before the next one. Over midnight it takes two: 20:00–24:00, and 00:00–06:00 on the next day.
+field-slug-malformed = Use only lowercase letters (a–z), digits and hyphens, e.g. my-space.
+field-closures-malformed = Start with a date, e.g. 2026-05-01.
+field-opening-hours-malformed = Use the format 08:00–20:00.
+field-opening-hours-out-of-range = Each period must end after it starts and before the next one starts. For overnight hours, enter 20:00–24:00, then 00:00–06:00 on the next day.
 
 ## Spaces
 space = Space
 space-new = New space
-space-new-why = It opens on working days from 8 to 20. Everything can be changed afterwards; next you draw its first hall.
-space-make = Make the space
+space-new-why = New spaces are open on weekdays, 08:00–20:00. You can change all settings later. Next, you'll draw the first hall.
+space-make = Create space
 place-name = Name
-space-slug = Short name
-space-slug-hint = For addresses: small Latin letters, digits and hyphens.
+space-slug = URL slug
+space-slug-hint = Used in links. Lowercase letters (a–z), digits and hyphens.
 space-time-zone = Time zone
-space-time-zone-hint = As in Europe/Moscow. Hours and closures are meant in it.
-space-slot = Slot, minutes
+space-time-zone-hint = e.g. Europe/Moscow. All times use this time zone.
+space-slot = Slot length (minutes)
 space-slot-hint = The shortest time that can be booked.
 space-counts = { $halls ->
-    [one] One hall
+    [one] 1 hall
    *[other] { $halls } halls
 } · { $desks ->
-    [one] one desk
+    [one] 1 desk
    *[other] { $desks } desks
 }
-space-open = Takes bookings
-space-shut = Takes none
-space-as-member = As members see it
+space-open = Open for bookings
+space-shut = Closed for bookings
+space-as-member = View as member
 space-settings = Hours and rules
-space-takes-bookings = Takes bookings
+space-takes-bookings = Open for bookings
 space-hours = Opening hours
-space-hours-hint = As in 08:00–20:00; several with commas between. A day that is left empty is a day off. Open over midnight: 20:00–24:00, and 00:00–06:00 on the next day.
+space-hours-hint = e.g. 08:00–20:00. Separate multiple periods with commas. Leave a day blank if closed. For overnight hours, enter 20:00–24:00, then 00:00–06:00 on the next day.
 space-closures = Closures
-space-closures-hint = One a line: the date, then why. As in 2026-05-01 Spring and Labour Day
-space-rules = Rules
-space-rules-hint = A limit that is left empty is none.
+space-closures-hint = One per line: date, then reason, e.g. 2026-05-01 Spring and Labour Day
+space-rules = Booking rules
+space-rules-hint = Leave blank for no limit.
 stranded = { $count ->
-    [one] One booking stands on a closed day or outside the opening hours
-   *[other] { $count } bookings stand on closed days or outside the opening hours
+    [one] 1 booking falls on a closed day or outside opening hours
+   *[other] { $count } bookings fall on closed days or outside opening hours
 }
-stranded-so-far = At least { $count } bookings stand on closed days or outside the opening hours
-stranded-why = They stay as they are, and nobody has been told. Cancel those that cannot take place: then the people who lose them are told.
+stranded-so-far = At least { $count } bookings fall on closed days or outside opening hours
+stranded-why = These bookings are still active and no one has been notified. Cancel any that can't go ahead, and those members will be notified.
 stranded-of-day = { $count ->
-    [one] one booking
+    [one] 1 booking
    *[other] { $count } bookings
 }
-rule-days-ahead = Days ahead
-rule-minimum-notice-minutes = Notice before the start, minutes
-rule-cancel-notice-minutes = Notice for cancelling, minutes
-rule-buffer-minutes = Empty between two people, minutes
-rule-shortest-slots = Fewest slots in a booking
-rule-longest-slots = Most slots in a booking
-rule-open-bookings-per-user = Open bookings of one person
-rule-hours-per-week = Hours of one person in a week
-rule-check-in-opens-minutes-before = Check-in opens before the start, minutes
-rule-check-in-release-minutes-after = Desk released after the start if nobody checks in, minutes
+rule-days-ahead = Booking window (days ahead)
+rule-minimum-notice-minutes = Minimum notice (minutes)
+rule-cancel-notice-minutes = Cancellation notice (minutes)
+rule-buffer-minutes = Buffer time between members (minutes)
+rule-shortest-slots = Minimum duration (slots)
+rule-longest-slots = Maximum duration (slots)
+rule-open-bookings-per-user = Max upcoming bookings per member
+rule-hours-per-week = Weekly hours per member
+rule-check-in-opens-minutes-before = Check-in opens (minutes before start)
+rule-check-in-release-minutes-after = Release desk if not checked in (minutes after start)
 hall-counts = { $desks ->
     [0] No desks yet
-    [one] One desk
+    [one] 1 desk
    *[other] { $desks } desks
 }
-hall-edit = Edit the plan
+hall-edit = Edit floor plan
 hall-new = New hall
-hall-new-why = Draw it from nothing, or over a picture.
+hall-new-why = Start from scratch or trace an image.
 hall-new-name = Hall { $number }
 hall-any = All halls
 
 ## Blocks
-blocks = Blocks
-blocks-none = No desk is blocked.
+blocks = Blocked desks
+blocks-none = No desks are blocked.
 block-new = Block desks
 block-make = Block
 block-remove = Remove
-block-reason-hint = What those are told who want such a desk; at most 40 characters.
-block-cancel = Cancel bookings that stand in the way
-block-from = Somebody is there already: the block can begin at { $at }
+block-reason-hint = Shown to members. Up to 40 characters.
+block-cancel = Cancel conflicting bookings
+block-from = A booking is in progress. The block can start at { $at }
 reason = Reason
-from-day = From (day)
-from-time = From (time)
-to-day = To (day)
-to-time = To (time)
+from-day = Start date
+from-time = Start time
+to-day = End date
+to-time = End time
 
 ## Check-in codes
 codes = Check-in codes
-codes-why = The codes lead to the address by which this page was opened, so print them from the public address. Cut the page up, and put each code on its desk. Anyone who knows a code can check in there without being there.
-codes-of = Check-in code of { $desk }
-codes-scan = Scan me to check in
+codes-why = The codes link to the address you used to open this page, so print it from your public URL. Cut out each code and place it on its desk. Anyone who has a code can check in without being at the desk.
+codes-of = Check-in code for { $desk }
+codes-scan = Scan to check in
 
 ## Bookings of everyone
-book-for = Book for somebody
+book-for = Book for a member
 book-for-do = Book
-book-for-hint = Of somebody who has an account. They see it among their bookings.
-who = Whose
-who-email = E-mail
-order = Order
-order-start = By start
+book-for-hint = The member needs an account. The booking will appear in their bookings.
+who = Member
+who-email = Email
+order = Sort by
+order-start = Start time
 order-newest = Newest first
-order-why = Newest first. For a list by start, choose one space and the state “Upcoming”.
-user-unknown = Nobody has an account with this address.
-desk-free-slots = { $free } of { $all } slots free
-clear = Cancel many
-clear-why = Cancels everyone's bookings in this time that have not started. If nobody is to book there anew, block the desks first.
-clear-hall = Where
-clear-notice = What to tell those who lose a booking
-clear-notice-hint = Shown with each cancelled booking; at most 280 characters.
-clear-sure = Yes, cancel them all
-clear-do = Cancel the bookings
+order-why = Sorted by newest first. To sort by start time, select one space and the status “Upcoming”.
+user-unknown = No account uses this email address.
+desk-free-slots = { $free } of { $all } slots available
+clear = Bulk cancel
+clear-why = Cancels all bookings in this period that haven't started yet. To prevent new bookings, block the desks first.
+clear-hall = Hall
+clear-notice = Message to affected members
+clear-notice-hint = Shown with each cancelled booking. Up to 280 characters.
+clear-sure = Yes, cancel all these bookings
+clear-do = Cancel bookings
 cleared = { $count ->
-    [0] No booking was in this time.
-    [one] One booking was cancelled.
-   *[other] { $count } bookings were cancelled.
+    [0] No bookings to cancel in this period.
+    [one] 1 booking cancelled.
+   *[other] { $count } bookings cancelled.
 }
-clear-on = There are more: go on from { $at }
+clear-on = Cancel remaining bookings from { $at }
 
-## People
-email-begins = E-mail begins with
+## Users
+email-begins = Email starts with
 user-role = Role
-user-since = Since
+user-since = Joined
 user-self = This is you
-user-unproven = Address not verified
+user-unproven = Email not verified
 user-give-role = Change
 user-bar = Suspend
 user-admit = Restore access
-user-factor-off = Turn the second factor off
-user-factor-why = For somebody who has lost their phone and their recovery codes. Make sure that it is really them who ask: after this the password alone opens the account.
-user-factor-sure = Turn it off
+user-factor-off = Turn off two-factor authentication
+user-factor-why = For users who have lost their phone and recovery codes. Verify their identity first: afterwards, the password alone gives access to the account.
+user-factor-sure = Yes, turn off
 role-front-desk = Front desk
 role-member = Member
 role-admin = Administrator
 account-active = Active
 account-disabled = Suspended
-account-erased = Erased
+account-erased = Deleted
 
 ## The editor of plans
-editor-noscript = Drawing needs scripts, which are off in this browser. Below, desks can be taken out of service without them; a whole space can also be sent as a file through the API.
+editor-noscript = The editor needs JavaScript, which is turned off in this browser. You can still take desks out of service below, or upload a whole space as a file through the API.
 editor-tools = Tools
-editor-several = Select several
-editor-canvas = Plan of the hall
+editor-several = Multi-select
+editor-canvas = Floor plan
 editor-panel = Properties
-editor-hall = The hall
-editor-width = Width, cm
-editor-height = Depth, cm
-editor-grid = Grid, cm
+editor-hall = Hall
+editor-width = Width (cm)
+editor-height = Depth (cm)
+editor-grid = Grid (cm)
 editor-snap = Snap to grid
 editor-zones = Zones
-editor-zone-add = Add a zone
-editor-zone-name = Name of the zone
-editor-zone-kind = What the zone is for, in small Latin letters
-editor-zone-remove = Remove the zone
-editor-picture = A picture to trace
-editor-picture-why = It stays in this browser: it is neither sent nor saved.
-editor-picture-file = Picture
-editor-picture-opacity = How strong
-editor-picture-width = How wide
-editor-picture-x = To the right
-editor-picture-y = Down
-editor-picture-off = Take it away
-editor-label = Number
-editor-turn = Turned, °
-editor-number = Number them
-editor-number-first = Beginning with
-editor-number-do = Number
-editor-active = Can be booked
+editor-zone-add = Add zone
+editor-zone-name = Zone name
+editor-zone-kind = Zone type, in lowercase letters (a–z)
+editor-zone-remove = Remove zone
+editor-picture = Background image
+editor-picture-why = For tracing only. The image stays in this browser and isn't uploaded or saved.
+editor-picture-file = Image
+editor-picture-opacity = Opacity
+editor-picture-width = Scale
+editor-picture-x = Horizontal offset
+editor-picture-y = Vertical offset
+editor-picture-off = Remove image
+editor-label = Label
+editor-turn = Rotation (°)
+editor-number = Numbering
+editor-number-first = Start at
+editor-number-do = Renumber
+editor-active = Bookable
 editor-text = Text
-editor-merge = Put my changes on top of theirs
-editor-theirs = Take theirs, drop mine
-editor-help = How to draw
-editor-help-mouse = Choose a tool and tap the plan to place a desk or a word; draw to place a wall. Drag what is there; drag the round handle to turn a desk. Draw over several to select them.
-editor-help-keys = With the keyboard: step to the plan with Tab, choose a tool by its letter, move with the arrows, place with Enter.
+editor-merge = Merge my changes
+editor-theirs = Discard my changes
+editor-help = Help and shortcuts
+editor-help-mouse = Choose a tool, then click the floor plan to add a desk or text, or drag to draw a wall. Drag an item to move it, or drag the round handle to rotate a desk. Drag across several items to select them.
+editor-help-keys = Keyboard: press Tab to focus the floor plan, a tool's letter to choose it, the arrow keys to move, and Enter to place.
 editor-table = { $count ->
     [0] No desks yet
-    [one] The desk as a table
-   *[other] All { $count } desks as a table
+    [one] Desk list (1)
+   *[other] Desk list ({ $count })
 }
-editor-table-label = Desks of the hall
-editor-at = Place
+editor-table-label = Desks in this hall
+editor-at = Position
 desk-on = In service
 desk-off = Out of service
 desk-switch-off = Take out of service
-desk-switch-on = Put into service
+desk-switch-on = Return to service
 tool-select = Select
 tool-desk = Desk
 tool-wall = Wall
-tool-word = Word
+tool-word = Text
 act-undo = Undo
 act-redo = Redo
-act-smaller = Smaller
-act-larger = Larger
-act-turn-left = Turn left
-act-turn-right = Turn right
+act-smaller = Zoom out
+act-larger = Zoom in
+act-turn-left = Rotate left
+act-turn-right = Rotate right
 act-double = Duplicate
 act-remove = Remove
-act-row = Into a row
-act-column = Into a column
-act-spread = Space evenly
-keys-tools = select, desk, wall, word
-keys-move = move what is selected, or the cross, by a grid step
-keys-fine = by one centimetre
-keys-next = select the one before, the next
-keys-enter = place; begin and end a wall; edit what is selected
-keys-turn = turn by 90°, with Shift by 15°
-keys-double = duplicate
-keys-delete = remove; a saved desk goes out of service
-keys-all = select everything
-keys-undo = undo, redo
-keys-save = save
-keys-escape = let go
+act-row = Align in row
+act-column = Align in column
+act-spread = Distribute evenly
+keys-tools = Select, Desk, Wall, Text
+keys-move = Move the selection or cursor by one grid step
+keys-fine = Move by 1 cm
+keys-next = Select previous or next item
+keys-enter = Place an item, start or end a wall, or edit the selection
+keys-turn = Rotate by 90° (15° with Shift)
+keys-double = Duplicate
+keys-delete = Remove (saved desks are taken out of service)
+keys-all = Select all
+keys-undo = Undo, redo
+keys-save = Save
+keys-escape = Deselect
 
 ## What the editor says by itself; words in brackets are filled in
 ed-desk = Desk [label] at [x], [y]
 ed-off = Desk [label], out of service, at [x], [y]
 ed-wall = Wall from [x1], [y1] to [x2], [y2]
-ed-word = Word “[text]”
+ed-word = Text “[text]”
 ed-selected = Selected: [count]
-ed-selected-none = Nothing is selected
+ed-selected-none = Nothing selected
 ed-moved = Moved: [count]
-ed-turned = Turned to [degrees]°
+ed-turned = Rotated to [degrees]°
 ed-placed = Desk [label] placed at [x], [y]
 ed-removed = Removed: [count]
-ed-switched-off = Bookings refer to saved desks, so they stay. Out of service: [count]
+ed-switched-off = Saved desks can't be removed because bookings refer to them. Taken out of service: [count]
 ed-undone = Undone
-ed-redone = Done again
-ed-nothing-to-undo = There is nothing to undo
-ed-nothing-to-redo = There is nothing to do again
+ed-redone = Redone
+ed-nothing-to-undo = Nothing to undo
+ed-nothing-to-redo = Nothing to redo
 ed-pointer = [x], [y]
-ed-wall-begun = A wall begins at [x], [y]; Enter ends it
+ed-wall-begun = Wall started at [x], [y]. Press Enter to finish
 ed-tool-select = Select
-ed-tool-desk = Desks: tap the plan, or Enter
-ed-tool-wall = Walls: draw, or Enter twice
-ed-tool-word = Words: tap the plan, or Enter
-ed-saved = Saved. Members see the new plan now.
+ed-tool-desk = Desk: click the floor plan or press Enter
+ed-tool-wall = Wall: drag, or press Enter at each end
+ed-tool-word = Text: click the floor plan or press Enter
+ed-saved = Saved. Members can now see the new floor plan.
 ed-saving = Saving…
-ed-unsaved = Not saved yet
-ed-no-answer = No answer yet. Your drawing is kept here; saving goes on under the same key and counts once.
-ed-signed-out = You are signed out. Sign in in another tab, then save again: your drawing is kept here.
-ed-merged = Your changes lie on top of theirs. Have a look, then save.
-ed-clash = Somebody else has saved this hall since you opened it. Nothing of yours is lost. You can put your changes on top of theirs and look at the result before saving; where you both changed the same thing, yours counts.
-ed-new-word = Word
+ed-unsaved = Unsaved changes
+ed-no-answer = Still trying to save. Your changes are kept on this page and won't be applied twice.
+ed-signed-out = You've been signed out. Sign in from another tab, then save again. Your changes are kept on this page.
+ed-merged = Changes merged. Review them, then save.
+ed-clash = Someone else saved this hall after you opened it. Your changes are still here. You can merge them and review the result before saving. If you both changed the same item, your version is kept.
+ed-new-word = Text
 ed-new-zone = Zone 1
 ed-no-zone = None
 ed-numbered = Numbered from [first] to [last]
-ed-picture-in = The picture lies under the plan
-ed-picture-bad = This file cannot be shown as a picture.
+ed-picture-in = Background image added
+ed-picture-bad = This file can't be opened as an image.
 
 ## The cluster
 cluster-leader = Leader
 cluster-term = Term
 cluster-format = Storage format
 cluster-version = Version
-cluster-commit = Decided entries
-cluster-snapshot = Snapshot up to
-cluster-log = Entries in the log
-cluster-age = Age of this state
+cluster-commit = Committed entries
+cluster-snapshot = Snapshot index
+cluster-log = Log entries
+cluster-age = Staleness
 cluster-node = Node { $node }
 cluster-name = Node
-cluster-seen-by = As node { $node } sees it
+cluster-seen-by = As seen by node { $node }
 cluster-address = Address
 cluster-applied = Applied
-cluster-lag = Behind
-cluster-digest = Digest of its data
-cluster-charts = This node, live
-cluster-charts-why = Of the node that serves this page; its own requests for this page are left out. All numbers for monitoring are under /metrics on each node.
-cluster-history = What happened while you looked
-cluster-history-none = Nothing yet.
-cluster-elected = Node [node] leads, in term [term]
-cluster-lost = Nobody leads, in term [term]
-cluster-do = Do something
-cluster-transfer = Hand leadership over
-cluster-transfer-to = To
-cluster-transfer-any = whoever is furthest
-cluster-transfer-why = For maintenance of the node that leads. It takes a moment; no booking is lost, and whoever books meanwhile waits a little.
-cluster-take-snapshot = Take a snapshot here
-cluster-snapshot-why = Done by itself as the log grows; now and then it saves time before a node is replaced.
-node-leader = leads
-node-follower = follows
-node-candidate = asks for votes
-node-learner = learns
-node-stopped = stopped
-node-unknown = no answer
+cluster-lag = Lag
+cluster-digest = Data digest
+cluster-charts = Live metrics for this node
+cluster-charts-why = Metrics for the node serving this page, excluding the page's own requests. Each node exposes all its metrics at /metrics.
+cluster-history = Events since you opened this page
+cluster-history-none = No events yet.
+cluster-elected = Node [node] is the leader (term [term])
+cluster-lost = No leader (term [term])
+cluster-do = Actions
+cluster-transfer = Transfer leadership
+cluster-transfer-to = New leader
+cluster-transfer-any = Most up-to-date node
+cluster-transfer-why = Use this before maintenance on the leader. No bookings are lost, but anyone booking during the transfer may see a short delay.
+cluster-take-snapshot = Snapshot this node
+cluster-snapshot-why = Snapshots are taken automatically as the log grows. Taking one before you replace a node can save time.
+node-leader = Leader
+node-follower = Follower
+node-candidate = Candidate
+node-learner = Learner
+node-stopped = Stopped
+node-unknown = Unreachable
 chart-requests = Requests
-chart-failures = Failures (5xx)
-chart-half = Half are answered within
-chart-slow = 99 of 100 within
-chart-commits = Decisions
-chart-lag = Furthest behind, entries
-chart-disk = On disk
-verdict-well = All is well
+chart-failures = Errors (5xx)
+chart-half = Median latency
+chart-slow = p99 latency
+chart-commits = Commits
+chart-lag = Max lag (entries)
+chart-disk = Disk usage
+verdict-well = Cluster is healthy
 verdict-well-why = { $count ->
-    [one] Booking goes on even if one node fails.
-   *[other] Booking goes on even if { $count } nodes fail.
+    [one] Booking will keep working if 1 node fails.
+   *[other] Booking will keep working if { $count } nodes fail.
 }
-verdict-not-made = There is no cluster yet
-verdict-not-made-why = Make it once, on one node: mesto cluster init.
-verdict-no-leader = Nobody leads
-verdict-no-leader-why = Nothing can be booked now. An election takes a second or so; if this stays, see whether the nodes reach each other on their peer addresses.
-verdict-no-majority = Too few nodes answer: { $count } of the { $max } that are needed
-verdict-no-majority-why = Nothing can be booked. Start the others again: whatever was confirmed is on their disks. If their disks are lost for good, an operator can go on from what is left: mesto recover.
-verdict-down = Node { $min } does not answer
+verdict-not-made = Cluster is not initialised
+verdict-not-made-why = Run mesto cluster init once, on one node.
+verdict-no-leader = No leader
+verdict-no-leader-why = Booking is unavailable. An election takes about a second. If this persists, check that the nodes can reach each other at their peer addresses.
+verdict-no-majority = No quorum: { $count } of { $max } required nodes responding
+verdict-no-majority-why = Booking is unavailable. Restart the other nodes: all confirmed changes are on their disks. If those disks are permanently lost, an operator can restore service from the remaining data with mesto recover.
+verdict-down = Node { $min } is not responding
 verdict-down-why = { $count ->
-    [0] Booking goes on, but stops if one more node fails. See whether its process and its machine run; it catches up by itself.
-    [one] Booking goes on, even if one more fails. See whether its process and its machine run; it catches up by itself.
-   *[other] Booking goes on, even if { $count } more fail. See whether its process and its machine run; it catches up by itself.
+    [0] Booking still works, but will stop if another node fails. Check that the node's process and machine are running. It will catch up automatically.
+    [one] Booking still works, even if 1 more node fails. Check that the node's process and machine are running. It will catch up automatically.
+   *[other] Booking still works, even if { $count } more nodes fail. Check that the node's process and machine are running. It will catch up automatically.
 }
 verdict-behind = Node { $min } is { $count } entries behind
-verdict-behind-why = If it has just started, it catches up by itself. If this grows, its disk or its network is too slow.
-verdict-differ = Nodes { $min } and { $max } differ
-verdict-differ-why = They have come equally far to different states, which must never be. Take backups of both, stop the one that was restored or changed last, and compare with mesto verify.
+verdict-behind-why = A node that has just started will catch up automatically. If the lag keeps growing, its disk or network is too slow.
+verdict-differ = Nodes { $min } and { $max } have diverged
+verdict-differ-why = They applied the same entries but hold different data, which should never happen. Back up both, stop the one that was restored or changed last, and compare them with mesto verify.
 verdict-not-ready = Node { $min } is not ready
-verdict-not-ready-why = It reports this cause:
-verdict-upgrade-rolling = An upgrade is under way
-verdict-upgrade-rolling-why = Some nodes run the new version. Restart the others with it, one at a time.
-verdict-upgrade-waiting = An upgrade is waiting
-verdict-upgrade-waiting-why = All nodes run the new version. To finish, run mesto cluster upgrade. After that, the old version no longer starts.
-verdict-alone = No spare node
-verdict-alone-why = With fewer than three nodes the loss of one stops booking. Three or five are right. To add one, start it empty under a new number, then run mesto cluster add-node.
+verdict-not-ready-why = Reported cause:
+verdict-upgrade-rolling = Upgrade in progress
+verdict-upgrade-rolling-why = Some nodes are running the new version. Restart the others on it, one at a time.
+verdict-upgrade-waiting = Upgrade ready to finish
+verdict-upgrade-waiting-why = All nodes are running the new version. To finish, run mesto cluster upgrade. After that, the old version will no longer start.
+verdict-alone = No redundancy
+verdict-alone-why = With fewer than three nodes, losing one stops booking. Use three or five. To add a node, start it with no data and a new ID, then run mesto cluster add-node.
 
 ## Statistics
 statistics = Statistics
-statistics-how = Counted where a booking starts, by the clock of the space. Occupancy is of the time that the space is open by its hours of today, for desks that are in service or were booked.
-month-from = From (month)
-month-to = To (month)
+statistics-how = Bookings are counted by start time, in the space's time zone. Occupancy is based on the current opening hours and covers desks that are in service or were booked.
+month-from = Start month
+month-to = End month
 stat-bookings = Bookings
 stat-hours = Hours booked
 stat-occupancy = Occupancy
 stat-cancelled = Cancelled
-stat-no-shows = Nobody came
-stat-by-month = Occupancy by month, %
-stat-by-weekday = Occupancy by weekday, %
-stat-by-hour = Occupancy by hour, %
-stat-by-lead = Bookings by how long before
+stat-no-shows = No-shows
+stat-by-month = Occupancy by month (%)
+stat-by-weekday = Occupancy by weekday (%)
+stat-by-hour = Occupancy by hour (%)
+stat-by-lead = Bookings by lead time
 stat-by-zone = Occupancy by zone
 stat-by-desk = Occupancy by desk
-stat-none = No bookings in these months.
-stat-as-table = As a table
+stat-none = No bookings in this period.
+stat-as-table = Show as table
 stat-table-below = The numbers are in the table below.
 lead-after = later
 unit-hour = h
@@ -362,198 +362,198 @@ unit-per-second = /s
 percent = { $whole }.{ $tenths }%
 unit-day = d
 
-## The audit trail
-admin-audit = Audit
-audit-what = What
-audit-who = Who
-audit-about = About
-audit-place = In the log
-audit-chain = Chain
-audit-actor = Who (or: operator, system)
+## Audit log
+admin-audit = Audit log
+audit-what = Event
+audit-who = Actor
+audit-about = Subject
+audit-place = Log index
+audit-chain = Hash
+audit-actor = Actor (user, operator or system)
 audit-booking = Booking
-audit-account = Whose account
+audit-account = Account
 audit-version = version { $version }
-audit-operator = the operator
-audit-system = the cluster
+audit-operator = Operator
+audit-system = System
 chain-whole = { $count ->
-    [one] The one record follows from its beginning
-   *[other] All { $count } records follow from one another, recomputed just now
+    [one] Audit log verified: 1 record checked just now
+   *[other] Audit log verified: all { $count } records checked just now
 }
-chain-so-far = The first { $count } records follow from one another, recomputed just now
-chain-broken = The chain is broken
-chain-head = The newest link:
-chain-why = Each record carries the hash of itself and of the link before it. Note the newest link elsewhere: if somebody made the whole trail anew, it would not match. The whole of it is proven by the API and by mesto verify.
+chain-so-far = Audit log partly verified: first { $count } records checked just now
+chain-broken = Audit log verification failed
+chain-head = Latest hash:
+chain-why = Each record's hash covers the record and the previous hash. Save the latest hash somewhere else: if anyone rewrites the log, it will no longer match. To verify the whole log, use the API or mesto verify.
 kind-booked = Booked
-kind-moved = Moved
+kind-moved = Booking changed
 kind-cancelled = Cancelled
-kind-imported = Brought in
+kind-imported = Imported
 kind-blocked = Blocked
 kind-unblocked = Unblocked
 kind-space-changed = Space changed
 kind-hall-changed = Hall changed
 kind-desk-changed = Desk changed
-kind-feed-opened = Calendar feed opened
-kind-feed-closed = Calendar feed closed
+kind-feed-opened = Calendar link created
+kind-feed-closed = Calendar link disabled
 kind-checked-in = Checked in
-kind-no-show = Nobody came
-kind-wait-joined = Joined the waiting list
-kind-wait-left = Left the waiting list
-kind-wait-ended = Waiting ended
-kind-promoted = Had from the waiting list
-kind-held = Held for somebody
+kind-no-show = No-show
+kind-wait-joined = Joined waitlist
+kind-wait-left = Left waitlist
+kind-wait-ended = Waitlist request ended
+kind-promoted = Booked from waitlist
+kind-held = Desk held
 kind-hold-confirmed = Hold confirmed
 kind-hold-expired = Hold expired
 kind-reminder-due = Reminder
-kind-webhook-made = Webhook made
+kind-webhook-made = Webhook created
 kind-webhook-changed = Webhook changed
-kind-webhook-removed = Webhook removed
-kind-webhook-secret-rotated = New secret of a webhook
-kind-ping = Webhook tried
-kind-webhook-replayed = Webhook delivers once more
-kind-webhook-disabled = Webhook gave up
+kind-webhook-removed = Webhook deleted
+kind-webhook-secret-rotated = Webhook secret rotated
+kind-ping = Webhook test sent
+kind-webhook-replayed = Webhook events redelivered
+kind-webhook-disabled = Webhook delivery failed
 kind-registered = Registered
 kind-renamed = Renamed
 kind-role-set = Role changed
 kind-barred = Suspended
 kind-admitted = Access restored
 kind-password-changed = Password changed
-kind-password-reset = Password set anew
+kind-password-reset = Password reset
 kind-session-opened = Signed in
-kind-session-closed = Session closed
-kind-api-token-made = API token made
+kind-session-closed = Session ended
+kind-api-token-made = API token created
 kind-api-token-revoked = API token revoked
-kind-second-factor-on = Second factor on
-kind-second-factor-off = Second factor off
-kind-email-verified = Address verified
-kind-erased = Account erased
+kind-second-factor-on = Two-factor turned on
+kind-second-factor-off = Two-factor turned off
+kind-email-verified = Email verified
+kind-erased = Account deleted
 kind-settings-changed = Settings changed
-kind-invite-made = Invitation made
+kind-invite-made = Invitation created
 kind-invite-removed = Invitation removed
 kind-signing-key-installed = Signing key installed
-audit-when = When, UTC
-with-features = Features
+audit-when = Time (UTC)
+with-features = Amenities
 
 ## Settings, invitations
 admin-settings = Settings
-admin-done-retried = It is tried again now.
-admin-done-dropped = Dropped: it is not sent.
-registration = Who may register
-registration-open = Everybody
-registration-invitation = Only people who were invited
-registration-domains = Only with an e-mail address of these domains
-registration-which = Domains
-registration-which-hint = One a line, as in example.com. They count with the third choice only; at most 20.
-registration-invited = An invitation lets its holder in under each of these.
-settings-verify = To book, people must have verified their e-mail
-settings-language = Language of e-mails to people who have chosen none
+admin-done-retried = Retrying now.
+admin-done-dropped = Email discarded. It won't be sent.
+registration = Who can register
+registration-open = Anyone
+registration-invitation = Invited people only
+registration-domains = Allowed email domains only
+registration-which = Allowed domains
+registration-which-hint = One per line, e.g. example.com. Up to 20. Applies only with “Allowed email domains only”.
+registration-invited = Invited people can always register.
+settings-verify = Require a verified email to book
+settings-language = Default email language
 invites = Invitations
-invites-none = There is no invitation.
-invite-make-title = Invite somebody
-invite-make = Make an invitation
-invite-email-hint = Who may use it. If you leave this empty, anyone who has it may.
-invite-days = Valid for, days
+invites-none = No invitations.
+invite-make-title = Invite someone
+invite-make = Create invitation
+invite-email-hint = Only this address can use the invitation. Leave blank to allow anyone with the code.
+invite-days = Expires after (days)
 invite-days-hint = 1 to 90.
-invite-new = The new invitation
-invite-once = Copy it now and hand it over: it is shown this once. It is typed in where an account is made.
-invite-anyone = anyone who has it
-invite-until = Until
-invite-open = Open
+invite-new = Invitation code
+invite-once = Copy this code; it won't be shown again. Send it to the person you're inviting to enter when they create an account.
+invite-anyone = Anyone with the code
+invite-until = Expires
+invite-open = Pending
 invite-used = Used
 invite-expired = Expired
 
-## Letters to people
-outbox-why = People get e-mails about their bookings. If the mail server refuses one, it is tried again, then given up and kept here.
-outbox-worked-off = Worked off up to entry
-outbox-waiting = Tried again
-outbox-dead = Given up
-outbox-none = No e-mail is stuck.
-outbox-about = About
-outbox-trouble = What is wrong
-outbox-tried = Tried
-outbox-again = Next try
+## Emails
+outbox-why = Members get emails about their bookings. If the mail server rejects an email, it is retried, then marked as failed and kept here.
+outbox-worked-off = Processed up to entry
+outbox-waiting = Retrying
+outbox-dead = Failed
+outbox-none = No undelivered emails.
+outbox-about = Topic
+outbox-trouble = Error
+outbox-tried = Attempts
+outbox-again = Next attempt
 outbox-times = { $count ->
-    [one] once
-   *[other] { $count } times
+    [one] 1 attempt
+   *[other] { $count } attempts
 }
-outbox-given-up = given up
-outbox-retry = Try now
-outbox-drop = Drop
-trouble-postponed = Not now, said the mail server ({ $code })
-trouble-refused = Refused by the mail server ({ $code })
-trouble-malformed = The address is of no use
+outbox-given-up = Failed
+outbox-retry = Retry now
+outbox-drop = Discard
+trouble-postponed = Deferred by the mail server ({ $code })
+trouble-refused = Rejected by the mail server ({ $code })
+trouble-malformed = Invalid email address
 
 ## Webhooks
 webhooks = Webhooks
-webhooks-why = Programs of yours or of others that are told what happens, as it happens.
-webhook-url = Address
-webhook-url-hint = Begins with https://. Messages are signed by the convention of Standard Webhooks.
-webhook-of = Told of
+webhooks-why = Send events to other apps as they happen.
+webhook-url = Endpoint URL
+webhook-url-hint = Must start with https://. Requests are signed following the Standard Webhooks specification.
+webhook-of = Events
 webhook-last = Last delivery
 webhook-never = None yet
 webhook-everywhere = All spaces
-webhook-everything = Everything, kinds to come included
-webhook-some = Only what is ticked below
-webhook-which = If not of everything, of what
+webhook-everything = All events, including future types
+webhook-some = Selected events only
+webhook-which = Selected events
 webhook-kinds = { $count ->
-    [one] one kind of event
-   *[other] { $count } kinds of events
+    [one] 1 event type
+   *[other] { $count } event types
 }
 webhook-new = New webhook
-webhook-make = Make the webhook
-webhook-secret = The secret that signs
-webhook-secret-once = Copy it now and give it to the receiver: it is shown this once.
-webhook-change = Where to, and what of
-webhook-untried = Not tried yet
-webhook-untried-title = Nothing has been delivered yet
-webhook-untried-why = Whether the receiver answers is known after the first delivery. Send a test message now.
-webhook-well = Delivering
-webhook-well-title = Delivering; the last message arrived on { $since } UTC
-webhook-well-why = Each message is delivered in order, soon after it happened.
+webhook-make = Create webhook
+webhook-secret = Signing secret
+webhook-secret-once = Copy this secret to the receiving app now; it won't be shown again.
+webhook-change = Endpoint and events
+webhook-untried = Not tested
+webhook-untried-title = No deliveries yet
+webhook-untried-why = Send a test event to check that the endpoint responds.
+webhook-well = Active
+webhook-well-title = Active. Last delivery: { $since } UTC
+webhook-well-why = Events are delivered in order, shortly after they happen.
 webhook-failing = Failing
-webhook-failing-title = Nothing has arrived since { $since } UTC
-webhook-failing-why = What waits is kept, and delivered in order once the receiver takes it. After a day and a half of tries in vain the webhook switches itself off.
-webhook-paused = Switched off
-webhook-paused-title = Switched off by an administrator
-webhook-paused-why = What happens meanwhile is delivered when it is switched on again.
-webhook-gave-up = Gave up
-webhook-gave-up-title = It switched itself off: nothing has arrived since { $since } UTC
-webhook-gave-up-why = Mend the receiver, then switch it on again: it goes on where it stopped, and nothing is lost.
+webhook-failing-title = Deliveries failing since { $since } UTC
+webhook-failing-why = Pending events are kept and will be delivered in order when the endpoint recovers. After 36 hours of failed attempts, the webhook is disabled automatically.
+webhook-paused = Disabled
+webhook-paused-title = Disabled by an administrator
+webhook-paused-why = New events are kept and will be delivered when you enable it again.
+webhook-gave-up = Delivery failed
+webhook-gave-up-title = Disabled automatically: deliveries failing since { $since } UTC
+webhook-gave-up-why = Fix the endpoint, then enable the webhook. Delivery resumes where it stopped, and no events are lost.
 webhook-tries = { $count ->
-    [one] one try in vain, on { $at } UTC
-   *[other] { $count } tries in vain, the last on { $at } UTC
+    [one] 1 failed attempt, on { $at } UTC
+   *[other] { $count } failed attempts, most recently on { $at } UTC
 }
-webhook-next = next try on { $at } UTC
-webhook-answered = The receiver answered { $status }
-webhook-unresolved = The host has no address
-webhook-forbidden = This address may not be called
-webhook-unreachable = Nobody takes connections there
-webhook-tls = Its certificate cannot be trusted, or it speaks no TLS
-webhook-timed-out = The receiver took too long
+webhook-next = next attempt on { $at } UTC
+webhook-answered = The endpoint returned { $status }
+webhook-unresolved = The hostname could not be resolved
+webhook-forbidden = This address is not allowed
+webhook-unreachable = Could not connect to the endpoint
+webhook-tls = The certificate is not trusted, or the endpoint doesn't support TLS
+webhook-timed-out = The endpoint timed out
 webhook-delivered = Delivered
-webhook-worked-off = Worked off up to entry
-webhook-old-secret = Old secret until, UTC
-webhook-ping = Try it
-webhook-off = Switch off
-webhook-on = Switch on again
-webhook-remove = Remove…
-webhook-remove-why = Its receiver is told nothing any more. This cannot be undone.
-webhook-remove-sure = Remove it for good
-webhook-rotate = New secret
-webhook-overlap = Old secret also signs for, hours
-webhook-overlap-hint = So that the receiver can change over; 0 to 168.
-webhook-rotate-do = Make a new secret
-webhook-replay = Deliver from an index on
+webhook-worked-off = Processed up to entry
+webhook-old-secret = Old secret expires (UTC)
+webhook-ping = Send test event
+webhook-off = Disable
+webhook-on = Enable
+webhook-remove = Delete…
+webhook-remove-why = The endpoint will stop receiving events. This can't be undone.
+webhook-remove-sure = Delete webhook
+webhook-rotate = Rotate secret
+webhook-overlap = Keep old secret active for (hours)
+webhook-overlap-hint = Gives the receiving app time to switch. 0 to 168.
+webhook-rotate-do = Create new secret
+webhook-replay = Redeliver or skip events
 webhook-from = Log index
-webhook-from-hint = As in the audit trail. Back: what was delivered since is delivered again, under the same ids. Ahead: what lies between is passed over.
-webhook-replay-do = Go on from there
-admin-done-on = Switched on. It goes on where it stopped.
-admin-done-off = Switched off. What happens meanwhile is kept for it.
-admin-done-pinged = A test message is on its way. Reload in a moment to see what became of it.
-admin-done-replayed = It goes on from there.
+webhook-from-hint = As shown in the audit log. An earlier index redelivers events from that point, with the same IDs. A later index skips the events in between.
+webhook-replay-do = Deliver from this index
+admin-done-on = Webhook enabled. Delivery resumes where it stopped.
+admin-done-off = Webhook disabled. New events are kept until you enable it again.
+admin-done-pinged = Test event queued. Reload in a moment to see the result.
+admin-done-replayed = Delivery resumes from that index.
 
-## Two who change one thing
-clash-kept = What you typed is still here. If somebody has changed a field meanwhile, what it says now stands below it. Save again, and yours counts.
-clash-now = There now: { $value }
-clash-nothing = Empty there now
-field-url-malformed = This is no address that can be delivered to. It begins with https:// and holds no password.
-field-events-unknown-value = Tick at least one, or choose everything.
+## Edit conflicts
+clash-kept = Your edits are still here. If someone changed a field, its current value is shown below it. Save again to overwrite it with yours.
+clash-now = Current value: { $value }
+clash-nothing = Currently blank
+field-url-malformed = Enter a valid URL that starts with https:// and contains no password.
+field-events-unknown-value = Select at least one event, or choose all events.

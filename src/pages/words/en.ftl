@@ -1,39 +1,39 @@
 # What the pages say in English. words/ru.ftl holds the same messages; tests compare them.
 
 ## Around every page
-about = Book a desk in a coworking space: a live floor plan, two clicks, never twice.
-brand-label = Mesto, to the start page
+about = Book a desk in a coworking space: live floor plan, two clicks, no double bookings.
+brand-label = Mesto home
 nav-label = Main
 nav-find = Find a desk
 nav-bookings = My bookings
 nav-profile = Profile
 nav-admin = Manage
 nav-sign-in = Sign in
-skip = Skip to the content
+skip = Skip to content
 language = Language
-theme = Colours
-theme-auto = Same as device
+theme = Theme
+theme-auto = System
 theme-light = Light
 theme-dark = Dark
-foot = a desk is never booked twice
-stale = We are switching to another server. What you see may be slightly out of date, and nothing can be booked for a moment. This page refreshes by itself.
+foot = no double bookings
+stale = Reconnecting… This page may be slightly out of date, and booking is paused for a moment. It will refresh automatically.
 again = Try again
 back = Back
-to-start = To the start page
-more = More
+to-start = Go home
+more = Show more
 save = Save
 
 ## What scripts say
 js-sending = One moment…
-js-no-answer = No answer yet. Your request is kept and is sent again, under the same key: it counts once.
-js-no-leader = We are switching to another server. Your request is kept and is sent again by itself.
-js-waited = It took a moment: a server had failed, and another took over. Your request counted exactly once.
-js-gave-up = Still no answer. Nothing is lost: try again, and it counts once.
-js-offline = You are offline. This page goes on by itself when you are back.
-js-online = You are online again.
+js-no-answer = Still trying. You won't be booked twice.
+js-no-leader = Reconnecting… We'll retry your request automatically.
+js-waited = Sorry for the wait.
+js-gave-up = The server isn't responding. It's safe to try again: your request won't be processed twice.
+js-offline = You're offline. We'll continue when you reconnect.
+js-online = You're back online.
 js-changed = { "{" }desk{ "}" }: { "{" }state{ "}" }
 js-live = Live
-js-not-live = Not live at present; trying again
+js-not-live = Reconnecting…
 
 ## Dates
 date-long = { $weekday }, { $day } { $month }
@@ -83,139 +83,139 @@ month-11-short = Nov
 month-12-short = Dec
 
 ## Start
-start-title = Start
+start-title = Home
 hero = A desk with your name on it.
-hero-why = See the room as it is right now, pick a place, and it is yours: two clicks, on a phone in a tram, and nobody else gets it.
-just-look = Just have a look
+hero-why = See which desks are available right now and book one in two clicks, even on the go. No double bookings.
+just-look = Browse desks
 hello = Hello, { $name }
-next = Next
-nothing-next = Nothing booked yet
-nothing-next-why = Pick one of these, or look at the plan.
-all-upcoming = All { $count } upcoming
-usual = Your usual
-offer-booked = You have a desk for the rest of that day.
-to-plan = Open the plan
+next = Upcoming bookings
+nothing-next = No upcoming bookings
+nothing-next-why = Choose a suggested desk or open the floor plan.
+all-upcoming = View all { $count } bookings
+usual = Your usual desk
+offer-booked = You already have a booking for the rest of that day.
+to-plan = View floor plan
 free-count = { $count ->
-    [0] no desk is free
-    [one] one desk is free
-   *[other] { $count } desks are free
+    [0] no desks available
+    [one] 1 desk available
+   *[other] { $count } desks available
 }
-done-erased = Your account is erased.
+done-erased = Your account has been deleted.
 
 ## Finding a desk
 find-title = Find a desk
 find-summary = { $free ->
-    [0] No desk free of { $all }
-   *[other] { $free } of { $all } free
+    [0] No desks available
+   *[other] { $free } of { $all } available
 }
-no-spaces = There is no space here yet. An administrator sets one up.
+no-spaces = No spaces yet. An administrator needs to create one.
 no-halls = This space has no halls yet.
-filter-unknown = Not known here, and so left out:
+filter-unknown = Unknown filters were ignored:
 filter-unknown-value = { $name } “{ $value }”
-date = Day
+date = Date
 from = From
 to = To
 zone = Zone
-zone-any = Anywhere
-features = Features
-show = Show
+zone-any = All zones
+features = Amenities
+show = Apply
 halls = Halls
 shapes = View
-shape-plan = Plan
-shape-table = Table
+shape-plan = Floor plan
+shape-table = List
 shape-timeline = Timeline
-day-before = The day before
-day-after = The day after
+day-before = Previous day
+day-after = Next day
 plan-label = Floor plan of { $hall }
-picture-label = Where the desk is in its hall
-desk-card = The desk that you picked
-pick-title = Pick a desk
-pick-why = Tap a chair that is empty. Details show here.
-free-times = Free
-free-never = Not free on this day
-free-not-yet = Cannot be booked yet
+picture-label = Desk location on the floor plan
+desk-card = Selected desk
+pick-title = Select a desk
+pick-why = Select an available desk to see its details.
+free-times = Available
+free-never = Not available on this date
+free-not-yet = Not open for booking yet
 not-yet = { $count ->
-    [0] Bookings open on the day itself: this day from { $date } on.
-    [one] Bookings open one day ahead: this day from { $date } on.
-   *[other] Bookings open { $count } days ahead: this day from { $date } on.
+    [0] Booking for this date opens on { $date } (same-day booking only).
+    [one] Booking for this date opens on { $date } (1 day in advance).
+   *[other] Booking for this date opens on { $date } ({ $count } days in advance).
 }
 book = Book
-book-part = Book the free part
+book-part = Book available time
 sign-in-to-book = Sign in to book
 desk = Desk
-state = State
+state = Status
 action = Action
-state-free = Free
+state-free = Available
 state-mine = Yours
 state-present = Current desk
-state-partly = Partly free
-state-taken = Taken
+state-partly = Partly available
+state-taken = Booked
 state-blocked = Blocked
-state-over = Too late
-state-shut = Not open
-state-early = Not yet
-shut-title = Not open on this day
-shut-why = The space does not open then.
+state-over = Past
+state-shut = Closed
+state-early = Not open yet
+shut-title = Closed on this date
+shut-why = The space is closed.
 shut-because = The space is closed: { $reason }.
-shut-next = To the next open day
-timeline-how = Tick the slots that you want at one desk, or draw over them.
+shut-next = Go to next open day
+timeline-how = Click or drag to select a time at one desk.
 timeline-more = { $count ->
-    [one] One more desk is not shown; choose a zone or a feature.
-   *[other] { $count } more desks are not shown; choose a zone or a feature.
+    [one] 1 more desk is not shown. Filter by zone or amenity.
+   *[other] { $count } more desks are not shown. Filter by zone or amenity.
 }
-picked-none = Pick at least one free slot.
-picked-two-desks = Those slots are at different desks. A booking is for one desk: pick slots in one row.
-picked-gap = Those slots do not follow each other. A booking is one stretch: pick slots without a gap, or book them one after the other.
-picked-title = Almost
+picked-none = Select at least one available slot.
+picked-two-desks = You selected slots at different desks. Select slots in one row only.
+picked-gap = Your selection has a gap. Select consecutive slots, or make separate bookings.
+picked-title = Check your selection
 go-on = Continue
 feature-monitor = Monitor
 feature-standing = Standing desk
-feature-window = By a window
+feature-window = Window
 feature-lamp = Lamp
 feature-whiteboard = Whiteboard
 feature-quiet = Quiet
 feature-phone = Phone
-feature-dock = Dock
+feature-dock = Docking station
 
 ## Booking
 confirm-title = Book this desk?
-confirm-move-title = Move your booking here?
-confirm-move-title-of-guest = Move the booking here?
-book-confirm = Yes, book it
-move-confirm = Yes, move it
+confirm-move-title = Change your booking?
+confirm-move-title-of-guest = Change this booking?
+book-confirm = Confirm booking
+move-confirm = Confirm change
 when = When
-has = Features
+has = Amenities
 where = Where
-instead-of = Instead of
+instead-of = Replaces
 check-in = Check in
-check-in-here = I am here
-check-in-here-of-guest = They are here
-checked-in = You have checked in.
+check-in-here = Check in
+check-in-here-of-guest = Check in member
+checked-in = You're checked in.
 checked-in-of-guest = Checked in.
-released = Nobody checked in on time, so the desk was released.
-another-desk = Another desk
-alternatives = Free at the same time, nearest first
-book-instead = { $desk } instead
-see-that-booking = See that booking
-move = Move
+released = The desk was released because no one checked in on time.
+another-desk = Choose another desk
+alternatives = Nearest desks available at this time
+book-instead = Book { $desk }
+see-that-booking = View booking
+move = Change booking
 move-here = Move here
-moving-banner = You are moving { $desk }, { $date }, { $time }. Your old place stays yours until you have the new one.
-moving-banner-of-guest = You are moving somebody's booking: { $desk }, { $date }, { $time }. They keep the old place until they have the new one.
-moving-leave = Keep it as it is
+moving-banner = You're changing your booking: { $desk }, { $date }, { $time }. You keep it until the change is confirmed.
+moving-banner-of-guest = You're changing a member's booking: { $desk }, { $date }, { $time }. They keep it until the change is confirmed.
+moving-leave = Keep current booking
 cancel = Cancel
 undo = Undo
 booking-title = Desk { $desk }
-all-bookings = All my bookings
-done-here = Welcome, you have checked in.
+all-bookings = View my bookings
+done-here = Welcome! You're checked in.
 done-here-of-guest = Checked in.
-done-booked = It is yours.
-done-booked-of-guest = Booked.
-done-moved = Moved.
-done-cancelled = Cancelled. You have given the desk back.
-done-cancelled-of-guest = The booking is cancelled.
-done-back = Yours again.
-done-back-of-guest = Booked again.
-done-waited = It took a moment: a server had failed, and another took over. Your request counted exactly once.
+done-booked = Booking confirmed
+done-booked-of-guest = Member's booking confirmed
+done-moved = Booking changed
+done-cancelled = Booking cancelled
+done-cancelled-of-guest = Member's booking cancelled
+done-back = Booking restored
+done-back-of-guest = Member's booking restored
+done-waited = Sorry for the wait.
 status-active = Booked
 status-now = Now
 status-past = Past
@@ -225,84 +225,84 @@ show-active = Upcoming
 show-past = Past
 show-cancelled = Cancelled
 show-all = All
-none-upcoming = You have no desk booked.
-none-there = Nothing here.
+none-upcoming = You have no upcoming bookings.
+none-there = Nothing to show.
 
-## Waiting for a desk
-waitlist = Waiting list
-waitlist-empty = You are not waiting for a desk. If one is taken, you can join its waiting list.
-wait-title = Wait for a desk
-wait-why = First come, first served: the moment one becomes free, it goes to the first in the list.
-wait-which = Which desk would do
+## Waitlist
+waitlist = Waitlist
+waitlist-empty = You're not on any waitlist. If a desk is booked, you can join its waitlist.
+wait-title = Join waitlist
+wait-why = First come, first served: when a desk becomes available, it goes to the first person on the waitlist.
+wait-which = Desk preference
 wait-desk = Desk { $desk }
-wait-any = Any in { $place }
-wait-how = When it becomes free
-wait-book = book it for me at once
-wait-hold = hold it for me for 15 minutes; I confirm
-wait-will-book = then booked at once
-wait-will-hold = then held for 15 minutes
-wait-join = Join the waiting list
+wait-any = Any desk in { $place }
+wait-how = When a desk becomes available
+wait-book = Book it automatically
+wait-hold = Hold it for 15 minutes so I can confirm
+wait-will-book = will be booked automatically
+wait-will-hold = will be held for 15 minutes
+wait-join = Join waitlist
 wait-place = { $count ->
-    [1] You are next
-   *[other] Place { $count } in the list
+    [1] You're next
+   *[other] Number { $count } on the waitlist
 }
 wait-held = { $desk } is held for you until { $time }
 wait-held-of-guest = { $desk } is held until { $time }
 wait-confirm = Confirm
-wait-give-back = Give it back
-wait-leave = Stop waiting
-done-joined = You are on the list.
-done-left = You are no longer waiting.
-show-waiting = Waiting list
+wait-give-back = Decline
+wait-leave = Leave waitlist
+done-joined = You're on the waitlist.
+done-left = You've left the waitlist.
+show-waiting = Waitlist
 
-## Several desks at once
-together = Several desks
-together-seats = Seats
-together-near = Free desks near each other
+## Group bookings
+together = Group booking
+together-seats = Desks
+together-near = Available desks near each other
 together-none = { $count ->
-    [one] No desk is free then.
-   *[other] There are no { $count } free desks in one hall then. Try another time, or fewer seats.
+    [one] No desks are available at this time.
+   *[other] No hall has { $count } desks available at this time. Try another time or fewer desks.
 }
-together-take = Take these
-together-pick = Or pick them yourself
-together-who = Who sits where?
-together-who-why = Give the e-mail of the account of each person. Leave the field at your own desk empty. All are booked, or none.
-together-email = E-mail of the person at { $desk }
-together-self = you
-together-instead = Desk instead of { $desk }
+together-take = Select
+together-pick = Or choose desks yourself
+together-who = Assign desks
+together-who-why = Enter each person's account email, and leave your own desk blank. If any desk can't be booked, none will be.
+together-email = Email of the person at { $desk }
+together-self = You
+together-instead = Replace desk { $desk }
 together-book = { $count ->
-    [one] Book one desk
+    [one] Book 1 desk
    *[other] Book { $count } desks
 }
-conflict-of-another = This person has another booking then, or a limit that is used up.
-group = Desks booked together
+conflict-of-another = This person has another booking at this time or has reached a booking limit.
+group = Group booking
 group-size = { $count ->
-    [one] One desk
-   *[other] { $count } desks, booked together
+    [one] 1 desk
+   *[other] { $count } desks booked together
 }
 group-cancel = { $count ->
-    [one] Cancel the booking
-   *[other] Cancel all { $count } desks
+    [one] Cancel booking
+   *[other] Cancel all { $count } bookings
 }
-seat-own = your seat
-seat-others = somebody else
-done-group-booked = Done, your desks are booked.
-done-group-cancelled = Cancelled. You have given the desks back.
+seat-own = your desk
+seat-others = another member
+done-group-booked = Group booking confirmed
+done-group-cancelled = Group booking cancelled
 
-## One desk again and again
-series = Series
-series-title = Book regularly
-series-first = Beginning on { $date }.
-series-every = How often
-series-every-week = Every week on these days
-series-every-fortnight = Every second week on these days
-series-every-day = Every day that the space is open
-series-weekdays = Days
-series-until = Until (day)
-series-until-hint = At most { $max } times, all or none.
-series-book = Book all of them
-series-without = Book the other dates
-series-free-then = free then: { $desks }
+## Recurring bookings
+series = Recurring booking
+series-title = Repeat booking
+series-first = Starts on { $date }.
+series-every = Repeat
+series-every-week = Every week
+series-every-fortnight = Every 2 weeks
+series-every-day = Every day the space is open
+series-weekdays = Repeat on
+series-until = End date
+series-until-hint = Up to { $max } dates. If any date can't be booked, none will be.
+series-book = Book all dates
+series-without = Book remaining dates
+series-free-then = available instead: { $desks }
 series-weekly = { $count ->
     [1] Every week on { $days }, until { $until }
    *[other] Every { $count } weeks on { $days }, until { $until }
@@ -316,102 +316,102 @@ series-daily-on = { $count ->
    *[other] Every { $count } days, on { $days }, until { $until }
 }
 series-more = { $count ->
-    [one] and one more of this series
-   *[other] and { $count } more of this series
+    [one] 1 more in this series
+   *[other] { $count } more in this series
 }
 series-cancel = { $count ->
-    [one] Cancel the upcoming booking
+    [one] Cancel upcoming booking
    *[other] Cancel all { $count } upcoming bookings
 }
-series-cancel-from = Cancel this and all later ones
-done-series-booked = All of them are yours.
-done-series-cancelled = Cancelled. You have given the desk back for those times.
+series-cancel-from = Cancel this and following bookings
+done-series-booked = Bookings confirmed
+done-series-cancelled = Bookings cancelled
 
 ## Accounts
 sign-in = Sign in
 sign-out = Sign out
-register = Create an account
-no-account = No account yet?
+register = Create account
+no-account = Don't have an account?
 have-account = Already have an account?
-email = E-mail
+email = Email
 password = Password
 code = Code
-code-hint = Six digits of your authenticator app, or one of your recovery codes.
-password-once-more = Once more, please: no page holds your password.
-invite = Invitation
-invite-have = I have an invitation
-password-forgotten = Forgotten your password?
-password-forgotten-why = If there is an account with this address, we will e-mail you a link to set a new password.
-letter-send = Send the link
-letter-again = Ask for a new link
-letters = E-mails
+code-hint = Enter the 6-digit code from your authenticator app, or a recovery code.
+password-once-more = For security, please enter your password again.
+invite = Invitation code
+invite-have = I have an invitation code
+password-forgotten = Forgot your password?
+password-forgotten-why = If an account exists for this address, we'll email you a link to reset your password.
+letter-send = Send reset link
+letter-again = Request a new link
+letters = Emails
 letters-done = Done
-password-reset-sent = If there is an account with this address, an e-mail is on its way. Its link works for an hour.
-password-reset-done = Your new password is set, and all your sessions are closed. Sign in with it.
-email-verify = Verify my e-mail
-email-verify-ask = Send a verification e-mail
-email-verification-sent = An e-mail is on its way. Its link works for a day.
-email-verification-done = Your e-mail is verified.
+password-reset-sent = If an account exists for this address, we've sent you a reset link. It expires in 1 hour.
+password-reset-done = Your password has been reset and you've been signed out everywhere. Sign in with your new password.
+email-verify = Verify email
+email-verify-ask = Send verification email
+email-verification-sent = We've sent you a verification link. It expires in 24 hours.
+email-verification-done = Your email is verified.
 name = Name
-name-hint = What others may see; you can leave it empty.
-password-hint = At least { $min } characters. A few unrelated words make a good one.
-profile-you = You
+name-hint = Optional. Other people may see this name.
+password-hint = At least { $min } characters. A few unrelated words make a strong password.
+profile-you = Personal details
 password-current = Current password
 password-new = New password
-password-change = Change the password
+password-change = Change password
 profile-done-name = Saved.
-profile-done-calendar = The address of your calendar no longer works.
-profile-done-password = Your password is changed. All your other sessions are closed.
+profile-done-calendar = Your calendar link has been disabled.
+profile-done-password = Password changed. You've been signed out of all other sessions.
 sessions = Sessions
 session-this = This browser
-session-other = Another browser or program
-session-since = since { $at }
+session-other = Other session
+session-since = signed in { $at }
 sign-out-everywhere = Sign out everywhere
 calendar = Calendar
-calendar-why = Your bookings in the calendar of your phone or computer: make an address, and subscribe to it there.
-calendar-open = Make an address
-calendar-close = Turn the address off
-calendar-address = The address of your calendar
-calendar-secret = Keep it to yourself: whoever has it sees your bookings. It is shown this once; a new one makes it worthless.
-security = Second factor and tokens
-factor = Second factor
-factor-why = When you sign in, you also type a code that an app on your phone shows. With only your password nobody gets in.
-factor-set-up = Set it up
-factor-anew = Make another key
-factor-secret = Scan this with your authenticator app, or type the key into it. Then type the code that it shows.
-factor-qr = QR code with the key
+calendar-why = See your bookings in your calendar app: create a link, then subscribe to it in the app.
+calendar-open = Create calendar link
+calendar-close = Disable link
+calendar-address = Your calendar link
+calendar-secret = Keep this link private: anyone who has it can see your bookings. It won't be shown again, and creating a new link disables this one.
+security = Two-factor authentication and API tokens
+factor = Two-factor authentication
+factor-why = Sign in with a code from an app on your phone as well as your password, so your password alone can't unlock your account.
+factor-set-up = Set up
+factor-anew = Restart setup
+factor-secret = Scan this QR code with your authenticator app, or enter the setup code below in the app. Then enter the 6-digit code it shows.
+factor-qr = QR code for your authenticator app
 factor-open-app = Or open the app on this device
-factor-confirm = Turn it on
+factor-confirm = Turn on
 factor-on = { $count ->
-    [one] It is on. One code to recover with is left.
-   *[other] It is on. { $count } codes to recover with are left.
+    [one] Turned on. You have 1 recovery code left.
+   *[other] Turned on. You have { $count } recovery codes left.
 }
-factor-on-now = The second factor is on.
-factor-recovery = Keep these codes in a safe place. Each is good once, if you lose the phone. They are shown this once.
-factor-remove = Turn it off
-tokens = Tokens for programs
-tokens-why = A program can act for you with a token: without your password, and within bounds that you set.
-token-name = What is it for?
-token-scopes = It may
-scope-read = Read what you can read
-scope-book = Book, move and cancel
-token-make = Make a token
-token-new = The new token
-token-once = Copy it now: it is shown this once.
-token-until = until { $date }
+factor-on-now = Two-factor authentication is on.
+factor-recovery = Save these recovery codes somewhere safe; they won't be shown again. If you lose your phone, you can use each one once to sign in.
+factor-remove = Turn off
+tokens = API tokens
+tokens-why = A token lets an app act on your behalf without your password, with only the permissions you choose.
+token-name = Token name
+token-scopes = Permissions
+scope-read = View everything you can view
+scope-book = Create, change and cancel bookings
+token-make = Create token
+token-new = Your new token
+token-once = Copy this token now; it won't be shown again.
+token-until = expires { $date }
 token-revoke = Revoke
-notices = E-mails to you
-notices-about = Write to me about
+notices = Notifications
+notices-about = Email me when
 notices-usual = Default
-topic-booked = A desk was booked
-topic-changed = A booking was moved
-topic-cancelled = A booking was cancelled
-topic-no-show = A desk was released: nobody checked in
-topic-promoted = A desk from the waiting list
-topic-held = A desk is held
-topic-hold-expired = A hold has expired
+topic-booked = A booking is confirmed
+topic-changed = A booking is changed
+topic-cancelled = A booking is cancelled
+topic-no-show = A desk is released after a missed check-in
+topic-promoted = A desk is booked from the waitlist
+topic-held = A waitlist desk is on hold
+topic-hold-expired = A hold expires
 topic-reminder = A booking starts soon
-topic-wait-ended = Waiting ended without a desk
+topic-wait-ended = A waitlist request ends without a desk
 notices-remind = Remind me before a booking starts
 notices-remind-never = Never
 notices-remind-minutes = { $count ->
@@ -423,240 +423,240 @@ notices-remind-hours = { $count ->
    *[other] { $count } hours before
 }
 my-data = Your data
-export = Download all of it
-erase = Erase my account
-erase-why = Your name, e-mail, password and sessions go, and your upcoming bookings are cancelled. Past bookings stay, without a name. This cannot be undone.
-erase-sure = Yes, erase it for good
+export = Export my data
+erase = Delete account
+erase-why = Your name, email, password and sessions will be deleted, and your upcoming bookings cancelled. Past bookings are kept without your name. This can't be undone.
+erase-sure = Yes, permanently delete my account
 
 ## Offline
-offline-title = No network
-offline-why = This device is offline, or the server cannot be reached. As soon as there is an answer, this page goes on by itself.
+offline-title = No connection
+offline-why = You're offline or the server can't be reached. This page will reload automatically when the connection is back.
 
 ## What is wrong with a field
-field-empty = Please fill this in.
-field-too-long = That is too long.
-field-too-short = That is too short.
-field-malformed = That does not look right.
-field-email-malformed = That does not look like an e-mail address.
-field-missing-field = This is needed.
-field-out-of-range = That is out of range.
+field-empty = Please fill in this field.
+field-too-long = This is too long.
+field-too-short = This is too short.
+field-malformed = Enter a valid value.
+field-email-malformed = Enter a valid email address.
+field-missing-field = This field is required.
+field-out-of-range = This value is out of range.
 
 ## What went wrong
 outcome-not-applied = Nothing was changed.
-outcome-unknown = It is not known whether it took effect. Trying again is safe: it counts once.
-request-id = For support:
-problem-malformed-json = That could not be read
-problem-malformed-json-why = What was sent is not in the right form.
-problem-malformed-toml = That could not be read
-problem-malformed-toml-why = What was sent is not in the right form.
-problem-invalid-query = That could not be read
-problem-invalid-query-why = Something in the address is not right.
-problem-invalid-header = That could not be read
-problem-invalid-header-why = Something in the request is not right.
-problem-invalid-cursor = That page is gone
-problem-invalid-cursor-why = The list has to be opened from its beginning.
-problem-bad-request = That could not be read
-problem-bad-request-why = What was sent is not in the right form.
-problem-invalid-fields = Something is not filled in right
-problem-invalid-fields-why = Please look at the fields again.
+outcome-unknown = We couldn't confirm whether your request went through. It's safe to try again: it won't be processed twice.
+request-id = Support reference:
+problem-malformed-json = Invalid request
+problem-malformed-json-why = The request is not in the expected format.
+problem-malformed-toml = Invalid request
+problem-malformed-toml-why = The request is not in the expected format.
+problem-invalid-query = Invalid link
+problem-invalid-query-why = Part of the URL is not valid.
+problem-invalid-header = Invalid request
+problem-invalid-header-why = Part of the request is not valid.
+problem-invalid-cursor = This page is no longer available
+problem-invalid-cursor-why = Go back to the first page of the list.
+problem-bad-request = Invalid request
+problem-bad-request-why = The request is not in the expected format.
+problem-invalid-fields = Please check your details
+problem-invalid-fields-why = Some fields are missing or invalid.
 problem-unauthenticated = Please sign in
-problem-unauthenticated-why = This page is for those who are signed in.
+problem-unauthenticated-why = You need to sign in to view this page.
 problem-token-expired = Please sign in again
-problem-token-expired-why = Your session is over.
-problem-bad-credentials = That did not work
-problem-bad-credentials-why = The e-mail or the password is wrong.
+problem-token-expired-why = Your session has expired.
+problem-bad-credentials = Sign-in failed
+problem-bad-credentials-why = Incorrect email or password.
 problem-second-factor-required = Enter your sign-in code
-problem-second-factor-required-why = Type the code that your authenticator app shows, or one of your recovery codes.
-problem-code-rejected = That code did not work
-problem-code-rejected-why = It is wrong, or was used before; each code is good once. Wait for the next one.
-problem-insufficient-scope = This is not allowed
-problem-insufficient-scope-why = The token is not good for this.
-problem-sign-in-too-old = Sign in again first
-problem-sign-in-too-old-why = For your safety, sign out, sign in again, and then repeat this.
-problem-email-unverified = Your e-mail is not verified
-problem-email-unverified-why = Ask for a verification e-mail in your profile, then open the link in it.
-problem-invitation-needed = An invitation is needed
-problem-invitation-needed-why = You can register here only if you were invited.
-problem-email-domain-refused = Not with this address
-problem-email-domain-refused-why = You can register here only with an address of certain organisations.
-problem-invite-invalid = That invitation does not work
-problem-invite-invalid-why = It was used, has expired, or is for another address.
-problem-second-factor-on = There is a second factor already
+problem-second-factor-required-why = Enter the code from your authenticator app, or a recovery code.
+problem-code-rejected = Invalid code
+problem-code-rejected-why = This code is incorrect or has already been used. Wait for the next code and try again.
+problem-insufficient-scope = Access denied
+problem-insufficient-scope-why = This token doesn't have permission to do this.
+problem-sign-in-too-old = Sign in again to continue
+problem-sign-in-too-old-why = For security, sign out and sign back in, then try again.
+problem-email-unverified = Your email is not verified
+problem-email-unverified-why = Request a verification email from your profile, then open the link in it.
+problem-invitation-needed = Invitation required
+problem-invitation-needed-why = You need an invitation to create an account.
+problem-email-domain-refused = Email domain not allowed
+problem-email-domain-refused-why = Use an email address from an approved organisation.
+problem-invite-invalid = Invalid invitation
+problem-invite-invalid-why = This invitation has been used, has expired or is for a different email address.
+problem-second-factor-on = Two-factor authentication is already on
 problem-second-factor-on-why = Turn it off first.
-problem-token-invalid = That link does not work
-problem-token-invalid-why = It was used, has expired, or a newer e-mail has taken its place.
-problem-email-already-verified = Your e-mail is verified already
-problem-email-already-verified-why = There is nothing to do.
+problem-token-invalid = This link is no longer valid
+problem-token-invalid-why = It has been used, has expired or was replaced by a newer link.
+problem-email-already-verified = Your email is already verified
+problem-email-already-verified-why = You don't need to do anything else.
 problem-session-unknown = Please sign in again
-problem-session-unknown-why = Your session is over.
+problem-session-unknown-why = Your session has ended.
 problem-refresh-token-reused = Please sign in again
-problem-refresh-token-reused-why = Your session was closed for safety.
-problem-form-refused = This form is no longer good
-problem-form-refused-why = You signed in or out meanwhile, or it was not sent from one of our pages. Go back, load the page anew, and send it again.
-problem-forbidden = This is not allowed
-problem-forbidden-why = Your account may not do this.
-problem-not-found = There is nothing here
-problem-not-found-why = The page does not exist, or it is not yours to see.
-problem-method-not-allowed = There is nothing here
-problem-method-not-allowed-why = This address is not for that.
-problem-request-timeout = That took too long
-problem-request-timeout-why = Your request did not arrive in time.
-problem-payload-too-large = That is too much at once
-problem-payload-too-large-why = What was sent is longer than it may be.
-problem-uri-too-long = That address is too long
-problem-uri-too-long-why = There is no page at an address like that.
-problem-unsupported-media-type = That could not be read
-problem-unsupported-media-type-why = What was sent is not a form.
-problem-header-too-large = That is too much at once
-problem-header-too-large-why = The request's header is too long. Clearing this site's cookies may help.
-problem-space-closed = No bookings at present
-problem-space-closed-why = The space does not take bookings just now.
+problem-refresh-token-reused-why = You were signed out for security reasons.
+problem-form-refused = This form has expired
+problem-form-refused-why = You signed in or out after opening it, or it was sent from another site. Go back, reload the page and try again.
+problem-forbidden = Access denied
+problem-forbidden-why = You don't have permission to do this.
+problem-not-found = Page not found
+problem-not-found-why = This page doesn't exist, or you don't have access to it.
+problem-method-not-allowed = Page not available
+problem-method-not-allowed-why = This page doesn't support that kind of request.
+problem-request-timeout = Request timed out
+problem-request-timeout-why = Your request took too long to reach us.
+problem-payload-too-large = Request too large
+problem-payload-too-large-why = The data you sent exceeds the size limit.
+problem-uri-too-long = URL too long
+problem-uri-too-long-why = Check the link and try again.
+problem-unsupported-media-type = Invalid request
+problem-unsupported-media-type-why = This page only accepts form submissions.
+problem-header-too-large = Request too large
+problem-header-too-large-why = The request headers are too long. Try clearing this site's cookies.
+problem-space-closed = Closed for bookings
+problem-space-closed-why = This space isn't accepting bookings right now.
 problem-desk-inactive = Out of service
-problem-desk-inactive-why = This desk cannot be used at present.
-problem-stale-schedule = The timetable has just changed
-problem-stale-schedule-why = The space's hours or rules changed while you were booking. Please look again.
-problem-off-grid = Not on the grid
-problem-off-grid-why = Those times do not match the slots of this space.
-problem-outside-opening-hours = Not open then
-problem-outside-opening-hours-why = The space is not open for all of that time.
-problem-closed = Closed on that day
-problem-closed-why = The space does not open on that date.
-problem-in-the-past = That time has passed
-problem-in-the-past-why = It has started already. Please choose a later one.
-problem-too-short-notice = Too soon
-problem-too-short-notice-why = This space wants to know of a booking earlier.
-problem-too-far-ahead = Too far ahead
-problem-too-far-ahead-why = This space does not take bookings for that day yet.
-problem-too-long = Too long
-problem-too-long-why = A booking may not be that long here.
-problem-too-short = Too short
+problem-desk-inactive-why = This desk can't be booked right now.
+problem-stale-schedule = The schedule has changed
+problem-stale-schedule-why = The opening hours or booking rules changed while you were booking. Check the times and try again.
+problem-off-grid = Invalid start or end time
+problem-off-grid-why = Choose times that match this space's time slots.
+problem-outside-opening-hours = Outside opening hours
+problem-outside-opening-hours-why = The space is closed for some or all of this time.
+problem-closed = Closed on this date
+problem-closed-why = Please choose another date.
+problem-in-the-past = This time has passed
+problem-in-the-past-why = Please choose a later start time.
+problem-too-short-notice = Not enough notice
+problem-too-short-notice-why = This space requires you to book further in advance.
+problem-too-far-ahead = Too far in advance
+problem-too-far-ahead-why = Booking for this date hasn't opened yet.
+problem-too-long = Booking too long
+problem-too-long-why = This exceeds the maximum duration for this space.
+problem-too-short = Booking too short
 problem-too-short-why = { $slots ->
-    [one] A booking has at least one slot here.
-   *[other] A booking has at least { $slots } slots here.
+    [one] The minimum duration is 1 slot.
+   *[other] The minimum duration is { $slots } slots.
 }
-problem-quota-exceeded = Your limit is used up
+problem-quota-exceeded = Booking limit reached
 problem-quota-exceeded-why = { $kind ->
     [hours_per_week] { $max ->
-        [one] You may book one hour a week here.
-       *[other] You may book { $max } hours a week here.
+        [one] You can book up to 1 hour a week in this space.
+       *[other] You can book up to { $max } hours a week in this space.
     }
    *[other] { $max ->
-        [one] You may have one open booking here. Cancel it, or wait until it is over.
-       *[other] You may have { $max } open bookings here. Cancel one, or wait until one is over.
+        [one] You can have 1 upcoming booking in this space. Cancel it or wait until it ends.
+       *[other] You can have up to { $max } upcoming bookings in this space. Cancel one or wait until one ends.
     }
 }
-problem-quota-exceeded-of-guest = This person's limit is used up
+problem-quota-exceeded-of-guest = This member has reached their booking limit
 problem-quota-exceeded-of-guest-why = { $kind ->
     [hours_per_week] { $max ->
-        [one] Everybody may book one hour a week here.
-       *[other] Everybody may book { $max } hours a week here.
+        [one] Each member can book up to 1 hour a week in this space.
+       *[other] Each member can book up to { $max } hours a week in this space.
     }
    *[other] { $max ->
-        [one] Everybody may have one open booking here.
-       *[other] Everybody may have { $max } open bookings here.
+        [one] Each member can have 1 upcoming booking in this space.
+       *[other] Each member can have up to { $max } upcoming bookings in this space.
     }
 }
-problem-desk-blocked = This desk is blocked then
+problem-desk-blocked = This desk is blocked
 problem-desk-blocked-why = { $reasons ->
-    [0] It cannot be booked at that time.
-   *[other] It cannot be booked at that time: { $reason }.
+    [0] It can't be booked at this time.
+   *[other] It can't be booked at this time: { $reason }.
 }
-problem-slot-taken = Someone was quicker
+problem-slot-taken = This desk is no longer available
 problem-slot-taken-why = { $others ->
-    [0] This desk has just been taken for that time.
-   *[other] This desk has just been taken for that time. Nothing is lost: others are free.
+    [0] Someone else has booked it for this time.
+   *[other] Someone else has booked it for this time. Other desks are available.
 }
-problem-slot-taken-own = You have this desk already
-problem-slot-taken-own-why = It is booked for you at that time, so there is nothing more to do.
-problem-slot-taken-own-of-guest = This person has this desk already
-problem-slot-taken-own-of-guest-why = It is booked for them at that time, so there is nothing more to do.
+problem-slot-taken-own = You've already booked this desk
+problem-slot-taken-own-why = Your booking for this time is confirmed. You don't need to do anything else.
+problem-slot-taken-own-of-guest = This member has already booked this desk
+problem-slot-taken-own-of-guest-why = Their booking for this time is confirmed. You don't need to do anything else.
 problem-buffer-required = Too close to another booking
-problem-buffer-required-why = Between two people this desk stays empty for { $time }.
-problem-user-already-booked = You already have a desk then
-problem-user-already-booked-why = You can be at one desk at a time. Move that booking, or cancel it first.
-problem-user-already-booked-of-guest = This person already has a desk then
-problem-user-already-booked-of-guest-why = Nobody can be at two desks at a time. Move that booking, or cancel it first.
-problem-already-started = It has already started
-problem-already-started-why = A booking that has started cannot be changed any more.
-problem-too-late-to-cancel = Too late to give it up
-problem-too-late-to-cancel-why = Here bookings can be cancelled or moved until { $time } before they start. Ask the front desk.
-problem-booking-cancelled = That booking was cancelled
-problem-booking-cancelled-why = It cannot be changed any more; book anew.
-problem-version-mismatch = It has changed meanwhile
-problem-version-mismatch-why = Somebody, perhaps you in another window, changed it since this page was opened. Please look again.
-problem-email-taken = That e-mail has an account
-problem-email-taken-why = Sign in with it, or use another address.
-problem-slug-taken = That short name is taken
-problem-slug-taken-why = Another space has it.
-problem-name-taken = That name is taken
-problem-name-taken-why = Another hall of the space has it.
-problem-label-taken = That label is taken
-problem-label-taken-why = Another desk of the hall has it.
-problem-zone-in-use = The zone still has desks
+problem-buffer-required-why = This desk needs a buffer of { $time } between different people's bookings.
+problem-user-already-booked = You already have a booking at this time
+problem-user-already-booked-why = You can only book one desk at a time. Change or cancel your other booking first.
+problem-user-already-booked-of-guest = This member already has a booking at this time
+problem-user-already-booked-of-guest-why = Members can only book one desk at a time. Change or cancel their other booking first.
+problem-already-started = This booking has already started
+problem-already-started-why = Bookings can't be changed after they start.
+problem-too-late-to-cancel = Too late to cancel or change
+problem-too-late-to-cancel-why = Bookings can be cancelled or changed up to { $time } before they start. Contact the front desk for help.
+problem-booking-cancelled = This booking was cancelled
+problem-booking-cancelled-why = It can no longer be changed. Please make a new booking.
+problem-version-mismatch = This page is out of date
+problem-version-mismatch-why = Someone made changes after you opened it, possibly you in another tab. Review them and try again.
+problem-email-taken = This email is already registered
+problem-email-taken-why = Sign in, or use a different email address.
+problem-slug-taken = This URL slug is already in use
+problem-slug-taken-why = Another space uses it. Choose a different one.
+problem-name-taken = This name is already in use
+problem-name-taken-why = Another hall in this space uses it. Choose a different one.
+problem-label-taken = This desk label is already in use
+problem-label-taken-why = Another desk in this hall uses it. Choose a different one.
+problem-zone-in-use = This zone still has desks
 problem-zone-in-use-why = Move its desks to another zone first.
-problem-bookings-in-the-way = Bookings stand in the way
-problem-bookings-in-the-way-why = Someone has booked there already.
-problem-full = No more of these
+problem-bookings-in-the-way = Conflicting bookings
+problem-bookings-in-the-way-why = This change conflicts with existing bookings.
+problem-full = Limit reached
 problem-full-why = { $max ->
-    [one] There can be only one.
-   *[other] There can be { $max } at the most.
+    [one] The maximum is 1.
+   *[other] The maximum is { $max }.
 }
-problem-idempotency-key-reused = This form was used before
-problem-idempotency-key-reused-why = Load the page anew, and send it again.
-problem-bad-command = That does not fit together
-problem-bad-command-why = The request contradicts itself.
-problem-already-initialized = The cluster exists already
-problem-already-initialized-why = It is set up only once.
+problem-idempotency-key-reused = This form was already submitted
+problem-idempotency-key-reused-why = Reload the page and try again.
+problem-bad-command = Invalid request
+problem-bad-command-why = The request contains conflicting details.
+problem-already-initialized = Already set up
+problem-already-initialized-why = The cluster can only be set up once.
 problem-not-initialized = Not set up yet
-problem-not-initialized-why = This node belongs to no cluster yet. An operator sets it up.
+problem-not-initialized-why = An operator needs to finish setting up this server.
 problem-upgrade-pending = Not available yet
-problem-upgrade-pending-why = This needs a system upgrade that is still in progress. Use a shorter text, or try again later.
-problem-cluster-refused = The cluster does not do this now
-problem-cluster-refused-why = An operator can see why.
-problem-too-many-attempts = Too many tries
-problem-too-many-attempts-why = For safety, please wait { $wait } before the next one.
-problem-overloaded = A lot is going on
-problem-overloaded-why = This server has more to do than it can. Please try again in a moment.
-problem-no-leader = Switching to another server
-problem-no-leader-why = One server has failed, and another is taking over. That takes a second or so; this page tries again by itself.
-problem-outcome-unknown = The answer was lost
-problem-outcome-unknown-why = The server that was working on it failed before it could answer.
-problem-too-stale = Not fresh enough
-problem-too-stale-why = This server cannot say how fresh its data is. Please try again.
-problem-index-not-reached = Not there yet
-problem-index-not-reached-why = This server is a little behind. Please try again.
-problem-unavailable = This server cannot serve
-problem-unavailable-why = It is stopping, or its disk has failed. The others go on.
-problem-timed-out = That took too long
-problem-timed-out-why = The answer was not ready in time.
-problem-internal = Something broke on our side
-problem-internal-why = It has been noted. Please try again; if it stays, tell the front desk the number below.
-problem-check-in-off = Nothing to check in to
-problem-check-in-off-why = This space does not ask anybody to check in.
-problem-check-in-too-early = Too early
-problem-check-in-too-early-why = Checking in opens shortly before the booking starts.
-problem-check-in-too-late = Too late
-problem-check-in-too-late-why = The time to check in is over, and the desk has been given back.
-problem-wrong-desk-code = That is not the code of this desk
-problem-wrong-desk-code-why = Scan the code that stands on the desk once more.
-problem-no-booking-here = You have no booking here today
-problem-no-booking-here-why = Look under My bookings to see which desk is yours.
+problem-upgrade-pending-why = This will be available once a system upgrade finishes. Use shorter text or try again later.
+problem-cluster-refused = This action isn't possible right now
+problem-cluster-refused-why = Ask your operator for details.
+problem-too-many-attempts = Too many attempts
+problem-too-many-attempts-why = For security, please wait { $wait } before trying again.
+problem-overloaded = The server is busy
+problem-overloaded-why = Please try again in a moment.
+problem-no-leader = Reconnecting…
+problem-no-leader-why = The service is briefly unavailable. This usually takes about a second, and this page will retry automatically.
+problem-outcome-unknown = No response from the server
+problem-outcome-unknown-why = The server stopped responding while processing your request.
+problem-too-stale = Couldn't load the latest data
+problem-too-stale-why = This server may be out of date. Please try again.
+problem-index-not-reached = Still updating
+problem-index-not-reached-why = The latest changes haven't reached this server yet. Please try again.
+problem-unavailable = Server unavailable
+problem-unavailable-why = This server is shutting down or has a storage problem. Other servers aren't affected.
+problem-timed-out = Request timed out
+problem-timed-out-why = The server took too long to respond.
+problem-internal = Something went wrong
+problem-internal-why = We've recorded the error. Please try again. If it keeps happening, give the front desk the reference below.
+problem-check-in-off = No check-in needed
+problem-check-in-off-why = This space doesn't use check-in.
+problem-check-in-too-early = Too early to check in
+problem-check-in-too-early-why = Check-in opens shortly before the booking starts.
+problem-check-in-too-late = Too late to check in
+problem-check-in-too-late-why = Check-in has closed and the desk has been released.
+problem-wrong-desk-code = This code doesn't match the desk
+problem-wrong-desk-code-why = Scan the QR code on the desk again.
+problem-no-booking-here = You have no booking at this desk today
+problem-no-booking-here-why = Check My bookings to find your desk.
 problem-catching-up = One moment
-problem-catching-up-why = The cluster is catching up with what is due. Please try again.
-problem-slot-free = A desk is free
-problem-slot-free-why = There is nothing to wait for: book it.
-problem-already-waiting = You are already waiting for that
-problem-already-waiting-why = There is an entry for the same at that time. My bookings → Waiting list shows it; leave it first if you want another.
-problem-nothing-held = Nothing is held for you
-problem-nothing-held-why = The time to confirm it is over, or it was confirmed before.
-problem-conflicts = Nothing was booked yet
-problem-conflicts-why = At least one of these bookings is not possible, so none was made.
-problem-already-in-request = Twice in one request
-problem-already-in-request-why = The same desk, or the same person, is named twice for one time.
-problem-other-space = Desks of different spaces
-problem-other-space-why = What is booked together must be in one space.
-problem-webhook-off = The webhook is switched off
-problem-webhook-off-why = Switch it on first.
+problem-catching-up-why = We're updating bookings. Please try again.
+problem-slot-free = A desk is available
+problem-slot-free-why = You can book it now without joining the waitlist.
+problem-already-waiting = You're already on this waitlist
+problem-already-waiting-why = You have the same request for this time under My bookings → Waitlist. To change it, leave the waitlist first.
+problem-nothing-held = No desk is on hold for you
+problem-nothing-held-why = The hold has expired or was already confirmed.
+problem-conflicts = Nothing has been booked yet
+problem-conflicts-why = At least one of these bookings has a conflict, so none were made.
+problem-already-in-request = Each desk needs a different person
+problem-already-in-request-why = The same desk or person is listed twice for the same time.
+problem-other-space = These desks are in different spaces
+problem-other-space-why = Desks booked together must be in the same space.
+problem-webhook-off = This webhook is disabled
+problem-webhook-off-why = Enable it first.
 
 # Cities that time zones are named after. One that is not here has its name from the zone.
 city-amsterdam = Amsterdam

@@ -1,7 +1,7 @@
 # Что страницы говорят по-русски. В words/en.ftl те же сообщения; тесты их сравнивают.
 
 ## Вокруг каждой страницы
-about = Забронируйте стол в коворкинге: живой план зала, два нажатия, и стол не достанется двоим.
+about = Бронирование столов в коворкинге: актуальный план зала, два нажатия, без двойных броней.
 brand-label = Mesto, на главную
 nav-label = Разделы
 nav-find = Найти стол
@@ -15,8 +15,8 @@ theme = Тема
 theme-auto = Как в системе
 theme-light = Светлая
 theme-dark = Тёмная
-foot = один стол не достанется двоим
-stale = Переключаемся на другой сервер. Данные на странице могли немного устареть, и бронировать пока нельзя. Страница обновится сама.
+foot = без двойных броней
+stale = Восстанавливаем соединение… Данные могли немного устареть, бронирование ненадолго приостановлено. Страница обновится автоматически.
 again = Попробовать ещё раз
 back = Назад
 to-start = На главную
@@ -25,15 +25,15 @@ save = Сохранить
 
 ## Что говорят скрипты
 js-sending = Секунду…
-js-no-answer = Ответа пока нет. Запрос сохранён, отправляем его снова: выполнится он один раз.
-js-no-leader = Переключаемся на другой сервер. Запрос сохранён и отправится сам.
-js-waited = Пришлось немного подождать: один сервер отказал, его заменил другой. Запрос выполнен ровно один раз.
-js-gave-up = Ответа всё ещё нет. Попробуйте ещё раз: запрос выполнится только один раз.
-js-offline = Нет сети. Когда связь вернётся, всё продолжится само.
-js-online = Связь вернулась.
+js-no-answer = Повторяем запрос. Двойной брони не будет.
+js-no-leader = Восстанавливаем соединение… Запрос повторится автоматически.
+js-waited = Извините за ожидание.
+js-gave-up = Сервер не отвечает. Попробуйте ещё раз: дважды запрос не выполнится.
+js-offline = Нет сети. Продолжим, когда связь восстановится.
+js-online = Связь восстановлена.
 js-changed = { "{" }desk{ "}" }: { "{" }state{ "}" }
 js-live = Обновляется
-js-not-live = Сейчас не обновляется; пробуем снова
+js-not-live = Восстанавливаем соединение…
 
 ## Даты
 date-long = { $weekday }, { $day } { $month }
@@ -85,8 +85,8 @@ month-12-short = дек
 ## Главная
 start-title = Главная
 hero = Стол, который ждёт именно вас.
-hero-why = Посмотрите, что в зале прямо сейчас, выберите стол, и он ваш: два нажатия, хоть с телефона в трамвае, и никто другой его не займёт.
-just-look = Просто посмотреть
+hero-why = Посмотрите, какие столы свободны прямо сейчас, и забронируйте в два нажатия, даже на ходу. Без двойных броней.
+just-look = Посмотреть столы
 hello = Здравствуйте, { $name }
 next = Ближайшие брони
 nothing-next = Пока ничего не забронировано
@@ -96,7 +96,7 @@ all-upcoming = { $count ->
     [few] Все { $count } предстоящие брони
    *[many] Все { $count } предстоящих броней
 }
-usual = Ваш обычный
+usual = Ваш обычный стол
 offer-booked = До конца этого дня стол у вас уже есть.
 to-plan = Открыть план
 free-count = { $count ->
@@ -110,15 +110,15 @@ done-erased = Ваш аккаунт удалён.
 ## Поиск стола
 find-title = Найти стол
 find-summary = { $free ->
-    [0] Свободных нет, всего { $all }
+    [0] Свободных столов нет
     [one] Свободен { $free } из { $all }
    *[many] Свободно { $free } из { $all }
 }
 no-spaces = Здесь пока нет ни одного коворкинга. Его создаёт администратор.
 no-halls = В этом коворкинге пока нет залов.
-filter-unknown = Такого здесь нет, поэтому фильтр не действует:
+filter-unknown = Неизвестные фильтры не применены:
 filter-unknown-value = { $name } «{ $value }»
-date = День
+date = Дата
 from = С
 to = До
 zone = Зона
@@ -128,15 +128,15 @@ show = Показать
 halls = Залы
 shapes = Вид
 shape-plan = План
-shape-table = Таблица
+shape-table = Список
 shape-timeline = По часам
-day-before = Днём раньше
-day-after = Днём позже
+day-before = Предыдущий день
+day-after = Следующий день
 plan-label = План: { $hall }
 picture-label = Где стол находится в зале
 desk-card = Выбранный стол
 pick-title = Выберите стол
-pick-why = Нажмите на пустой стул. Здесь появятся подробности.
+pick-why = Нажмите на свободный стол, чтобы увидеть подробности.
 free-times = Свободно
 free-never = В этот день свободного времени нет
 free-not-yet = Забронировать пока нельзя
@@ -150,7 +150,7 @@ book = Занять
 book-part = Забронировать часть
 sign-in-to-book = Войти и занять
 desk = Стол
-state = Состояние
+state = Статус
 action = Действие
 state-free = Свободен
 state-mine = Ваш
@@ -158,14 +158,14 @@ state-present = Текущий стол
 state-partly = Свободен частично
 state-taken = Занят
 state-blocked = Закрыт
-state-over = Уже поздно
+state-over = Время прошло
 state-shut = Не работает
 state-early = Пока рано
 shut-title = В этот день закрыто
 shut-why = В это время коворкинг не работает.
 shut-because = Коворкинг закрыт: { $reason }.
 shut-next = К ближайшему рабочему дню
-timeline-how = Отметьте нужные слоты у одного стола или проведите по ним.
+timeline-how = Выберите время у одного стола: нажмите на слоты или проведите по ним.
 timeline-more = { $count ->
     [one] Ещё { $count } стол не показан; выберите зону или оснащение.
     [few] Ещё { $count } стола не показаны; выберите зону или оснащение.
@@ -174,7 +174,7 @@ timeline-more = { $count ->
 picked-none = Отметьте хотя бы один свободный слот.
 picked-two-desks = Отмечены слоты у разных столов. Бронь — это один стол: выберите слоты в одной строке.
 picked-gap = Между отмеченными слотами есть перерыв. Выберите слоты подряд или забронируйте их по очереди.
-picked-title = Почти готово
+picked-title = Проверьте выбор
 go-on = Дальше
 feature-monitor = Монитор
 feature-standing = Стол для работы стоя
@@ -196,7 +196,7 @@ has = Оснащение
 where = Где
 instead-of = Вместо
 check-in = Отметиться
-check-in-here = Я здесь
+check-in-here = Отметиться
 check-in-here-of-guest = Отметить приход
 checked-in = Вы отметились.
 checked-in-of-guest = Приход отмечен.
@@ -207,23 +207,23 @@ book-instead = Занять { $desk }
 see-that-booking = Открыть бронь
 move = Перенести
 move-here = Перенести сюда
-moving-banner = Вы переносите бронь: { $desk }, { $date }, { $time }. Прежний стол остаётся вашим, пока не достанется новый.
-moving-banner-of-guest = Вы переносите чужую бронь: { $desk }, { $date }, { $time }. Прежний стол остаётся за человеком, пока не достанется новый.
-moving-leave = Оставить как есть
+moving-banner = Вы переносите бронь: { $desk }, { $date }, { $time }. Она действует, пока перенос не подтверждён.
+moving-banner-of-guest = Вы переносите бронь участника: { $desk }, { $date }, { $time }. Она действует, пока перенос не подтверждён.
+moving-leave = Оставить текущую бронь
 cancel = Отменить
 undo = Вернуть
 booking-title = Стол { $desk }
 all-bookings = Все мои брони
 done-here = Добро пожаловать, вы отметились.
 done-here-of-guest = Приход отмечен.
-done-booked = Стол ваш.
-done-booked-of-guest = Забронировано.
-done-moved = Перенесено.
-done-cancelled = Отменено. Стол больше не за вами.
-done-cancelled-of-guest = Бронь отменена.
-done-back = Стол снова ваш.
-done-back-of-guest = Снова забронировано.
-done-waited = Пришлось немного подождать: один сервер отказал, его заменил другой. Запрос выполнен ровно один раз.
+done-booked = Бронь подтверждена
+done-booked-of-guest = Бронь участника подтверждена
+done-moved = Бронь перенесена
+done-cancelled = Бронь отменена
+done-cancelled-of-guest = Бронь участника отменена
+done-back = Бронь восстановлена
+done-back-of-guest = Бронь участника восстановлена
+done-waited = Извините за ожидание.
 status-active = Забронировано
 status-now = Сейчас
 status-past = Прошло
@@ -238,15 +238,15 @@ none-there = Здесь ничего нет.
 
 ## Ожидание стола
 waitlist = Лист ожидания
-waitlist-empty = Вы ничего не ждёте. Если нужный стол занят, можно встать в очередь на него.
-wait-title = Подождать стол
+waitlist-empty = Вы не стоите в очереди. Если нужный стол занят, можно встать в очередь на него.
+wait-title = Встать в очередь
 wait-why = Столы достаются в порядке очереди: как только один освободится, его получит первый в списке.
-wait-which = Какой стол подойдёт
+wait-which = Предпочтительный стол
 wait-desk = Стол { $desk }
 wait-any = Любой: { $place }
-wait-how = Когда он освободится
-wait-book = сразу забронировать для меня
-wait-hold = придержать 15 минут, я подтвержу
+wait-how = Когда стол освободится
+wait-book = Забронировать автоматически
+wait-hold = Придержать на 15 минут до моего подтверждения
 wait-will-book = забронируем сразу
 wait-will-hold = придержим 15 минут
 wait-join = Встать в очередь
@@ -258,13 +258,13 @@ wait-held = Держим { $desk } для вас до { $time }
 wait-held-of-guest = { $desk } придержан до { $time }
 wait-confirm = Подтвердить
 wait-give-back = Отказаться
-wait-leave = Больше не ждать
+wait-leave = Выйти из очереди
 done-joined = Вы в очереди.
-done-left = Вы больше не ждёте.
+done-left = Вы вышли из очереди.
 show-waiting = Лист ожидания
 
 ## Несколько столов сразу
-together = Несколько столов
+together = Групповая бронь
 together-seats = Сколько столов
 together-near = Свободные столы рядом друг с другом
 together-none = { $count ->
@@ -272,7 +272,7 @@ together-none = { $count ->
     [few] В это время нет { $count } свободных столов в одном зале. Попробуйте другое время или меньше столов.
    *[many] В это время нет { $count } свободных столов в одном зале. Попробуйте другое время или меньше столов.
 }
-together-take = Занять эти
+together-take = Выбрать
 together-pick = Или выберите сами
 together-who = Кто где сядет?
 together-who-why = Укажите почту аккаунта каждого человека. У своего стола оставьте поле пустым. Бронируются все столы или ни один.
@@ -285,7 +285,7 @@ together-book = { $count ->
    *[many] Занять { $count } столов
 }
 conflict-of-another = У этого человека на это время другая бронь, или его лимит исчерпан.
-group = Столы, забронированные вместе
+group = Групповая бронь
 group-size = { $count ->
     [one] { $count } стол
     [few] { $count } стола, забронированные вместе
@@ -297,20 +297,20 @@ group-cancel = { $count ->
    *[many] Отменить все { $count } броней
 }
 seat-own = ваш стол
-seat-others = другой человек
-done-group-booked = Готово, столы забронированы.
-done-group-cancelled = Отменено. Столы больше не за вами.
+seat-others = другой участник
+done-group-booked = Групповая бронь подтверждена
+done-group-cancelled = Групповая бронь отменена
 
-## Один стол снова и снова
-series = Серия
-series-title = Бронировать регулярно
-series-first = Начиная с даты: { $date }.
+## Повторяющиеся брони
+series = Повторяющаяся бронь
+series-title = Повторять бронь
+series-first = Начало: { $date }.
 series-every = Как часто
-series-every-week = Каждую неделю в эти дни
-series-every-fortnight = Раз в две недели в эти дни
+series-every-week = Каждую неделю
+series-every-fortnight = Раз в две недели
 series-every-day = Каждый день, когда коворкинг открыт
-series-weekdays = Дни
-series-until = Последний день
+series-weekdays = Дни недели
+series-until = Дата окончания
 series-until-hint = Не больше { $max } дат; бронируются все или ни одна.
 series-book = Занять на все даты
 series-without = Занять на остальные даты
@@ -344,8 +344,8 @@ series-cancel = { $count ->
    *[many] Отменить все { $count } предстоящих броней
 }
 series-cancel-from = Отменить эту и все следующие
-done-series-booked = Все эти даты ваши.
-done-series-cancelled = Отменено. В эти даты стол больше не за вами.
+done-series-booked = Брони подтверждены
+done-series-cancelled = Брони отменены
 
 ## Аккаунт
 sign-in = Войти
@@ -357,8 +357,8 @@ email = Почта
 password = Пароль
 code = Код
 code-hint = Шесть цифр из приложения-аутентификатора или один из кодов восстановления.
-password-once-more = Введите ещё раз: на страницах пароль не хранится.
-invite = Приглашение
+password-once-more = В целях безопасности введите пароль ещё раз.
+invite = Код приглашения
 invite-have = У меня есть приглашение
 password-forgotten = Забыли пароль?
 password-forgotten-why = Если такой адрес у нас есть, мы отправим на него письмо со ссылкой, чтобы задать новый пароль.
@@ -378,45 +378,45 @@ password-hint = { $min ->
     [one] Не короче { $min } символа. Хорошо подойдут несколько не связанных между собой слов.
    *[many] Не короче { $min } символов. Хорошо подойдут несколько не связанных между собой слов.
 }
-profile-you = Вы
+profile-you = Личные данные
 password-current = Текущий пароль
 password-new = Новый пароль
 password-change = Сменить пароль
 profile-done-name = Сохранено.
-profile-done-calendar = Адрес вашего календаря больше не действует.
+profile-done-calendar = Ссылка на календарь отключена.
 profile-done-password = Пароль изменён. Остальные ваши сеансы закрыты.
 sessions = Сеансы
 session-this = Этот браузер
-session-other = Другой браузер или программа
+session-other = Другой сеанс
 session-since = вход: { $at }
 sign-out-everywhere = Выйти везде
 calendar = Календарь
-calendar-why = Ваши брони в календаре телефона или компьютера: создайте адрес и подпишитесь на него там.
-calendar-open = Создать адрес
-calendar-close = Отключить адрес
-calendar-address = Адрес вашего календаря
-calendar-secret = Никому его не показывайте: по нему видны ваши брони. Адрес показан один раз; если создать новый, этот перестанет работать.
-security = Второй фактор и токены
-factor = Второй фактор
+calendar-why = Чтобы видеть брони в своём календаре, создайте ссылку и подпишитесь на неё в приложении календаря.
+calendar-open = Создать ссылку на календарь
+calendar-close = Отключить ссылку
+calendar-address = Ссылка на ваш календарь
+calendar-secret = Никому не передавайте эту ссылку: по ней видны ваши брони. Больше она показана не будет; если создать новую, эта перестанет работать.
+security = Двухфакторная аутентификация и токены API
+factor = Двухфакторная аутентификация
 factor-why = При входе понадобится ещё и код из приложения на телефоне: с одним паролем никто не войдёт.
 factor-set-up = Настроить
-factor-anew = Создать другой ключ
-factor-secret = Отсканируйте этот код приложением-аутентификатором или введите в него ключ, а сюда — код, который оно покажет.
-factor-qr = QR-код с ключом
+factor-anew = Начать настройку заново
+factor-secret = Отсканируйте QR-код приложением-аутентификатором или введите в нём код настройки, указанный ниже. Затем введите шесть цифр из приложения.
+factor-qr = QR-код для приложения-аутентификатора
 factor-open-app = Или откройте приложение на этом устройстве
 factor-confirm = Включить
 factor-on = { $count ->
-    [one] Включён. Остался { $count } код восстановления.
-    [few] Включён. Осталось { $count } кода восстановления.
-   *[many] Включён. Осталось { $count } кодов восстановления.
+    [one] Включена. Остался { $count } код восстановления.
+    [few] Включена. Осталось { $count } кода восстановления.
+   *[many] Включена. Осталось { $count } кодов восстановления.
 }
-factor-on-now = Второй фактор включён.
+factor-on-now = Двухфакторная аутентификация включена.
 factor-recovery = Сохраните эти коды в надёжном месте: больше они показаны не будут. Если потеряете телефон, каждым можно войти один раз.
 factor-remove = Выключить
-tokens = Токены для программ
+tokens = Токены API
 tokens-why = Программа может действовать от вашего имени по токену: без пароля и в пределах, которые вы задали.
-token-name = Для чего этот токен?
-token-scopes = Что ему можно
+token-name = Название токена
+token-scopes = Разрешения
 scope-read = Читать то, что видите вы
 scope-book = Бронировать, переносить и отменять
 token-make = Создать токен
@@ -424,8 +424,8 @@ token-new = Новый токен
 token-once = Скопируйте его сейчас: больше он показан не будет.
 token-until = до { $date }
 token-revoke = Отозвать
-notices = Письма для вас
-notices-about = О чём мне писать
+notices = Уведомления
+notices-about = Присылать письмо, когда
 notices-usual = По умолчанию
 topic-booked = Стол забронирован
 topic-changed = Бронь перенесена
@@ -449,7 +449,7 @@ notices-remind-hours = { $count ->
    *[many] за { $count } часов
 }
 my-data = Ваши данные
-export = Скачать всё
+export = Скачать мои данные
 erase = Удалить аккаунт
 erase-why = Имя, почта, пароль и сеансы исчезнут, предстоящие брони будут отменены. Прошедшие брони останутся без имени. Отменить это нельзя.
 erase-sure = Да, удалить навсегда
@@ -459,7 +459,7 @@ offline-title = Нет сети
 offline-why = Устройство не в сети, или сервер недоступен. Как только связь появится, страница загрузится сама.
 
 ## Что не так с полем
-field-empty = Пожалуйста, заполните.
+field-empty = Заполните это поле.
 field-too-long = Слишком длинно.
 field-too-short = Слишком коротко.
 field-malformed = Здесь ошибка.
@@ -469,28 +469,28 @@ field-out-of-range = Недопустимое значение.
 
 ## Что пошло не так
 outcome-not-applied = Ничего не изменилось.
-outcome-unknown = Неизвестно, выполнен ли запрос. Попробуйте ещё раз, это безопасно: выполнится он один раз.
+outcome-unknown = Не удалось узнать, выполнен ли запрос. Его можно безопасно повторить: дважды он не выполнится.
 request-id = Номер для поддержки:
-problem-malformed-json = Не удалось прочитать
+problem-malformed-json = Некорректный запрос
 problem-malformed-json-why = Запрос составлен неправильно.
-problem-malformed-toml = Не удалось прочитать
+problem-malformed-toml = Некорректный запрос
 problem-malformed-toml-why = Запрос составлен неправильно.
-problem-invalid-query = Не удалось прочитать
+problem-invalid-query = Некорректная ссылка
 problem-invalid-query-why = Что-то не так с адресом страницы.
-problem-invalid-header = Не удалось прочитать
+problem-invalid-header = Некорректный запрос
 problem-invalid-header-why = Что-то не так с запросом.
 problem-invalid-cursor = Этой страницы уже нет
 problem-invalid-cursor-why = Откройте список с начала.
-problem-bad-request = Не удалось прочитать
+problem-bad-request = Некорректный запрос
 problem-bad-request-why = Запрос составлен неправильно.
-problem-invalid-fields = Что-то заполнено не так
-problem-invalid-fields-why = Посмотрите, пожалуйста, на поля ещё раз.
+problem-invalid-fields = Проверьте введённые данные
+problem-invalid-fields-why = Некоторые поля не заполнены или заполнены неверно.
 problem-unauthenticated = Пожалуйста, войдите
-problem-unauthenticated-why = Эта страница для тех, кто вошёл.
+problem-unauthenticated-why = Эта страница доступна после входа.
 problem-token-expired = Пожалуйста, войдите снова
 problem-token-expired-why = Сеанс закончился.
-problem-bad-credentials = Не получилось
-problem-bad-credentials-why = Почта или пароль не подходят.
+problem-bad-credentials = Не удалось войти
+problem-bad-credentials-why = Неверная почта или пароль.
 problem-second-factor-required = Введите код для входа
 problem-second-factor-required-why = Введите код из приложения-аутентификатора или один из кодов восстановления.
 problem-code-rejected = Код не подошёл
@@ -507,8 +507,8 @@ problem-email-domain-refused = Этот адрес не подходит
 problem-email-domain-refused-why = Здесь регистрируются только с адресами определённых организаций.
 problem-invite-invalid = Приглашение не подходит
 problem-invite-invalid-why = Оно использовано, истекло или выдано на другой адрес.
-problem-second-factor-on = Второй фактор уже включён
-problem-second-factor-on-why = Сначала отключите его.
+problem-second-factor-on = Двухфакторная аутентификация уже включена
+problem-second-factor-on-why = Сначала отключите её.
 problem-token-invalid = Ссылка не действует
 problem-token-invalid-why = Она использована, истекла, или её заменило более новое письмо.
 problem-email-already-verified = Почта уже подтверждена
@@ -521,19 +521,19 @@ problem-form-refused = Эта форма устарела
 problem-form-refused-why = Вы тем временем вошли или вышли, или она отправлена не с нашей страницы. Вернитесь, откройте страницу заново и отправьте ещё раз.
 problem-forbidden = Нет доступа
 problem-forbidden-why = У вашего аккаунта нет на это прав.
-problem-not-found = Здесь ничего нет
+problem-not-found = Страница не найдена
 problem-not-found-why = Такой страницы нет, или у вас нет к ней доступа.
-problem-method-not-allowed = Здесь ничего нет
-problem-method-not-allowed-why = Этот адрес не для такого запроса.
-problem-request-timeout = Слишком долго
+problem-method-not-allowed = Страница недоступна
+problem-method-not-allowed-why = Эта страница не поддерживает такой запрос.
+problem-request-timeout = Время ожидания истекло
 problem-request-timeout-why = Запрос не пришёл вовремя.
-problem-payload-too-large = Слишком много сразу
-problem-payload-too-large-why = Запрос длиннее, чем можно.
+problem-payload-too-large = Слишком большой запрос
+problem-payload-too-large-why = Размер отправленных данных превышает лимит.
 problem-uri-too-long = Слишком длинный адрес
 problem-uri-too-long-why = По такому адресу нет страницы.
-problem-unsupported-media-type = Не удалось прочитать
-problem-unsupported-media-type-why = Это не форма.
-problem-header-too-large = Слишком много сразу
+problem-unsupported-media-type = Некорректный запрос
+problem-unsupported-media-type-why = Эта страница принимает только данные форм.
+problem-header-too-large = Слишком большой запрос
 problem-header-too-large-why = Заголовок запроса слишком длинный. Может помочь очистка cookie этого сайта.
 problem-space-closed = Бронирование закрыто
 problem-space-closed-why = Коворкинг сейчас не принимает брони.
@@ -541,7 +541,7 @@ problem-desk-inactive = Стол не работает
 problem-desk-inactive-why = Этим столом сейчас нельзя пользоваться.
 problem-stale-schedule = Расписание только что изменилось
 problem-stale-schedule-why = Пока вы бронировали, изменились часы или правила. Посмотрите, пожалуйста, ещё раз.
-problem-off-grid = Время не по сетке
+problem-off-grid = Неверное время начала или конца
 problem-off-grid-why = Начало или конец не совпадают со слотами этого коворкинга.
 problem-outside-opening-hours = В это время закрыто
 problem-outside-opening-hours-why = Часть этого времени коворкинг закрыт.
@@ -572,7 +572,7 @@ problem-quota-exceeded-why = { $kind ->
        *[many] Здесь у вас может быть не больше { $max } действующих броней. Отмените одну или дождитесь её конца.
     }
 }
-problem-quota-exceeded-of-guest = Лимит этого человека исчерпан
+problem-quota-exceeded-of-guest = Лимит этого участника исчерпан
 problem-quota-exceeded-of-guest-why = { $kind ->
     [hours_per_week] { $max ->
         [one] Здесь каждый может бронировать { $max } час в неделю.
@@ -589,20 +589,20 @@ problem-desk-blocked-why = { $reasons ->
     [0] На это время его нельзя занять.
    *[other] На это время его нельзя занять: { $reason }.
 }
-problem-slot-taken = Кто-то успел раньше
+problem-slot-taken = Этот стол уже занят
 problem-slot-taken-why = { $others ->
-    [0] Этот стол на это время только что заняли.
-   *[other] Этот стол на это время только что заняли. Ничего страшного: есть другие.
+    [0] Его забронировали на это время.
+   *[other] Его забронировали на это время. Есть другие свободные столы.
 }
 problem-slot-taken-own = Этот стол уже ваш
 problem-slot-taken-own-why = Он забронирован на вас на это время, больше ничего делать не нужно.
-problem-slot-taken-own-of-guest = Этот стол уже за этим человеком
-problem-slot-taken-own-of-guest-why = Он забронирован на него на это время, больше ничего делать не нужно.
+problem-slot-taken-own-of-guest = Участник уже забронировал этот стол
+problem-slot-taken-own-of-guest-why = Бронь на это время подтверждена, больше ничего делать не нужно.
 problem-buffer-required = Слишком близко к чужой брони
 problem-buffer-required-why = Между бронями разных людей этот стол пустует { $time }.
-problem-user-already-booked = У вас уже есть стол на это время
+problem-user-already-booked = У вас уже есть бронь на это время
 problem-user-already-booked-why = Одновременно можно занимать только один стол. Перенесите ту бронь или сначала отмените её.
-problem-user-already-booked-of-guest = У этого человека уже есть стол на это время
+problem-user-already-booked-of-guest = У этого участника уже есть бронь на это время
 problem-user-already-booked-of-guest-why = Одновременно можно занимать только один стол. Перенесите ту бронь или сначала отмените её.
 problem-already-started = Бронь уже началась
 problem-already-started-why = Начавшуюся бронь изменить нельзя.
@@ -610,11 +610,11 @@ problem-too-late-to-cancel = Отменить уже нельзя
 problem-too-late-to-cancel-why = Здесь бронь можно отменить или перенести не позже чем за { $time } до начала. Обратитесь к администратору.
 problem-booking-cancelled = Эта бронь отменена
 problem-booking-cancelled-why = Изменить её нельзя; забронируйте заново.
-problem-version-mismatch = Это уже изменилось
-problem-version-mismatch-why = Кто-то, может быть вы в другом окне, изменил это после открытия страницы. Посмотрите, пожалуйста, ещё раз.
+problem-version-mismatch = Страница устарела
+problem-version-mismatch-why = После её открытия данные изменились, возможно, в другой вашей вкладке. Проверьте их и повторите.
 problem-email-taken = На эту почту уже есть аккаунт
 problem-email-taken-why = Войдите с ней или укажите другой адрес.
-problem-slug-taken = Это короткое имя занято
+problem-slug-taken = Это имя для URL занято
 problem-slug-taken-why = Оно у другого пространства.
 problem-name-taken = Это название занято
 problem-name-taken-why = Оно у другого зала.
@@ -622,32 +622,32 @@ problem-label-taken = Этот номер занят
 problem-label-taken-why = Он у другого стола зала.
 problem-zone-in-use = В зоне ещё есть столы
 problem-zone-in-use-why = Сначала перенесите их в другую зону.
-problem-bookings-in-the-way = Мешают брони
-problem-bookings-in-the-way-why = Там уже кто-то забронировал.
-problem-full = Больше нельзя
+problem-bookings-in-the-way = Конфликт с бронями
+problem-bookings-in-the-way-why = Изменение затрагивает существующие брони.
+problem-full = Достигнут лимит
 problem-full-why = { $max ->
     [one] Может быть только один.
    *[many] Может быть не больше { $max }.
 }
 problem-idempotency-key-reused = Эту форму уже отправляли
 problem-idempotency-key-reused-why = Откройте страницу заново и отправьте ещё раз.
-problem-bad-command = Так не получится
+problem-bad-command = Некорректный запрос
 problem-bad-command-why = Запрос противоречит сам себе.
 problem-already-initialized = Кластер уже есть
 problem-already-initialized-why = Его создают один раз.
 problem-not-initialized = Ещё не настроено
-problem-not-initialized-why = Этот сервер пока не входит в кластер. Его настраивает оператор.
+problem-not-initialized-why = Оператор ещё не завершил настройку этого сервера.
 problem-upgrade-pending = Пока недоступно
 problem-upgrade-pending-why = Для этого нужно завершить обновление системы. Сократите текст или попробуйте позже.
-problem-cluster-refused = Сейчас кластер этого не сделает
+problem-cluster-refused = Сейчас это действие недоступно
 problem-cluster-refused-why = Причину может узнать оператор.
 problem-too-many-attempts = Слишком много попыток
 problem-too-many-attempts-why = Ради безопасности подождите { $wait } до следующей.
 problem-overloaded = Слишком много запросов
 problem-overloaded-why = Сервер не успевает. Попробуйте, пожалуйста, чуть позже.
-problem-no-leader = Переключаемся на другой сервер
-problem-no-leader-why = Один сервер отказал, его заменяет другой. Это занимает около секунды; страница сама попробует ещё раз.
-problem-outcome-unknown = Ответ потерялся
+problem-no-leader = Восстанавливаем соединение…
+problem-no-leader-why = Сервис ненадолго недоступен. Обычно это занимает около секунды; страница повторит запрос автоматически.
+problem-outcome-unknown = Сервер не ответил
 problem-outcome-unknown-why = Сервер, который выполнял запрос, отказал раньше, чем ответил.
 problem-too-stale = Данные могли устареть
 problem-too-stale-why = Сервер не может сказать, насколько они свежи. Попробуйте ещё раз.
@@ -655,9 +655,9 @@ problem-index-not-reached = Изменения ещё не дошли
 problem-index-not-reached-why = Этот сервер немного отстал. Попробуйте ещё раз.
 problem-unavailable = Этот сервер не отвечает
 problem-unavailable-why = Он останавливается, или у него отказал диск. Остальные работают.
-problem-timed-out = Слишком долго
+problem-timed-out = Время ожидания истекло
 problem-timed-out-why = Ответ не был готов вовремя.
-problem-internal = У нас что-то сломалось
+problem-internal = Что-то пошло не так
 problem-internal-why = Ошибка записана. Попробуйте ещё раз; если не поможет, назовите администратору номер ниже.
 problem-check-in-off = Отмечаться не нужно
 problem-check-in-off-why = В этом коворкинге отмечаться не нужно.
@@ -670,16 +670,16 @@ problem-wrong-desk-code-why = Отсканируйте код на столе е
 problem-no-booking-here = Сегодня у вас здесь нет брони
 problem-no-booking-here-why = В разделе «Мои брони» видно, какой стол ваш.
 problem-catching-up = Секунду
-problem-catching-up-why = Серверы заканчивают то, чему уже пришло время. Попробуйте ещё раз.
+problem-catching-up-why = Обновляем брони. Попробуйте ещё раз.
 problem-slot-free = Есть свободный стол
 problem-slot-free-why = Ждать не нужно: его можно занять сразу.
-problem-already-waiting = Вы уже ждёте этого
+problem-already-waiting = Вы уже в этой очереди
 problem-already-waiting-why = Для этого времени запись уже есть: она в разделе «Мои брони», «Лист ожидания». Если нужна другая, сначала откажитесь от неё.
-problem-nothing-held = Для вас ничего не держат
+problem-nothing-held = Для вас нет придержанного стола
 problem-nothing-held-why = Время подтвердить вышло, или это уже подтверждено.
 problem-conflicts = Пока ничего не забронировано
 problem-conflicts-why = Хотя бы одна из броней невозможна, поэтому не забронировано ничего.
-problem-already-in-request = Дважды в одном запросе
+problem-already-in-request = Для каждого стола нужен отдельный человек
 problem-already-in-request-why = Один и тот же стол или человек указан дважды на одно время.
 problem-other-space = Столы из разных коворкингов
 problem-other-space-why = Вместе можно бронировать только в одном коворкинге.
