@@ -106,7 +106,7 @@ async fn only_administrators_see_any_of_it() {
         );
         let answer = member.open(&path).await;
         assert_eq!(answer.status, StatusCode::NOT_FOUND, "{path}");
-        assert!(answer.text.contains("There is nothing here"), "{path}");
+        assert!(answer.text.contains("Page not found"), "{path}");
         let answer = root.open(&path).await;
         assert_eq!(answer.status, StatusCode::OK, "{path}: {}", answer.text);
     }
@@ -207,7 +207,7 @@ async fn two_editors_do_not_overwrite_each_other_and_are_told_in_their_words() {
     assert_eq!(first.status, StatusCode::OK, "{}", first.text);
     let second = save(&mut root, &page, &path, &draft("Theirs", "A-1"), Some(&tag)).await;
     assert_eq!(second.status, StatusCode::PRECONDITION_FAILED);
-    assert_eq!(second.body["title"], "Это уже изменилось");
+    assert_eq!(second.body["title"], "Страница устарела");
     let bad = save(&mut root, &page, &path, &draft("Mine", " "), None).await;
     assert_eq!(
         bad.body["errors"][0]["pointer"], "/desks/0/label",
@@ -238,7 +238,7 @@ async fn a_space_is_made_and_changed_and_mistakes_are_named() {
     let wrong = form.clone().fill("opening_hours/mon", "noon");
     let wrong = root.submit(&wrong).await;
     assert!(
-        wrong.text.contains("Hours are written as 08:00"),
+        wrong.text.contains("Use the format 08:00"),
         "{}",
         wrong.text
     );
@@ -283,7 +283,7 @@ async fn people_are_barred_and_let_in_again() {
         root.follow(&barred)
             .await
             .text
-            .contains("Suspended, and signed out")
+            .contains("User suspended and signed out")
     );
     let answer = anna.open("/bookings").await;
     assert_eq!(answer.status, StatusCode::SEE_OTHER, "{}", answer.text);
@@ -326,7 +326,7 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_clears_a_day() {
         .submit(&form.clone().fill("user", "nobody@example.com"))
         .await;
     assert!(
-        nobody.text.contains("Nobody has an account"),
+        nobody.text.contains("No account uses this email"),
         "{}",
         nobody.text
     );
@@ -337,8 +337,8 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_clears_a_day() {
     assert!(list.text.contains("anna@example.com"), "{}", list.text);
     // What is in the way is said of the guest, and not of who books for them.
     for (number, said) in [
-        (0, "This person has this desk already"),
-        (1, "This person already has a desk then"),
+        (0, "This member has already booked this desk"),
+        (1, "This member already has a booking at this time"),
     ] {
         let same_time = form.clone().fill("desk", &option("desk", number));
         let same_time = same_time.fill("user", "anna@example.com");
@@ -356,7 +356,7 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_clears_a_day() {
         root.follow(&cancelled)
             .await
             .text
-            .contains("The booking is cancelled.")
+            .contains("Booking cancelled.")
     );
 
     let again = root
@@ -372,7 +372,7 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_clears_a_day() {
     let sure = clear.fill("sure", "yes").fill("notice", "The roof leaks.");
     let cleared = root.submit(&sure).await;
     assert!(
-        cleared.text.contains("One booking was cancelled."),
+        cleared.text.contains(">1 booking cancelled."),
         "{}",
         cleared.text
     );
@@ -456,7 +456,7 @@ async fn desks_are_blocked_and_taken_out_of_service() {
         root.follow(&removed)
             .await
             .text
-            .contains("No desk is blocked")
+            .contains("No desks are blocked")
     );
 
     let editor = root
@@ -475,7 +475,11 @@ async fn the_cluster_page_says_what_it_cannot_do_here() {
     assert!(page.text.contains("id=\"cluster-now\""), "{}", page.text);
     let refused = root.submit(&page.form("/admin/cluster/transfer")).await;
     assert_eq!(refused.status, StatusCode::CONFLICT, "{}", refused.text);
-    assert!(refused.text.contains("The cluster does not do this now"));
+    assert!(
+        refused
+            .text
+            .contains("This action isn't possible right now")
+    );
 }
 
 #[tokio::test]
@@ -567,7 +571,7 @@ async fn who_may_register_is_set_and_an_invitation_lets_somebody_in_all_the_same
     let missing = root.submit(&sent).await;
     assert_eq!(missing.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(
-        missing.text.contains("Please fill this in."),
+        missing.text.contains("Please fill in this field."),
         "{}",
         missing.text
     );
@@ -592,7 +596,7 @@ async fn who_may_register_is_set_and_an_invitation_lets_somebody_in_all_the_same
         .fill("password", PASSWORD);
     let refused = boris.submit(&form).await;
     assert!(
-        refused.text.contains("Not with this address"),
+        refused.text.contains("Email domain not allowed"),
         "{}",
         refused.text
     );
@@ -627,9 +631,5 @@ async fn who_may_register_is_set_and_an_invitation_lets_somebody_in_all_the_same
     );
     let removed = root.submit(&used.form(&remove)).await;
     let shown = root.follow(&removed).await;
-    assert!(
-        shown.text.contains("There is no invitation."),
-        "{}",
-        shown.text
-    );
+    assert!(shown.text.contains("No invitations."), "{}", shown.text);
 }

@@ -60,8 +60,13 @@ async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it(
     let form = late.form(NEVSKY);
     assert_eq!(form.value("name"), "Theirs");
     assert_eq!(form.value("slot_minutes"), "120");
-    assert!(late.text.contains("There now: 30"), "{}", late.text);
-    assert_eq!(late.text.matches("There now").count(), 1, "{}", late.text);
+    assert!(late.text.contains("Current value: 30"), "{}", late.text);
+    assert_eq!(
+        late.text.matches("Current value").count(),
+        1,
+        "{}",
+        late.text
+    );
     // Another mistake, and what was first shown is still known.
     let bad = form.fill("closures", CLOSURES).fill("slug", "Not A Slug");
     let bad = root.submit(&bad).await;
@@ -101,7 +106,7 @@ async fn after_a_clash_choices_are_theirs_too_or_say_what_theirs_is() {
     let both = both.fill("registration/domains", "example.org");
     let late = root.submit(&both).await;
     assert!(is_chosen(&late, "domains"), "{}", late.text);
-    let said = "There now: Only people who were invited";
+    let said = "Current value: Invited people only";
     assert!(late.text.contains(said), "{}", late.text);
 
     let path = "/admin/webhooks";
@@ -209,7 +214,7 @@ async fn who_blocks_a_desk_in_use_is_told_by_whom_and_from_when_on_it_can_be() {
     assert_eq!(refused.status, StatusCode::CONFLICT, "{}", refused.text);
     let said = format!("<a href=\"/bookings/{id}\">A-1, Tue, 3\u{a0}Mar, 10:00–\u{2060}12:00</a>");
     assert!(refused.text.contains(&said), "{}", refused.text);
-    let from = "the block can begin at 12:00";
+    let from = "The block can start at 12:00";
     assert!(refused.text.contains(from), "{}", refused.text);
     let later = refused.form(&path).fill("desks", &desks[0]);
     let blocked = root.submit(&later.fill("starts_time", "12:00")).await;
@@ -309,7 +314,7 @@ async fn who_closes_a_day_is_told_which_bookings_stand_on_it() {
     let early = form.fill("opening_hours/tue", "08:00–19:00");
     let saved = root.submit(&early).await;
     let page = root.follow(&saved).await;
-    assert!(page.text.contains("One booking stands"), "{}", page.text);
+    assert!(page.text.contains(">1 booking falls"), "{}", page.text);
     let list = root.open(&page.links("/admin/bookings?space=")[0]).await;
     assert!(list.text.contains("anna@example.com"), "{}", list.text);
     assert!(page.links(&format!("{NEVSKY}/clear?date=")).is_empty());
@@ -318,12 +323,16 @@ async fn who_closes_a_day_is_told_which_bookings_stand_on_it() {
     let closed = form.fill("closures", &format!("{TOMORROW} Repairs"));
     let saved = root.submit(&closed).await;
     let page = root.follow(&saved).await;
-    assert!(page.text.contains("2 bookings stand"), "{}", page.text);
+    assert!(page.text.contains("2 bookings fall"), "{}", page.text);
     let clear = page.links(&format!("{NEVSKY}/clear?date=")).remove(0);
     let clear = root.open(&clear).await.form(&format!("{NEVSKY}/clear"));
     assert_eq!(clear.value("starts_at"), TOMORROW);
     let cleared = root.submit(&clear.fill("sure", "yes")).await;
-    assert!(cleared.text.contains("2 bookings were"), "{}", cleared.text);
+    assert!(
+        cleared.text.contains("2 bookings cancelled"),
+        "{}",
+        cleared.text
+    );
     let page = root.open(NEVSKY).await;
     assert!(!page.text.contains("closed days"), "{}", page.text);
 }
@@ -342,7 +351,7 @@ async fn the_list_of_bookings_says_the_order_that_it_has_and_whose_space_each_is
     world.book(&anna, &desks[0], "10:00", "12:00").await;
     let mut root = admin(&world).await;
     let list = root.open("/admin/bookings").await;
-    assert!(!list.text.contains("By start<"), "{}", list.text);
+    assert!(!list.text.contains("Start time<"), "{}", list.text);
     let row = list.text.split("<tbody>").nth(1).expect("a row");
     let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
     assert!(
@@ -352,7 +361,7 @@ async fn the_list_of_bookings_says_the_order_that_it_has_and_whose_space_each_is
     let list = root.open("/admin/bookings?space=nevsky&order=").await;
     assert!(is_chosen(&list, "start"), "{}", list.text);
     let any = root.open("/admin/bookings?space=nevsky&status=").await;
-    assert!(!any.text.contains("By start<"), "{}", any.text);
+    assert!(!any.text.contains("Start time<"), "{}", any.text);
 }
 
 #[tokio::test]
@@ -367,12 +376,12 @@ async fn what_is_wrong_with_a_space_is_said_at_the_field_and_by_its_name() {
     let wrong = root.submit(&wrong).await;
     assert_eq!(wrong.status, StatusCode::UNPROCESSABLE_ENTITY);
     for said in [
-        "Friday: Each opening ends after it begins",
-        "20:00–24:00, and 00:00–06:00",
-        "Short name: Only small Latin letters",
-        "Closures: Line 2: It begins with a date",
+        "Friday: Each period must end after it starts",
+        "20:00–24:00, then 00:00–06:00",
+        "URL slug: Use only lowercase letters",
+        "Closures: Line 2: Start with a date",
         // The hint stays: it says how to mend it.
-        "For addresses: small Latin letters",
+        "Used in links. Lowercase letters",
     ] {
         assert!(wrong.text.contains(said), "{said}: {}", wrong.text);
     }
@@ -399,7 +408,7 @@ async fn who_lost_phone_and_codes_is_let_in_without_the_second_factor() {
     let form = list.form(action.expect("a form that turns it off"));
     let off = root.submit(&form).await;
     let page = root.follow(&off).await;
-    assert!(page.text.contains("The second factor is off"));
+    assert!(page.text.contains("Two-factor authentication is off"));
     let signed_in = world.sign_in("anna@example.com").await;
     assert!(signed_in["access_token"].is_string(), "{signed_in}");
     let audit = root.open("/admin/audit?kind=second_factor_off").await;
@@ -452,21 +461,21 @@ async fn somebody_elses_booking_is_not_spoken_of_as_ones_own() {
     world.front_desk("desk@example.com", "nevsky").await;
     let mut clerk = Browser::signed_in_as(&world, "desk@example.com").await;
     let page = clerk.open(&path).await;
-    says(&page, "<dt>Whose</dt>");
+    says(&page, "<dt>Member</dt>");
     says(&page, "anna@example.com");
     let way = clerk.open(&format!("{path}/move")).await;
     let plan = clerk.follow(&way).await;
     says(&plan, "A-1: Current desk · Quiet");
-    says(&plan, "They keep the old place");
+    says(&plan, "They keep it until the change is confirmed");
     let form = page.form(&format!("{path}/cancel"));
     let cancelled = clerk.submit(&form).await;
     let gone = clerk.follow(&cancelled).await;
-    says(&gone, "The booking is cancelled.");
+    says(&gone, "Member's booking cancelled");
     let back = clerk.submit(&gone.form(&format!("{path}/undo"))).await;
-    says(&clerk.follow(&back).await, "Booked again.");
+    says(&clerk.follow(&back).await, "Member's booking restored");
 
     let mut anna = Browser::signed_in_as(&world, "anna@example.com").await;
     let own = anna.open(back.header("location")).await;
-    says(&own, "Yours again.");
-    assert!(!own.text.contains("<dt>Whose</dt>"), "{}", own.text);
+    says(&own, "Booking restored");
+    assert!(!own.text.contains("<dt>Member</dt>"), "{}", own.text);
 }

@@ -35,7 +35,7 @@ async fn a_desk_is_booked_cancelled_and_had_back_without_scripts() {
     let form = confirm.form("/bookings");
     let booked = browser.submit(&form).await;
     let shown = browser.follow(&booked).await;
-    assert!(shown.text.contains("It is yours."), "{}", shown.text);
+    assert!(shown.text.contains("Booking confirmed"), "{}", shown.text);
     assert!(shown.text.contains("10:00–\u{2060}12:00"), "{}", shown.text);
     let list = browser.open("/bookings").await;
     let id = booked
@@ -47,16 +47,12 @@ async fn a_desk_is_booked_cancelled_and_had_back_without_scripts() {
     assert!(list.text.contains(&id), "{}", list.text);
     let cancelled = browser.submit(&shown.form(&format!("{id}/cancel"))).await;
     let gone = browser.follow(&cancelled).await;
-    assert!(
-        gone.text.contains("You have given the desk back."),
-        "{}",
-        gone.text
-    );
+    assert!(gone.text.contains("Booking cancelled"), "{}", gone.text);
     let returned = browser.open(&format!("{id}?done=booked")).await;
-    assert!(!returned.text.contains("It is yours."), "it was");
+    assert!(!returned.text.contains("Booking confirmed"), "it was");
     let back = browser.submit(&gone.form(&format!("{id}/undo"))).await;
     let shown = browser.follow(&back).await;
-    assert!(shown.text.contains("Yours again."), "{}", shown.text);
+    assert!(shown.text.contains("Booking restored"), "{}", shown.text);
     assert_ne!(
         back.header("location").split('?').next(),
         Some(id.as_str()),
@@ -82,13 +78,17 @@ async fn a_booking_is_moved_and_its_old_place_counts_as_free_meanwhile() {
         .to_owned();
     let way = browser.open(&format!("{id}/move")).await;
     let plan = browser.follow(&way).await;
-    assert!(plan.text.contains("You are moving"), "{}", plan.text);
+    assert!(
+        plan.text.contains("You're changing your booking"),
+        "{}",
+        plan.text
+    );
     let links = plan.links("/spaces/nevsky/book");
     assert_eq!(links.len(), 4, "four desks are free, its own among them");
     let confirm = browser.open(links.last().expect("a link")).await;
     let moved = browser.submit(&confirm.form(&format!("{id}/move"))).await;
     let shown = browser.follow(&moved).await;
-    assert!(shown.text.contains("Moved."), "{}", shown.text);
+    assert!(shown.text.contains("Booking changed"), "{}", shown.text);
     assert!(shown.text.contains("A-4"), "{}", shown.text);
 }
 
@@ -125,7 +125,7 @@ async fn whoever_comes_second_is_told_kindly_and_offered_the_nearest() {
     let conflict = boris.submit(&his).await;
     assert_eq!(conflict.status, StatusCode::CONFLICT);
     assert!(
-        conflict.text.contains("Кто-то успел раньше"),
+        conflict.text.contains("Этот стол уже занят"),
         "{}",
         conflict.text
     );
@@ -133,7 +133,7 @@ async fn whoever_comes_second_is_told_kindly_and_offered_the_nearest() {
     assert_eq!(others.len(), 3, "three desks are left");
     let taken = boris.submit(&others[0]).await;
     let shown = boris.follow(&taken).await;
-    assert!(shown.text.contains("Стол ваш."), "{}", shown.text);
+    assert!(shown.text.contains("Бронь подтверждена"), "{}", shown.text);
 }
 
 #[tokio::test]
@@ -149,11 +149,15 @@ async fn whoever_has_the_desk_already_is_not_told_that_someone_was_quicker() {
     let again = browser.submit(&form.fill("key", "another")).await;
     assert_eq!(again.status, StatusCode::CONFLICT);
     assert!(
-        again.text.contains("You have this desk already"),
+        again.text.contains("You've already booked this desk"),
         "{}",
         again.text
     );
-    assert!(!again.text.contains("quicker"), "{}", again.text);
+    assert!(
+        !again.text.contains("no longer available"),
+        "{}",
+        again.text
+    );
     assert!(again.forms("/bookings").is_empty(), "no other can be had");
     assert!(again.links("/spaces/nevsky/wait").is_empty(), "no need to");
     assert_eq!(again.links("/bookings/bkg_").len(), 1, "{}", again.text);
@@ -178,14 +182,14 @@ async fn the_timeline_books_slots_that_follow_each_other_and_nothing_else() {
         confirm.text
     );
     for (cells, why) in [
-        (vec![], "Pick at least one"),
+        (vec![], "Select at least one"),
         (
             vec![cell(&desks[0], 10), cell(&desks[1], 11)],
             "different desks",
         ),
         (
             vec![cell(&desks[0], 10), cell(&desks[0], 12)],
-            "do not follow each other",
+            "Your selection has a gap",
         ),
     ] {
         let page = browser.open(&book(&cells)).await;
@@ -227,7 +231,7 @@ async fn a_form_of_another_site_is_refused_and_changes_nothing() {
         let answer = browser.send(sent(&headers, &body)).await;
         assert_eq!(answer.status, StatusCode::FORBIDDEN, "{headers:?}");
         assert!(
-            answer.text.contains("This form is no longer good"),
+            answer.text.contains("This form has expired"),
             "{}",
             answer.text
         );
@@ -406,7 +410,7 @@ async fn the_language_is_the_readers_and_a_choice_is_remembered() {
     );
     let page = browser.open("/spaces/unknown").await;
     assert_eq!(page.status, StatusCode::NOT_FOUND);
-    assert!(page.text.contains("There is nothing here"), "{}", page.text);
+    assert!(page.text.contains("Page not found"), "{}", page.text);
 }
 
 #[tokio::test]
@@ -422,13 +426,15 @@ async fn what_is_wrong_with_a_form_is_said_at_its_field() {
     let page = browser.submit(&bad).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(
-        page.text.contains("does not look like an e-mail")
-            && page.text.contains("That is too short")
+        page.text.contains("Enter a valid email address")
+            && page.text.contains("This is too short")
     );
     assert!(
         page.text
             .contains("aria-describedby=\"password-wrong password-hint\"")
-            && page.text.contains("A few unrelated words make a good one."),
+            && page
+                .text
+                .contains("A few unrelated words make a strong password."),
         "what helps stays where it is needed most"
     );
     assert!(
@@ -461,7 +467,7 @@ async fn what_is_wrong_with_a_form_is_said_at_its_field() {
         .submit(&form.clone().fill("password", "not the password"))
         .await;
     assert_eq!(wrong.status, StatusCode::UNAUTHORIZED);
-    assert!(wrong.text.contains("The e-mail or the password is wrong"));
+    assert!(wrong.text.contains("Incorrect email or password"));
     let right = other
         .submit(
             &form
@@ -484,7 +490,7 @@ async fn without_a_leader_pages_show_what_there_is_and_ask_again() {
     let page = browser.open("/spaces/nevsky").await;
     assert_eq!(page.status, StatusCode::OK, "{}", page.text);
     assert!(
-        page.text.contains("switching to another server"),
+        page.text.contains("This page may be slightly out of date"),
         "{}",
         page.text
     );
@@ -596,15 +602,15 @@ async fn what_a_filter_names_and_nobody_knows_is_said() {
     let mut anna = Browser::signed_in(&world, "anna@example.com").await;
     let plain = format!("/spaces/nevsky?date={TOMORROW}");
     let page = anna.open(&plain).await;
-    assert!(!page.text.contains("Not known here"), "{}", page.text);
+    assert!(!page.text.contains("Unknown filters"), "{}", page.text);
     for (query, said) in [
         ("zone=zon_0000000009000", "Zone “zon_0000000009000”"),
-        ("feature=jacuzzi", "Features “jacuzzi”"),
+        ("feature=jacuzzi", "Amenities “jacuzzi”"),
         ("from=03:30", "From “03:30”"),
         ("view=cube", "View “cube”"),
     ] {
         let page = anna.open(&format!("{plain}&{query}")).await;
-        assert!(page.text.contains("Not known here"), "{query}");
+        assert!(page.text.contains("Unknown filters"), "{query}");
         assert!(page.text.contains(said), "{query}: {}", page.text);
         assert!(
             page.text.contains("a class=\"desk free\"") || query.starts_with("view"),
@@ -612,7 +618,7 @@ async fn what_a_filter_names_and_nobody_knows_is_said() {
         );
     }
     let page = anna.open("/spaces/nevsky?date=tomorrow").await;
-    assert!(page.text.contains("Day “tomorrow”"), "{}", page.text);
+    assert!(page.text.contains("Date “tomorrow”"), "{}", page.text);
     anna.language = "ru";
     let page = anna.open("/bookings?show=lost").await;
     assert!(page.text.contains("«lost»"), "{}", page.text);

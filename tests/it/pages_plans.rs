@@ -56,8 +56,12 @@ async fn who_waits_gets_the_desk_and_who_is_held_one_takes_it_or_gives_it_back()
         anna.follow(&joined).await
     };
     let list = join(&mut anna, "10:00", "11:00", "book").await;
-    assert!(list.text.contains("You are on the list."), "{}", list.text);
-    assert!(list.text.contains("You are next"), "{}", list.text);
+    assert!(
+        list.text.contains("You're on the waitlist."),
+        "{}",
+        list.text
+    );
+    assert!(list.text.contains("You're next"), "{}", list.text);
     let page = anna
         .open(&asking("wait", &desks[0], "10:00", "11:00"))
         .await;
@@ -66,7 +70,7 @@ async fn who_waits_gets_the_desk_and_who_is_held_one_takes_it_or_gives_it_back()
         .submit(&form_again.fill("where", &format!("desk:{}", desks[0])))
         .await;
     assert!(
-        twice.text.contains("You are already waiting for that"),
+        twice.text.contains("You're already on this waitlist"),
         "{}",
         twice.text
     );
@@ -85,7 +89,7 @@ async fn who_waits_gets_the_desk_and_who_is_held_one_takes_it_or_gives_it_back()
     );
     let taken = anna.submit(&form(&list, "/waitlist/", "/confirm")).await;
     let shown = anna.follow(&taken).await;
-    assert!(shown.text.contains("It is yours."), "{}", shown.text);
+    assert!(shown.text.contains("Booking confirmed"), "{}", shown.text);
     let list = anna.open("/bookings").await;
     assert_eq!(
         list.text.matches("is held for you until").count(),
@@ -96,7 +100,7 @@ async fn who_waits_gets_the_desk_and_who_is_held_one_takes_it_or_gives_it_back()
     let left = anna.submit(&form(&list, "/waitlist/", "/leave")).await;
     let list = anna.follow(&left).await;
     assert!(
-        list.text.contains("You are not waiting for a desk."),
+        list.text.contains("You're not on any waitlist."),
         "{}",
         list.text
     );
@@ -113,7 +117,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
     let together = format!("/spaces/nevsky/together?date={TOMORROW}&from=10:00&to=12:00&seats=2");
     let page = anna.open(&together).await;
     assert!(
-        page.text.contains("Free desks near each other"),
+        page.text.contains("Available desks near each other"),
         "{}",
         page.text
     );
@@ -132,16 +136,14 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
     let nobody = anna.submit(&two("nobody@example.com")).await;
     assert_eq!(nobody.status, StatusCode::CONFLICT);
     assert!(
-        nobody
-            .text
-            .contains("Nobody has an account with this address."),
+        nobody.text.contains("No account uses this email address."),
         "{}",
         nobody.text
     );
     let malformed = anna.submit(&two("nobody")).await;
     assert_eq!(malformed.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(
-        malformed.text.contains("does not look like an e-mail"),
+        malformed.text.contains("Enter a valid email address"),
         "{}",
         malformed.text
     );
@@ -155,7 +157,8 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
     let his = his.body["id"].as_str().expect("a booking").to_owned();
     let busy = anna.submit(&two("boris@example.com")).await;
     assert!(
-        busy.text.contains("This person has another booking then"),
+        busy.text
+            .contains("This person has another booking at this time"),
         "{}",
         busy.text
     );
@@ -168,12 +171,12 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         .await;
     let group = anna.follow(&booked).await;
     assert!(
-        group.text.contains("Done, your desks are booked."),
+        group.text.contains("Group booking confirmed"),
         "{}",
         group.text
     );
     assert!(
-        group.text.contains("2 desks, booked together"),
+        group.text.contains("2 desks booked together"),
         "{}",
         group.text
     );
@@ -235,7 +238,7 @@ async fn a_series_lists_what_is_in_the_way_goes_without_it_and_is_one_line() {
         in_the_way.text
     );
     assert!(
-        in_the_way.text.contains("Кто-то успел раньше"),
+        in_the_way.text.contains("Этот стол уже занят"),
         "{}",
         in_the_way.text
     );
@@ -322,7 +325,11 @@ async fn the_next_booking_is_the_next_however_many_were_made_since() {
         }
     }
     let start = anna.open("/").await;
-    assert!(start.text.contains("All 105 upcoming"), "{}", start.text);
+    assert!(
+        start.text.contains("View all 105 bookings"),
+        "{}",
+        start.text
+    );
     let list = anna.open("/bookings").await;
     assert_eq!(list.text.matches("class=\"booking-what\"").count(), 105);
     for page in [start, list] {

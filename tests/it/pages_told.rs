@@ -40,7 +40,7 @@ async fn a_code_is_asked_for_without_a_password_in_the_page() {
         .fill("password", PASSWORD);
     let asked = browser.submit(&form).await;
     assert!(!asked.text.contains(PASSWORD), "{}", asked.text);
-    says(&asked, "Once more, please");
+    says(&asked, "please enter your password again");
     says(
         &asked,
         "autocomplete=\"current-password\" required autofocus",
@@ -69,7 +69,7 @@ async fn the_key_of_a_second_factor_can_be_scanned_and_outlives_a_wrong_code() {
     let groups: Vec<&str> = secret.split(' ').collect();
     assert!(groups.len() == 8 && groups.iter().all(|group| group.len() == 4));
     says(&shown, "class=\"qr\"");
-    says(&shown, "Make another key");
+    says(&shown, "Restart setup");
     let form = shown.form("/profile/factor/confirm");
     let wrong = browser.submit(&form.fill("code", "000000")).await;
     assert!(wrong.status.is_client_error(), "{}", wrong.text);
@@ -78,7 +78,7 @@ async fn the_key_of_a_second_factor_can_be_scanned_and_outlives_a_wrong_code() {
     let form = wrong.form("/profile/factor/confirm");
     let form = form.fill("code", &code(&world, &secret.replace(' ', "")));
     let on = browser.submit(&form).await;
-    says(&on, "The second factor is on.");
+    says(&on, "Two-factor authentication is on.");
     // Once it guards the account, nobody is told the key again.
     let late = browser.submit(&form.fill("key", "another")).await;
     assert!(!late.text.contains("class=\"secret\""), "{}", late.text);
@@ -122,11 +122,15 @@ async fn a_day_beyond_the_window_says_from_when_on_it_can_be_booked() {
     let page = browser.open("/spaces/nevsky?date=2026-04-06").await;
     says(
         &page,
-        "Bookings open 30 days ahead: this day from Saturday, 7\u{a0}March on.",
+        "Booking for this date opens on Saturday, 7\u{a0}March (30 days in advance).",
     );
-    says(&page, "A-1: Not yet");
+    says(&page, "A-1: Not open yet");
     let page = browser.open(BOOKED).await;
-    assert!(!page.text.contains("Bookings open"), "{}", page.text);
+    assert!(
+        !page.text.contains("Booking for this date opens"),
+        "{}",
+        page.text
+    );
 }
 
 #[tokio::test]
@@ -178,7 +182,10 @@ async fn the_start_page_offers_desks_for_when_one_has_none() {
     book_today(&world, &token, &desks[0], ("14", "22")).await;
     let full = browser.open("/").await;
     assert_eq!(offered(&full), None);
-    says(&full, "You have a desk for the rest of that day.");
+    says(
+        &full,
+        "You already have a booking for the rest of that day.",
+    );
 
     // Who asks for another desk at that time all the same finds the way to the one that they have.
     let ask = format!(
@@ -186,7 +193,7 @@ async fn the_start_page_offers_desks_for_when_one_has_none() {
         desks[1]
     );
     let told = browser.open(&ask).await;
-    says(&told, "You already have a desk then");
+    says(&told, "You already have a booking at this time");
     assert_eq!(told.links("/bookings/"), [format!("/bookings/{id}")]);
 }
 
@@ -199,7 +206,7 @@ async fn the_usual_desk_of_no_zone_is_followed_by_nothing() {
     let token = world.access("anna@example.com").await;
     let booked = world.book(&token, attic.expect("an id"), "10:00", "12:00");
     assert_eq!(booked.await.status, StatusCode::CREATED);
-    says(&browser.open("/").await, "<span>Your usual</span>");
+    says(&browser.open("/").await, "<span>Your usual desk</span>");
 }
 
 #[tokio::test]

@@ -56,7 +56,7 @@ async fn another_desk_is_for_the_same_time_and_the_same_booking() {
     let confirm = anna.open(&link).await;
     let moving = format!("&moving={id}");
     leads(&confirm, &moving);
-    says(&confirm, "<dt>Instead of</dt>");
+    says(&confirm, "<dt>Replaces</dt>");
     says(&confirm, "10:00–\u{2060}12:00");
     let other = world.member("other@example.com").await;
     booked(&world, &other, &desks[3], "15:00", "17:00").await;
@@ -112,7 +112,7 @@ async fn what_is_taken_has_its_place_for_when_it_is_free() {
     let count = |text: &str| timeline.text.matches(text).count();
     assert_eq!(count("type=\"checkbox\" name=\"c\""), 4 * 14);
     assert_eq!(
-        count("disabled hidden><span class=\"vh\">Taken</span>"),
+        count("disabled hidden><span class=\"vh\">Booked</span>"),
         2,
         "{}",
         timeline.text

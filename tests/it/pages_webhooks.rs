@@ -91,34 +91,34 @@ async fn a_webhook_is_said_to_deliver_when_it_has_and_not_before() {
     let again = root.open(&path).await;
     assert!(!again.text.contains("whsec_"), "the secret is shown once");
     for page in [page, again, root.open(HOME).await] {
-        assert!(page.text.contains("Not tried yet"), "{}", page.text);
-        assert!(!page.text.contains("Delivering"), "{}", page.text);
+        assert!(page.text.contains("Not tested"), "{}", page.text);
+        assert!(!page.text.contains("Active"), "{}", page.text);
     }
 
     let _leads = courier(&world);
     let ping = root.open(&path).await.form(&format!("{path}/ping"));
     let pinged = root.submit(&ping).await;
     assert_eq!(pinged.status, StatusCode::SEE_OTHER, "{}", pinged.text);
-    says(&mut root, &path, "Delivering; the last message").await;
+    says(&mut root, &path, "Active. Last delivery").await;
 
     takes.store(false, Ordering::Relaxed);
     let ping = root.open(&path).await.form(&format!("{path}/ping"));
     root.submit(&ping).await;
-    let page = says(&mut root, &path, "Nothing has arrived since").await;
+    let page = says(&mut root, &path, "Deliveries failing since").await;
     assert!(
-        page.text.contains("The receiver answered 418"),
+        page.text.contains("The endpoint returned 418"),
         "{}",
         page.text
     );
-    assert!(page.text.contains("one try in vain"), "{}", page.text);
+    assert!(page.text.contains("1 failed attempt,"), "{}", page.text);
 
     let off = root.submit(&page.form(&format!("{path}/off"))).await;
     let page = root.follow(&off).await;
-    assert!(page.text.contains("Switched off by an administrator"));
+    assert!(page.text.contains("Disabled by an administrator"));
     takes.store(true, Ordering::Relaxed);
     let on = root.submit(&page.form(&format!("{path}/on"))).await;
     root.follow(&on).await;
-    says(&mut root, &path, "Delivering; the last message").await;
+    says(&mut root, &path, "Active. Last delivery").await;
 }
 
 #[tokio::test]
@@ -136,7 +136,7 @@ async fn what_was_typed_stays_when_an_edit_is_refused_or_comes_too_late() {
         none.text
     );
     assert!(none.text.contains("value=\"https://example.com/typed\""));
-    assert!(none.text.contains("Tick at least one"), "{}", none.text);
+    assert!(none.text.contains("Select at least one"), "{}", none.text);
 
     let (page, path) = made(&mut root, "https://example.com/first").await;
     let form = page
@@ -156,7 +156,8 @@ async fn what_was_typed_stays_when_an_edit_is_refused_or_comes_too_late() {
     assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
     assert!(late.text.contains("value=\"https://example.com/mine\""));
     assert!(
-        late.text.contains("There now: https://example.com/theirs"),
+        late.text
+            .contains("Current value: https://example.com/theirs"),
         "{}",
         late.text
     );
@@ -211,7 +212,7 @@ async fn a_secret_is_changed_an_index_gone_back_to_and_a_webhook_removed() {
         root.follow(&replayed)
             .await
             .text
-            .contains("Продолжает оттуда")
+            .contains("Доставка продолжится с этой записи")
     );
     let hook = world
         .send(get(&path.replace("/admin", "/api/v1/admin")).token(OPERATOR))

@@ -119,7 +119,7 @@ export const journeys = {
     const offered = page.locator("a.desk[href]:not([aria-disabled])");
     const all = await offered.count();
     await page.locator(".chip", { hasText: "Standing desk" }).click();
-    await until(async () => /of 8 free/.test(await page.innerText("#summary")), "the summary counts standing desks");
+    await until(async () => /of 8 available/.test(await page.innerText("#summary")), "the summary counts standing desks");
     assert.equal(await offered.count(), 8);
     assert.ok(all > 8);
     await page.locator("a.desk[aria-disabled]").first().click({ force: true });
@@ -161,7 +161,7 @@ export const journeys = {
     assert.match(await when.innerText(), /^14:00.*16:00$/);
     await taken(await somebody(), "A-05", date, "14:00", "15:00");
     await when.filter({ hasText: /^15:00.*16:00$/ }).waitFor();
-    assert.match(await page.locator(".note").innerText(), /^A-05: Partly free, 15:00.*16:00$/);
+    assert.match(await page.locator(".note").innerText(), /^A-05: Partly available, 15:00.*16:00$/);
     await page.locator("#desk-form button").click();
     await page.waitForURL(/done=booked/);
     assert.match(await page.locator(".facts strong").first().innerText(), /15:00.*16:00$/);
@@ -189,7 +189,7 @@ export const journeys = {
     await hours.locator(`[value="${desk}.${date}T07:00:00Z"]`).check();
     await taken(other, "A-06", date);
     await stands("wait", all - 2);
-    assert.match(await hours.locator(".note").innerText(), /^A-06, 10:00: Taken$/);
+    assert.match(await hours.locator(".note").innerText(), /^A-06, 10:00: Booked$/);
     await way.click();
     await table.waitForURL(/\/sign-in\?next=.*wait/);
     clean(table);

@@ -56,7 +56,7 @@ export const journeys = {
     await until(async () => /taken/.test(await state(watcher, id)), "the desk is taken on the watcher's plan");
     report(`seen on the other node after ${Date.now() - began} ms`);
     assert.equal(watcher.url(), before);
-    assert.equal(await watcher.innerText("#desk-state"), "TAKEN");
+    assert.equal(await watcher.innerText("#desk-state"), "BOOKED");
     // A node that cannot say at once what has changed is asked again, and not all the time.
     const asked = [];
     await watcher.route(/day\.json/, async (route) => {
@@ -151,7 +151,7 @@ export const alone = {
     for (const other of others) await cluster("kill", String(other));
     await page.goto("/bookings");
     await page.locator(".banner.stale").waitFor();
-    assert.match(await page.innerText(".banner.stale"), /switching to another server/);
+    assert.match(await page.innerText(".banner.stale"), /Reconnecting… This page may be slightly out of date/);
     for (const other of others) await cluster("start", String(other));
     await until(async () => (await page.locator("main h1").count()) === 1 && (await page.locator(".banner.stale").count()) === 0, "the page is fresh again");
     await leader();

@@ -63,7 +63,7 @@ export const journeys = {
     // Any desk of a hall that has free ones: it is offered instead.
     await page.goto(`/spaces/nevsky/wait?date=${date}&from=10:00&to=12:00`);
     await press(page, "/waitlist");
-    assert.equal(await page.locator(".conflict h1").innerText(), "A desk is free");
+    assert.equal(await page.locator(".conflict h1").innerText(), "A desk is available");
     await press(page, "/bookings");
     assert.match(page.url(), /done=booked/);
     clean(page);

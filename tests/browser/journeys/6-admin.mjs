@@ -195,7 +195,7 @@ const editing = {
       await click(page, 700, 300);
       await page.keyboard.press("Delete");
     });
-    await until(async () => (await page.innerText("#editor-state")) === "Not saved yet", "the rest waits to be saved");
+    await until(async () => (await page.innerText("#editor-state")) === "Unsaved changes", "the rest waits to be saved");
     assert.equal(await save(page), 200);
     assert.deepEqual(await saved(), [["A-1", 300, 500, true], ["A-2", 500, 300, true], ["A-3", 700, 300, false]]);
     clean(page);
@@ -238,7 +238,7 @@ const editing = {
     await other.waitForURL((url) => url.pathname === "/" || url.pathname === "/sign-in");
     await drag(page, [300, 300], [300, 500]);
     await page.click("[data-act=save]");
-    await page.locator("#editor-trouble", { hasText: "You are signed out" }).waitFor();
+    await page.locator("#editor-trouble", { hasText: "You've been signed out" }).waitFor();
     await signIn(other, ADMIN);
     await page.click("[data-act=save]");
     await until(async () => (await page.innerText("#editor-state")) === "", "it is saved in the new session");
@@ -418,13 +418,13 @@ const managing = {
     await press("/admin/webhooks");
     assert.match(await page.locator(".banner input[readonly]").inputValue(), /^whsec_/);
     const heading = () => page.locator(".verdict strong").innerText();
-    assert.match(await heading(), /Nothing has been delivered yet|Доставок ещё не было/);
+    assert.match(await heading(), /No deliveries yet|Доставок ещё не было/);
     await page.goto("/admin/webhooks");
     await page.locator("a", { hasText: url }).click();
     await press("/ping");
     await page.waitForURL(/done=pinged/);
     // Nobody has that name, which is known after a moment, and only then.
-    await until(async () => (await page.reload(), /Nothing has arrived|Ничего не дошло/.test(await heading())), "it fails");
+    await until(async () => (await page.reload(), /Deliveries failing|Ошибки доставки/.test(await heading())), "it fails");
     await page.selectOption("[name=which]", "some");
     await page.locator(".kinds .chip").first().click();
     await page.locator("form.settings button.main").click();

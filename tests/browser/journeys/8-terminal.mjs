@@ -17,7 +17,7 @@ export const journeys = {
     try {
       const env = { ...process.env, NODE: node(2), EMAIL: account[0], PASSWORD: account[1] };
       const said = execFileSync("bash", ["-euo", "pipefail", "-c", script], { cwd: folder, env, encoding: "utf8", timeout: 60000 });
-      assert.equal(said, `Hello, ${account[0]}\nIt is yours.\n`);
+      assert.equal(said, `Hello, ${account[0]}\nBooking confirmed\n`);
     } finally {
       rmSync(folder, { recursive: true });
     }
