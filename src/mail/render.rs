@@ -155,14 +155,14 @@ impl Words {
         match occasion.language {
             Language::English => Self {
                 subject: english_subject(occasion.topic),
-                greeting: name.map_or("Hello!".to_owned(), |name| format!("Hello, {name}!")),
+                greeting: name.map_or("Hello,".to_owned(), |name| format!("Hello {name},")),
                 said: english(occasion),
                 desk: "Desk",
                 time: "Time",
                 until: "Held until",
-                notice: "Why",
-                others: "More dates of this series",
-                farewell: "This is an automatic e-mail from Mesto. You can choose in your profile which ones you get.",
+                notice: "Reason",
+                others: "Other dates in this series",
+                farewell: "This is an automated email from Mesto. You can manage notifications in your profile.",
             },
             Language::Russian => Self {
                 subject: russian_subject(occasion.topic),
@@ -173,7 +173,7 @@ impl Words {
                 desk: "Стол",
                 time: "Время",
                 until: "Придержан до",
-                notice: "Почему",
+                notice: "Причина",
                 others: "Ещё дат в этой серии",
                 farewell: "Это автоматическое письмо от Mesto. Какие письма получать, можно выбрать в профиле.",
             },
@@ -183,38 +183,42 @@ impl Words {
 
 fn english_subject(topic: Topic) -> &'static str {
     match topic {
-        Topic::Booked => "Booked",
-        Topic::Changed => "Changed",
-        Topic::Cancelled => "Cancelled",
-        Topic::NoShow => "Released",
-        Topic::Promoted => "Your turn",
-        Topic::Held => "Held for you",
-        Topic::HoldExpired => "No longer held",
-        Topic::Reminder => "Soon",
-        Topic::WaitEnded => "Waiting ended",
+        Topic::Booked => "Booking confirmed",
+        Topic::Changed => "Booking changed",
+        Topic::Cancelled => "Booking cancelled",
+        Topic::NoShow => "Desk released",
+        Topic::Promoted => "Booked from waitlist",
+        Topic::Held => "Confirm your desk",
+        Topic::HoldExpired => "Hold expired",
+        Topic::Reminder => "Reminder",
+        Topic::WaitEnded => "Waitlist request ended",
     }
 }
 
 fn english(occasion: &Occasion) -> &'static str {
     match (occasion.topic, occasion.by_another) {
-        (Topic::Booked, false) => "You have booked a desk.",
-        (Topic::Booked, true) => "A desk was booked for you.",
-        (Topic::Changed, false) => "You have changed your booking. It is now:",
-        (Topic::Changed, true) => "Somebody else changed your booking. It is now:",
-        (Topic::Cancelled, false) => "You have cancelled your booking.",
-        (Topic::Cancelled, true) => "Your booking was cancelled.",
-        (Topic::NoShow, _) => "You did not check in on time, so your desk was released.",
-        (Topic::Promoted, _) => "The desk that you waited for is free, and booked for you.",
-        (Topic::Held, _) => {
-            "A desk from the waiting list is held for you. Confirm it under My bookings before the time below."
+        (Topic::Booked, false) => "Your booking is confirmed.",
+        (Topic::Booked, true) => "A desk has been booked for you.",
+        (Topic::Changed, false) => "You changed your booking. Here are the new details:",
+        (Topic::Changed, true) => "Someone else changed your booking. Here are the new details:",
+        (Topic::Cancelled, false) => "You cancelled your booking.",
+        (Topic::Cancelled, true) => "Your booking has been cancelled.",
+        (Topic::NoShow, _) => "Your desk was released because you did not check in on time.",
+        (Topic::Promoted, _) => {
+            "A desk from your waitlist became available and has been booked for you."
         }
-        (Topic::HoldExpired, _) => "The desk that was held for you was not taken in time.",
+        (Topic::Held, _) => {
+            "A desk from your waitlist is on hold for you. Confirm it in My bookings before the time below."
+        }
+        (Topic::HoldExpired, _) => {
+            "Your hold on this desk expired because it was not confirmed in time."
+        }
         (Topic::Reminder, _) => "Your booking starts soon.",
         (Topic::WaitEnded, _) if occasion.displaced => {
-            "You waited for a desk, and the space has changed its hours or its plan: there is no such place any more. You are no longer waiting."
+            "The opening hours or floor plan changed, so the desk or time you requested is no longer offered. You have been removed from the waitlist."
         }
         (Topic::WaitEnded, _) => {
-            "You waited for a desk, and none became free before the time had come. You are no longer waiting."
+            "No desk became available before your requested start time. You have been removed from the waitlist."
         }
     }
 }
@@ -225,10 +229,10 @@ fn russian_subject(topic: Topic) -> &'static str {
         Topic::Changed => "Бронь изменена",
         Topic::Cancelled => "Бронь отменена",
         Topic::NoShow => "Стол освобождён",
-        Topic::Promoted => "Очередь дошла",
+        Topic::Promoted => "Бронь из листа ожидания",
         Topic::Held => "Стол придержан",
         Topic::HoldExpired => "Стол больше не придержан",
-        Topic::Reminder => "Скоро",
+        Topic::Reminder => "Напоминание",
         Topic::WaitEnded => "Ожидание закончилось",
     }
 }
@@ -423,7 +427,7 @@ mod tests {
             Status::Cancelled,
         ));
         assert!(
-            mail.subject.starts_with("Cancelled: A-1"),
+            mail.subject.starts_with("Booking cancelled: A-1"),
             "{}",
             mail.subject
         );

@@ -123,11 +123,9 @@ impl Letter {
     #[must_use]
     pub fn subject(&self) -> &'static str {
         match (&self.message, self.language) {
-            (Message::PasswordReset { .. }, Language::English) => "A new password for Mesto",
-            (Message::PasswordReset { .. }, Language::Russian) => "Новый пароль для Mesto",
-            (Message::EmailVerification { .. }, Language::English) => {
-                "Confirm your e-mail address for Mesto"
-            }
+            (Message::PasswordReset { .. }, Language::English) => "Reset your Mesto password",
+            (Message::PasswordReset { .. }, Language::Russian) => "Сброс пароля в Mesto",
+            (Message::EmailVerification { .. }, Language::English) => "Verify your email for Mesto",
             (Message::EmailVerification { .. }, Language::Russian) => "Подтвердите почту для Mesto",
         }
     }
@@ -143,24 +141,24 @@ impl Letter {
         let shown = format!("{}{path}?token={token}", public_url.trim_end_matches('/'));
         match (&self.message, self.language) {
             (Message::PasswordReset { .. }, Language::English) => format!(
-                "Somebody, probably you, asked for a new password for your account at Mesto. \
-                 Within an hour you can set one with:\n\n{shown}\n\n\
-                 If it was not you, there is nothing to do: your password stays as it is.\n"
+                "We received a request to reset the password for your Mesto account. \
+                 Use this link within 1 hour to choose a new password:\n\n{shown}\n\n\
+                 If you did not request this, you can ignore this email. Your password will not change.\n"
             ),
             (Message::PasswordReset { .. }, Language::Russian) => format!(
-                "Кто-то, вероятно вы, попросил новый пароль для вашего аккаунта в Mesto. \
-                 В течение часа его можно задать здесь:\n\n{shown}\n\n\
+                "Мы получили запрос на сброс пароля вашего аккаунта в Mesto. \
+                 Задайте новый пароль по ссылке, она действует час:\n\n{shown}\n\n\
                  Если это были не вы, делать ничего не нужно: пароль останется прежним.\n"
             ),
             (Message::EmailVerification { .. }, Language::English) => format!(
-                "Please confirm that this address belongs to your account at Mesto. \
-                 Within a day you can do so with:\n\n{shown}\n\n\
-                 If you have no account there, there is nothing to do.\n"
+                "Please verify the email address for your Mesto account. \
+                 Use this link within 24 hours:\n\n{shown}\n\n\
+                 If you do not have a Mesto account, you can ignore this email.\n"
             ),
             (Message::EmailVerification { .. }, Language::Russian) => format!(
-                "Подтвердите, пожалуйста, что этот адрес вашего аккаунта в Mesto принадлежит вам. \
-                 В течение суток это можно сделать здесь:\n\n{shown}\n\n\
-                 Если у вас там нет аккаунта, делать ничего не нужно.\n"
+                "Подтвердите, пожалуйста, адрес почты для вашего аккаунта в Mesto. \
+                 Ссылка действует сутки:\n\n{shown}\n\n\
+                 Если у вас нет аккаунта в Mesto, делать ничего не нужно.\n"
             ),
         }
     }

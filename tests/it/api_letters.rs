@@ -227,7 +227,9 @@ async fn whoever_must_verify_an_address_books_once_it_is_verified() {
     assert_eq!(asked.status, StatusCode::ACCEPTED, "{asked:?}");
     let letter = world.postman.take().expect("a letter");
     assert!(
-        letter.text("http://localhost").contains("В течение суток"),
+        letter
+            .text("http://localhost")
+            .contains("Ссылка действует сутки"),
         "in the language that is set"
     );
     let mesto::service::postman::Message::EmailVerification { token: mailed, .. } = letter.message

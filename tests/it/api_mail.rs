@@ -161,7 +161,7 @@ async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
         ]
     );
     assert!(letters.iter().all(|mail| mail.to == "anna@example.com"));
-    for said in ["Вашу бронь отменили.", "Почему: Протекла крыша."]
+    for said in ["Вашу бронь отменили.", "Причина: Протекла крыша."]
     {
         assert!(letters[1].text.contains(said), "{}", letters[1].text);
     }
@@ -234,13 +234,13 @@ async fn each_turn_that_a_booking_takes_has_a_letter_of_its_own() {
     assert_eq!(
         said,
         [
-            ("anna@example.com", "Booked"),
-            ("anna@example.com", "Changed"),
-            ("anna@example.com", "Cancelled"),
-            ("boris@example.com", "Held for you"),
-            ("boris@example.com", "No longer held"),
-            ("vera@example.com", "Your turn"),
-            ("vera@example.com", "Released"),
+            ("anna@example.com", "Booking confirmed"),
+            ("anna@example.com", "Booking changed"),
+            ("anna@example.com", "Booking cancelled"),
+            ("boris@example.com", "Confirm your desk"),
+            ("boris@example.com", "Hold expired"),
+            ("vera@example.com", "Booked from waitlist"),
+            ("vera@example.com", "Desk released"),
         ]
     );
 }
@@ -382,22 +382,22 @@ async fn a_stuck_letter_is_seen_in_a_browser_tried_again_and_dropped() {
     let id = |number: usize| state["items"][number]["id"].as_str().expect("an id");
     let mut root = admin(&world).await;
     let page = root.open("/admin/letters").await;
-    let said = "Refused by the mail server (550)";
+    let said = "Rejected by the mail server (550)";
     assert_eq!(page.text.matches(said).count(), 2, "{}", page.text);
     let retry = page.form(&format!("/admin/letters/{}/retry", id(0)));
     let retried = root.submit(&retry).await;
     let page = root.follow(&retried).await;
-    assert!(
-        page.text.contains("It is tried again now."),
-        "{}",
-        page.text
-    );
+    assert!(page.text.contains("Retrying now."), "{}", page.text);
     settled(&world, 0, 1).await;
     assert_eq!(post_office.taken.lock().len(), 1);
     let drop = page.form(&format!("/admin/letters/{}/drop", id(1)));
     let dropped = root.submit(&drop).await;
     let page = root.follow(&dropped).await;
-    assert!(page.text.contains("No e-mail is stuck."), "{}", page.text);
+    assert!(
+        page.text.contains("No undelivered emails."),
+        "{}",
+        page.text
+    );
     settled(&world, 0, 0).await;
     assert_eq!(post_office.taken.lock().len(), 1, "it is not sent");
     leader.end().await;
@@ -496,7 +496,7 @@ async fn a_mail_server_gets_whole_letters_and_what_it_refuses_is_stuck() {
     let letter = &letters[0];
     for part in [
         "To: anna@example.com",
-        "Subject: Booked: A-1, Nevsky, 3 March 2026",
+        "Subject: Booking confirmed: A-1, Nevsky, 3 March 2026",
         "Message-ID: <ltr_",
         "Content-Type: multipart/mixed",
         "Content-Type: text/html",
@@ -607,7 +607,7 @@ async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
         [
             (
                 "anna@example.com",
-                "Soon: A-1, Nevsky, 3 March 2026, 10:00–12:00 (Europe/Moscow)"
+                "Reminder: A-1, Nevsky, 3 March 2026, 10:00–12:00 (Europe/Moscow)"
             ),
             (
                 "boris@example.com",
