@@ -223,5 +223,5 @@ async fn the_desk_that_one_moves_from_is_ones_own() {
     let live = browser.open(&live).await;
     assert_eq!(live.body["desks"][&desk]["state"], "mine", "{live:?}");
     let later = format!("/spaces/nevsky?date={TOMORROW}&from=12:00&to=14:00&moving={id}");
-    says(&browser.open(&later).await, "A-1: Free · Quiet");
+    says(&browser.open(&later).await, "A-1: Available · Quiet");
 }

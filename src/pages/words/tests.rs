@@ -217,6 +217,10 @@ fn russian_counts_as_russians_do() {
     let free = |count: u32| say(Language::English, "free-count", &[("count", count.into())]);
     assert_eq!(
         [free(0), free(1), free(21)],
-        ["no desk is free", "one desk is free", "21 desks are free"]
+        [
+            "no desks available",
+            "1 desk available",
+            "21 desks available"
+        ]
     );
 }
