@@ -144,7 +144,7 @@ const editing = {
     assert.equal(await save(first), 200);
     await drag(second, [500, 300], [700, 300]);
     assert.equal(await save(second), 412);
-    assert.ok(await second.locator("#editor-trouble").isVisible());
+    await until(() => second.locator("#editor-trouble").isVisible(), "the conflict is shown");
     await pictured(second, "editor-clash-ru", false);
     await second.click("[data-act=merge]");
     await until(async () => (await second.locator("#editor-trouble").isHidden()), "the trouble is settled");
