@@ -382,11 +382,13 @@ async fn update_node(args: &UpdateNodeArgs) -> anyhow::Result<()> {
     let path = format!("/api/v1/cluster/nodes/{}", args.id);
     let body = json!({ "http": http, "peer": peer });
     let client = args.cluster.client()?;
-    client.expect(Method::PATCH, &path, Some(&body)).await?;
-    say(&format!(
-        "node {} has its new addresses; put them into the configuration of every machine",
-        args.id
-    ));
+    match client.expect(Method::PATCH, &path, Some(&body)).await {
+        Err(ClientError::Refused { code, .. }) if code == "method_not_allowed" => bail!(
+            "the node that was asked has mesto 0.1.0, which cannot change addresses: upgrade it, or name an upgraded node with --server"
+        ),
+        answer => answer?,
+    };
+    say(&format!("node {} has its new addresses", args.id));
     Ok(())
 }
 

@@ -375,7 +375,7 @@ impl Inner {
         Ok((introduction, build))
     }
 
-    /// Gives a member other addresses. The same disk must answer there, so a typing error cannot cost the cluster a member.
+    /// Gives a member other addresses. The same disk must answer at the peer address, so a typing error cannot cost the cluster a member.
     async fn change_address(
         &self,
         id: NodeId,
@@ -393,6 +393,13 @@ impl Inner {
         };
         if new == old {
             return Ok(());
+        }
+        let owner = self.membership().nodes().find_map(|(other, member)| {
+            let has_http = new.http != old.http && member.http == new.http;
+            (*other != id && (has_http || member.peer == new.peer)).then_some(*other)
+        });
+        if let Some(owner) = owner {
+            return refuse(format!("that address belongs to node {owner}"));
         }
         if !self.progress.record.lock().has_room_for(&new) {
             return refuse(

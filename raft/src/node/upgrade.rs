@@ -55,7 +55,7 @@ impl Inner {
         let obstacles: Vec<String> = obstacles.collect();
         if !obstacles.is_empty() {
             return Err(ControlError::Refused(format!(
-                "the format stays {}: {}. Every member must run the new build first",
+                "the format stays {}: {}. Every member must be up and run the new build",
                 identity.format(),
                 obstacles.join("; ")
             )));

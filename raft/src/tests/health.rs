@@ -275,6 +275,13 @@ async fn a_node_at_another_address_says_so_until_it_is_updated() {
         matches!(update(&cluster).await, Err(ControlError::Refused(_))),
         "nobody is there"
     );
+    let taken = cluster.nodes[&leader].update_node(moved, None, Some(place(leader).http));
+    assert_eq!(
+        taken.await,
+        Err(ControlError::Refused(format!(
+            "that address belongs to node {leader}"
+        )))
+    );
     cluster.start(moved).await;
     cluster.propose(leader, "desk=x").await;
     sleep(A_WHILE).await;
