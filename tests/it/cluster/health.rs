@@ -115,6 +115,8 @@ async fn clusters_that_were_restored_side_by_side_take_no_writes() {
     for id in [2, 3] {
         cluster.kill(id);
         fs::remove_dir_all(cluster.data(id)).expect("its folder");
+    }
+    for id in [2, 3] {
         cluster.spawn(id);
         cluster.done(&["cluster", "wait", "--live", "--node", &id.to_string()]);
         cluster.add(id, 1);
