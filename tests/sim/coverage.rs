@@ -175,9 +175,9 @@ events! {
 const SEEDS_FOR_RARE_EVENTS: u64 = 400;
 
 impl Event {
-    /// Whether it comes in a few of a hundred seeds only: a group of entries is seldom more than one write.
+    /// Whether it comes in a few of a hundred seeds only: a group of entries is seldom more than one write, and an old copy is seldom safe.
     fn is_rare(self) -> bool {
-        self == Self::LogTailTorn
+        matches!(self, Self::LogTailTorn | Self::OldCopy)
     }
 }
 

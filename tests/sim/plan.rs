@@ -79,7 +79,8 @@ impl Fault {
     fn weight(self) -> u64 {
         match self {
             Self::Crash | Self::PowerCut | Self::PartitionLeader | Self::PauseLeader => 3,
-            Self::Upgrade => 6,
+            // These often find the cluster in a state in which they do nothing.
+            Self::Upgrade | Self::OldCopy => 6,
             Self::Transfer | Self::Snapshot | Self::Membership => 2,
             _ => 1,
         }
