@@ -100,9 +100,12 @@ impl Inner {
     fn address_changed(&self) -> Option<Problem> {
         let id = self.id();
         let (member, own) = (self.member(id)?, self.monitor.configured.get(&id)?);
+        // A node that no peer calls is sent no entries, though it may be up to date until the next write.
+        let is_uncalled = self.membership().nodes().count() > 1
+            && self.monitor.reached_at.lock().elapsed() > self.monitor.patience;
         (member.peer != own.peer || member.http != own.http).then(|| Problem {
             kind: ProblemKind::AddressChanged,
-            severity: Severity::Warning,
+            severity: if is_uncalled { Severity::NotReady } else { Severity::Warning },
             message: format!(
                 "this node is configured with peer {} and http {}, but the cluster knows it at peer {} and http {}: \
                  run `mesto cluster update-node --id {id} --peer {} --http {}`",
@@ -174,8 +177,8 @@ impl Inner {
 
     /// Whether this node has moved to an address at which its peers do not call it. As a leader it would get no forwarded write.
     pub(super) fn is_unreachable(&self) -> bool {
-        let monitor = &self.monitor;
-        monitor.reached_at.lock().elapsed() > monitor.patience && self.address_changed().is_some()
+        self.address_changed()
+            .is_some_and(|problem| problem.severity == Severity::NotReady)
     }
 }
 

@@ -283,6 +283,8 @@ async fn a_node_at_another_address_says_so_until_it_is_updated() {
         )))
     );
     cluster.start(moved).await;
+    sleep(A_WHILE).await;
+    assert_eq!(ready(&cluster).len(), 2, "even before it misses a write");
     cluster.propose(leader, "desk=x").await;
     sleep(A_WHILE).await;
     let (_, message) = problem(&cluster, moved, ProblemKind::AddressChanged).expect("it knows");
