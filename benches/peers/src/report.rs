@@ -1,6 +1,5 @@
 //! The report: Markdown, charts, and the raw numbers beside them.
 
-mod aims;
 mod chart;
 mod markdown;
 mod reads;

@@ -145,11 +145,6 @@ impl PeerResult {
 }
 
 impl Results {
-    /// A peer by its short name.
-    pub(crate) fn peer(&self, name: &str) -> Option<&PeerResult> {
-        self.peers.iter().find(|peer| peer.about.name == name)
-    }
-
     /// Whether nothing was wrong with anybody.
     pub(crate) fn is_good(&self) -> bool {
         self.peers.iter().all(|peer| peer.check.faults.is_empty())

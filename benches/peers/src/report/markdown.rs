@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use super::aims::{Aim, aims};
 use super::chart::number;
 use super::{shown, usual_way};
 use crate::plan::{Pattern, Way};
@@ -44,7 +43,6 @@ pub(super) fn document(results: &Results) -> String {
         "![Latency](images/bench-peers-p99.svg)\n\n![CPU](images/bench-peers-cpu.svg)\n\n",
     );
     rates(&mut text, results, Pattern::Hot);
-    aims_section(&mut text, &aims(results));
     text.push_str("## Every figure\n\n");
     text.push_str(
         "Latencies in milliseconds; CPU-seconds for 1,000 decided requests, of all servers and of the load beside them; \
@@ -222,27 +220,6 @@ fn in_way(peer: &PeerResult, way: Way) -> String {
         (true, Way::All) => format!("{name}, all nodes"),
         (true, Way::Leader) => format!("{name}, leader only"),
     }
-}
-
-fn aims_section(text: &mut String, aims: &[Aim]) {
-    if aims.is_empty() {
-        return;
-    }
-    put(text, "## Against what is aimed at\n");
-    put(text, "| | measured | aim | reached |");
-    put(text, "|---|---:|---:|---|");
-    for aim in aims {
-        let relation = if aim.at_least { "≥" } else { "≤" };
-        let reached = if aim.is_reached() { "yes" } else { "**no**" };
-        put(
-            text,
-            &format!(
-                "| {} | {:.2} {} | {relation} {:.2} | {reached} |",
-                aim.what, aim.measured, aim.unit, aim.wanted
-            ),
-        );
-    }
-    text.push('\n');
 }
 
 fn details(text: &mut String, peer: &PeerResult) {
@@ -430,15 +407,5 @@ mod tests {
         let text = document(&results);
         assert_eq!(lines_with(&text, "> **").len(), 3, "{text}");
         assert!(text.find("9 are missing") < text.find("## "));
-    }
-
-    #[test]
-    fn aims_are_told_with_what_was_reached() {
-        let text = document(&results());
-        let aims = lines_with(&text, " | yes |").len() + lines_with(&text, " | **no** |").len();
-        assert_eq!(aims, 10);
-        let mut nobody = results();
-        nobody.peers.clear();
-        assert!(!document(&nobody).contains("aimed at"));
     }
 }
