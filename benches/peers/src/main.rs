@@ -255,7 +255,7 @@ async fn measure_all(run: &Run) -> anyhow::Result<ExitCode> {
     procs::allow_open_files(OPEN_FILES)?;
     let machine = machine::look(&plan.place.data, &run.ground.commit);
     let ground_clients: Vec<u32> = plan.clients.iter().copied().filter(|n| *n <= 256).collect();
-    let ground = peers::ground::measure(&plan.place, plan.spans, &ground_clients).await?;
+    let ground = peers::baseline::measure(&plan.place, plan.spans, &ground_clients).await?;
     let mut measured = Vec::new();
     let names = run.only.clone();
     for name in names.unwrap_or_else(|| ALL.map(str::to_owned).to_vec()) {

@@ -1,17 +1,17 @@
 //! Who is measured, and what each has in common.
 
+pub(crate) mod baseline;
 pub(crate) mod etcd;
 pub(crate) mod etcd_wire;
 pub(crate) mod file;
-pub(crate) mod ground;
 pub(crate) mod hiqlite;
 pub(crate) mod mesto;
 pub(crate) mod mesto_cluster;
-pub(crate) mod mesto_stage;
+pub(crate) mod mesto_fixture;
 pub(crate) mod postgres;
 mod postgres_servers;
 
-pub(crate) use mesto_stage::rfc3339;
+pub(crate) use mesto_fixture::rfc3339;
 
 use std::path::PathBuf;
 use std::sync::Arc;

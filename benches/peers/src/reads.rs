@@ -18,7 +18,7 @@ use crate::drive::{Answer, Client, Spans, drive, quantile_us};
 use crate::http::{Http, Request};
 use crate::peers::etcd::Etcd;
 use crate::peers::mesto_cluster::MestoCluster;
-use crate::peers::mesto_stage::{Shape, make_space, send, tokens_of};
+use crate::peers::mesto_fixture::{Shape, make_space, send, tokens_of};
 use crate::peers::{Place, in_turn, rfc3339};
 use crate::plan::{Booking, Cell, Pattern, Stage, Way};
 use crate::procs::{cpu_of, own_cpu};

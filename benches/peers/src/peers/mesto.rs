@@ -7,7 +7,7 @@ use anyhow::{Context as _, bail};
 use serde_json::Value;
 
 use super::mesto_cluster::MestoCluster;
-use super::mesto_stage::Furnished;
+use super::mesto_fixture::Furnished;
 use super::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, SharedStage, in_turn};
 use crate::counter::WHAT;
 use crate::drive::{Answer, Client};
