@@ -1,4 +1,4 @@
-//! How often servers have synced: a file that the preloaded library (`syncs.rs`) counts in.
+//! Reads the number of syncs from the file in which the preloaded library (`syncs.rs`) counts them.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
@@ -14,7 +14,6 @@ const LIBRARY: &str = "libmesto_peers_syncs.so";
 /// What is counted, for the report.
 pub(crate) const WHAT: &str = "calls of `fsync`, `fdatasync` and `msync(MS_SYNC)` in all its server processes, counted by a library that they load";
 
-/// The count of one peer's servers.
 #[derive(Debug)]
 pub(crate) struct SyncCounter {
     library: PathBuf,

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 use tokio::task::JoinSet;
 
-use crate::plan::{Booking, Cell, Stage};
+use crate::plan::{Booking, Cell, Fixture};
 
 /// Longer than any answer may take; what hits it is of unknown outcome.
 const ANSWER_LIMIT: Duration = Duration::from_secs(20);
@@ -24,7 +24,6 @@ const MAX_EXAMPLES: usize = 3;
 /// What became of a booking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Answer {
-    /// It was written.
     Booked,
     /// The desk or the user has something in that slot.
     Refused,
@@ -48,7 +47,6 @@ pub(crate) struct Spans {
     pub(crate) window: Duration,
 }
 
-/// What a cell has shown.
 #[derive(Debug, Default)]
 pub(crate) struct Driven {
     /// Bookings acknowledged and refused within the window.
@@ -74,7 +72,7 @@ pub(crate) struct Driven {
 pub(crate) async fn drive<C: Client>(
     clients: Vec<C>,
     cell: Cell,
-    stage: &Arc<Stage>,
+    fixture: &Arc<Fixture>,
     spans: Spans,
     cpu: impl Fn() -> anyhow::Result<(Duration, Duration)>,
 ) -> anyhow::Result<Driven> {
@@ -82,8 +80,8 @@ pub(crate) async fn drive<C: Client>(
     let until = warm + spans.window;
     let mut tasks = JoinSet::new();
     for (number, client) in (0..).zip(clients) {
-        let stage = Arc::clone(stage);
-        tasks.spawn(one(client, cell, number, stage, warm, until));
+        let fixture = Arc::clone(fixture);
+        tasks.spawn(one(client, cell, number, fixture, warm, until));
     }
     tokio::time::sleep_until(warm.into()).await;
     let before = cpu()?;
@@ -104,7 +102,7 @@ async fn one<C: Client>(
     mut client: C,
     cell: Cell,
     number: u32,
-    stage: Arc<Stage>,
+    fixture: Arc<Fixture>,
     warm: Instant,
     until: Instant,
 ) -> anyhow::Result<Driven> {
@@ -115,7 +113,7 @@ async fn one<C: Client>(
             break;
         }
         // A client that stopped early would make its peer look slow.
-        let booking = stage.next(cell, number, turn);
+        let booking = fixture.next(cell, number, turn);
         let booking = booking.context("the calendar is used up; send for fewer seconds")?;
         let answer = match tokio::time::timeout(ANSWER_LIMIT, client.book(booking)).await {
             Ok(Ok(answer)) => answer,
@@ -222,12 +220,12 @@ mod tests {
     }
 
     /// Books what is free, refuses the rest, and is busy or fails now and then.
-    struct Twin {
+    struct FakeClient {
         taken: Arc<std::sync::Mutex<std::collections::BTreeSet<(u32, u32)>>>,
         asked: u32,
     }
 
-    impl Client for Twin {
+    impl Client for FakeClient {
         async fn book(&mut self, booking: Booking) -> anyhow::Result<Answer> {
             self.asked += 1;
             tokio::time::sleep(Duration::from_millis(1)).await;
@@ -248,8 +246,8 @@ mod tests {
     #[tokio::test]
     async fn answers_are_counted_in_the_window_and_remembered_from_the_start() {
         let taken = Arc::default();
-        let clients: Vec<Twin> = (0..4)
-            .map(|_| Twin {
+        let clients: Vec<FakeClient> = (0..4)
+            .map(|_| FakeClient {
                 taken: Arc::clone(&taken),
                 asked: 0,
             })
@@ -263,10 +261,10 @@ mod tests {
             warmup: Duration::from_millis(500),
             window: Duration::from_millis(500),
         };
-        let stage = Arc::new(Stage::new(16));
+        let fixture = Arc::new(Fixture::new(16));
         let began = Instant::now();
         let cpu = || Ok((began.elapsed() * 2, began.elapsed()));
-        let driven = drive(clients, cell, &stage, spans, cpu)
+        let driven = drive(clients, cell, &fixture, spans, cpu)
             .await
             .expect("it runs");
         assert_eq!((driven.busy, driven.unknown), (4, 4));

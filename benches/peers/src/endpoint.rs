@@ -23,7 +23,7 @@ use crate::token::Tokens;
 const KEY: &[u8] = b"a key for measuring, which guards nothing";
 
 /// What stands behind the endpoint.
-pub(crate) trait Shop: Send + Sync + 'static {
+pub(crate) trait Backend: Send + Sync + 'static {
     /// Whether the booking was written; false where desk or user have something in that slot.
     fn book(&self, booking: Booking) -> impl Future<Output = anyhow::Result<bool>> + Send;
 
@@ -42,7 +42,7 @@ pub(crate) trait Shop: Send + Sync + 'static {
 #[derive(Debug)]
 pub(crate) struct Nothing;
 
-impl Shop for Nothing {
+impl Backend for Nothing {
     async fn book(&self, _booking: Booking) -> anyhow::Result<bool> {
         Ok(true)
     }
@@ -71,25 +71,25 @@ struct Wanted {
 }
 
 #[derive(Debug, Serialize)]
-struct Complaint {
+struct ErrorBody {
     code: &'static str,
     detail: String,
 }
 
-struct Room<S> {
-    shop: S,
+struct EndpointState<S> {
+    backend: S,
     tokens: Tokens,
 }
 
 /// Serves on loopback until the process ends.
-pub(crate) async fn serve<S: Shop>(port: u16, shop: S) -> anyhow::Result<()> {
+pub(crate) async fn serve<S: Backend>(port: u16, backend: S) -> anyhow::Result<()> {
     let tokens = Tokens::new(KEY)?;
     let router = Router::new()
         .route("/nothing", get(nothing))
         .route("/book", post(book::<S>))
         .route("/facts", get(facts::<S>))
         .route("/audit", get(audit::<S>))
-        .with_state(Arc::new(Room { shop, tokens }));
+        .with_state(Arc::new(EndpointState { backend, tokens }));
     let listener = listen(port).with_context(|| format!("cannot listen on port {port}"))?;
     use axum::serve::ListenerExt as _;
     let listener = listener.tap_io(|stream| drop(stream.set_nodelay(true)));
@@ -109,8 +109,8 @@ async fn nothing() -> StatusCode {
     StatusCode::OK
 }
 
-async fn book<S: Shop>(
-    State(room): State<Arc<Room<S>>>,
+async fn book<S: Backend>(
+    State(endpoint): State<Arc<EndpointState<S>>>,
     headers: HeaderMap,
     Json(wanted): Json<Wanted>,
 ) -> Response {
@@ -118,44 +118,43 @@ async fn book<S: Shop>(
         .get(header::AUTHORIZATION)
         .and_then(|value| value.to_str().ok()?.strip_prefix("Bearer "))
         .unwrap_or_default();
-    let user = match room.tokens.verify(token) {
+    let user = match endpoint.tokens.verify(token) {
         Ok(user) => user,
-        Err(error) => return complain(StatusCode::UNAUTHORIZED, "unauthorized", &error),
+        Err(error) => return error_response(StatusCode::UNAUTHORIZED, "unauthorized", &error),
     };
     let booking = Booking {
         desk: wanted.desk,
         slot: wanted.slot,
         user,
     };
-    match room.shop.book(booking).await {
+    match endpoint.backend.book(booking).await {
         Ok(true) => (StatusCode::CREATED, Json(booking)).into_response(),
         Ok(false) => {
             let taken = anyhow::anyhow!("the desk or the user has something in that slot");
-            complain(StatusCode::CONFLICT, "slot_taken", &taken)
+            error_response(StatusCode::CONFLICT, "slot_taken", &taken)
         }
-        Err(error) => complain(StatusCode::INTERNAL_SERVER_ERROR, "failed", &error),
+        Err(error) => error_response(StatusCode::INTERNAL_SERVER_ERROR, "failed", &error),
     }
 }
 
-fn complain(status: StatusCode, code: &'static str, error: &anyhow::Error) -> Response {
+fn error_response(status: StatusCode, code: &'static str, error: &anyhow::Error) -> Response {
     let detail = format!("{error:#}");
-    (status, Json(Complaint { code, detail })).into_response()
+    (status, Json(ErrorBody { code, detail })).into_response()
 }
 
-async fn facts<S: Shop>(State(room): State<Arc<Room<S>>>) -> Json<Facts> {
+async fn facts<S: Backend>(State(endpoint): State<Arc<EndpointState<S>>>) -> Json<Facts> {
     Json(Facts {
-        leader: room.shop.leader().await,
+        leader: endpoint.backend.leader().await,
     })
 }
 
-async fn audit<S: Shop>(State(room): State<Arc<Room<S>>>) -> Response {
-    match room.shop.audit().await {
+async fn audit<S: Backend>(State(endpoint): State<Arc<EndpointState<S>>>) -> Response {
+    match endpoint.backend.audit().await {
         Ok(audit) => Json(audit).into_response(),
-        Err(error) => complain(StatusCode::INTERNAL_SERVER_ERROR, "failed", &error),
+        Err(error) => error_response(StatusCode::INTERNAL_SERVER_ERROR, "failed", &error),
     }
 }
 
-/// A client of such an endpoint.
 #[derive(Debug)]
 pub(crate) struct EndpointClient {
     http: Http,
@@ -223,7 +222,7 @@ mod tests {
     #[derive(Default)]
     struct One(std::sync::Mutex<Option<Booking>>);
 
-    impl Shop for One {
+    impl Backend for One {
         async fn book(&self, booking: Booking) -> anyhow::Result<bool> {
             anyhow::ensure!(booking.slot != 13, "the store is gone");
             let mut held = self.0.lock().expect("nobody panics with it");

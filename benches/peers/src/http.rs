@@ -23,16 +23,13 @@ pub(crate) struct Http {
     buffer: Vec<u8>,
 }
 
-/// What came back.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Reply {
     pub(crate) status: u16,
-    /// Its entity tag, if it has one.
     pub(crate) etag: Option<String>,
     pub(crate) body: Vec<u8>,
 }
 
-/// What to send.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Request<'a> {
     pub(crate) method: &'a str,

@@ -1,4 +1,4 @@
-//! What kind of machine this is, as far as it matters for the figures.
+//! The hardware and operating system, for the report.
 
 use std::fs;
 use std::path::Path;

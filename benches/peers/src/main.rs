@@ -44,8 +44,8 @@ use peers::file::BareFile;
 use peers::hiqlite::Hiqlite;
 use peers::mesto::Mesto;
 use peers::postgres::{Postgres, Style};
-use peers::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, SharedStage};
-use plan::{Cell, Stage, cells};
+use peers::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, SharedFixture};
+use plan::{Cell, Fixture, cells};
 use results::{About, Check, PeerResult, Results};
 
 /// Every peer by its short name, in the order in which they are measured.
@@ -114,9 +114,9 @@ enum What {
     },
 }
 
-/// Where a run takes place.
+/// The arguments that all measurements share.
 #[derive(Debug, clap::Args)]
-struct Ground {
+struct Common {
     /// An empty folder on the disk that is to be measured
     #[arg(long, value_name = "FOLDER")]
     data: PathBuf,
@@ -134,7 +134,7 @@ struct Ground {
     commit: String,
 }
 
-impl Ground {
+impl Common {
     fn place(&self) -> anyhow::Result<Place> {
         let data = self.data.canonicalize().context("the folder for data")?;
         ensure!(
@@ -153,7 +153,7 @@ impl Ground {
 #[derive(Debug, clap::Args)]
 struct Run {
     #[command(flatten)]
-    ground: Ground,
+    common: Common,
     /// Seconds of each figure, after the warm-up
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u64).range(1..=120))]
     seconds: u64,
@@ -171,7 +171,7 @@ struct Run {
 #[derive(Debug, clap::Args)]
 struct ReadsRun {
     #[command(flatten)]
-    ground: Ground,
+    common: Common,
     /// Seconds of each figure, after the warm-up
     #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u64).range(1..=120))]
     seconds: u64,
@@ -238,24 +238,24 @@ fn stopped() -> anyhow::Result<ExitCode> {
 
 async fn measure_reads(run: &ReadsRun) -> anyhow::Result<ExitCode> {
     procs::allow_open_files(OPEN_FILES)?;
-    let place = run.ground.place()?;
-    let machine = machine::look(&place.data, &run.ground.commit);
+    let place = run.common.place()?;
+    let machine = machine::look(&place.data, &run.common.commit);
     let spans = Spans {
         warmup: WARMUP,
         window: Duration::from_secs(run.seconds),
     };
     let measured = reads::measure(&place, machine, spans, &run.clients, run.watchers).await?;
-    report::write_reads(&measured, &run.ground.out)?;
-    eprintln!("the report is {}/bench-reads.md", run.ground.out.display());
+    report::write_reads(&measured, &run.common.out)?;
+    eprintln!("the report is {}/bench-reads.md", run.common.out.display());
     Ok(ExitCode::SUCCESS)
 }
 
 async fn measure_all(run: &Run) -> anyhow::Result<ExitCode> {
     let plan = Plan::of(run)?;
     procs::allow_open_files(OPEN_FILES)?;
-    let machine = machine::look(&plan.place.data, &run.ground.commit);
-    let ground_clients: Vec<u32> = plan.clients.iter().copied().filter(|n| *n <= 256).collect();
-    let ground = peers::baseline::measure(&plan.place, plan.spans, &ground_clients).await?;
+    let machine = machine::look(&plan.place.data, &run.common.commit);
+    let baseline_clients: Vec<u32> = plan.clients.iter().copied().filter(|n| *n <= 256).collect();
+    let baseline = peers::baseline::measure(&plan.place, plan.spans, &baseline_clients).await?;
     let mut measured = Vec::new();
     let names = run.only.clone();
     for name in names.unwrap_or_else(|| ALL.map(str::to_owned).to_vec()) {
@@ -272,11 +272,11 @@ async fn measure_all(run: &Run) -> anyhow::Result<ExitCode> {
         seconds: plan.spans.window.as_secs(),
         warmup_ms: u64::try_from(plan.spans.warmup.as_millis())?,
         quick: run.quick,
-        ground: Some(ground),
+        baseline: Some(baseline),
         peers: measured,
     };
-    report::write(&results, &run.ground.out)?;
-    eprintln!("the report is {}/bench-peers.md", run.ground.out.display());
+    report::write(&results, &run.common.out)?;
+    eprintln!("the report is {}/bench-peers.md", run.common.out.display());
     Ok(if results.is_good() {
         ExitCode::SUCCESS
     } else {
@@ -314,8 +314,8 @@ impl Plan {
                 warmup,
                 window: Duration::from_secs(seconds),
             },
-            place: run.ground.place()?,
-            commit: run.ground.commit.clone(),
+            place: run.common.place()?,
+            commit: run.common.commit.clone(),
         })
     }
 
@@ -324,22 +324,22 @@ impl Plan {
         let most = self.clients.iter().copied().max().unwrap_or(1);
         // The bare file is a hundred times as quick as the others, and would use their calendar up.
         let users = most.max(if name == "file" { 16_384 } else { 64 });
-        let stage: SharedStage = Arc::new(Stage::new(users));
-        let with = |style| Postgres::start(style, place, &stage);
+        let fixture: SharedFixture = Arc::new(Fixture::new(users));
+        let with = |style| Postgres::start(style, place, &fixture);
         let done = match name {
             "mesto" => {
-                let mesto = Mesto::start(place, &stage, &self.commit).await;
-                self.lead(mesto, &stage).await
+                let mesto = Mesto::start(place, &fixture, &self.commit).await;
+                self.lead(mesto, &fixture).await
             }
-            "etcd" => self.lead(Etcd::start(place).await, &stage).await,
-            "postgresql" => self.lead(with(Style::Transaction).await, &stage).await,
-            "postgresql_function" => self.lead(with(Style::Function).await, &stage).await,
-            "postgresql_http" => self.lead(with(Style::Endpoint).await, &stage).await,
+            "etcd" => self.lead(Etcd::start(place).await, &fixture).await,
+            "postgresql" => self.lead(with(Style::Transaction).await, &fixture).await,
+            "postgresql_function" => self.lead(with(Style::Function).await, &fixture).await,
+            "postgresql_http" => self.lead(with(Style::Endpoint).await, &fixture).await,
             "hiqlite" => {
-                let hiqlite = Hiqlite::start(place, &stage).await;
-                self.lead(hiqlite, &stage).await
+                let hiqlite = Hiqlite::start(place, &fixture).await;
+                self.lead(hiqlite, &fixture).await
             }
-            _ => self.lead(BareFile::start(place).await, &stage).await,
+            _ => self.lead(BareFile::start(place).await, &fixture).await,
         };
         done.unwrap_or_else(|error| {
             eprintln!("{name}: FAULT: {error:#}");
@@ -350,9 +350,9 @@ impl Plan {
     async fn lead<P: Peer>(
         &self,
         peer: anyhow::Result<P>,
-        stage: &SharedStage,
+        fixture: &SharedFixture,
     ) -> anyhow::Result<PeerResult> {
-        Ok(runner::measure(peer?, stage, &self.cells, self.spans).await)
+        Ok(runner::measure(peer?, fixture, &self.cells, self.spans).await)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Who is measured, and what each has in common.
+//! The systems under comparison, and the trait that they implement.
 
 pub(crate) mod baseline;
 pub(crate) mod etcd;
@@ -19,13 +19,12 @@ use std::time::Duration;
 
 use crate::drive::Client;
 use crate::endpoint::Audit;
-use crate::plan::{Cell, Pattern, Stage, Way};
+use crate::plan::{Cell, Fixture, Pattern, Way};
 use crate::results::About;
 
 /// How long a server may take until it serves.
 pub(crate) const READY_LIMIT: Duration = Duration::from_secs(60);
 
-/// Where everything is.
 #[derive(Clone, Debug)]
 pub(crate) struct Place {
     /// A folder of this run, on the disk that is measured.
@@ -45,7 +44,6 @@ impl Place {
 
 /// One that keeps bookings.
 pub(crate) trait Peer {
-    /// What sends to it.
     type Client: Client;
 
     /// What the report says about it.
@@ -84,5 +82,5 @@ pub(crate) fn in_turn<T>(targets: &[T], clients: u32) -> impl Iterator<Item = &T
     targets.iter().cycle().take(clients as usize)
 }
 
-/// A stage that the peer and the driver share.
-pub(crate) type SharedStage = Arc<Stage>;
+/// A fixture that the peer and the driver share.
+pub(crate) type SharedFixture = Arc<Fixture>;

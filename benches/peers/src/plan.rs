@@ -1,4 +1,4 @@
-//! What is sent: the cells of the table, and the bookings of each.
+//! The workload: the cells of the result table, and the bookings that each cell sends.
 //!
 //! A *cell* is one measurement: so many clients, different desks or one hot desk, to the leader or to all nodes. Every
 //! peer gets the same cells in the same order, and a booking is the same three numbers everywhere.
@@ -73,7 +73,7 @@ pub(crate) fn cells(clients: &[u32], patterns: &[Pattern], ways: &[Way]) -> Vec<
 
 /// The calendar that one peer is given, and what of it has been handed out.
 #[derive(Debug)]
-pub(crate) struct Stage {
+pub(crate) struct Fixture {
     users: u32,
     /// The next slot of each user, in the part without conflicts.
     next: Vec<AtomicU32>,
@@ -81,7 +81,7 @@ pub(crate) struct Stage {
     hot: AtomicU64,
 }
 
-impl Stage {
+impl Fixture {
     /// A calendar for so many users; at least as many as there will be clients.
     pub(crate) fn new(users: u32) -> Self {
         let users = users.next_multiple_of(HOT_USERS);
@@ -151,15 +151,15 @@ mod tests {
 
     #[test]
     fn different_desks_never_conflict_and_clients_share_no_user() {
-        let stage = Stage::new(60);
-        assert_eq!((stage.users(), stage.desks()), (64, 68));
+        let fixture = Fixture::new(60);
+        assert_eq!((fixture.users(), fixture.desks()), (64, 68));
         let (mut desks, mut users) = (BTreeSet::new(), BTreeSet::new());
         for clients in [1, 7, 64] {
             let mut whose = std::collections::BTreeMap::new();
             for turn in 0..20 {
                 for client in 0..clients {
                     let cell = cell(clients, Pattern::Different);
-                    let booking = stage.next(cell, client, turn).expect("there is room");
+                    let booking = fixture.next(cell, client, turn).expect("there is room");
                     assert_eq!(*whose.entry(booking.user).or_insert(client), client);
                     assert!(desks.insert((booking.desk, booking.slot)), "{booking:?}");
                     assert!(users.insert((booking.user, booking.slot)), "{booking:?}");
@@ -170,15 +170,15 @@ mod tests {
 
     #[test]
     fn each_slot_of_the_hot_desk_is_wanted_twice_until_all_are_full() {
-        let stage = Stage::new(32);
+        let fixture = Fixture::new(32);
         let cell = cell(2, Pattern::Hot);
         let (mut free, mut users, mut refused) = (BTreeSet::new(), BTreeSet::new(), 0);
         let slots = (SLOTS - HOT_FROM) as usize;
         for turn in 0.. {
-            let Some(booking) = stage.next(cell, turn % 2, turn) else {
+            let Some(booking) = fixture.next(cell, turn % 2, turn) else {
                 break;
             };
-            assert!(booking.desk >= 32 && booking.desk < stage.desks());
+            assert!(booking.desk >= 32 && booking.desk < fixture.desks());
             if free.insert((booking.desk, booking.slot)) {
                 assert!(users.insert((booking.user, booking.slot)), "{booking:?}");
             } else {
@@ -190,9 +190,9 @@ mod tests {
 
     #[test]
     fn a_used_up_calendar_is_told() {
-        let stage = Stage::new(16);
+        let fixture = Fixture::new(16);
         let cell = cell(16, Pattern::Different);
-        let handed = (0..).take_while(|turn| stage.next(cell, 3, *turn).is_some());
+        let handed = (0..).take_while(|turn| fixture.next(cell, 3, *turn).is_some());
         assert_eq!(handed.count(), HOT_FROM as usize);
     }
 

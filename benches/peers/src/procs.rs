@@ -17,7 +17,6 @@ const TOOL_LIMIT: Duration = Duration::from_secs(180);
 const POLL: Duration = Duration::from_millis(50);
 /// Processor time is given in ticks of this length, on every Linux (USER_HZ is 100).
 const TICK: Duration = Duration::from_millis(10);
-/// The most lines of a log that an error shows.
 const TAIL_LINES: usize = 12;
 
 /// An account that servers run as which refuse to run as root.
@@ -65,7 +64,6 @@ impl Account {
     }
 }
 
-/// A running server. Dropping it stops it.
 #[derive(Debug)]
 pub(crate) struct Server {
     child: Child,
@@ -178,7 +176,7 @@ pub(crate) fn allow_open_files(wanted: u64) -> anyhow::Result<()> {
     setrlimit(Resource::Nofile, limit).context("raising the limit of open files")
 }
 
-/// Runs a tool to its end and answers what it printed; its complaints are in the error.
+/// Runs a tool to its end and answers what it printed; its error output is in the error.
 pub(crate) async fn run(command: Command) -> anyhow::Result<String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let mut command = tokio::process::Command::from(command);
@@ -253,12 +251,10 @@ pub(crate) fn resident_mib(pids: &[u32]) -> anyhow::Result<u64> {
     Ok(largest)
 }
 
-/// Processor time of this process.
 pub(crate) fn own_cpu() -> anyhow::Result<Duration> {
     stat_cpu(Path::new("/proc/self/stat"))
 }
 
-/// Processor time of one thread of this process.
 pub(crate) fn thread_cpu(thread: u32) -> anyhow::Result<Duration> {
     stat_cpu(Path::new(&format!("/proc/self/task/{thread}/stat")))
 }

@@ -1,4 +1,4 @@
-//! Reads: the availability of a day, asked again and again, beside etcd's own reads of a value; and many who watch a space.
+//! The read benchmark: a day's availability beside etcd's reads of a value, and event streams.
 //!
 //! A third of the desks are taken for the day. Mesto answers what did not change from what it has worked out before, so each
 //! kind of read is measured once while nothing changes, and once while a desk is booked or given back twenty times a second.
@@ -20,7 +20,7 @@ use crate::peers::etcd::Etcd;
 use crate::peers::mesto_cluster::MestoCluster;
 use crate::peers::mesto_fixture::{Shape, make_space, send, tokens_of};
 use crate::peers::{Place, in_turn, rfc3339};
-use crate::plan::{Booking, Cell, Pattern, Stage, Way};
+use crate::plan::{Booking, Cell, Fixture, Pattern, Way};
 use crate::procs::{cpu_of, own_cpu};
 use crate::results::{Machine, count};
 
@@ -118,7 +118,6 @@ const LOOKS: [Look; 6] = [
     },
 ];
 
-/// Measures everything.
 pub(crate) async fn measure(
     place: &Place,
     machine: Machine,
@@ -128,7 +127,7 @@ pub(crate) async fn measure(
 ) -> anyhow::Result<Reads> {
     let mut rows = Vec::new();
     let cluster = MestoCluster::start(place).await?;
-    let halls = Halls::furnish(&cluster).await?;
+    let halls = Halls::prepare(&cluster).await?;
     for look in LOOKS {
         let changer = look.changes.then(|| halls.change(look.desks));
         for &count in clients {
@@ -185,8 +184,8 @@ async fn row<C: Client>(
         pattern: Pattern::Different,
         way: Way::All,
     };
-    let stage = Arc::new(Stage::new(CALENDAR_USERS));
-    let driven = drive(clients, cell, &stage, spans, cpu).await?;
+    let fixture = Arc::new(Fixture::new(CALENDAR_USERS));
+    let driven = drive(clients, cell, &fixture, spans, cpu).await?;
     Ok(Row {
         who: who.to_owned(),
         what: what.to_owned(),
@@ -213,7 +212,7 @@ pub(crate) struct Halls {
 }
 
 impl Halls {
-    async fn furnish(cluster: &MestoCluster) -> anyhow::Result<Self> {
+    async fn prepare(cluster: &MestoCluster) -> anyhow::Result<Self> {
         let addresses = cluster.addresses();
         let operator = cluster.operator()?;
         let mut http = Http::new(&cluster.leader().await?);

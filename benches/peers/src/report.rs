@@ -135,7 +135,7 @@ fn series(peer: &PeerResult, pattern: Pattern, value: fn(&CellResult) -> f64) ->
 pub(crate) mod tests {
     use super::*;
     use crate::plan::Cell;
-    use crate::results::{About, Check, Ground, Machine, RoundTrip};
+    use crate::results::{About, Baseline, Check, Machine, RoundTrip};
 
     /// A cell with this rate, its other figures made of it.
     pub(crate) fn cell(clients: u32, pattern: Pattern, way: Way, rate: f64) -> CellResult {
@@ -196,7 +196,6 @@ pub(crate) mod tests {
         }
     }
 
-    /// A whole run.
     pub(crate) fn results() -> Results {
         let both = [Way::Leader, Way::All];
         Results {
@@ -213,7 +212,7 @@ pub(crate) mod tests {
             seconds: 8,
             warmup_ms: 1_500,
             quick: false,
-            ground: Some(Ground {
+            baseline: Some(Baseline {
                 fdatasyncs: 100,
                 fdatasync_p50_us: 160,
                 fdatasync_p99_us: 400,

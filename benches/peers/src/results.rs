@@ -1,4 +1,4 @@
-//! What was measured, as it is kept in JSON beside the report.
+//! The results, as they are stored in JSON beside the report.
 
 use std::time::Duration;
 
@@ -8,7 +8,6 @@ use crate::drive::{Driven, quantile_us};
 use crate::endpoint::Audit;
 use crate::plan::{Cell, Pattern, Way};
 
-/// Everything of one run.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Results {
     pub(crate) machine: Machine,
@@ -16,11 +15,11 @@ pub(crate) struct Results {
     pub(crate) warmup_ms: u64,
     /// Whether this was a smoke, whose figures mean nothing.
     pub(crate) quick: bool,
-    pub(crate) ground: Option<Ground>,
+    #[serde(alias = "ground")]
+    pub(crate) baseline: Option<Baseline>,
     pub(crate) peers: Vec<PeerResult>,
 }
 
-/// Where it ran.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Machine {
     /// The day, in UTC.
@@ -30,7 +29,6 @@ pub(crate) struct Machine {
     pub(crate) memory_mib: u64,
     pub(crate) kernel: String,
     pub(crate) file_system: String,
-    /// The commit of Mesto.
     pub(crate) commit: String,
     /// Tasks that ran on average over the minute before; more than a little and the figures are of a busy machine.
     pub(crate) load_before: f64,
@@ -38,7 +36,7 @@ pub(crate) struct Machine {
 
 /// A sync and a round trip without work.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Ground {
+pub(crate) struct Baseline {
     pub(crate) fdatasyncs: u64,
     pub(crate) fdatasync_p50_us: u32,
     pub(crate) fdatasync_p99_us: u32,
@@ -70,7 +68,6 @@ pub(crate) struct About {
     pub(crate) patterns: Vec<Pattern>,
 }
 
-/// One peer.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct PeerResult {
     pub(crate) about: About,
@@ -133,7 +130,6 @@ impl CellResult {
 }
 
 impl PeerResult {
-    /// A cell, if it was measured.
     pub(crate) fn cell(&self, clients: u32, pattern: Pattern, way: Way) -> Option<&CellResult> {
         let wanted = Cell {
             clients,

@@ -1,4 +1,4 @@
-//! One peer after the other, one cell after the other.
+//! Runs every cell against one peer.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 
 use crate::drive::{Spans, drive};
-use crate::peers::{Peer, SharedStage};
+use crate::peers::{Peer, SharedFixture};
 use crate::plan::{Booking, Cell};
 use crate::results::{CellResult, Check, PeerResult, check};
 
@@ -21,7 +21,7 @@ const RECOVERY: Duration = Duration::from_secs(20);
 /// What goes wrong with one cell is told in the result; the cells before it are kept.
 pub(crate) async fn measure<P: Peer>(
     mut peer: P,
-    stage: &SharedStage,
+    fixture: &SharedFixture,
     cells: &[Cell],
     spans: Spans,
 ) -> PeerResult {
@@ -32,7 +32,7 @@ pub(crate) async fn measure<P: Peer>(
         if !peer.takes(cell) {
             continue;
         }
-        match one(&mut peer, stage, cell, spans, &mut acknowledged).await {
+        match one(&mut peer, fixture, cell, spans, &mut acknowledged).await {
             Ok(result) => {
                 say(&about.name, &result);
                 unknown += result.unknown;
@@ -71,7 +71,7 @@ pub(crate) async fn measure<P: Peer>(
 
 async fn one<P: Peer>(
     peer: &mut P,
-    stage: &SharedStage,
+    fixture: &SharedFixture,
     cell: Cell,
     spans: Spans,
     acknowledged: &mut Vec<Booking>,
@@ -79,7 +79,7 @@ async fn one<P: Peer>(
     let began = Instant::now();
     let before = peer.syncs().await.context("counting syncs")?;
     let clients = connect(peer, cell).await?;
-    let mut driven = drive(clients, cell, &Arc::clone(stage), spans, || peer.cpu()).await?;
+    let mut driven = drive(clients, cell, &Arc::clone(fixture), spans, || peer.cpu()).await?;
     peer.settle().await?;
     let syncs = peer.syncs().await.context("counting syncs")?;
     acknowledged.append(&mut driven.acknowledged);

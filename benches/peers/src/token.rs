@@ -30,12 +30,10 @@ impl std::fmt::Debug for Tokens {
 }
 
 impl Tokens {
-    /// Of a key of any length.
     pub(crate) fn new(key: &[u8]) -> anyhow::Result<Self> {
         Ok(Self(Hmac::new_from_slice(key)?))
     }
 
-    /// A token for this user.
     pub(crate) fn sign(&self, user: u32) -> anyhow::Result<String> {
         let exp = now_s()? + LIFE_S;
         let claims = serde_json::to_string(&Claims { sub: user, exp })?;

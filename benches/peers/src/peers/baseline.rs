@@ -1,4 +1,4 @@
-//! The ground that everyone stands on: a sync of this disk, and a round trip of HTTP, with no work behind either.
+//! The baseline: the cost of one disk sync and of one empty HTTP round trip.
 
 use std::fs::File;
 use std::os::unix::fs::FileExt as _;
@@ -13,9 +13,9 @@ use super::{Place, READY_LIMIT};
 use crate::drive::{Client, Spans, drive, quantile_us};
 use crate::endpoint::{EndpointClient, NothingClient, tokens};
 use crate::http::Http;
-use crate::plan::{Cell, Pattern, Stage, Way};
+use crate::plan::{Cell, Fixture, Pattern, Way};
 use crate::procs::{Server, cpu_of, own_cpu, until};
-use crate::results::{Ground, RoundTrip};
+use crate::results::{Baseline, RoundTrip};
 
 /// What is written before each sync: about one booking.
 const RECORD: [u8; 128] = [b'x'; 128];
@@ -30,8 +30,8 @@ pub(crate) async fn measure(
     place: &Place,
     spans: Spans,
     clients: &[u32],
-) -> anyhow::Result<Ground> {
-    let folder = place.folder("ground");
+) -> anyhow::Result<Baseline> {
+    let folder = place.folder("baseline");
     std::fs::create_dir_all(&folder)?;
     let file = File::create_new(folder.join("syncs"))?;
     let window = spans.window;
@@ -49,16 +49,17 @@ pub(crate) async fn measure(
     .await?;
     let mut round_trips = Vec::new();
     for &count in clients {
-        let stage = Arc::new(Stage::new(USERS));
-        let tokens = tokens(stage.users())?;
+        let fixture = Arc::new(Fixture::new(USERS));
+        let tokens = tokens(fixture.users())?;
         let bare = (0..count).map(|_| NothingClient(Http::new(&address)));
         let bare = bare.collect();
-        round_trips.push(time_trips("nothing", bare, count, &stage, spans, &server).await?);
+        round_trips.push(time_trips("nothing", bare, count, &fixture, spans, &server).await?);
         let full = (0..count).map(|_| EndpointClient::new(&address, &tokens));
         let full = full.collect();
-        round_trips.push(time_trips("json_and_token", full, count, &stage, spans, &server).await?);
+        round_trips
+            .push(time_trips("json_and_token", full, count, &fixture, spans, &server).await?);
     }
-    Ok(Ground {
+    Ok(Baseline {
         fdatasync_p50_us: quantile_us(&syncs, 0.5).context("no sync was measured")?,
         fdatasync_p99_us: quantile_us(&syncs, 0.99).context("no sync was measured")?,
         fdatasyncs: u64::try_from(syncs.len())?,
@@ -85,7 +86,7 @@ async fn time_trips<C: Client>(
     what: &str,
     clients: Vec<C>,
     count: u32,
-    stage: &Arc<Stage>,
+    fixture: &Arc<Fixture>,
     spans: Spans,
     server: &Server,
 ) -> anyhow::Result<RoundTrip> {
@@ -95,7 +96,7 @@ async fn time_trips<C: Client>(
         way: Way::Leader,
     };
     let cpu = || Ok((cpu_of(&[server.pid()])?, own_cpu()?));
-    let driven = drive(clients, cell, stage, spans, cpu).await?;
+    let driven = drive(clients, cell, fixture, spans, cpu).await?;
     #[expect(clippy::cast_precision_loss, reason = "a count of requests")]
     let per_s = driven.booked as f64 / driven.window.as_secs_f64();
     let quantile = |share| {

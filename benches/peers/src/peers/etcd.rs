@@ -32,7 +32,6 @@ const SYNC_METRICS: [&str; 2] = [
     "etcd_disk_backend_commit_duration_seconds_count",
 ];
 
-/// Three running nodes.
 #[derive(Debug)]
 pub(crate) struct Etcd {
     servers: Vec<Server>,
@@ -41,7 +40,6 @@ pub(crate) struct Etcd {
 }
 
 impl Etcd {
-    /// Starts a fresh cluster.
     pub(crate) async fn start(place: &Place) -> anyhow::Result<Self> {
         let folder = place.folder("etcd");
         std::fs::create_dir_all(&folder)?;
@@ -110,7 +108,6 @@ impl Etcd {
         Ok(())
     }
 
-    /// The processes of the nodes.
     pub(crate) fn pids(&self) -> Vec<u32> {
         self.servers.iter().map(Server::pid).collect()
     }
@@ -135,7 +132,6 @@ impl Etcd {
     }
 }
 
-/// One that reads a value.
 #[derive(Debug)]
 pub(crate) struct EtcdReader {
     channel: Channel,

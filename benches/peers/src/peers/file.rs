@@ -1,4 +1,4 @@
-//! The bare file: what one disk gives to one process, with nothing replicated.
+//! The bare file: an unreplicated, single-process store as a reference.
 //!
 //! Clients hand their bookings to one thread, which takes all that wait, looks each up in memory, appends those that are
 //! free as lines, syncs once, and answers. Nobody can book faster than this with an fsync before each answer.
@@ -39,7 +39,6 @@ pub(crate) struct BareFile {
 }
 
 impl BareFile {
-    /// Starts with an empty file.
     pub(crate) async fn start(place: &Place) -> anyhow::Result<Self> {
         let path = place.folder("bookings.jsonl");
         let file =

@@ -15,9 +15,9 @@ use ::hiqlite::{LogSync, Node, NodeConfig, Param, start_node};
 use anyhow::{Context as _, ensure};
 use rustix::process::Signal;
 
-use super::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, READY_LIMIT, SharedStage, in_turn};
+use super::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, READY_LIMIT, SharedFixture, in_turn};
 use crate::counter::{SyncCounter, WHAT};
-use crate::endpoint::{Audit, EndpointClient, Facts, Shop, serve, tokens};
+use crate::endpoint::{Audit, Backend, EndpointClient, Facts, serve, tokens};
 use crate::http::Http;
 use crate::plan::{Booking, Cell, Way};
 use crate::procs::{Server, cpu_of, own_cpu, stop_all, until};
@@ -39,7 +39,7 @@ const AUDIT: &str =
     count(DISTINCT usr * 1000000 + slot) AS user_slots FROM bookings";
 
 /// One node, with the endpoint in front of it.
-pub(crate) struct HiqliteShop(::hiqlite::Client);
+pub(crate) struct HiqliteBackend(::hiqlite::Client);
 
 /// Runs node `node` of three until the process ends.
 pub(crate) async fn serve_node(node: u16, ports: u16, data: &Path) -> anyhow::Result<()> {
@@ -62,10 +62,10 @@ pub(crate) async fn serve_node(node: u16, ports: u16, data: &Path) -> anyhow::Re
     let client = start_node(config).await?;
     client.wait_until_healthy_db_timeout(HEALTHY_LIMIT).await?;
     client.execute(TABLE, Vec::new()).await?;
-    serve(ports + node, HiqliteShop(client)).await
+    serve(ports + node, HiqliteBackend(client)).await
 }
 
-impl Shop for HiqliteShop {
+impl Backend for HiqliteBackend {
     async fn book(&self, booking: Booking) -> anyhow::Result<bool> {
         let Booking { desk, slot, user } = booking;
         let row = [desk, slot, user].map(|number| Param::from(i64::from(number)));
@@ -90,7 +90,6 @@ impl Shop for HiqliteShop {
     }
 }
 
-/// Three running nodes.
 #[derive(Debug)]
 pub(crate) struct Hiqlite {
     servers: Vec<Server>,
@@ -100,8 +99,7 @@ pub(crate) struct Hiqlite {
 }
 
 impl Hiqlite {
-    /// Starts a fresh cluster.
-    pub(crate) async fn start(place: &Place, stage: &SharedStage) -> anyhow::Result<Self> {
+    pub(crate) async fn start(place: &Place, fixture: &SharedFixture) -> anyhow::Result<Self> {
         let folder = place.folder("hiqlite");
         let mut hiqlite = Self {
             servers: Vec::new(),
@@ -109,7 +107,7 @@ impl Hiqlite {
             addresses: (1..=NODES)
                 .map(|node| format!("127.0.0.1:{}", place.ports + node))
                 .collect(),
-            tokens: tokens(stage.users())?,
+            tokens: tokens(fixture.users())?,
         };
         for node in 1..=NODES {
             let data = folder.join(format!("n{node}"));

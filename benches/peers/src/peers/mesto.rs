@@ -7,8 +7,8 @@ use anyhow::{Context as _, bail};
 use serde_json::Value;
 
 use super::mesto_cluster::MestoCluster;
-use super::mesto_fixture::Furnished;
-use super::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, SharedStage, in_turn};
+use super::mesto_fixture::MestoFixture;
+use super::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, SharedFixture, in_turn};
 use crate::counter::WHAT;
 use crate::drive::{Answer, Client};
 use crate::endpoint::Audit;
@@ -19,35 +19,34 @@ use crate::results::About;
 
 const STORED_METRIC: &str = "mesto_state";
 
-/// Three running nodes.
 #[derive(Debug)]
 pub(crate) struct Mesto {
     cluster: MestoCluster,
     pids: Vec<u32>,
-    furnished: Option<Furnished>,
+    prepared: Option<MestoFixture>,
     cells: u64,
     commit: String,
 }
 
 impl Mesto {
-    /// Starts a fresh cluster with the desks and the users of `stage`.
+    /// Starts a fresh cluster with the desks and the users of `fixture`.
     pub(crate) async fn start(
         place: &Place,
-        stage: &SharedStage,
+        fixture: &SharedFixture,
         commit: &str,
     ) -> anyhow::Result<Self> {
         let cluster = MestoCluster::start(place).await?;
         let mut mesto = Self {
             pids: cluster.pids()?,
             cluster,
-            furnished: None,
+            prepared: None,
             cells: 0,
             commit: commit.to_owned(),
         };
         let operator = mesto.cluster.operator()?;
         let leader = mesto.cluster.leader().await?;
-        let furnished = Furnished::make(&leader, &operator, stage).await?;
-        mesto.furnished = Some(furnished);
+        let prepared = MestoFixture::make(&leader, &operator, fixture).await?;
+        mesto.prepared = Some(prepared);
         Ok(mesto)
     }
 }
@@ -71,12 +70,12 @@ impl Peer for Mesto {
 
     async fn clients(&mut self, cell: Cell) -> anyhow::Result<Vec<MestoClient>> {
         let leader = self.cluster.leader().await?;
-        let furnished = self.furnished.as_mut().context("there is no stage yet")?;
-        furnished.renew_if_due(&leader).await?;
+        let prepared = self.prepared.as_mut().context("there is no fixture yet")?;
+        prepared.renew_if_due(&leader).await?;
         let shared = Arc::new(Shared {
-            desks: furnished.desks.clone(),
-            tokens: furnished.tokens(),
-            instants: furnished.instants(),
+            desks: prepared.desks.clone(),
+            tokens: prepared.tokens(),
+            instants: prepared.instants(),
         });
         self.cells += 1;
         let targets = match cell.way {
@@ -130,7 +129,6 @@ struct Shared {
     instants: Vec<String>,
 }
 
-/// One client, on one connection.
 #[derive(Debug)]
 pub(crate) struct MestoClient {
     http: Http,

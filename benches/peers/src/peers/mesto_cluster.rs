@@ -22,7 +22,6 @@ pub(crate) struct MestoCluster {
 }
 
 impl MestoCluster {
-    /// Starts a fresh one.
     pub(crate) async fn start(place: &Place) -> anyhow::Result<Self> {
         let cluster = Self {
             script: place.root.join("scripts/cluster"),
@@ -90,7 +89,6 @@ impl MestoCluster {
         address.context("a leader that is no node")
     }
 
-    /// The operator's token.
     pub(crate) fn operator(&self) -> anyhow::Result<String> {
         let text = std::fs::read_to_string(self.data.join("operator.token"));
         Ok(text.context("the operator's token")?.trim().to_owned())

@@ -1,4 +1,4 @@
-//! The stage inside Mesto: a space with every desk, every user registered and signed in.
+//! The fixture in Mesto: a space with every desk, and every user registered and signed in.
 
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
 use crate::http::{Http, Request};
-use crate::plan::{SLOTS, Stage};
+use crate::plan::{Fixture, SLOTS};
 
 const SLOT_S: u64 = 15 * 60;
 const DAY_S: u64 = 24 * 3_600;
@@ -35,7 +35,7 @@ pub(crate) struct Shape {
 
 /// What bookings are made of.
 #[derive(Debug)]
-pub(super) struct Furnished {
+pub(super) struct MestoFixture {
     /// The ids of the desks, in the order of their numbers.
     pub(super) desks: Vec<String>,
     sessions: Vec<Session>,
@@ -55,19 +55,23 @@ impl std::fmt::Debug for Session {
     }
 }
 
-impl Furnished {
+impl MestoFixture {
     /// Makes the space and the users, through the node at `address`, as the operator with this token.
-    pub(super) async fn make(address: &str, operator: &str, stage: &Stage) -> anyhow::Result<Self> {
+    pub(super) async fn make(
+        address: &str,
+        operator: &str,
+        fixture: &Fixture,
+    ) -> anyhow::Result<Self> {
         ensure!(
             u64::from(SLOTS) * SLOT_S <= 360 * DAY_S,
             "slots beyond the window"
         );
         let mut http = Http::new(address);
-        let desks = make_space(&mut http, operator, ROOMY, stage.desks()).await?;
+        let desks = make_space(&mut http, operator, ROOMY, fixture.desks()).await?;
         let now_s = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs();
         Ok(Self {
             desks,
-            sessions: sign_all_in(address, stage.users()).await?,
+            sessions: sign_all_in(address, fixture.users()).await?,
             first_slot_s: (now_s / DAY_S + 1) * DAY_S,
             renewed: Instant::now(),
         })

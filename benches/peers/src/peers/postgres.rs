@@ -12,10 +12,10 @@ use tokio_postgres::NoTls;
 use tokio_postgres::types::ToSql;
 
 use super::postgres_servers::{SETTINGS, Servers, config, connect};
-use super::{BOTH_PATTERNS, Peer, Place, READY_LIMIT, SharedStage};
+use super::{BOTH_PATTERNS, Peer, Place, READY_LIMIT, SharedFixture};
 use crate::counter::WHAT;
 use crate::drive::{Answer, Client};
-use crate::endpoint::{Audit, EndpointClient, Shop, serve, tokens};
+use crate::endpoint::{Audit, Backend, EndpointClient, serve, tokens};
 use crate::http::Http;
 use crate::plan::{Booking, Cell, Way};
 use crate::procs::{Server, cpu_of, own_cpu, until};
@@ -36,7 +36,6 @@ const FUNCTION: &str = "SELECT book($1::integer, $2::integer, $3::integer)";
 const AUDIT: &str =
     "SELECT count(*), count(DISTINCT (desk, slot)), count(DISTINCT (usr, slot)) FROM bookings";
 
-/// Which of the three.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Style {
     /// BEGIN, SELECT … FOR UPDATE, INSERT, COMMIT.
@@ -59,17 +58,16 @@ pub(crate) struct Postgres {
 }
 
 impl Postgres {
-    /// Starts primary and standbys on fresh data.
     pub(crate) async fn start(
         style: Style,
         place: &Place,
-        stage: &SharedStage,
+        fixture: &SharedFixture,
     ) -> anyhow::Result<Self> {
         Ok(Self {
             style,
             endpoint: None,
-            servers: Servers::start(place, name(style), stage).await?,
-            tokens: tokens(stage.users())?,
+            servers: Servers::start(place, name(style), fixture).await?,
+            tokens: tokens(fixture.users())?,
             place: place.clone(),
         })
     }
@@ -155,11 +153,12 @@ impl Peer for Postgres {
                 .collect());
         }
         let function = self.style == Style::Function;
-        let shop = PostgresShop::new(self.servers.primary(), function)?;
-        shop.warm_up(usize::try_from(cell.clients)?.min(POOL))
+        let backend = PostgresBackend::new(self.servers.primary(), function)?;
+        backend
+            .warm_up(usize::try_from(cell.clients)?.min(POOL))
             .await?;
         Ok((0..cell.clients)
-            .map(|_| PostgresClient::Direct(shop.clone()))
+            .map(|_| PostgresClient::Direct(backend.clone()))
             .collect())
     }
 
@@ -197,7 +196,7 @@ impl Peer for Postgres {
 #[derive(Debug)]
 pub(crate) enum PostgresClient {
     /// Of the pool that all clients share.
-    Direct(PostgresShop),
+    Direct(PostgresBackend),
     /// Of the endpoint.
     Http(EndpointClient),
 }
@@ -205,7 +204,7 @@ pub(crate) enum PostgresClient {
 impl Client for PostgresClient {
     async fn book(&mut self, booking: Booking) -> anyhow::Result<Answer> {
         match self {
-            Self::Direct(shop) if shop.book(booking).await? => Ok(Answer::Booked),
+            Self::Direct(backend) if backend.book(booking).await? => Ok(Answer::Booked),
             Self::Direct(_) => Ok(Answer::Refused),
             Self::Http(client) => client.book(booking).await,
         }
@@ -214,12 +213,12 @@ impl Client for PostgresClient {
 
 /// Books through a pool of connections.
 #[derive(Clone, Debug)]
-pub(crate) struct PostgresShop {
+pub(crate) struct PostgresBackend {
     pool: Pool,
     function: bool,
 }
 
-impl PostgresShop {
+impl PostgresBackend {
     /// A pool for the server on `port`; it connects when it is used.
     pub(crate) fn new(port: u16, function: bool) -> anyhow::Result<Self> {
         let fast = ManagerConfig {
@@ -304,7 +303,7 @@ impl Drop for Lease {
     }
 }
 
-impl Shop for PostgresShop {
+impl Backend for PostgresBackend {
     async fn book(&self, booking: Booking) -> anyhow::Result<bool> {
         if self.function {
             self.call_function(booking).await
@@ -316,7 +315,7 @@ impl Shop for PostgresShop {
 
 /// Serves the endpoint in front of the database on port `database`, until the process ends.
 pub(crate) async fn serve_endpoint(port: u16, database: u16) -> anyhow::Result<()> {
-    let shop = PostgresShop::new(database, false)?;
-    shop.warm_up(POOL).await?;
-    serve(port, shop).await
+    let backend = PostgresBackend::new(database, false)?;
+    backend.warm_up(POOL).await?;
+    serve(port, backend).await
 }

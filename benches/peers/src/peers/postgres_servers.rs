@@ -11,7 +11,7 @@ use tokio_postgres::NoTls;
 
 use super::{Place, READY_LIMIT};
 use crate::counter::SyncCounter;
-use crate::plan::Stage;
+use crate::plan::Fixture;
 use crate::procs::{Account, Server, cpu_of, run, stop_all, until};
 
 /// Who owns the database; there is no password, since it listens on loopback and lives as long as the run.
@@ -74,8 +74,12 @@ pub(super) struct Servers {
 }
 
 impl Servers {
-    /// Starts all three on fresh data, with the tables, the desks and the users of `stage`.
-    pub(super) async fn start(place: &Place, name: &str, stage: &Stage) -> anyhow::Result<Self> {
+    /// Starts all three on fresh data, with the tables, the desks and the users of `fixture`.
+    pub(super) async fn start(
+        place: &Place,
+        name: &str,
+        fixture: &Fixture,
+    ) -> anyhow::Result<Self> {
         let folder = place.folder(name);
         let account = Account::unless_unprivileged("postgres")?;
         Account::make_dir(account, &folder)?;
@@ -99,13 +103,13 @@ impl Servers {
             house.make_standby(standby, all.ports[0], port).await?;
             all.servers.push(house.start(standby, &all.counter)?);
         }
-        all.prepare(stage).await?;
+        all.prepare(fixture).await?;
         Ok(all)
     }
 
-    async fn prepare(&mut self, stage: &Stage) -> anyhow::Result<()> {
+    async fn prepare(&mut self, fixture: &Fixture) -> anyhow::Result<()> {
         let client = connect(self.ports[0]).await?;
-        let (desks, users) = (stage.desks(), stage.users());
+        let (desks, users) = (fixture.desks(), fixture.users());
         client.batch_execute(SCHEMA).await?;
         let rows = format!(
             "INSERT INTO desks SELECT n, 'D-' || n FROM generate_series(0, {desks} - 1) n;
@@ -129,7 +133,6 @@ impl Servers {
         Ok(())
     }
 
-    /// The port of the primary.
     pub(super) fn primary(&self) -> u16 {
         self.ports[0]
     }
@@ -190,7 +193,6 @@ pub(super) async fn connect(port: u16) -> anyhow::Result<tokio_postgres::Client>
     Ok(client)
 }
 
-/// How to connect.
 pub(super) fn config(port: u16) -> tokio_postgres::Config {
     let mut config = tokio_postgres::Config::new();
     config

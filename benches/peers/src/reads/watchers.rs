@@ -1,4 +1,4 @@
-//! Many who watch one space: how long after a booking the last of them knows of it.
+//! The event stream benchmark: the time from a booking until the last watcher receives it.
 
 use std::time::{Duration, Instant};
 
@@ -27,7 +27,6 @@ const CHANGE: &[u8] = b"event: change";
 const READY: &[u8] = b"event: ready";
 const MAX_HEAD_BYTES: usize = 16 * 1_024;
 
-/// What came of it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Watched {
     pub(crate) watchers: u32,

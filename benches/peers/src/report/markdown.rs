@@ -5,17 +5,16 @@ use std::fmt::Write as _;
 use super::chart::number;
 use super::{shown, usual_way};
 use crate::plan::{Pattern, Way};
-use crate::results::{CellResult, Ground, Machine, PeerResult, Results};
+use crate::results::{Baseline, CellResult, Machine, PeerResult, Results};
 
 /// More tasks than this before the run, and the machine was not quiet.
 const QUIET_LOAD: f64 = 0.5;
 
-/// The whole document.
 pub(super) fn document(results: &Results) -> String {
     let mut text = String::from(
         "# Mesto beside its peers\n\n\
-         Written by `scripts/bench --peers`; the numbers are in [bench-peers.json](bench-peers.json). How it is measured \
-         stands at the end.\n\n",
+         Written by `scripts/bench --peers`; the numbers are in [bench-peers.json](bench-peers.json). The method \
+         is described at the end.\n\n",
     );
     machine(&mut text, &results.machine);
     put(
@@ -29,13 +28,13 @@ pub(super) fn document(results: &Results) -> String {
     if results.quick {
         put(
             &mut text,
-            "> **A smoke.** It shows that everything runs; its figures mean nothing.\n",
+            "> **A smoke test.** It shows that everything runs; its figures mean nothing.\n",
         );
     }
     busy(&mut text, &results.machine);
     faults(&mut text, results);
-    if let Some(ground) = &results.ground {
-        ground_section(&mut text, ground);
+    if let Some(baseline) = &results.baseline {
+        baseline_section(&mut text, baseline);
     }
     who(&mut text, results);
     rates(&mut text, results, Pattern::Different);
@@ -43,7 +42,7 @@ pub(super) fn document(results: &Results) -> String {
         "![Latency](images/bench-peers-p99.svg)\n\n![CPU](images/bench-peers-cpu.svg)\n\n",
     );
     rates(&mut text, results, Pattern::Hot);
-    text.push_str("## Every figure\n\n");
+    text.push_str("## All figures\n\n");
     text.push_str(
         "Latencies in milliseconds; CPU-seconds for 1,000 decided requests, of all servers and of the load beside them; \
          syncs for each decided request. *Decided* is booked or refused; with different desks nothing is refused.\n\n",
@@ -61,7 +60,6 @@ pub(super) fn put(text: &mut String, line: &str) {
     let _ = writeln!(text, "{line}");
 }
 
-/// Where it was measured.
 pub(super) fn machine(text: &mut String, machine: &Machine) {
     put(
         text,
@@ -100,17 +98,17 @@ fn faults(text: &mut String, results: &Results) {
     }
 }
 
-fn ground_section(text: &mut String, ground: &Ground) {
-    put(text, "## The ground\n");
+fn baseline_section(text: &mut String, baseline: &Baseline) {
+    put(text, "## Baseline\n");
     put(
         text,
         &format!(
-            "One `fdatasync` after 128 bytes appended: p50 {} ms, p99 {} ms, of {}. Below that nobody gets who syncs \
-             before each answer. A round trip of HTTP to axum, with nothing behind it, and with JSON and a verified token \
+            "One `fdatasync` after 128 bytes appended: p50 {} ms, p99 {} ms, of {}. This is the lower bound for any system that syncs \
+             before it responds. A round trip of HTTP to axum, with nothing behind it, and with JSON and a verified token \
              but no work:\n",
-            ms(ground.fdatasync_p50_us),
-            ms(ground.fdatasync_p99_us),
-            number(crate::results::count(ground.fdatasyncs))
+            ms(baseline.fdatasync_p50_us),
+            ms(baseline.fdatasync_p99_us),
+            number(crate::results::count(baseline.fdatasyncs))
         ),
     );
     put(
@@ -118,12 +116,16 @@ fn ground_section(text: &mut String, ground: &Ground) {
         "| clients | nothing: /s | p50 ms | p99 ms | JSON and token: /s | p50 ms | p99 ms |",
     );
     put(text, "|---:|---:|---:|---:|---:|---:|---:|");
-    let mut clients: Vec<u32> = ground.round_trips.iter().map(|trip| trip.clients).collect();
+    let mut clients: Vec<u32> = baseline
+        .round_trips
+        .iter()
+        .map(|trip| trip.clients)
+        .collect();
     clients.dedup();
     for count in clients {
         let mut line = format!("| {} |", number(f64::from(count)));
         for what in ["nothing", "json_and_token"] {
-            let found = ground
+            let found = baseline
                 .round_trips
                 .iter()
                 .find(|trip| trip.clients == count && trip.what == what);
@@ -141,7 +143,7 @@ fn ground_section(text: &mut String, ground: &Ground) {
 }
 
 fn who(text: &mut String, results: &Results) {
-    put(text, "## Who is measured\n");
+    put(text, "## Systems\n");
     put(
         text,
         "All do the same for a booking: the desk is free in that slot, and the user has nothing in it; then it is written. \
@@ -287,7 +289,7 @@ pub(super) fn nothing() -> String {
 }
 
 fn checks(text: &mut String, results: &Results) {
-    put(text, "## Was it right?\n");
+    put(text, "## Correctness\n");
     put(
         text,
         "What each has stored was counted at the end, and compared with what the clients were told. No desk and no user may \
@@ -321,7 +323,7 @@ fn checks(text: &mut String, results: &Results) {
 }
 
 fn method(text: &mut String, results: &Results) {
-    put(text, "## How it is measured\n");
+    put(text, "## Method\n");
     put(
         text,
         &format!(

@@ -5,7 +5,6 @@ use super::markdown::{busy, cell_text, machine, ms, nothing, put};
 use crate::reads::{Reads, Row, Watched};
 use crate::results::count;
 
-/// The whole document.
 pub(super) fn document(reads: &Reads) -> String {
     let mut text = String::from(
         "# Reads\n\n\
