@@ -196,7 +196,13 @@ impl Node {
             callable_networks: Vec::new(),
         });
         let registry = prometheus_client::registry::Registry::default();
-        let router = mesto::http::router(service, None, registry, mesto::http::Settings::default());
+        let router = mesto::http::router(
+            service,
+            None,
+            registry,
+            mesto::http::Settings::default(),
+            mesto::pages::Site::default(),
+        );
         let mut node = Node {
             runtime,
             router,

@@ -31,8 +31,9 @@ pub(crate) use admin::role_path;
 pub use client::{Answer, Client, ClientError, Method};
 pub use output::say;
 
+use crate::COMMIT;
 use crate::config::{Address, Config, OPERATOR_TOKEN_VARIABLE, Secret};
-use crate::replica::{COMMIT, FORMATS, VERSION};
+use crate::replica::{FORMATS, VERSION};
 
 /// How long a client command tries, unless told otherwise.
 const DEFAULT_TIMEOUT_S: u64 = 15;

@@ -42,6 +42,7 @@ pub use secret::{MIN_SECRET_CHARS, Secret, SecretError, create_secret_file};
 use crate::limits::Limits;
 use crate::mail::SmtpTls;
 use crate::network::Network;
+use crate::pages::SecureCookies;
 
 /// Overrides the data directory of the node that is started.
 pub const DATA_DIR_VARIABLE: &str = "MESTO_DATA_DIR";
@@ -310,19 +311,6 @@ pub struct WebhookSettings {
 pub struct PageSettings {
     /// When the cookies of the pages are for TLS only.
     pub secure_cookies: SecureCookies,
-}
-
-/// When the cookies of the pages are for TLS only.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum SecureCookies {
-    /// Never: browsers reach the nodes over plain HTTP.
-    #[default]
-    Never,
-    /// Always: a proxy that ends TLS is in front of all nodes.
-    Always,
-    /// Where `X-Forwarded-Proto` says `https`: a proxy is in front of all nodes, and lets nobody else set that header.
-    Forwarded,
 }
 
 /// `[log]`.
@@ -609,9 +597,6 @@ impl Config {
     pub fn http_settings(&self) -> crate::http::Settings {
         crate::http::Settings {
             trusted_proxies: self.http.trusted_proxies.clone(),
-            pages: crate::pages::Settings {
-                secure_cookies: self.pages.secure_cookies,
-            },
         }
     }
 

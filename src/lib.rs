@@ -21,3 +21,6 @@ mod shares;
 pub mod webhooks;
 
 pub use mesto_booking as booking;
+
+/// The commit that this build was made from.
+const COMMIT: &str = env!("MESTO_BUILT_FROM");

@@ -25,8 +25,6 @@ use crate::booking::{Store, format};
 
 /// The release of this build.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// The commit that this build was made from.
-pub const COMMIT: &str = env!("MESTO_BUILT_FROM");
 /// The lowest and the highest format that this build can run.
 pub const FORMATS: [u32; 2] = [format::OLDEST, format::NEWEST];
 

@@ -12,7 +12,7 @@
 //! ```
 //!
 //! No cross-origin requests are allowed: there is no CORS header, and the pages are served from the same origin. They have
-//! a route table of their own ([`crate::pages`]) under the same shell; what fails is a page to who asked for HTML.
+//! a route table of their own ([`Pages`]) under the same shell; what fails is a page to who asked for HTML.
 
 pub mod admin;
 pub mod answer;
@@ -51,7 +51,11 @@ pub mod wire;
 
 use std::sync::{Arc, LazyLock};
 
-use axum::{Router, middleware};
+use axum::{
+    Router,
+    body::Body,
+    http::{Response, request::Parts},
+};
 use prometheus_client::registry::Registry;
 use tokio::sync::{Semaphore, watch};
 use utoipa_axum::{router::OpenApiRouter, routes};
@@ -62,8 +66,8 @@ pub use self::{
     serve::serve,
     shell::{MESTO_INDEX, MESTO_MIN_INDEX, X_REQUEST_ID},
 };
-use self::{metrics::Metrics, request_log::RequestLog, shell::Admission};
-use crate::{limits, network::Network, pages, replica::Control, service::Service};
+use self::{metrics::Metrics, problem::Problem, request_log::RequestLog, shell::Admission};
+use crate::{limits, network::Network, replica::Control, service::Service};
 
 /// The calls that are sent with `POST`, because they have a body, and only read.
 const READS_BY_POST: [&str; 2] = ["/api/v1/bookings/check", "/api/v1/bookings/suggest"];
@@ -73,8 +77,27 @@ const READS_BY_POST: [&str; 2] = ["/api/v1/bookings/check", "/api/v1/bookings/su
 pub struct Settings {
     /// Whose `X-Forwarded-For` is believed: the proxies in front of the nodes.
     pub trusted_proxies: Vec<Network>,
-    /// What the pages keep to.
-    pub pages: pages::Settings,
+}
+
+/// HTML pages that are served beside the API, behind the same middleware.
+pub trait Pages: Send + Sync + 'static {
+    /// The route table of the pages, with the fallback for unknown paths.
+    fn routes(&self, app: &Arc<App>) -> Router<Arc<App>>;
+
+    /// The renderer of this request's errors, or `None` if the client should get JSON.
+    fn error_page(&self, request: &Parts) -> Option<Box<dyn ErrorPage>>;
+}
+
+/// Renders an error of one request as HTML.
+pub trait ErrorPage: Send + Sync {
+    /// `response` is what the handler returned, with the extensions that it set.
+    fn render(
+        &self,
+        problem: &Problem,
+        response: &Response<Body>,
+        request_id: &str,
+        is_read: bool,
+    ) -> Response<Body>;
 }
 
 /// What handlers share.
@@ -87,17 +110,13 @@ pub struct App {
     metrics: Metrics,
     request_log: RequestLog,
     settings: Settings,
+    pages: Box<dyn Pages>,
 }
 
 impl App {
     /// The service layer.
     pub(crate) fn service(&self) -> &Arc<Service> {
         &self.service
-    }
-
-    /// What an operator decided about the pages.
-    pub(crate) fn pages(&self) -> pages::Settings {
-        self.settings.pages
     }
 }
 
@@ -107,6 +126,7 @@ pub fn router(
     control: Option<Arc<dyn Control>>,
     registry: Registry,
     settings: Settings,
+    pages: impl Pages,
 ) -> Router {
     let app = Arc::new(App {
         applied: service.replica().applied(),
@@ -120,13 +140,14 @@ pub fn router(
         service,
         control,
         settings,
+        pages: Box::new(pages),
     });
     let routes = ROUTES_AND_DOCUMENT.0.clone();
     routes
         .merge(docs::browser())
         .merge(health::under_the_api())
-        .merge(pages::routes(&app))
-        .layer(middleware::from_fn_with_state(
+        .merge(app.pages.routes(&app))
+        .layer(axum::middleware::from_fn_with_state(
             Arc::clone(&app),
             shell::surround,
         ))

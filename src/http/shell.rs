@@ -33,8 +33,8 @@ use super::{
     request_log,
 };
 use crate::{
+    http::ErrorPage,
     limits,
-    pages::{errors, reader::Reader},
     replica::ReadError,
     service::{Context, entropy::random},
     shares::Shares,
@@ -119,7 +119,7 @@ pub async fn surround(State(app): State<Arc<App>>, request: Request, next: Next)
         .get::<MatchedPath>()
         .map_or("none".into(), |path| Arc::from(path.as_str()));
     let asker = Asker::default();
-    let reader = Reader::of_page(&head);
+    let error_page = app.pages.error_page(&head);
     head.extensions.insert(Context::new(&request_id));
     head.extensions.insert(asker.clone());
     head.extensions.insert(app.admission.slow_bodies.clone());
@@ -140,7 +140,7 @@ pub async fn surround(State(app): State<Arc<App>>, request: Request, next: Next)
         Err(problem) => problem.into_response(),
     };
     let reads = is_read(&method) || READS_BY_POST.contains(&&*route);
-    let response = finish(&app, response, &request_id, reads, reader.as_ref());
+    let response = finish(&app, response, &request_id, reads, error_page.as_deref());
     let asker = asker.0.get().map_or("", String::as_str);
     record(
         &app,
@@ -248,15 +248,15 @@ fn request_id(app: &App, headers: &HeaderMap) -> String {
         )
 }
 
-/// Gives every answer its shape and its headers. To a `reader` a failure is a page, to a program a problem.
+/// Gives every answer its shape and its headers. A failure becomes a page if there is an `error_page`, and JSON otherwise.
 fn finish(
     app: &App,
     response: Response<Body>,
     request_id: &str,
     is_read: bool,
-    reader: Option<&Reader>,
+    error_page: Option<&dyn ErrorPage>,
 ) -> Response<Body> {
-    let mut response = into_problem_where_needed(response, request_id, is_read, reader);
+    let mut response = into_problem_where_needed(response, request_id, is_read, error_page);
     let index = response
         .extensions()
         .get::<AnswerIndex>()
@@ -283,7 +283,7 @@ fn into_problem_where_needed(
     mut response: Response<Body>,
     request_id: &str,
     is_read: bool,
-    reader: Option<&Reader>,
+    error_page: Option<&dyn ErrorPage>,
 ) -> Response<Body> {
     let shown = |problem: Problem, response: &Response<Body>| {
         let problem = if is_read {
@@ -291,8 +291,8 @@ fn into_problem_where_needed(
         } else {
             problem
         };
-        let answer = match reader {
-            Some(reader) => errors::page(&problem, response, reader, request_id, is_read),
+        let answer = match error_page {
+            Some(page) => page.render(&problem, response, request_id, is_read),
             None => problem.render(request_id),
         };
         dressed(answer, &problem, response)

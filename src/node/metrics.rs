@@ -13,7 +13,8 @@ use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::gauge::ConstGauge;
 
-use crate::replica::{COMMIT, FORMATS, VERSION};
+use crate::COMMIT;
+use crate::replica::{FORMATS, VERSION};
 
 /// Reads everything at the moment it is asked.
 pub(super) struct NodeMetrics {

@@ -117,6 +117,9 @@ pub async fn serve(
         Some(replica),
         registry,
         config.http_settings(),
+        crate::pages::Site {
+            secure_cookies: config.pages.secure_cookies,
+        },
     );
     let timekeeping = tokio::spawn(Arc::clone(&service).keep_time());
     let grace = Duration::from_millis(config.http.shutdown_grace_ms);

@@ -5,8 +5,20 @@
 //! [`SecureCookies`].
 
 use axum::http::{HeaderMap, HeaderValue, header};
+use serde::Deserialize;
 
-use crate::config::SecureCookies;
+/// When the cookies of the pages are for TLS only.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum SecureCookies {
+    /// Never: browsers reach the nodes over plain HTTP.
+    #[default]
+    Never,
+    /// Always: a proxy that ends TLS is in front of all nodes.
+    Always,
+    /// Where `X-Forwarded-Proto` says `https`: a proxy is in front of all nodes, and lets nobody else set that header.
+    Forwarded,
+}
 
 const PREFIX: &str = "__Host-";
 /// The longest value that is looked at, in bytes.

@@ -21,7 +21,10 @@ use super::{
 };
 use crate::{
     booking::{Refusal, reply::Kind},
-    http::problem::{Code, Outcome, Problem},
+    http::{
+        ErrorPage,
+        problem::{Code, Outcome, Problem},
+    },
     service::{Failure, FieldError, RefusedPart},
 };
 
@@ -89,8 +92,20 @@ impl IntoResponse for Stop {
     }
 }
 
+impl ErrorPage for Reader {
+    fn render(
+        &self,
+        problem: &Problem,
+        response: &Response<Body>,
+        request_id: &str,
+        is_read: bool,
+    ) -> Response<Body> {
+        page(problem, response, self, request_id, is_read)
+    }
+}
+
 /// The page of a problem.
-pub(crate) fn page(
+fn page(
     problem: &Problem,
     first: &Response<Body>,
     reader: &Reader,

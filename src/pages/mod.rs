@@ -54,18 +54,17 @@ use std::sync::Arc;
 use axum::{
     Router,
     body::Body,
-    http::{Response, StatusCode},
+    http::{Response, StatusCode, request::Parts},
     middleware,
     response::IntoResponse,
     routing::{get, post},
 };
 
-pub use errors::Stop;
+pub use self::{cookies::SecureCookies, errors::Stop};
 
 use crate::{
     booking::{layout::Space, query::MAX_PAGE_ITEMS},
-    config::SecureCookies,
-    http::{App, problem::Problem},
+    http::{App, ErrorPage, Pages, problem::Problem},
     replica::{ProposeError, ReadError},
     service::{
         Consistency, Failure, Seen,
@@ -73,18 +72,28 @@ use crate::{
     },
 };
 
-/// What an operator decides about the pages.
+/// The pages, as the API's router takes them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Settings {
+pub struct Site {
     /// When cookies are `Secure`.
     pub secure_cookies: SecureCookies,
+}
+
+impl Pages for Site {
+    fn routes(&self, app: &Arc<App>) -> Router<Arc<App>> {
+        routes(app, self.secure_cookies)
+    }
+
+    fn error_page(&self, request: &Parts) -> Option<Box<dyn ErrorPage>> {
+        Some(Box::new(reader::Reader::of_page(request)?))
+    }
 }
 
 /// What a handler answers.
 pub type Shown = Result<Response<Body>, Stop>;
 
 /// The route table of the pages.
-pub(crate) fn routes(app: &Arc<App>) -> Router<Arc<App>> {
+fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Arc<App>> {
     Router::new()
         .route("/", get(start::show))
         // Registering, signing in and out.
@@ -165,7 +174,7 @@ pub(crate) fn routes(app: &Arc<App>) -> Router<Arc<App>> {
         .route("/offline", get(offline::show))
         .fallback(nothing_here)
         .layer(middleware::from_fn_with_state(
-            Arc::clone(app),
+            (Arc::clone(app), secure_cookies),
             session::surround,
         ))
         .layer(middleware::from_fn(packed::pack))

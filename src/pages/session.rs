@@ -292,7 +292,7 @@ impl FromRequestParts<Arc<App>> for Guest {
 
 /// The layer around every page: finds out who looks, and dresses the answer.
 pub(super) async fn surround(
-    State(app): State<Arc<App>>,
+    State((app, secure_cookies)): State<(Arc<App>, cookies::SecureCookies)>,
     request: Request,
     next: Next,
 ) -> Response<Body> {
@@ -301,7 +301,7 @@ pub(super) async fn surround(
     }
     let (mut parts, body) = request.into_parts();
     let context = context_of(&parts.extensions);
-    let secure = cookies::is_secure(&parts.headers, app.pages().secure_cookies);
+    let secure = cookies::is_secure(&parts.headers, secure_cookies);
     let mut lines = Vec::new();
     let form_secret = form_secret(&app, &parts.headers, secure, &mut lines);
     let (visitor, refresh_token) = visit(

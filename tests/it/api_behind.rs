@@ -229,6 +229,7 @@ fn seen_from(
         None,
         registry,
         mesto::http::Settings::default(),
+        mesto::pages::Site::default(),
     );
     World {
         postman,

@@ -112,6 +112,7 @@ impl World {
             None,
             prometheus_client::registry::Registry::default(),
             mesto::http::Settings::default(),
+            mesto::pages::Site::default(),
         );
         Self {
             router,

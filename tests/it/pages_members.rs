@@ -343,11 +343,9 @@ async fn a_cookie_is_for_tls_only_where_the_operator_says_so() {
         std::sync::Arc::clone(&world.service),
         None,
         prometheus_client::registry::Registry::default(),
-        mesto::http::Settings {
-            pages: mesto::pages::Settings {
-                secure_cookies: mesto::config::SecureCookies::Forwarded,
-            },
-            ..mesto::http::Settings::default()
+        mesto::http::Settings::default(),
+        mesto::pages::Site {
+            secure_cookies: mesto::pages::SecureCookies::Forwarded,
         },
     ));
     let world = World {

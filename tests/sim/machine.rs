@@ -500,6 +500,7 @@ impl Life {
             Some(control),
             Registry::default(),
             mesto::http::Settings::default(),
+            mesto::pages::Site::default(),
         );
         Running {
             node,
