@@ -2,18 +2,20 @@
 //! kept. The store is a map in memory, so this leaves out a node's disk.
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use mesto::booking::calendar::{LocalDate, LocalStart, Opening, OpeningHours};
-use mesto::booking::command::{Command, ImportRow, MAX_DESKS_PER_COMMAND, MAX_IMPORT_ROWS};
-use mesto::booking::ids::{DeskId, HallId, SpaceId, UserId};
-use mesto::booking::instant::{DAY_MS, HOUR_MS};
-use mesto::booking::layout::{DeskDraft, HallDraft, Plan, Point, Rules, SpaceDetails};
-use mesto::booking::secret::PasswordHash;
-use mesto::booking::{
+use mesto_api::reports::wire::analytics::AnalyticsBody;
+use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Stamp, apply,
+    command::{Command, ImportRow, MAX_DESKS_PER_COMMAND, MAX_IMPORT_ROWS},
     decode_reply,
+    ids::{DeskId, HallId, SpaceId, UserId},
+    instant::{DAY_MS, HOUR_MS},
+    secret::PasswordHash,
+    spaces::{
+        calendar::{LocalDate, LocalStart, Opening, OpeningHours},
+        layout::{DeskDraft, HallDraft, Plan, Point, Rules, SpaceDetails},
+    },
 };
-use mesto::http::wire::analytics::AnalyticsBody;
-use mesto::service::analytics::{Wanted, analyse};
+use mesto_service::reports::analytics::{Wanted, analyse};
 use std::collections::BTreeSet;
 use std::hint::black_box;
 
@@ -42,7 +44,7 @@ impl Year {
             draw: None,
         };
         let stamp = Stamp {
-            format: mesto::booking::format::NEWEST,
+            format: mesto_booking::format::NEWEST,
             index: self.index,
             now: Instant::from_ms(20_000 * DAY_MS),
         };

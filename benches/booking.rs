@@ -4,10 +4,12 @@
 //! some fifty thousand bookings.
 
 use criterion::{BatchSize, Criterion, criterion_group, criterion_main};
-use mesto::booking::command::Command;
-use mesto::booking::ids::{DeskId, SpaceId, UserId};
-use mesto::booking::{
-    Actor, DedupKey, Envelope, Fingerprint, Interval, Outcome, decode_reply, query,
+use mesto_booking::{
+    Actor, DedupKey, Envelope, Fingerprint, Interval, Outcome,
+    command::Command,
+    decode_reply,
+    ids::{DeskId, SpaceId, UserId},
+    query,
 };
 use std::hint::black_box;
 

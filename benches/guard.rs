@@ -16,16 +16,18 @@ use std::sync::Arc;
 use axum::Router;
 use axum::body::{Body, Bytes, to_bytes};
 use axum::http::{Request, StatusCode};
-use mesto::booking::{Actor, Command, Outcome, decode_reply};
-use mesto::clock::ManualClock;
-use mesto::limits::Limits;
 use mesto::node::BookingApp;
-use mesto::replica::{LocalReplica, Replica};
-use mesto::service::entropy::SeededEntropy;
-use mesto::service::passwords::PasswordCost;
-use mesto::service::postman::Pigeonhole;
-use mesto::service::{Parts, Service};
+use mesto_booking::{Actor, Command, Outcome, decode_reply};
 use mesto_raft::App;
+use mesto_service::{
+    Parts, Service,
+    accounts::passwords::PasswordCost,
+    clock::ManualClock,
+    entropy::SeededEntropy,
+    limits::Limits,
+    mail::postman::Pigeonhole,
+    replica::{LocalReplica, Replica},
+};
 use mesto_storage::{Applied, DataDir, DataDirOptions, Log, LogOptions, State, StateOptions};
 use serde_json::{Value, json};
 use tower::ServiceExt;
@@ -150,7 +152,7 @@ fn booking_on_disk() -> Work {
         let stamp = mesto_raft::Stamp {
             index,
             now_ms: Space::now().as_ms(),
-            format: mesto::booking::format::NEWEST,
+            format: mesto_booking::format::NEWEST,
         };
         let reply =
             decode_reply(&BookingApp.apply(&mut transaction, stamp, &bytes)).expect("a reply");
@@ -196,12 +198,12 @@ impl Node {
             callable_networks: Vec::new(),
         });
         let registry = prometheus_client::registry::Registry::default();
-        let router = mesto::http::router(
+        let router = mesto_api::router(
             service,
             None,
             registry,
-            mesto::http::Settings::default(),
-            mesto::pages::Site::default(),
+            mesto_api::Settings::default(),
+            mesto_pages::Site::default(),
         );
         let mut node = Node {
             runtime,

@@ -2,15 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use mesto::booking::calendar::{LocalDate, LocalStart, Opening, OpeningHours};
-use mesto::booking::command::{Command, Grid, ImportRow, MAX_IMPORT_ROWS};
-use mesto::booking::ids::{DeskId, SpaceId, UserId};
-use mesto::booking::instant::{DAY_MS, HOUR_MS};
-use mesto::booking::layout::{DeskDraft, HallDraft, Plan, Point, Rules, SpaceDetails};
-use mesto::booking::secret::PasswordHash;
-use mesto::booking::{
+use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
-    Stamp, apply, decode_reply,
+    Stamp, apply,
+    command::{Command, Grid, ImportRow, MAX_IMPORT_ROWS},
+    decode_reply,
+    ids::{DeskId, SpaceId, UserId},
+    instant::{DAY_MS, HOUR_MS},
+    secret::PasswordHash,
+    spaces::{
+        calendar::{LocalDate, LocalStart, Opening, OpeningHours},
+        layout::{DeskDraft, HallDraft, Plan, Point, Rules, SpaceDetails},
+    },
 };
 
 const DESKS: u64 = 200;
@@ -164,7 +167,7 @@ impl Space {
     pub(crate) fn submit(&mut self, bytes: &[u8]) -> Vec<u8> {
         self.index += 1;
         let stamp = Stamp {
-            format: mesto::booking::format::NEWEST,
+            format: mesto_booking::format::NEWEST,
             index: self.index,
             now: Space::now(),
         };

@@ -3,26 +3,31 @@
 //! A command holds parsed values only, and everything that apply must not find out for itself:
 //! hashes of passwords and tokens, instants computed from local time.
 
-use super::access::AccessCommand;
-use super::block::BlockDraft;
-use super::bundle::Seat;
-use super::calendar::LocalStart;
-use super::clearing::Clearing;
-use super::desk_code::DeskCode;
-use super::ids::{
-    BlockId, BookingId, DeskId, GroupId, HallId, KeyId, SeriesId, SessionId, SpaceId, UserId,
-    WaitId,
+use crate::{
+    accounts::{access::AccessCommand, account::Role, second_factor::FactorProof},
+    bookings::{
+        bulk_cancel::Clearing,
+        desk_code::DeskCode,
+        group_and_series::Seat,
+        recurrence::Recurrence,
+        waitlist::{Wanted, ZonePlacements},
+    },
+    codec,
+    ids::{
+        BlockId, BookingId, DeskId, GroupId, HallId, KeyId, SeriesId, SessionId, SpaceId, UserId,
+        WaitId,
+    },
+    instant::{Instant, Interval},
+    mail::MessagesCommand,
+    secret::{KeySecret, PasswordHash, Seed, TokenHash},
+    spaces::{
+        block::BlockDraft,
+        calendar::LocalStart,
+        layout::{DeskDraft, FloorDraft, HallDraft, SpaceDetails},
+    },
+    text::{ClientLabel, DisplayName, Email},
+    webhooks::WebhookCommand,
 };
-use super::instant::{Instant, Interval};
-use super::layout::{DeskDraft, FloorDraft, HallDraft, SpaceDetails};
-use super::outbox::MessagesCommand;
-use super::recurrence::Recurrence;
-use super::second_factor::FactorProof;
-use super::secret::{KeySecret, PasswordHash, Seed, TokenHash};
-use super::text::{ClientLabel, DisplayName, Email};
-use super::waiting::{Wanted, ZonePlacements};
-use super::webhook::WebhookCommand;
-use super::{account::Role, codec};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -292,7 +297,7 @@ pub enum Command {
         credential_version: u32,
         /// The hash of the session's first refresh token.
         refresh_token_hash: TokenHash,
-        /// How long it lasts unless refreshed, at most [`super::MAX_SESSION_TTL_MS`].
+        /// How long it lasts unless refreshed, at most [`crate::MAX_SESSION_TTL_MS`].
         ttl_ms: u64,
         /// What the client calls itself.
         label: Option<ClientLabel>,
@@ -439,7 +444,7 @@ pub enum Command {
         expected_version: Option<u32>,
     },
     /// Cancels bookings that haven't started, at most
-    /// [`MAX_CLEARED_AT_ONCE`](super::clearing::MAX_CLEARED_AT_ONCE). Operator and admins.
+    /// [`MAX_CLEARED_AT_ONCE`](crate::bookings::bulk_cancel::MAX_CLEARED_AT_ONCE). Operator and admins.
     ClearBookings {
         /// Where.
         space: SpaceId,
@@ -495,12 +500,12 @@ pub enum Command {
     ReplaceWaits {
         /// Whose list.
         space: SpaceId,
-        /// At most [`MAX_REPLACED`](super::waiting::MAX_REPLACED).
+        /// At most [`MAX_REPLACED`](crate::bookings::waitlist::MAX_REPLACED).
         waits: Vec<(WaitId, Option<ZonePlacements>)>,
     },
     /// Books several desks of one space, all or none. Any user, for anyone who has an account.
     CreateGroup {
-        /// One to [`MAX_SEATS`](super::bundle::MAX_SEATS).
+        /// One to [`MAX_SEATS`](crate::bookings::group_and_series::MAX_SEATS).
         seats: Vec<Seat>,
     },
     /// Cancels the bookings of a group that can still be given up. Who made it, or anyone who may act for all.
@@ -516,7 +521,7 @@ pub enum Command {
         desk: DeskId,
         /// When it repeats: what people are shown. What is decided goes by the placements.
         rule: Recurrence,
-        /// One to [`MAX_OCCURRENCES`](super::bundle::MAX_OCCURRENCES), as the proposer worked them out.
+        /// One to [`MAX_OCCURRENCES`](crate::bookings::group_and_series::MAX_OCCURRENCES), as the proposer worked them out.
         occurrences: Vec<Placement>,
     },
     /// Cancels the bookings of a series that can still be given up. As [`Self::CreateBooking`].

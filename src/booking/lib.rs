@@ -35,49 +35,31 @@
 //! as a [`Placement`]. That a booking is past is computed when it is read; what the passing of
 //! time does to others (a desk is free again because nobody came) is done by timers, in log entries.
 
-pub mod access;
-pub mod account;
+pub mod accounts;
 mod apply;
-pub mod block;
-pub mod bundle;
-pub mod calendar;
-mod caller;
-pub mod check;
-pub mod clearing;
+mod authorization;
+pub mod bookings;
 pub mod codec;
 pub mod command;
-pub mod desk_code;
-mod draft;
-pub mod feed;
 pub mod format;
-pub mod identity;
 pub mod ids;
 pub mod instant;
-pub mod invite;
-pub mod judge;
 mod keys;
-pub mod layout;
 pub mod ledger;
-mod memo;
+pub mod mail;
 mod named;
-pub mod nearby;
-pub mod outbox;
 pub mod query;
-pub mod recurrence;
+mod read_cache;
 pub mod reply;
-pub mod reservation;
 mod reset_time;
-pub mod rules;
-pub mod second_factor;
+mod scratch_store;
 pub mod secret;
 pub mod settings;
-pub mod sheet;
+pub mod spaces;
 pub mod statistics;
 mod store;
 pub mod text;
-pub mod token;
-pub mod waiting;
-pub mod webhook;
+pub mod webhooks;
 
 pub use apply::apply;
 pub use command::{Actor, Command, DedupKey, Envelope, Fingerprint, Placement};

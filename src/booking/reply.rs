@@ -3,23 +3,25 @@
 //! A refusal is an answer like any other: it is decided in the log's order, the same on every
 //! replica, and remembered under the command's key.
 
-use super::account::User;
-use super::block::{Block, InTheWay};
-use super::bundle::{Conflict, Group, Series};
-use super::codec;
-use super::command::Draw;
-use super::feed::Feed;
-use super::ids::{
-    BookingId, DeskId, HallId, KeyId, MessageId, SessionId, SpaceId, UserId, WaitId, ZoneId,
+use crate::{
+    accounts::{account::User, invite::Invite, token::ApiToken},
+    bookings::{
+        booking::Booking,
+        feed::Feed,
+        group_and_series::{Conflict, Group, Series},
+        waitlist::Wait,
+    },
+    codec,
+    command::Draw,
+    ids::{
+        BookingId, DeskId, HallId, KeyId, MessageId, SessionId, SpaceId, UserId, WaitId, ZoneId,
+    },
+    instant::{Instant, Interval},
+    settings::Settings,
+    spaces::block::{Block, InTheWay},
+    text::Reason,
+    webhooks::Webhook,
 };
-use super::instant::{Instant, Interval};
-use super::invite::Invite;
-use super::reservation::Booking;
-use super::settings::Settings;
-use super::text::Reason;
-use super::token::ApiToken;
-use super::waiting::Wait;
-use super::webhook::Webhook;
 use serde::{Deserialize, Serialize};
 
 /// The most refused rows that an import's answer names.
@@ -306,7 +308,7 @@ pub enum Refusal {
     /// Bookings stand where desks are to be blocked.
     #[error("bookings stand where desks are to be blocked")]
     BookingsInTheWay {
-        /// The first of them, at most [`super::block::MAX_IN_THE_WAY`].
+        /// The first of them, at most [`crate::spaces::block::MAX_IN_THE_WAY`].
         bookings: Vec<InTheWay>,
         /// Whether there are more.
         more: bool,
@@ -405,7 +407,7 @@ impl Refusal {
         matches!(self, Refusal::StaleSchedule { .. } | Refusal::CatchingUp)
     }
 
-    /// Whether it is only because of what the user has booked: [`Rule::OF_PEOPLE`](crate::judge::Rule::OF_PEOPLE).
+    /// Whether it is only because of what the user has booked: [`Rule::OF_PEOPLE`](crate::bookings::judge::Rule::OF_PEOPLE).
     pub(crate) fn is_about_the_user(&self) -> bool {
         matches!(
             self,

@@ -7,15 +7,21 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::account::Session;
-use crate::instant::Instant;
-use crate::invite::Invite;
-use crate::keys;
-use crate::keys::timer::{Timer, TimerKind};
-use crate::outbox::StuckLetter;
-use crate::store::{Order, StoreMut};
-use crate::token::{ApiToken, OneTimeToken};
-use crate::webhook::Webhook;
+use crate::{
+    accounts::{
+        account::Session,
+        invite::Invite,
+        token::{ApiToken, OneTimeToken},
+    },
+    instant::Instant,
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    mail::StuckLetter,
+    store::{Order, StoreMut},
+    webhooks::Webhook,
+};
 
 /// Makes the state fit for a cluster whose time is `now`: no credential lasts longer than it was meant to, and no retry
 /// waits for the wrong time to come.
@@ -38,13 +44,13 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
     update(store, keys::one_time_token::KIND, limit_token);
     update(
         store,
-        keys::stuck_letter::KIND,
+        keys::failed_email::KIND,
         |email: &mut StuckLetter| {
             email.retry_at = email.retry_at.map(|at| at.min(now));
         },
     );
     update(store, keys::webhook::KIND, |hook: &mut Webhook| {
-        let latest = now.plus_ms(crate::webhook::MAX_OVERLAP_MS);
+        let latest = now.plus_ms(crate::webhooks::MAX_OVERLAP_MS);
         hook.old_secret_until = hook.old_secret_until.map(|until| until.min(latest));
         if let Some(failing) = &mut hook.failing {
             failing.retry_at = failing.retry_at.map(|at| at.min(now));

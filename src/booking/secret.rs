@@ -1,7 +1,7 @@
 //! Values that must not appear in a log line: their `Debug` shows a placeholder, and they have
 //! no `Display`.
 
-use super::text::TextError;
+use crate::text::TextError;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

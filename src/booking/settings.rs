@@ -1,8 +1,10 @@
 //! What is set for the whole cluster, by administrators, while it runs. It is part of the replicated state, since it decides
 //! who may register and who may book.
 
-use super::reply::Invalid;
-use super::text::{Email, MailDomain};
+use crate::{
+    reply::Invalid,
+    text::{Email, MailDomain},
+};
 use serde::{Deserialize, Serialize};
 
 /// The most domains that registering may be restricted to.

@@ -8,9 +8,11 @@
 //! Hours and weekdays are those of the clock on the wall, as it goes on from the start; a change of clocks within a
 //! booking is not seen, because seeing it takes time-zone data.
 
-use super::calendar::LocalDate;
-use super::instant::{HOUR_MS, MINUTE_MS};
-use super::reservation::Booking;
+use crate::{
+    bookings::booking::Booking,
+    instant::{HOUR_MS, MINUTE_MS},
+    spaces::calendar::LocalDate,
+};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;

@@ -14,12 +14,14 @@ use mesto_raft::{
     Address, App as _, BackupInfo, Blocking, Home, Origin, Refounded, Remains, RemainsInfo,
     StorageId, describe_formats, refound,
 };
+use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions, snapshot};
 
 use super::{Answer, Client, Method, backup, say};
-use crate::clock::{Clock as _, SystemClock};
-use crate::config::{Config, DATA_DIR_VARIABLE, NodeSettings};
-use crate::node::BookingApp;
+use crate::{
+    config::{Config, DATA_DIR_VARIABLE, NodeSettings},
+    node::BookingApp,
+};
 
 /// How long a node of the old cluster may take to say that it serves.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);

@@ -265,7 +265,7 @@ fn secrets_are_left_alone_where_they_exist() {
 #[test]
 fn the_example_is_made_once_and_found_again() {
     let cluster = fake::FakeCluster::start(1);
-    let role = || cluster.memory(0).roles[crate::demo::ADMIN.0].clone();
+    let role = || cluster.memory(0).roles[crate::cli::demo::ADMIN.0].clone();
     succeeds(&cluster, "mesto demo");
     assert_eq!(role(), "admin");
     succeeds(
@@ -275,7 +275,7 @@ fn the_example_is_made_once_and_found_again() {
     succeeds(&cluster, "mesto demo");
     assert_eq!(role(), "member", "what was changed since stays");
     let memory = cluster.memory(0);
-    assert!(!memory.roles.contains_key(crate::demo::MEMBER.0));
+    assert!(!memory.roles.contains_key(crate::cli::demo::MEMBER.0));
     let puts = memory
         .requests
         .iter()
@@ -299,7 +299,7 @@ fn the_example_is_refused_in_a_cluster_in_use() {
     for (email, slug, named) in [
         (Some("anna@example.org"), None, "account anna@example.org"),
         (None, Some("ours"), "space \"Ours\""),
-        (None, Some(crate::demo::SPACE), "space \"Ours\""),
+        (None, Some(crate::cli::demo::SPACE), "space \"Ours\""),
     ] {
         let cluster = fake::FakeCluster::start(1);
         cluster.memory(0).emails.extend(email.map(str::to_owned));
@@ -314,7 +314,7 @@ fn the_example_is_refused_in_a_cluster_in_use() {
         let requests = cluster.memory(0).requests.clone();
         assert!(requests.iter().all(|(method, ..)| method == "GET"));
         succeeds(&cluster, "mesto demo --force");
-        assert_eq!(cluster.memory(0).roles[crate::demo::ADMIN.0], "admin");
+        assert_eq!(cluster.memory(0).roles[crate::cli::demo::ADMIN.0], "admin");
     }
 }
 
@@ -571,7 +571,7 @@ fn a_backup_is_for_builds_of_its_format_whatever_their_release() {
         digest: String::new(),
     };
     let check = |format| restore::check_format("old.backup".as_ref(), &info(format));
-    let [lowest, highest] = crate::replica::FORMATS;
+    let [lowest, highest] = mesto_service::replica::FORMATS;
     check(lowest).expect("an older format");
     check(highest).expect("another release of the same format");
     check(lowest - 1).expect_err("a format from before the first release");

@@ -1,11 +1,10 @@
 //! `mesto cluster upgrade`, and what `status` says about versions.
 
 use anyhow::bail;
+use mesto_service::replica::Upgrade;
 use serde_json::{Value, json};
 
-use super::status::VIEW_PATH;
-use super::{Client, Method, say};
-use crate::replica::Upgrade;
+use super::{Client, Method, say, status::VIEW_PATH};
 
 const PATH: &str = "/api/v1/cluster/upgrade";
 

@@ -3,9 +3,9 @@
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use crate::booking::ledger::PairWalk;
 use anyhow::Context as _;
 use clap::Args;
+use mesto_booking::ledger::PairWalk;
 use mesto_storage::VerifyReport;
 
 use super::{backup, say};
@@ -52,9 +52,9 @@ fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
 
 #[cfg(test)]
 mod tests {
-    use crate::booking::command::Command;
-    use crate::booking::ledger::Record;
-    use crate::booking::{Actor, DedupKey, Envelope, Fingerprint, codec};
+    use mesto_booking::{
+        Actor, DedupKey, Envelope, Fingerprint, codec, command::Command, ledger::Record,
+    };
     use mesto_raft::{App as _, Stamp};
     use mesto_storage::{
         Applied, DataDir, DataDirOptions, Log, LogOptions, Order, State, StateOptions, Transaction,
@@ -130,15 +130,15 @@ mod tests {
         drop((state, writer, log, log_writer));
     }
 
-    fn details(slug: &str) -> crate::booking::layout::SpaceDetails {
-        crate::booking::layout::SpaceDetails {
+    fn details(slug: &str) -> mesto_booking::spaces::layout::SpaceDetails {
+        mesto_booking::spaces::layout::SpaceDetails {
             slug: slug.parse().expect("a slug"),
             name: slug.parse().expect("a name"),
             time_zone: "Europe/Moscow".parse().expect("a zone"),
-            opening_hours: crate::booking::calendar::OpeningHours::default(),
+            opening_hours: mesto_booking::spaces::calendar::OpeningHours::default(),
             closures: Vec::new(),
             slot_minutes: 60,
-            rules: crate::booking::layout::Rules::default(),
+            rules: mesto_booking::spaces::layout::Rules::default(),
             open: true,
         }
     }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::booking::MAX_SESSION_TTL_MS;
-use crate::mail::{Sender, SmtpTls};
+use mesto_booking::MAX_SESSION_TTL_MS;
+use mesto_service::mail::{Sender, SmtpTls};
 
 use super::{Address, Config, MAX_NODES, NodeSettings, Problem, SecureCookies};
 

@@ -6,10 +6,9 @@
 use std::ops::RangeInclusive;
 use std::panic::resume_unwind;
 
+use mesto_booking::{Instant, Order, Pair, Store, StoreMut};
 use mesto_raft::{App, Stamp};
 use mesto_storage::{StorageError, Transaction, View};
-
-use crate::booking::{self, Instant, Order, Pair, Store, StoreMut};
 
 /// Booking, as consensus applies it.
 #[derive(Clone, Copy, Debug)]
@@ -17,20 +16,20 @@ pub struct BookingApp;
 
 impl App for BookingApp {
     fn formats(&self) -> RangeInclusive<u32> {
-        booking::format::OLDEST..=booking::format::NEWEST
+        mesto_booking::format::OLDEST..=mesto_booking::format::NEWEST
     }
 
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {
-        let stamp = booking::Stamp {
+        let stamp = mesto_booking::Stamp {
             index: stamp.index,
             now: Instant::from_ms(stamp.now_ms),
             format: stamp.format,
         };
-        booking::apply(&mut Writing(transaction), stamp, command)
+        mesto_booking::apply(&mut Writing(transaction), stamp, command)
     }
 
     fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
-        booking::reset_time(&mut Writing(transaction), Instant::from_ms(now_ms));
+        mesto_booking::reset_time(&mut Writing(transaction), Instant::from_ms(now_ms));
     }
 }
 

@@ -4,13 +4,17 @@ use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::Context as _;
+use mesto_service::{
+    limits::LETTERS_SPOOLED_MAX,
+    mail::{
+        Carrier, FileCarrier, Sender, SmtpCarrier, SmtpOptions,
+        express::{Express, Nobody},
+        postman::Postman,
+        spool::{Spool, SpoolOptions},
+    },
+};
 
 use crate::config::{Config, MailTransport, NodeSettings, SMTP_PASSWORD_VARIABLE};
-use crate::limits::LETTERS_SPOOLED_MAX;
-use crate::mail::{Carrier, FileCarrier, Sender, SmtpCarrier, SmtpOptions};
-use crate::service::express::{Express, Nobody};
-use crate::service::postman::Postman;
-use crate::service::spool::{Spool, SpoolOptions};
 
 /// What a node sends letters with.
 pub(super) struct Mail {

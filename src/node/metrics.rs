@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use mesto_raft::{Node, ProblemKind, Severity};
+use mesto_service::replica::{FORMATS, VERSION};
 use mesto_storage::{Engine, SYNC_BOUNDS_US, SyncTimes};
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric, MetricEncoder, NoLabelSet};
@@ -14,7 +15,6 @@ use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::gauge::ConstGauge;
 
 use crate::COMMIT;
-use crate::replica::{FORMATS, VERSION};
 
 /// Reads everything at the moment it is asked.
 pub(super) struct NodeMetrics {

@@ -6,10 +6,10 @@
 use std::path::PathBuf;
 use std::sync::Weak;
 
+use mesto_service::Service;
 use tokio::signal::unix::Signal;
 
 use crate::config::{Config, ConfigError, Secret, changed_keys};
-use crate::service::Service;
 
 /// The log target of this module. The log filter always lets it through, so that a reload to `warn` is confirmed too.
 pub const RELOAD_LOG_TARGET: &str = module_path!();

@@ -7,19 +7,19 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::{FutureExt, StreamExt, stream};
+use mesto_booking::Store;
 use mesto_raft::{Address, Node, Severity};
+use mesto_service::replica::{
+    ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem, NodeView, Pieces,
+    ProposeError, ReadError, Replica, VERSION, Viewed,
+};
 use mesto_storage::StorageError;
 use tokio::sync::watch;
 
 use super::adapter::Reading;
-use crate::booking::Store;
-use crate::replica::{
-    ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem, NodeView, Pieces,
-    ProposeError, ReadError, Replica, VERSION, Viewed,
-};
 
 // Whoever asks for a snapshot waits for as long as consensus does.
-const _: () = assert!(crate::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_TIMEOUT.as_secs());
+const _: () = assert!(mesto_service::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_TIMEOUT.as_secs());
 
 /// A replica that is one of many.
 #[derive(Clone)]
@@ -334,7 +334,7 @@ mod tests {
             blocking: Blocking::Inline,
             log_options: LogOptions::default(),
             state_options: StateOptions {
-                mark: Some(crate::booking::mark),
+                mark: Some(mesto_booking::mark),
                 ..StateOptions::default()
             },
             transport: Arc::new(Alone),

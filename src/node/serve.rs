@@ -12,23 +12,22 @@ use anyhow::Context as _;
 use mesto_raft::{
     Address, Blocking, ClusterKey, HttpTransport, Node, NodeParts, StorageId, Tuning, serve_peers,
 };
+use mesto_service::{
+    Parts, Service,
+    accounts::passwords::PasswordCost,
+    clock::{Clock, SystemClock},
+    entropy::SystemEntropy,
+    mail::mailer::Mailer,
+    webhooks::dispatcher::Courier,
+};
 use mesto_storage::{DataDir, DataDirOptions, LogOptions, StateOptions};
 use prometheus_client::registry::Registry;
 use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::watch;
 
-use super::listen::listen;
-use super::metrics::NodeMetrics;
-use super::{BookingApp, ClusterReplica, Reloader};
-use crate::booking;
-use crate::clock::{Clock, SystemClock};
+use super::{BookingApp, ClusterReplica, Reloader, listen::listen, metrics::NodeMetrics};
 use crate::config::{Config, NodeSettings, RaftSettings};
-use crate::http;
-use crate::service::{
-    Parts, Service, courier::Courier, entropy::SystemEntropy, mailer::Mailer,
-    passwords::PasswordCost,
-};
 
 /// How long consensus may take to stop.
 const STOP_TIMEOUT: Duration = Duration::from_secs(5);
@@ -112,26 +111,26 @@ pub async fn serve(
         data.engine(),
         folder.clone(),
     )));
-    let router = http::router(
+    let router = mesto_api::router(
         Arc::clone(&service),
         Some(replica),
         registry,
         config.http_settings(),
-        crate::pages::Site {
+        mesto_pages::Site {
             secure_cookies: config.pages.secure_cookies,
         },
     );
     let timekeeping = tokio::spawn(Arc::clone(&service).keep_time());
     let grace = Duration::from_millis(config.http.shutdown_grace_ms);
     let (stop_clients, clients_stopped) = watch::channel(false);
-    let clients = tokio::spawn(http::serve(
+    let clients = tokio::spawn(mesto_api::serve(
         client_listener,
         router,
         service,
         told(clients_stopped),
         grace,
     ));
-    tracing::info!(node = id, version = crate::replica::VERSION, format = node.format(), http = %settings.http, peer = %settings.peer, data = %folder.display(), "serving");
+    tracing::info!(node = id, version = mesto_service::replica::VERSION, format = node.format(), http = %settings.http, peer = %settings.peer, data = %folder.display(), "serving");
 
     let sealing = tokio::spawn(keep_sealed(Arc::clone(&data)));
     let (stop_mail, mail_stopped) = watch::channel(false);
@@ -225,7 +224,7 @@ fn parts(
         },
         state_options: StateOptions {
             cache_bytes: config.storage.state_cache_bytes(),
-            mark: Some(booking::mark),
+            mark: Some(mesto_booking::mark),
             ..StateOptions::default()
         },
         transport: Arc::new(transport.context("cannot set up the HTTP client for peers")?),

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use mesto_service::webhooks::{HttpMessenger, HttpMessengerOptions, Messenger, SystemResolver};
+
 use crate::config::Config;
-use crate::webhooks::{HttpMessenger, HttpMessengerOptions, Messenger, SystemResolver};
 
 /// Sets it up; nobody, where nothing is to be delivered.
 pub(super) fn messenger(config: &Config) -> Option<Arc<dyn Messenger>> {

@@ -20,12 +20,13 @@ use axum::{
 };
 use bytes::Bytes;
 use flate2::Compression;
-
-use crate::http::{
+use mesto_api::{
     App,
-    packed::{gzip, takes_gzip},
+    middleware::{
+        compression::{gzip, takes_gzip},
+        etag,
+    },
     problem::Problem,
-    tags,
 };
 
 const FOREVER: &str = "public, max-age=31536000, immutable";
@@ -205,7 +206,7 @@ async fn hashed(Path(name): Path<String>, headers: HeaderMap) -> Response<Body> 
 }
 
 fn serve(asset: &Asset, headers: &HeaderMap, cache: &'static str) -> Response<Body> {
-    let known = tags::is_known(headers, &asset.tag);
+    let known = etag::is_known(headers, &asset.tag);
     let packed = asset.packed.as_ref().filter(|_| takes_gzip(headers));
     let (status, body) = if known {
         (StatusCode::NOT_MODIFIED, Bytes::new())

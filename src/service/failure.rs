@@ -1,15 +1,13 @@
 //! Why a use case has no outcome.
 
+use mesto_booking::{
+    Interval, Refusal,
+    ids::{BookingId, DeskId},
+    text::TimeZoneName,
+};
 use serde_json::{Value, json};
 
-use crate::{
-    booking::{
-        Interval, Refusal,
-        ids::{BookingId, DeskId},
-        text::TimeZoneName,
-    },
-    replica::{ControlError, ProposeError, ReadError},
-};
+use crate::replica::{ControlError, ProposeError, ReadError};
 
 /// Why a use case has no outcome. What each means to a client is said in one place, beside the HTTP code.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -180,8 +178,8 @@ impl From<ControlError> for Failure {
     }
 }
 
-impl From<super::passwords::Busy> for Failure {
-    fn from(_: super::passwords::Busy) -> Self {
+impl From<crate::accounts::passwords::Busy> for Failure {
+    fn from(_: crate::accounts::passwords::Busy) -> Self {
         Self::Busy
     }
 }

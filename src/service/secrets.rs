@@ -14,16 +14,17 @@
 //!
 //! Without a key nobody can ask again, and the secret is drawn at random.
 
-use super::{
-    Context, Failure, Proposed, Service, Write,
-    entropy::random,
-    write::{IdempotencyKey, concluded},
-};
-use crate::booking::{
+use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, Reply,
     command::Draw,
     query,
     secret::{KeySecret, Seed},
+};
+
+use crate::{
+    Context, Failure, Proposed, Service, Write,
+    entropy::random,
+    write::{IdempotencyKey, concluded},
 };
 
 /// A request whose answer tells a secret, as all its tries have it.

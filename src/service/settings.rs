@@ -1,12 +1,13 @@
 //! What is set for the whole cluster.
 
-use super::{Admin, Consistency, Failure, Seen, Service, Write, failure::unexpected};
-use crate::booking::{
+use mesto_booking::{
     Outcome,
-    access::AccessCommand,
+    accounts::access::AccessCommand,
     query,
     settings::{Language, Registration, Settings},
 };
+
+use crate::{Admin, Consistency, Failure, Seen, Service, Write, failure::unexpected};
 
 /// A change of settings. What is left out stays.
 #[derive(Debug, Clone, PartialEq, Eq)]

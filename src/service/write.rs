@@ -11,14 +11,15 @@
 use std::{fmt, time::Duration};
 
 use bytes::Bytes;
+use mesto_booking::{
+    Actor, Command, DedupKey, Envelope, Fingerprint, Outcome, Refusal, Reply, codec, decode_reply,
+    format, ids::UserId, query,
+};
 use tokio::time::Instant;
 
-use super::{Consistency, Context, Failure, Service, entropy::random};
 use crate::{
-    booking::{
-        Actor, Command, DedupKey, Envelope, Fingerprint, Outcome, Refusal, Reply, codec,
-        decode_reply, format, ids::UserId, query,
-    },
+    Consistency, Context, Failure, Service,
+    entropy::random,
     limits::{CATCH_UP_TRIES, IDEMPOTENCY_KEY_BYTES, SCHEDULE_RETRIES},
     replica::ProposeError,
 };
@@ -143,7 +144,7 @@ impl Service {
         envelope: &Envelope,
     ) -> Result<Reply, Failure> {
         let bytes = envelope.encode();
-        if bytes.len() > crate::booking::command::MAX_COMMAND_BYTES {
+        if bytes.len() > mesto_booking::command::MAX_COMMAND_BYTES {
             return Err(ProposeError::TooLarge.into());
         }
         self.require_format(codec::format_of(&bytes)).await?;

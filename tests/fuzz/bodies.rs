@@ -1,10 +1,13 @@
 //! The bodies of requests: each that has checks beyond those of its JSON, with an example that it takes.
 
-use mesto::booking::ids::BookingId;
-use mesto::http::wire::{
-    account, admin, block, booking, check, check_in, group, identity, series, settings, space,
-    suggestion, waiting, webhook,
+use mesto_api::{
+    accounts::wire::{account, credentials, settings},
+    bookings::wire::{booking, check_in, dry_run, group, series, suggestion, waitlist},
+    spaces::wire::{self, block},
+    webhooks::wire as webhook,
+    wire::admin,
 };
+use mesto_booking::ids::BookingId;
 
 /// Whether these bytes are such a body, and a valid one.
 type Takes = fn(&[u8]) -> bool;
@@ -31,21 +34,21 @@ bodies! {
     booking::BookingRequest [] r#"{"desk":DESK,WHEN,"user":null}"#,
     booking::BookingChange [BookingId::from_number(7), Some(1)] r#"{"desk":DESK,WHEN}"#,
     booking::ImportRequest [] r#"{"space":"nevsky","bookings":[{"user":"anna@example.com","desk":DESK,WHEN}]}"#,
-    check::CheckRequest [] r#"{"desk":DESK,"intervals":[{WHEN},{WHEN}]}"#,
+    dry_run::CheckRequest [] r#"{"desk":DESK,"intervals":[{WHEN},{WHEN}]}"#,
     check_in::DeskCheckInRequest [] r#"{"code":"0123456789abcdef"}"#,
     group::GroupRequest [] r#"{WHEN,"seats":[{"desk":DESK,"email":"anna@example.com"},{"desk":"dsk_0000000003000","email":"boris@example.com"}]}"#,
-    identity::ForgottenBody [] r#"{"email":"anna@example.com"}"#,
-    identity::NewTokenBody [] r#"{"name":"robot","scopes":["read"],"expires_in_days":30}"#,
-    identity::PasswordResetBody [] r#"{"token":"AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA","password":"battery staple"}"#,
+    credentials::ForgottenBody [] r#"{"email":"anna@example.com"}"#,
+    credentials::NewTokenBody [] r#"{"name":"robot","scopes":["read"],"expires_in_days":30}"#,
+    credentials::PasswordResetBody [] r#"{"token":"AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA","password":"battery staple"}"#,
     series::SeriesCancelRequest [] r#"{"from":"2026-03-16T00:00:00Z"}"#,
     series::SeriesRequest [] r#"{"desk":DESK,WHEN,"every":"week","interval":2,"weekdays":["mon"],"until":"2026-06-01","except":["2026-03-16"]}"#,
     series::SeriesRequest [] r#"{"desk":DESK,WHEN,"rrule":"FREQ=WEEKLY;BYDAY=MO,WE;COUNT=9"}"#,
     settings::NewInviteBody [] r#"{"email":"anna@example.com","role":"admin","expires_in_days":3}"#,
     settings::SettingsPatch [Some(1)] r#"{"registration":{"policy":"domains","domains":["example.com"]},"language":"en"}"#,
-    space::FloorDocument [] r#"{"name":"H","plan":{"width":10,"height":10},"zones":[{"name":"Q","kind":"quiet"}],
+    wire::FloorDocument [] r#"{"name":"H","plan":{"width":10,"height":10},"zones":[{"name":"Q","kind":"quiet"}],
         "desks":[{"id":DESK,"label":"A-1","x":1,"y":2,"zone":"Q"}]}"#,
-    space::SpaceChange [] r#"{"name":"N","slot_minutes":30,"opening_hours":{"sun":[["00:00","24:00"]]},"rules":{"days_ahead":9}}"#,
-    space::SpaceDocument [] r#"{"slug":"nevsky","name":"N","time_zone":"Europe/Moscow","slot_minutes":60,"open":true,
+    wire::SpaceChange [] r#"{"name":"N","slot_minutes":30,"opening_hours":{"sun":[["00:00","24:00"]]},"rules":{"days_ahead":9}}"#,
+    wire::SpaceDocument [] r#"{"slug":"nevsky","name":"N","time_zone":"Europe/Moscow","slot_minutes":60,"open":true,
         "opening_hours":{"mon":[["08:00","12:00"],["13:00","24:00"]]},
         "closures":[{"date":"2026-01-01","reason":"New Year"}],
         "rules":{"minimum_notice_minutes":0,"days_ahead":30,"longest_slots":4,"open_bookings_per_user":2,"hours_per_week":9},
@@ -53,7 +56,7 @@ bodies! {
         "labels":[{"x":1,"y":1,"text":"w"}]},"zones":[{"name":"Q","kind":"quiet"}],
         "desks":[{"label":"A-1","x":1,"y":2,"rotation":90,"zone":"Q","features":["monitor"],"active":true}]}]}"#,
     suggestion::SuggestRequest [] r#"{"space":"nevsky",WHEN,"seats":3,"features":["monitor"]}"#,
-    waiting::WaitRequest [] r#"{"desk":DESK,WHEN,"hold":true}"#,
+    waitlist::WaitRequest [] r#"{"desk":DESK,WHEN,"hold":true}"#,
     webhook::NewWebhookBody [] r#"{"url":"https://example.com:8443/a?b=c","space":"nevsky","events":["booked"]}"#,
     webhook::ReplayBody [] r#"{"from_index":812}"#,
     webhook::RotateBody [] r#"{"overlap_hours":24}"#,

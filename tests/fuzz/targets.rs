@@ -4,24 +4,30 @@ use std::path::Path;
 use std::sync::OnceLock;
 
 use axum::http::{HeaderMap, HeaderValue, header};
-use mesto::booking::calendar::LocalDate;
-use mesto::booking::command::Envelope;
-use mesto::booking::desk_code::DeskCode;
-use mesto::booking::ids::{BookingId, DeskId, SpaceId, UserId};
-use mesto::booking::ledger::Walked;
-use mesto::booking::query::{Place, UserCursor};
-use mesto::booking::statistics::Month;
-use mesto::booking::text::{DisplayName, Email, Label, Name, Slug, TimeZoneName};
-use mesto::booking::webhook::WebhookUrl;
-use mesto::booking::{Instant, MemoryStore, Stamp, apply, decode_reply};
 use mesto::config::{Address, Config, Secret};
-use mesto::http::extract;
-use mesto::http::wire::admin::Cursor;
-use mesto::http::wire::space::{json_of_toml, parse_minute};
-use mesto::http::wire::{parse_instant, show_instant, show_utc};
-use mesto::network::Network;
-use mesto::service::recurrence::Pattern;
-use mesto::service::tokens::{self, Claims, SecretToken};
+use mesto_api::{
+    extract,
+    spaces::wire::{json_of_toml, parse_minute},
+    wire::{admin::Cursor, parse_instant, show_instant, show_utc},
+};
+use mesto_booking::{
+    Instant, MemoryStore, Stamp, apply,
+    bookings::desk_code::DeskCode,
+    command::Envelope,
+    decode_reply,
+    ids::{BookingId, DeskId, SpaceId, UserId},
+    ledger::Walked,
+    query::{Place, UserCursor},
+    spaces::calendar::LocalDate,
+    statistics::Month,
+    text::{DisplayName, Email, Label, Name, Slug, TimeZoneName},
+    webhooks::WebhookUrl,
+};
+use mesto_service::{
+    accounts::tokens::{self, Claims, SecretToken},
+    bookings::recurrence::Pattern,
+    network::Network,
+};
 
 use crate::{Target, bodies};
 
@@ -153,7 +159,7 @@ fn stamp(index: u64) -> Stamp {
     Stamp {
         index,
         now: Instant::from_ms(1_700_000_000_000 + index),
-        format: mesto::booking::format::NEWEST,
+        format: mesto_booking::format::NEWEST,
     }
 }
 

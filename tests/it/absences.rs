@@ -65,16 +65,16 @@ const RULES: &[Rule] = &[
         folders: &["src", "raft/src", "storage/src"],
         word: "lettre::",
         except: &[
-            "src/mail.rs",
-            "src/mail/file.rs",
-            "src/mail/mime.rs",
-            "src/mail/smtp.rs",
+            "src/service/mail/mod.rs",
+            "src/service/mail/file.rs",
+            "src/service/mail/mime.rs",
+            "src/service/mail/smtp.rs",
         ],
     },
     Rule {
         folders: &["src", "raft/src", "storage/src"],
         word: "SystemTime::now",
-        except: &["src/clock.rs"],
+        except: &["src/service/clock.rs"],
     },
     Rule {
         folders: &["src", "raft/src", "storage/src"],

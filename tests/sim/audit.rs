@@ -4,20 +4,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto::booking::Instant;
-use mesto::booking::account::User;
-use mesto::booking::bundle::{Group, Series};
-use mesto::booking::codec;
-use mesto::booking::ids::{BookingId, DeskId, SpaceId, UserId, WaitId, ZoneId};
-use mesto::booking::layout::Hall;
-use mesto::booking::ledger::Head;
-use mesto::booking::outbox::Preferences;
-use mesto::booking::query::{Blocked, Stay, Taken};
-use mesto::booking::reservation::Booking;
-use mesto::booking::sheet::Sheet;
-use mesto::booking::statistics::Counts;
-use mesto::booking::text::Email;
-use mesto::booking::waiting::Wait;
+use mesto_booking::{
+    Instant,
+    accounts::account::User,
+    bookings::{
+        booking::Booking,
+        group_and_series::{Group, Series},
+        sheet::Sheet,
+        waitlist::Wait,
+    },
+    codec,
+    ids::{BookingId, DeskId, SpaceId, UserId, WaitId, ZoneId},
+    ledger::Head,
+    mail::Preferences,
+    query::{Blocked, Stay, Taken},
+    spaces::layout::Hall,
+    statistics::Counts,
+    text::Email,
+};
 use mesto_raft::NodeId;
 use mesto_storage::{Order, StorageError};
 

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use mesto::booking::ids::{DeskId, SpaceId};
-use mesto::booking::reservation::Booking;
-use mesto::booking::statistics::Counts;
+use mesto_booking::{
+    bookings::booking::Booking,
+    ids::{DeskId, SpaceId},
+    statistics::Counts,
+};
 
 /// Space, month, desk: what a record is about.
 pub(crate) type Place = (SpaceId, u32, DeskId);

@@ -5,10 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto::booking::ids::{BookingId, DeskId};
-use mesto::booking::ledger::{ChainHash, Event, EventKind, Head, Record};
-use mesto::booking::reservation::Booking;
-use mesto::booking::{Actor, Interval};
+use mesto_booking::{
+    Actor, Interval,
+    bookings::booking::Booking,
+    ids::{BookingId, DeskId},
+    ledger::{ChainHash, Event, EventKind, Head, Record},
+};
 
 /// What the ledger holds, in the order of its keys, and where it ends by the head's own word.
 #[derive(Default)]

@@ -6,10 +6,12 @@
 
 use std::collections::BTreeMap;
 
-use mesto::booking::ids::{BookingId, UserId};
-use mesto::booking::ledger::{Event, EventKind, Record};
-use mesto::booking::reservation::Booking;
-use mesto::booking::{Instant, Interval};
+use mesto_booking::{
+    Instant, Interval,
+    bookings::booking::Booking,
+    ids::{BookingId, UserId},
+    ledger::{Event, EventKind, Record},
+};
 
 const MINUTE_MS: u64 = 60_000;
 

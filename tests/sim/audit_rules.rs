@@ -5,9 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto::booking::block::Block;
-use mesto::booking::ids::{BlockId, DeskId, UserId};
-use mesto::booking::reservation::Booking;
+use mesto_booking::{
+    bookings::booking::Booking,
+    ids::{BlockId, DeskId, UserId},
+    spaces::block::Block,
+};
 
 use crate::clients::ruled::{BUFFER_MINUTES, HOURS_PER_WEEK, OPEN_BOOKINGS};
 

@@ -4,11 +4,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto::booking::Instant;
-use mesto::booking::ids::{BookingId, WaitId};
-use mesto::booking::ledger::{EventKind, Head, Record};
-use mesto::booking::reservation::Booking;
-use mesto::booking::waiting::Wait;
+use mesto_booking::{
+    Instant,
+    bookings::{booking::Booking, waitlist::Wait},
+    ids::{BookingId, WaitId},
+    ledger::{EventKind, Head, Record},
+};
 
 use crate::audit_reminders::Reminders;
 

@@ -2,9 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use mesto::booking::bundle::{Group, Series};
-use mesto::booking::ids::{BookingId, GroupId, SeriesId};
-use mesto::booking::reservation::Booking;
+use mesto_booking::{
+    bookings::{
+        booking::Booking,
+        group_and_series::{Group, Series},
+    },
+    ids::{BookingId, GroupId, SeriesId},
+};
 
 use crate::town::Bundle;
 

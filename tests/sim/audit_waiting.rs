@@ -10,12 +10,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto::booking::Interval;
-use mesto::booking::ids::{BookingId, DeskId, UserId, WaitId};
-use mesto::booking::layout::{Desk, Space};
-use mesto::booking::ledger::{EventKind, Record};
-use mesto::booking::reservation::Booking;
-use mesto::booking::waiting::Wait;
+use mesto_booking::{
+    Interval,
+    bookings::{booking::Booking, waitlist::Wait},
+    ids::{BookingId, DeskId, UserId, WaitId},
+    ledger::{EventKind, Record},
+    spaces::layout::{Desk, Space},
+};
 
 /// What is stored about those who wait.
 #[derive(Default)]

@@ -12,10 +12,12 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use mesto::booking::command::{Command, DedupKey, Envelope};
-use mesto::booking::{self, Instant, Order, Pair, Store, StoreMut};
-use mesto::replica::{ClusterView, Decided, ProposeError, ReadError, Replica, Viewed};
+use mesto_booking::{
+    Instant, Order, Pair, Store, StoreMut,
+    command::{Command, DedupKey, Envelope},
+};
 use mesto_raft::{App, Clock, NodeId, Stamp};
+use mesto_service::replica::{ClusterView, Decided, ProposeError, ReadError, Replica, Viewed};
 use mesto_storage::{Engine, EngineLayer, MemoryDisk, StorageError, Transaction, Tree, Value};
 
 use crate::clock::WallClock;
@@ -318,12 +320,12 @@ impl BadReplica {
                 changed: BTreeMap::new(),
             };
             let index = viewed.index + 1;
-            let stamp = booking::Stamp {
+            let stamp = mesto_booking::Stamp {
                 index,
                 now: Instant::from_ms(viewed.now_ms),
                 format,
             };
-            let reply = Bytes::from(booking::apply(&mut overlay, stamp, command));
+            let reply = Bytes::from(mesto_booking::apply(&mut overlay, stamp, command));
             guessed = Some(Decided { index, reply });
         });
         read.ok().and(guessed)

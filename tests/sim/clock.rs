@@ -45,7 +45,7 @@ impl std::fmt::Debug for WallClock {
     }
 }
 
-impl mesto::clock::Clock for WallClock {
+impl mesto_service::clock::Clock for WallClock {
     fn now_ms(&self) -> u64 {
         self.read_ms()
     }

@@ -1,9 +1,9 @@
 //! The kinds of commands, each of which the workload must bring about. The simulator does not compile while one is not named here.
 
-use mesto::booking::access::AccessCommand;
-use mesto::booking::command::Command;
-use mesto::booking::outbox::MessagesCommand;
-use mesto::booking::webhook::WebhookCommand;
+use mesto_booking::{
+    accounts::access::AccessCommand, command::Command, mail::MessagesCommand,
+    webhooks::WebhookCommand,
+};
 
 macro_rules! kinds {
     ([$($plain:ident)*] $($group:ident($inner:ident) [$($name:ident)*])*) => {

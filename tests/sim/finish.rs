@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use mesto::clock::Clock;
 use mesto_raft::NodeId;
+use mesto_service::clock::Clock;
 use serde_json::json;
 
 use crate::audit;

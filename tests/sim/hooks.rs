@@ -10,10 +10,13 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use mesto::booking::ids::MessageId;
-use mesto::booking::webhook::{State, Trouble};
-use mesto::booking::{MemoryStore, StoreMut, query};
-use mesto::webhooks::{Messenger, Post};
+use mesto_booking::{
+    MemoryStore, StoreMut,
+    ids::MessageId,
+    query,
+    webhooks::{State, Trouble},
+};
+use mesto_service::webhooks::{Messenger, Post};
 use parking_lot::Mutex;
 
 /// The program that is told, by all nodes.

@@ -7,8 +7,11 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use mesto::booking::command::{DedupKey, Envelope};
-use mesto::booking::{decode_reply, reply::Reply};
+use mesto_booking::{
+    command::{DedupKey, Envelope},
+    decode_reply,
+    reply::Reply,
+};
 use mesto_raft::{App, NodeId, Stamp};
 use mesto_storage::Transaction;
 use parking_lot::Mutex;

@@ -14,19 +14,20 @@ use axum::Router;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use mesto::booking::format::OLDEST;
-use mesto::http;
-use mesto::limits::Limits;
 use mesto::node::{BookingApp, ClusterReplica};
-use mesto::replica::{Control, Replica};
-use mesto::service::courier::Courier;
-use mesto::service::entropy::SeededEntropy;
-use mesto::service::mailer::Mailer;
-use mesto::service::passwords::PasswordCost;
-use mesto::service::{Parts, Service};
+use mesto_booking::format::OLDEST;
 use mesto_raft::{
     Address, App, Blocking, ClusterKey, Lane, Node, NodeId, NodeParts, Receive, Stamp, StorageId,
     Transport, TransportError, Tuning, random_u128,
+};
+use mesto_service::{
+    Parts, Service,
+    accounts::passwords::PasswordCost,
+    entropy::SeededEntropy,
+    limits::Limits,
+    mail::mailer::Mailer,
+    replica::{Control, Replica},
+    webhooks::dispatcher::Courier,
 };
 use mesto_storage::{LogOptions, MemoryDisk, PowerLoss, StateOptions, Transaction};
 use parking_lot::Mutex;
@@ -250,7 +251,7 @@ impl Machine {
                 cache_bytes: tuning.state_cache_bytes,
                 max_layer_bytes: tuning.max_layer_bytes,
                 portion_pairs: tuning.portion_pairs,
-                mark: Some(mesto::booking::mark),
+                mark: Some(mesto_booking::mark),
                 planted_bug_image_without: bug.and_then(Bug::left_out),
                 ..StateOptions::default()
             },
@@ -495,12 +496,12 @@ impl Life {
         };
         tokio::spawn(courier.run(mail_stopped.clone()));
         tokio::spawn(mailer.run(mail_stopped));
-        let router = http::router(
+        let router = mesto_api::router(
             service,
             Some(control),
             Registry::default(),
-            mesto::http::Settings::default(),
-            mesto::pages::Site::default(),
+            mesto_api::Settings::default(),
+            mesto_pages::Site::default(),
         );
         Running {
             node,

@@ -10,10 +10,13 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use mesto::booking::ids::LetterId;
-use mesto::booking::outbox::{self, Trouble};
-use mesto::booking::{Instant, MemoryStore, StoreMut, query};
-use mesto::mail::{Carrier, Mail, Undelivered};
+use mesto_booking::{
+    Instant, MemoryStore, StoreMut,
+    ids::LetterId,
+    mail::{self, Trouble},
+    query,
+};
+use mesto_service::mail::{Carrier, Mail, Undelivered};
 use parking_lot::Mutex;
 
 /// The carrier of all nodes.
@@ -89,7 +92,7 @@ pub(crate) fn check(
     let cursor = query::mail_outbox(&store).cursor;
     let mut stuck = 0;
     for record in query::ledger(&store, (0, 0), usize::MAX) {
-        let Some(demand) = outbox::demand(&store, &record.event, now) else {
+        let Some(demand) = mail::demand(&store, &record.event, now) else {
             continue;
         };
         let taken = letters
@@ -109,7 +112,7 @@ pub(crate) fn check(
     for (name, (_, taken)) in letters.iter().filter(|(_, (_, taken))| *taken > 0) {
         let id: Option<LetterId> = name.parse().ok();
         let event = id.and_then(|id| query::event_of_letter(&store, id));
-        if event.is_none_or(|event| outbox::subject(&event.kind).is_none()) {
+        if event.is_none_or(|event| mail::subject(&event.kind).is_none()) {
             let what = format!("{name} went {taken} times, and no record speaks of it");
             return Err(Wrong::Never(what));
         }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use mesto::service::postman::Pigeonhole;
+use mesto_service::mail::postman::Pigeonhole;
 use parking_lot::Mutex;
 
 use crate::coverage::{Coverage, Event};

@@ -1,9 +1,10 @@
 //! Which decision each question about settings, invitations and identity takes.
 
-use super::Entry;
-use super::api_tokens::NewToken;
-use crate::access::AccessCommand;
-use crate::reply::{Outcome, Refusal};
+use super::{Entry, api_tokens::NewToken};
+use crate::{
+    accounts::access::AccessCommand,
+    reply::{Outcome, Refusal},
+};
 
 impl Entry<'_> {
     /// What is asked of settings, invitations, and the many ways to show who one is.

@@ -1,14 +1,18 @@
 //! Accounts: registering, changing, barring, erasing.
 
 use super::{Entry, check_version};
-use crate::account::{Credential, Role, User, UserStatus};
-use crate::identity::Identity;
-use crate::ids::{SessionId, UserId};
-use crate::keys;
-use crate::outbox::Preferences;
-use crate::reply::{Kind, Outcome, Refusal};
-use crate::secret::{PasswordHash, TokenHash};
-use crate::text::{DisplayName, Email};
+use crate::{
+    accounts::{
+        account::{Credential, Role, User, UserStatus},
+        identity::Identity,
+    },
+    ids::{SessionId, UserId},
+    keys,
+    mail::Preferences,
+    reply::{Kind, Outcome, Refusal},
+    secret::{PasswordHash, TokenHash},
+    text::{DisplayName, Email},
+};
 
 /// The most upcoming bookings that erasing an account cancels in one entry.
 const MAX_CANCELLED_BY_ERASURE: usize = 500;
@@ -21,7 +25,7 @@ impl Entry<'_> {
         password_hash: PasswordHash,
         invite: Option<TokenHash>,
     ) -> Result<Outcome, Refusal> {
-        if self.authority()? != super::caller::Authority::All {
+        if self.authority()? != crate::authorization::Authority::All {
             return Err(Refusal::Forbidden);
         }
         // Before the address: who may not register learns nothing of those who have.

@@ -1,13 +1,17 @@
 //! API tokens of users' own.
 
 use super::{Entry, full};
-use crate::identity::Identity;
-use crate::ids::{ApiTokenId, UserId};
-use crate::keys;
-use crate::reply::{Invalid, Kind, Outcome, Refusal};
-use crate::secret::TokenHash;
-use crate::text::Name;
-use crate::token::{ApiToken, LastFour, MAX_API_TOKEN_TTL_MS, MAX_API_TOKENS, Scopes};
+use crate::{
+    accounts::{
+        identity::Identity,
+        token::{ApiToken, LastFour, MAX_API_TOKEN_TTL_MS, MAX_API_TOKENS, Scopes},
+    },
+    ids::{ApiTokenId, UserId},
+    keys,
+    reply::{Invalid, Kind, Outcome, Refusal},
+    secret::TokenHash,
+    text::Name,
+};
 
 /// An API token to be made.
 pub(super) struct NewToken {

@@ -1,18 +1,19 @@
 //! Blocking desks for a while, and unblocking them.
 //!
-//! No booking stands inside a block: bookings are refused where a block is ([`crate::judge`]), and a block is refused where
+//! No booking stands inside a block: bookings are refused where a block is ([`crate::bookings::judge`]), and a block is refused where
 //! bookings are, with the list of them, unless it is told to cancel them. That is not the default: who blocks a desk by
 //! mistake must not throw people out by it. A booking that has started is never cancelled, since somebody sits there: the
 //! block must begin when it ends. What has passed of a block when it is decided is left out, so what was is not touched.
 
 use super::{Entry, full};
-use crate::block::{Block, BlockDraft, InTheWay, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY};
-use crate::ids::{BlockId, SpaceId};
-use crate::instant::{DAY_MS, Interval};
-use crate::keys;
-use crate::keys::block_sheet::Blocked;
-use crate::ledger::EventKind;
-use crate::reply::{Kind, Outcome, Refusal};
+use crate::{
+    ids::{BlockId, SpaceId},
+    instant::{DAY_MS, Interval},
+    keys::{self, block_sheet::Blocked},
+    ledger::EventKind,
+    reply::{Kind, Outcome, Refusal},
+    spaces::block::{Block, BlockDraft, InTheWay, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY},
+};
 
 /// How long a block is kept after its end, in milliseconds. It stays longer where no new ones come.
 const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;

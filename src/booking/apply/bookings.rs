@@ -1,20 +1,22 @@
 //! Booking, moving, cancelling, and bringing in bookings from elsewhere.
 
 use super::{Entry, check_version};
-use crate::caller::{guest, may_move_to, own_booking};
-use crate::command::{Grid, ImportRow, MAX_IMPORT_ROWS, Placement};
-use crate::ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId};
-use crate::instant::Instant;
-use crate::judge::{
-    Case, MAX_BOOKING_MS, MAX_DAYS_TOUCHED, Moving, Place, Rule, Wish, check_coherent, may_change,
-    may_give_up,
+use crate::{
+    authorization::{guest, may_move_to, own_booking},
+    bookings::{
+        booking::{Booking, Hold},
+        judge::{
+            Case, MAX_BOOKING_MS, MAX_DAYS_TOUCHED, Moving, Place, Rule, Wish, check_coherent,
+            may_change, may_give_up,
+        },
+    },
+    command::{Grid, ImportRow, MAX_IMPORT_ROWS, Placement},
+    ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
+    instant::Instant,
+    keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    ledger::EventKind,
+    reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal},
 };
-use crate::keys;
-use crate::keys::desk_sheet::Taken;
-use crate::keys::user_sheet::Stay;
-use crate::ledger::EventKind;
-use crate::reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal};
-use crate::reservation::{Booking, Hold};
 
 /// What a booking was made together with.
 #[derive(Clone, Copy, Default)]

@@ -1,21 +1,24 @@
 //! Checking in, and losing the desk of who does not.
 //!
 //! When a booking is made or moved, the rules of its desk then say from when until when its user checks in
-//! ([`crate::reservation::Booking::check_in`]); a timer stands at the end. Whoever has not checked in by then has the desk
+//! ([`crate::bookings::booking::Booking::check_in`]); a timer stands at the end. Whoever has not checked in by then has the desk
 //! no longer: the booking is released, its desk and its user are free for what is left of the interval, and its hours count
 //! towards no quota. It stays in the history as a no-show, which is neither cancelled nor active. If the space has switched
 //! checking in off meanwhile, or the cluster was away when the time was over, nobody loses a desk.
 
 use super::Entry;
-use crate::caller::{authority, own_booking};
-use crate::command::Actor;
-use crate::desk_code::DeskCode;
-use crate::ids::{BookingId, DeskId};
-use crate::keys;
-use crate::keys::timer::{Timer, TimerKind};
-use crate::ledger::EventKind;
-use crate::reply::{Kind, Outcome, Refusal};
-use crate::reservation::Booking;
+use crate::{
+    authorization::{authority, own_booking},
+    bookings::{booking::Booking, desk_code::DeskCode},
+    command::Actor,
+    ids::{BookingId, DeskId},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    ledger::EventKind,
+    reply::{Kind, Outcome, Refusal},
+};
 
 /// On how many UTC days, from today on, a booking can begin into which one can check in now.
 const DAYS_TO_CHECK_IN: usize = 2;

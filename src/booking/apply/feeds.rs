@@ -1,13 +1,15 @@
 //! Calendar feeds: opening one, under a new token, and closing it.
 
 use super::{Entry, check_unknown};
-use crate::command::Actor;
-use crate::feed::Feed;
-use crate::ids::UserId;
-use crate::keys;
-use crate::ledger::EventKind;
-use crate::reply::{Outcome, Refusal};
-use crate::secret::TokenHash;
+use crate::{
+    bookings::feed::Feed,
+    command::Actor,
+    ids::UserId,
+    keys,
+    ledger::EventKind,
+    reply::{Outcome, Refusal},
+    secret::TokenHash,
+};
 
 impl Entry<'_> {
     /// Opens the asker's feed to a new token; an earlier one opens nothing from now on.

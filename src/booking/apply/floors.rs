@@ -5,14 +5,16 @@
 //! undo what another has done meanwhile. Desks that are left out stay as they are: bookings refer to them for ever.
 
 use super::{Entry, check_version, full};
-use crate::ids::{DeskId, HallId, SpaceId, ZoneId};
-use crate::keys;
-use crate::layout::{
-    Desk, DeskDraft, FloorDesk, FloorDraft, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Zone,
+use crate::{
+    ids::{DeskId, HallId, SpaceId, ZoneId},
+    keys,
+    ledger::EventKind,
+    reply::{Invalid, Kind, Outcome, Refusal},
+    spaces::layout::{
+        Desk, DeskDraft, FloorDesk, FloorDraft, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Zone,
+    },
+    text::Label,
 };
-use crate::ledger::EventKind;
-use crate::reply::{Invalid, Kind, Outcome, Refusal};
-use crate::text::Label;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Entry<'_> {

@@ -1,17 +1,21 @@
 //! Inviting people to register, and letting them in.
 
-use super::caller::admission;
 use super::{Entry, check_unknown, full};
-use crate::account::Role;
-use crate::command::Actor;
-use crate::identity::Identity;
-use crate::ids::{InviteId, UserId};
-use crate::instant::DAY_MS;
-use crate::invite::{Invite, MAX_INVITE_TTL_MS, MAX_INVITES, Use};
-use crate::keys;
-use crate::reply::{Invalid, Kind, Outcome, Refusal};
-use crate::secret::TokenHash;
-use crate::text::Email;
+use crate::{
+    accounts::{
+        account::Role,
+        identity::Identity,
+        invite::{Invite, MAX_INVITE_TTL_MS, MAX_INVITES, Use},
+    },
+    authorization::admission,
+    command::Actor,
+    ids::{InviteId, UserId},
+    instant::DAY_MS,
+    keys,
+    reply::{Invalid, Kind, Outcome, Refusal},
+    secret::TokenHash,
+    text::Email,
+};
 
 /// How long an invitation is kept that was used or has expired, in milliseconds. It stays longer where no new ones come.
 const INVITE_RETENTION_MS: u64 = 30 * DAY_MS;

@@ -1,17 +1,19 @@
 //! Laying out spaces, halls and desks.
 
 use super::{Entry, check_version, full};
-use crate::command::MAX_DESKS_PER_COMMAND;
-use crate::ids::{DeskId, HallId, SpaceId, ZoneId};
-use crate::instant::{Instant, Interval};
-use crate::keys;
-use crate::layout::{
-    Desk, DeskDraft, Hall, HallDraft, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Space, SpaceDetails,
-    Zone, ZoneDraft, ZoneRules,
+use crate::{
+    command::MAX_DESKS_PER_COMMAND,
+    ids::{DeskId, HallId, SpaceId, ZoneId},
+    instant::{Instant, Interval},
+    keys,
+    ledger::EventKind,
+    reply::{Invalid, Kind, Outcome, Refusal},
+    spaces::layout::{
+        Desk, DeskDraft, Hall, HallDraft, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Space,
+        SpaceDetails, Zone, ZoneDraft, ZoneRules,
+    },
+    text::Label,
 };
-use crate::ledger::EventKind;
-use crate::reply::{Invalid, Kind, Outcome, Refusal};
-use crate::text::Label;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most spaces.

@@ -1,10 +1,12 @@
 //! Writing down what an entry did.
 
 use super::Entry;
-use crate::identity::Identity;
-use crate::ids::SpaceId;
-use crate::keys;
-use crate::ledger::{Event, EventKind, Head, Record, Totals};
+use crate::{
+    accounts::identity::Identity,
+    ids::SpaceId,
+    keys,
+    ledger::{Event, EventKind, Head, Record, Totals},
+};
 
 impl Entry<'_> {
     /// Adds to the ledger what was done, in a space or to no one space in particular.

@@ -23,40 +23,42 @@ mod accounts;
 mod api_tokens;
 mod blocks;
 mod bookings;
-mod bundles;
+mod bulk_cancel;
 mod check_in;
-mod clearing;
+mod email_tokens;
 mod feeds;
 mod floors;
+mod group_and_series;
 mod invites;
 mod layout;
 mod ledger;
-mod letters;
-mod messages;
+mod mail;
 mod reminders;
 mod second_factor;
-mod serving;
 mod sessions;
 mod settings;
 mod statistics;
 mod timers;
-mod waiting;
+mod waitlist;
+mod waitlist_promotion;
 mod webhooks;
 
-use super::Stamp;
-use super::account::User;
-use super::caller::{self, Authority};
-use super::codec;
-use super::command::{Actor, Command, Envelope};
-use super::ids::{SpaceId, UserId};
-use super::instant::Instant;
-use super::keys;
-use super::ledger::Head;
-use super::reply::{Outcome, Refusal, Reply};
-use super::store::StoreMut;
+use crate::{
+    Stamp,
+    accounts::account::User,
+    authorization::{self, Authority},
+    codec,
+    command::{Actor, Command, Envelope},
+    ids::{SpaceId, UserId},
+    instant::Instant,
+    keys,
+    ledger::Head,
+    reply::{Outcome, Refusal, Reply},
+    store::StoreMut,
+};
 use keys::answer::Answer;
-use serving::Serving;
 use sessions::Opening;
+use waitlist_promotion::Serving;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
 const SWEEP_EVERY_ENTRIES: u64 = 8;
@@ -157,24 +159,24 @@ impl Entry<'_> {
         self.stamp.now
     }
 
-    /// See [`caller::authority`].
+    /// See [`authorization::authority`].
     fn authority(&self) -> Result<Authority, Refusal> {
-        caller::authority(self.store, self.actor)
+        authorization::authority(self.store, self.actor)
     }
 
-    /// See [`caller::require_manager`].
+    /// See [`authorization::require_manager`].
     fn require_manager(&self) -> Result<(), Refusal> {
-        caller::require_manager(self.store, self.actor)
+        authorization::require_manager(self.store, self.actor)
     }
 
-    /// See [`caller::require_manager_of`].
+    /// See [`authorization::require_manager_of`].
     fn require_manager_of(&self, space: SpaceId) -> Result<(), Refusal> {
-        caller::require_manager_of(self.store, self.actor, space)
+        authorization::require_manager_of(self.store, self.actor, space)
     }
 
-    /// See [`caller::account`].
+    /// See [`authorization::account`].
     fn account(&self, id: UserId) -> Result<User, Refusal> {
-        caller::account(self.store, self.actor, id)
+        authorization::account(self.store, self.actor, id)
     }
 
     /// The ordinal of the next thing made by this entry; ids of all kinds share the count.

@@ -9,12 +9,16 @@
 //! timer at the start, of a kind of its own, stands for that it was done; once it fires, there is nothing left to remember.
 
 use super::Entry;
-use crate::ids::{BookingId, UserId};
-use crate::instant::MINUTE_MS;
-use crate::keys;
-use crate::keys::timer::{Timer, TimerKind};
-use crate::ledger::EventKind;
-use crate::reservation::Booking;
+use crate::{
+    bookings::booking::Booking,
+    ids::{BookingId, UserId},
+    instant::MINUTE_MS,
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    ledger::EventKind,
+};
 
 /// For how many bookings to come the reminders are set anew when their user chooses another time; later ones keep the old
 /// time, and so have none.

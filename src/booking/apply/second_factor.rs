@@ -1,14 +1,18 @@
 //! Second factors: setting one up, turning it on with a first code, using codes up, turning it off.
 
 use super::Entry;
-use crate::account::Session;
-use crate::command::Actor;
-use crate::identity::Identity;
-use crate::ids::{SessionId, UserId};
-use crate::keys;
-use crate::reply::{Invalid, Kind, Outcome, Refusal};
-use crate::second_factor::{FRESH_SIGN_IN_MS, FactorProof, MAX_RECOVERY_CODES, SecondFactor};
-use crate::secret::{TokenHash, TotpSecret};
+use crate::{
+    accounts::{
+        account::Session,
+        identity::Identity,
+        second_factor::{FRESH_SIGN_IN_MS, FactorProof, MAX_RECOVERY_CODES, SecondFactor},
+    },
+    command::Actor,
+    ids::{SessionId, UserId},
+    keys,
+    reply::{Invalid, Kind, Outcome, Refusal},
+    secret::{TokenHash, TotpSecret},
+};
 
 impl Entry<'_> {
     pub(super) fn set_up_second_factor(

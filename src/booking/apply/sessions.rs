@@ -1,17 +1,21 @@
 //! Sessions and the keys that sign access tokens.
 
 use super::{Entry, check_unknown, check_version};
-use crate::MAX_SESSION_TTL_MS;
-use crate::account::{Session, SigningKey};
-use crate::command::Actor;
-use crate::desk_code;
-use crate::identity::Identity;
-use crate::ids::{KeyId, SessionId, UserId};
-use crate::keys;
-use crate::reply::{Invalid, Kind, Outcome, Refusal};
-use crate::second_factor::FactorProof;
-use crate::secret::{KeySecret, TokenHash};
-use crate::text::ClientLabel;
+use crate::{
+    MAX_SESSION_TTL_MS,
+    accounts::{
+        account::{Session, SigningKey},
+        identity::Identity,
+        second_factor::FactorProof,
+    },
+    bookings::desk_code,
+    command::Actor,
+    ids::{KeyId, SessionId, UserId},
+    keys,
+    reply::{Invalid, Kind, Outcome, Refusal},
+    secret::{KeySecret, TokenHash},
+    text::ClientLabel,
+};
 
 /// The most sessions of one user; opening one more closes the oldest.
 const MAX_SESSIONS_PER_USER: usize = 200;

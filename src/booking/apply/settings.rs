@@ -1,10 +1,12 @@
 //! What is set for the whole cluster.
 
 use super::{Entry, check_version};
-use crate::identity::Identity;
-use crate::keys;
-use crate::reply::{Outcome, Refusal};
-use crate::settings::{Language, Registration, Settings};
+use crate::{
+    accounts::identity::Identity,
+    keys,
+    reply::{Outcome, Refusal},
+    settings::{Language, Registration, Settings},
+};
 
 impl Entry<'_> {
     pub(super) fn change_settings(

@@ -1,10 +1,12 @@
 //! Keeping the statistics up to date: see [`crate::statistics`].
 
 use super::Entry;
-use crate::ids::{DeskId, SpaceId};
-use crate::keys;
-use crate::reservation::Booking;
-use crate::statistics::{Counts, Month};
+use crate::{
+    bookings::booking::Booking,
+    ids::{DeskId, SpaceId},
+    keys,
+    statistics::{Counts, Month},
+};
 
 impl Entry<'_> {
     /// Counts a booking that is new.

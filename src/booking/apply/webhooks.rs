@@ -1,14 +1,16 @@
 //! Webhooks: making and changing them, and how far they have come.
 
 use super::{Entry, check_version, full};
-use crate::command::Actor;
-use crate::ids::{MessageId, SpaceId, WebhookId};
-use crate::keys;
-use crate::ledger::EventKind;
-use crate::reply::{Invalid, Kind, Outcome, Refusal};
-use crate::webhook::{
-    Failing, Kinds, MAX_AGAIN, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_RETRY_MS, MAX_WEBHOOKS, Progress,
-    State, Webhook, WebhookCommand, WebhookDeed, WebhookEvent, WebhookUrl, key_from,
+use crate::{
+    command::Actor,
+    ids::{MessageId, SpaceId, WebhookId},
+    keys,
+    ledger::EventKind,
+    reply::{Invalid, Kind, Outcome, Refusal},
+    webhooks::{
+        Failing, Kinds, MAX_AGAIN, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_RETRY_MS, MAX_WEBHOOKS,
+        Progress, State, Webhook, WebhookCommand, WebhookDeed, WebhookEvent, WebhookUrl, key_from,
+    },
 };
 
 impl Entry<'_> {

@@ -12,12 +12,13 @@
 //! whose clock is ahead by hours. An answer that is forgotten then is a booking made twice, or one
 //! that its owner is told somebody else has. So nodes' keys live as long as clients'.
 
-use super::super::Stamp;
-use super::super::codec;
-use super::super::command::{DedupKey, Draw, Fingerprint};
-use super::super::instant::{DAY_MS, Instant};
-use super::super::reply::{Outcome, Refusal, Reply};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    Stamp, codec,
+    command::{DedupKey, Draw, Fingerprint},
+    instant::{DAY_MS, Instant},
+    reply::{Outcome, Refusal, Reply},
+    store::{Order, Store, StoreMut},
+};
 use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x40;

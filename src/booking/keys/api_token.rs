@@ -2,9 +2,11 @@
 //!
 //! Key: `0x08`, token 8. Value: [`ApiToken`].
 
-use super::super::ids::ApiTokenId;
-use super::super::store::{Store, StoreMut};
-use super::super::token::ApiToken;
+use crate::{
+    accounts::token::ApiToken,
+    ids::ApiTokenId,
+    store::{Store, StoreMut},
+};
 
 pub(crate) const KIND: u8 = 0x08;
 

@@ -2,8 +2,10 @@
 //!
 //! Key: `0x09`, user 8, token 8. Value: empty.
 
-use super::super::ids::{ApiTokenId, UserId};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{ApiTokenId, UserId},
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x09;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x24`, space 8, block 8. Value: [`Block`]. Blocks that have ended are kept for a while, for people to look at.
 
-use super::super::block::Block;
-use super::super::ids::{BlockId, SpaceId};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{BlockId, SpaceId},
+    spaces::block::Block,
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x24;
 

@@ -2,10 +2,12 @@
 //!
 //! Key: `0x26`, space 8, end in milliseconds 8, block 8. Value: empty.
 
-use super::super::block::Block;
-use super::super::ids::{BlockId, SpaceId};
-use super::super::instant::Instant;
-use super::super::store::{Order, Pair, Store, StoreMut};
+use crate::{
+    ids::{BlockId, SpaceId},
+    instant::Instant,
+    spaces::block::Block,
+    store::{Order, Pair, Store, StoreMut},
+};
 
 const KIND: u8 = 0x26;
 

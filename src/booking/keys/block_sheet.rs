@@ -4,12 +4,14 @@
 //! the sheet was last written. A desk without blocks has no sheet.
 //!
 //! So whether a desk is blocked is one read, however long the blocks are, and which desks of a space are is one scan. The
-//! sheet is short: a desk has few blocks ([`MAX_BLOCKS_PER_DESK`](crate::block::MAX_BLOCKS_PER_DESK)), and each new one makes
+//! sheet is short: a desk has few blocks ([`MAX_BLOCKS_PER_DESK`](crate::spaces::block::MAX_BLOCKS_PER_DESK)), and each new one makes
 //! those that have ended go.
 
-use super::super::ids::{BlockId, DeskId, SpaceId};
-use super::super::instant::{Instant, Interval};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{BlockId, DeskId, SpaceId},
+    instant::{Instant, Interval},
+    store::{Order, Store, StoreMut},
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x20`, booking 8. Value: [`Booking`].
 
-use super::super::ids::BookingId;
-use super::super::reservation::Booking;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    bookings::booking::Booking,
+    ids::BookingId,
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x20;
 

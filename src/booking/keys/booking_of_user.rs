@@ -2,8 +2,10 @@
 //!
 //! Key: `0x21`, user 8, booking 8. Value: empty.
 
-use super::super::ids::{BookingId, UserId};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{BookingId, UserId},
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x21;
 

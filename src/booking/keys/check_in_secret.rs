@@ -2,8 +2,10 @@
 //!
 //! Key: `0x17`. Value: [`KeySecret`]. Written once, with the first signing key, and never again: codes hang on desks.
 
-use super::super::secret::KeySecret;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    secret::KeySecret,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x17;
 

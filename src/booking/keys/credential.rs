@@ -2,9 +2,11 @@
 //!
 //! Key: `0x03`, user 8. Value: [`Credential`].
 
-use super::super::account::Credential;
-use super::super::ids::UserId;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    accounts::account::Credential,
+    ids::UserId,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x03;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x14`, desk 8. Value: [`Desk`].
 
-use super::super::ids::DeskId;
-use super::super::layout::Desk;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    ids::DeskId,
+    spaces::layout::Desk,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x14;
 

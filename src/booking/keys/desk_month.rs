@@ -4,9 +4,11 @@
 //!
 //! A month of a space is one scan. How it is kept: see [`Counts`].
 
-use super::super::ids::{DeskId, SpaceId};
-use super::super::statistics::{Counts, Month};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{DeskId, SpaceId},
+    statistics::{Counts, Month},
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x51;
 

@@ -2,8 +2,10 @@
 //!
 //! Key: `0x15`, space 8, hall 8, desk 8. Value: empty.
 
-use super::super::ids::{DeskId, HallId, SpaceId};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{DeskId, HallId, SpaceId},
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x15;
 

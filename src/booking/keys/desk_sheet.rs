@@ -9,10 +9,12 @@
 
 use std::ops::RangeInclusive;
 
-use super::super::ids::{BookingId, DeskId, SpaceId};
-use super::super::instant::{Interval, MINUTE_MS, UtcDay};
-use super::super::sheet::{Line, Sheet};
-use super::super::store::{Order, Pair, Store, StoreMut};
+use crate::{
+    bookings::sheet::{Line, Sheet},
+    ids::{BookingId, DeskId, SpaceId},
+    instant::{Interval, MINUTE_MS, UtcDay},
+    store::{Order, Pair, Store, StoreMut},
+};
 
 pub(super) const KIND: u8 = 0x22;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x61`, user 8. Value: [`Feed`].
 
-use super::super::feed::Feed;
-use super::super::ids::UserId;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    bookings::feed::Feed,
+    ids::UserId,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x61;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x62`, token hash 32. Value: [`UserId`].
 
-use super::super::ids::UserId;
-use super::super::secret::TokenHash;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    ids::UserId,
+    secret::TokenHash,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x62;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x27`, group 8. Value: [`Group`].
 
-use super::super::bundle::Group;
-use super::super::ids::GroupId;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    bookings::group_and_series::Group,
+    ids::GroupId,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x27;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x12`, space 8, hall 8. Value: [`Hall`].
 
-use super::super::ids::{HallId, SpaceId};
-use super::super::layout::Hall;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{HallId, SpaceId},
+    spaces::layout::Hall,
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x12;
 

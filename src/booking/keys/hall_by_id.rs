@@ -2,8 +2,10 @@
 //!
 //! Key: `0x13`, hall 8. Value: [`SpaceId`].
 
-use super::super::ids::{HallId, SpaceId};
-use super::super::store::{Store, StoreMut};
+use crate::{
+    ids::{HallId, SpaceId},
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x13;
 

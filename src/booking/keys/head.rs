@@ -2,8 +2,10 @@
 //!
 //! Key: `0x50`. Value: [`Head`]. One record, because whatever changes one of its parts changes another as well.
 
-use super::super::ledger::Head;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    ledger::Head,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x50;
 

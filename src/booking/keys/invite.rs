@@ -2,9 +2,11 @@
 //!
 //! Key: `0x0e`, invite 8. Value: [`Invite`].
 
-use super::super::ids::InviteId;
-use super::super::invite::Invite;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    accounts::invite::Invite,
+    ids::InviteId,
+    store::{Order, Store, StoreMut},
+};
 
 pub(crate) const KIND: u8 = 0x0e;
 

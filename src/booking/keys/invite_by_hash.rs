@@ -2,9 +2,11 @@
 //!
 //! Key: `0x0f`, hash of the token 32. Value: [`InviteId`].
 
-use super::super::ids::InviteId;
-use super::super::secret::TokenHash;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    ids::InviteId,
+    secret::TokenHash,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x0f;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x30`, log index 8, ordinal within the entry 2. Value: [`Record`].
 
-use super::super::codec;
-use super::super::ledger::Record;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    codec,
+    ledger::Record,
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x30;
 

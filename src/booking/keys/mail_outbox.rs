@@ -2,8 +2,10 @@
 //!
 //! Key: `0x63`. Value: [`MailOutbox`].
 
-use super::super::outbox::MailOutbox;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    mail::MailOutbox,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x63;
 

@@ -2,7 +2,7 @@
 //!
 //! Every key starts with one byte for its kind. Numbers are big-endian, so that bytes sort as
 //! numbers do; the only variable part (an address, a slug) comes last. Every value goes through
-//! [`codec`](super::codec), except [sheets](super::sheet), and where a key alone says everything and the value is empty.
+//! [`codec`](crate::codec), except [sheets](crate::bookings::sheet), and where a key alone says everything and the value is empty.
 //!
 //! | byte | record | layout of the key |
 //! |---|---|---|
@@ -70,6 +70,7 @@ pub(crate) mod desk;
 pub(crate) mod desk_month;
 pub(crate) mod desk_of_space;
 pub(crate) mod desk_sheet;
+pub(crate) mod failed_email;
 pub(crate) mod feed;
 pub(crate) mod feed_by_token;
 pub(crate) mod group;
@@ -94,7 +95,6 @@ pub(crate) mod settings;
 pub(crate) mod signing_key;
 pub(crate) mod space;
 pub(crate) mod space_by_slug;
-pub(crate) mod stuck_letter;
 pub(crate) mod timer;
 pub(crate) mod user;
 pub(crate) mod user_by_email;
@@ -106,9 +106,11 @@ pub(crate) mod webhook;
 pub(crate) mod webhook_key;
 pub(crate) mod zone_rules;
 
-use super::codec;
-use super::sheet::{Line, Sheet};
-use super::store::{Store, StoreMut};
+use crate::{
+    bookings::sheet::{Line, Sheet},
+    codec,
+    store::{Store, StoreMut},
+};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -233,9 +235,8 @@ fn check_length(key: &[u8], bytes: &[u8]) {
 
 #[cfg(test)]
 mod tests {
-    use super::super::ids::SpaceId;
-    use super::super::instant::UtcDay;
     use super::*;
+    use crate::{ids::SpaceId, instant::UtcDay};
 
     #[test]
     fn what_says_what_can_be_booked_bears_a_mark() {

@@ -6,10 +6,12 @@
 //! have. An entry may end other bookings as well (a hold that expires, one that nobody came to), and nothing was said of those,
 //! so the notice names the bookings that it is about.
 
-use super::super::clearing::MAX_CLEARED_AT_ONCE;
-use super::super::ids::BookingId;
-use super::super::store::{Store, StoreMut};
-use super::super::text::Notice;
+use crate::{
+    bookings::bulk_cancel::MAX_CLEARED_AT_ONCE,
+    ids::BookingId,
+    store::{Store, StoreMut},
+    text::Notice,
+};
 use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x54;

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x0b`, hash of the token 32. Value: [`OneTimeToken`].
 
-use super::super::secret::TokenHash;
-use super::super::store::{Store, StoreMut};
-use super::super::token::OneTimeToken;
+use crate::{
+    accounts::token::OneTimeToken,
+    secret::TokenHash,
+    store::{Store, StoreMut},
+};
 
 pub(crate) const KIND: u8 = 0x0b;
 

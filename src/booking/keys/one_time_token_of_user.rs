@@ -2,10 +2,12 @@
 //!
 //! Key: `0x0c`, user 8, purpose 1. Value: [`TokenHash`].
 
-use super::super::ids::UserId;
-use super::super::secret::TokenHash;
-use super::super::store::{Store, StoreMut};
-use super::super::token::Purpose;
+use crate::{
+    accounts::token::Purpose,
+    ids::UserId,
+    secret::TokenHash,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x0c;
 

@@ -4,9 +4,11 @@
 //! left to the next ones; a timer that is due at once names it. Of kind 1 the id is a space's and the value is empty: its
 //! schedule has changed, and entries of its list are to be placed anew.
 
-use super::super::ids::{DeskId, SpaceId, WaitId};
-use super::super::instant::Interval;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{DeskId, SpaceId, WaitId},
+    instant::Interval,
+    store::{Order, Store, StoreMut},
+};
 use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x2f;

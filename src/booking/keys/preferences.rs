@@ -2,9 +2,11 @@
 //!
 //! Key: `0x67`, user 8. Value: [`Preferences`].
 
-use super::super::ids::UserId;
-use super::super::outbox::Preferences;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    ids::UserId,
+    mail::Preferences,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x67;
 

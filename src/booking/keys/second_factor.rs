@@ -2,9 +2,11 @@
 //!
 //! Key: `0x0a`, user 8. Value: [`SecondFactor`].
 
-use super::super::ids::UserId;
-use super::super::second_factor::SecondFactor;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    accounts::second_factor::SecondFactor,
+    ids::UserId,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x0a;
 

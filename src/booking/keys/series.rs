@@ -2,9 +2,11 @@
 //!
 //! Key: `0x28`, series 8. Value: [`Series`].
 
-use super::super::bundle::Series;
-use super::super::ids::SeriesId;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    bookings::group_and_series::Series,
+    ids::SeriesId,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x28;
 

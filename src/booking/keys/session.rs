@@ -2,9 +2,11 @@
 //!
 //! Key: `0x04`, session 8. Value: [`Session`].
 
-use super::super::account::Session;
-use super::super::ids::SessionId;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    accounts::account::Session,
+    ids::SessionId,
+    store::{Store, StoreMut},
+};
 
 pub(crate) const KIND: u8 = 0x04;
 

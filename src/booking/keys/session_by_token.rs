@@ -3,9 +3,11 @@
 //! Key: `0x05`, lineage of the token's hash 16. Value: [`SessionId`]. All tokens of a session have one lineage, so one that was
 //! exchanged is known for as long as its session lives.
 
-use super::super::ids::SessionId;
-use super::super::secret::TokenHash;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    ids::SessionId,
+    secret::TokenHash,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x05;
 

@@ -2,8 +2,10 @@
 //!
 //! Key: `0x06`, user 8, session 8. Value: empty.
 
-use super::super::ids::{SessionId, UserId};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{SessionId, UserId},
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x06;
 

@@ -2,8 +2,10 @@
 //!
 //! Key: `0x0d`. Value: [`Settings`].
 
-use super::super::settings::Settings;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    settings::Settings,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x0d;
 

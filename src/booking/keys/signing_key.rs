@@ -2,9 +2,11 @@
 //!
 //! Key: `0x07`, key 8. Value: [`SigningKey`].
 
-use super::super::account::SigningKey;
-use super::super::ids::KeyId;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    accounts::account::SigningKey,
+    ids::KeyId,
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x07;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x10`, space 8. Value: [`Space`].
 
-use super::super::ids::SpaceId;
-use super::super::layout::Space;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::SpaceId,
+    spaces::layout::Space,
+    store::{Order, Store, StoreMut},
+};
 
 pub(super) const KIND: u8 = 0x10;
 

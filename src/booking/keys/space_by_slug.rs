@@ -2,9 +2,11 @@
 //!
 //! Key: `0x11`, the slug. Value: [`SpaceId`].
 
-use super::super::ids::SpaceId;
-use super::super::store::{Store, StoreMut};
-use super::super::text::Slug;
+use crate::{
+    ids::SpaceId,
+    store::{Store, StoreMut},
+    text::Slug,
+};
 
 const KIND: u8 = 0x11;
 

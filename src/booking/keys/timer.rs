@@ -3,8 +3,10 @@
 //! Key: `0x60`, due in milliseconds 8, kind 1, id 8. Value: empty. In order of time, so that what is due is read from the
 //! front. Who sets a timer knows its three parts, and so can put it off again.
 
-use super::super::instant::Instant;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    instant::Instant,
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x60;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x01`, user 8. Value: [`User`].
 
-use super::super::account::User;
-use super::super::ids::UserId;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    accounts::account::User,
+    ids::UserId,
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x01;
 

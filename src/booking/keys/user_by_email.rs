@@ -2,9 +2,11 @@
 //!
 //! Key: `0x02`, the address in lower case. Value: [`UserId`].
 
-use super::super::ids::UserId;
-use super::super::store::{Order, Store, StoreMut};
-use super::super::text::Email;
+use crate::{
+    ids::UserId,
+    store::{Order, Store, StoreMut},
+    text::Email,
+};
 
 const KIND: u8 = 0x02;
 

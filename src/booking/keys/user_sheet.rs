@@ -6,10 +6,12 @@
 //! So whether a user is somewhere else is one read for each day that the interval touches, and
 //! limits of open bookings and of hours a week are one short scan.
 
-use super::super::ids::{BookingId, SpaceId, UserId, ZoneId};
-use super::super::instant::{Interval, UtcDay};
-use super::super::sheet::{Line, Sheet};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    bookings::sheet::{Line, Sheet},
+    ids::{BookingId, SpaceId, UserId, ZoneId},
+    instant::{Interval, UtcDay},
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x23;
 

@@ -2,9 +2,11 @@
 //!
 //! Key: `0x2c`, wait 8. Value: [`Wait`].
 
-use super::super::ids::WaitId;
-use super::super::store::{Store, StoreMut};
-use super::super::waiting::Wait;
+use crate::{
+    bookings::waitlist::Wait,
+    ids::WaitId,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x2c;
 

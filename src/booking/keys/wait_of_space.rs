@@ -3,10 +3,12 @@
 //! Key: `0x2d`, space 8, wait 8. Value: [`Listed`], what a look at the list has to know of an entry. A list is short, so
 //! whoever frees a desk reads it whole, in one scan.
 
-use super::super::ids::{SpaceId, WaitId};
-use super::super::instant::Interval;
-use super::super::store::{Order, Store, StoreMut};
-use super::super::waiting::{Wait, Wanted};
+use crate::{
+    bookings::waitlist::{Wait, Wanted},
+    ids::{SpaceId, WaitId},
+    instant::Interval,
+    store::{Order, Store, StoreMut},
+};
 use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x2d;

@@ -2,10 +2,12 @@
 //!
 //! Key: `0x2e`, user 8, wait 8. Value: one byte, 1 if a desk that would do could be had but for what the user has booked: such
 //! an entry was passed over, and is looked at again when the user gives something up. Few:
-//! [`MAX_WAITS_PER_USER`](crate::waiting::MAX_WAITS_PER_USER).
+//! [`MAX_WAITS_PER_USER`](crate::bookings::waitlist::MAX_WAITS_PER_USER).
 
-use super::super::ids::{UserId, WaitId};
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{UserId, WaitId},
+    store::{Order, Store, StoreMut},
+};
 
 const KIND: u8 = 0x2e;
 

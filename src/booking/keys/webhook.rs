@@ -2,9 +2,11 @@
 //!
 //! Key: `0x65`, webhook 8. Value: [`Webhook`].
 
-use super::super::ids::WebhookId;
-use super::super::store::{Order, Store, StoreMut};
-use super::super::webhook::Webhook;
+use crate::{
+    ids::WebhookId,
+    store::{Order, Store, StoreMut},
+    webhooks::Webhook,
+};
 
 pub(crate) const KIND: u8 = 0x65;
 

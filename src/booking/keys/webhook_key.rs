@@ -2,8 +2,10 @@
 //!
 //! Key: `0x66`. Value: [`KeySecret`]. Written with the first webhook, and never again: receivers hold what follows from it.
 
-use super::super::secret::KeySecret;
-use super::super::store::{Store, StoreMut};
+use crate::{
+    secret::KeySecret,
+    store::{Store, StoreMut},
+};
 
 const KIND: u8 = 0x66;
 

@@ -3,10 +3,14 @@
 //! Key: `0x16`, space 8, zone 8. Value: [`ZoneRules`]. A zone without rules of its own has no record. They are not part of
 //! the hall's record, since a booking reads one zone's rules, not a floor plan, and since all of them would not fit.
 
-use super::super::ids::{SpaceId, ZoneId};
-use super::super::layout::{Desk, Rules, Space};
-use super::super::rules::ZoneRules;
-use super::super::store::{Order, Store, StoreMut};
+use crate::{
+    ids::{SpaceId, ZoneId},
+    spaces::{
+        layout::{Desk, Rules, Space},
+        rules::ZoneRules,
+    },
+    store::{Order, Store, StoreMut},
+};
 use std::collections::BTreeMap;
 
 pub(super) const KIND: u8 = 0x16;

@@ -1,15 +1,19 @@
 //! People, and what proves who they are.
 
 use super::{Page, page};
-use crate::account::{Credential, Session, SigningKey, User};
-use crate::ids::{ApiTokenId, InviteId, KeyId, SessionId, UserId};
-use crate::invite::{Invite, MAX_INVITES};
-use crate::keys;
-use crate::second_factor::SecondFactor;
-use crate::secret::TokenHash;
-use crate::store::Store;
-use crate::text::Email;
-use crate::token::{ApiToken, OneTimeToken, Purpose};
+use crate::{
+    accounts::{
+        account::{Credential, Session, SigningKey, User},
+        invite::{Invite, MAX_INVITES},
+        second_factor::SecondFactor,
+        token::{ApiToken, OneTimeToken, Purpose},
+    },
+    ids::{ApiTokenId, InviteId, KeyId, SessionId, UserId},
+    keys,
+    secret::TokenHash,
+    store::Store,
+    text::Email,
+};
 /// An account.
 #[must_use]
 pub fn user(store: &dyn Store, id: UserId) -> Option<User> {

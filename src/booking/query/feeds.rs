@@ -1,15 +1,18 @@
 //! What calendar feeds show.
 
-use crate::block::Block;
-use crate::feed::Feed;
-use crate::ids::{BookingId, UserId};
-use crate::instant::{Instant, Interval};
-use crate::keys;
-use crate::layout::Desk;
-use crate::ledger::Record;
-use crate::reservation::{Booking, BookingStatus};
-use crate::secret::TokenHash;
-use crate::store::Store;
+use crate::{
+    bookings::{
+        booking::{Booking, BookingStatus},
+        feed::Feed,
+    },
+    ids::{BookingId, UserId},
+    instant::{Instant, Interval},
+    keys,
+    ledger::Record,
+    secret::TokenHash,
+    spaces::{block::Block, layout::Desk},
+    store::Store,
+};
 use std::collections::BTreeSet;
 
 /// A user's feed, if it is open.

@@ -4,14 +4,15 @@
 //! and says from where to go on, even where it has found nothing.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, booking, user};
-use crate::account::{RoleKind, User, UserStatus};
-use crate::ids::{BookingId, DeskId, HallId, SpaceId, UserId};
-use crate::instant::{Instant, Interval};
-use crate::keys;
-use crate::keys::desk_sheet::Taken;
-use crate::reservation::{Booking, BookingStatus};
-use crate::store::Store;
-use crate::text::Email;
+use crate::{
+    accounts::account::{RoleKind, User, UserStatus},
+    bookings::booking::{Booking, BookingStatus},
+    ids::{BookingId, DeskId, HallId, SpaceId, UserId},
+    instant::{Instant, Interval},
+    keys::{self, desk_sheet::Taken},
+    store::Store,
+    text::Email,
+};
 
 /// How many records are read at once while a page is put together.
 const CHUNK: usize = 100;

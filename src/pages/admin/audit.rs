@@ -2,24 +2,24 @@
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
+use mesto_api::wire::admin::Cursor;
+use mesto_booking::{
+    Actor,
+    accounts::{account::User, identity::Identity},
+    ids::{BookingId, HallId, UserId},
+    ledger::{EventKind, Walked},
+    query::Place,
+    text::TimeZoneName,
+};
+use mesto_service::{
+    Failure,
+    reports::audit::{AuditWanted, Proof, ShownRecord, WantedActor},
+};
 
 use super::{Manager, Section, page};
 use crate::{
-    booking::{
-        Actor,
-        account::User,
-        identity::Identity,
-        ids::{BookingId, HallId, UserId},
-        ledger::{EventKind, Walked},
-        query::Place,
-        text::TimeZoneName,
-    },
-    http::wire::admin::Cursor,
-    pages::{Shown, dates, links, read, session::Guest, unknown::Unknown, words},
-    service::{
-        Failure,
-        audit::{AuditWanted, Proof, ShownRecord, WantedActor},
-    },
+    Shown, read,
+    shared::{dates, i18n, ignored_parameters::Unknown, links, session::Guest},
 };
 
 const PAGE: usize = 50;
@@ -133,7 +133,7 @@ pub(crate) async fn list(manager: Manager, RawQuery(query): RawQuery) -> Shown {
 /// What a kind is called; one that has no word of ours is called by its name.
 fn kind(guest: &Guest, name: &str) -> String {
     let id = format!("kind-{}", name.replace('_', "-"));
-    words::say_if_known(guest.reader.language, &id).unwrap_or_else(|| name.replace('_', " "))
+    i18n::say_if_known(guest.reader.language, &id).unwrap_or_else(|| name.replace('_', " "))
 }
 
 /// Where the chain ends, and whether what was recomputed of it holds.

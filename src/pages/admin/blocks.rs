@@ -3,6 +3,23 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
+use mesto_api::{
+    problem::Problem,
+    spaces::wire::{block::BlockRequest, parse_minute},
+    wire::{admin::Cursor, parse_instant, show_instant},
+};
+use mesto_booking::{
+    Instant, Interval,
+    accounts::account::Role,
+    ids::BlockId,
+    query::BlockCursor,
+    spaces::{block::Block, layout::SpaceDetails},
+    text::TimeZoneName,
+};
+use mesto_service::{
+    Failure,
+    spaces::{layout::WholeSpace, schedule::at_clock},
+};
 use serde_json::Value;
 
 use super::{
@@ -11,26 +28,15 @@ use super::{
     mendable, page, pressed,
 };
 use crate::{
-    booking::{
-        Instant, Interval, account::Role, block::Block, ids::BlockId, layout::SpaceDetails,
-        query::BlockCursor, text::TimeZoneName,
-    },
-    http::{
-        problem::Problem,
-        wire::{
-            admin::Cursor, block::BlockRequest, parse_instant, show_instant, space::parse_minute,
-        },
-    },
-    pages::{
-        Shown, dates,
+    Shown, read,
+    shared::{
+        dates,
         form::Form,
-        frame::go,
+        layout::go,
         links::{encoded, with_query},
-        read,
         session::Guest,
-        write,
     },
-    service::{Failure, layout::WholeSpace, schedule::at_clock},
+    write,
 };
 
 const PAGE: usize = 100;
@@ -220,7 +226,7 @@ pub(crate) async fn create(clerk: Clerk, Path(space): Path<String>, form: Form) 
     let Clerk { guest, staff, .. } = &clerk;
     let made = async {
         let service = guest.service();
-        let consistency = crate::service::Consistency::Linearizable;
+        let consistency = mesto_service::Consistency::Linearizable;
         let whole = service.space(consistency, &space).await?;
         let zone = &whole.value.space.details.time_zone;
         let request = BlockRequest {

@@ -2,6 +2,35 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
+use mesto_api::{
+    bookings::wire::booking::parse_status,
+    problem::Problem,
+    wire::{
+        admin::{ClearingRequest, Cursor},
+        parse_instant,
+    },
+};
+use mesto_booking::{
+    Instant,
+    accounts::account::Role,
+    bookings::booking::BookingStatus,
+    ids::BookingId,
+    instant::DAY_MS,
+    query::StartCursor,
+    spaces::{calendar::LocalDate, layout::Space},
+    text::TimeZoneName,
+};
+use mesto_service::{
+    Consistency, Failure,
+    bookings::{
+        booking::NewBooking,
+        booking_list::{Cleared, Listed, Next, Order, Overview},
+    },
+    spaces::{
+        day::{Cell, Day, Which},
+        schedule::at_clock,
+    },
+};
 
 use super::{
     Clerk, Section,
@@ -11,29 +40,11 @@ use super::{
     mendable, page, pressed,
 };
 use crate::{
-    booking::{
-        Instant, account::Role, calendar::LocalDate, ids::BookingId, instant::DAY_MS,
-        layout::Space, query::StartCursor, reservation::BookingStatus, text::TimeZoneName,
-    },
-    http::{
-        problem::Problem,
-        wire::{
-            admin::{ClearingRequest, Cursor},
-            booking::parse_status,
-            parse_instant,
-        },
-    },
-    pages::{
-        Shown, bookings::whose, dates, form::Form, frame::go, links, read, session::Guest,
-        unknown::Unknown, write,
-    },
-    service::{
-        Consistency, Failure,
-        bookings::NewBooking,
-        day::{Cell, Day, Which},
-        overview::{Cleared, Listed, Next, Order, Overview},
-        schedule::at_clock,
-    },
+    Shown,
+    bookings::whose,
+    read,
+    shared::{dates, form::Form, ignored_parameters::Unknown, layout::go, links, session::Guest},
+    write,
 };
 
 const PAGE: usize = 50;

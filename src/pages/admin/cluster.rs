@@ -8,13 +8,16 @@ use std::sync::Arc;
 
 use axum::extract::{RawQuery, State};
 use maud::{Markup, html};
+use mesto_api::{App, cluster::control};
+use mesto_service::{
+    Failure,
+    replica::{ClusterView, NodeView, Upgrade},
+};
 
 use super::{Manager, Section, done, page, pressed};
 use crate::{
-    http::{App, cluster::control},
-    pages::{Shown, form::Form, session::Guest},
-    replica::{ClusterView, NodeView, Upgrade},
-    service::Failure,
+    Shown,
+    shared::{form::Form, session::Guest},
 };
 
 /// How many entries a node may be behind before that is worth a word.

@@ -14,25 +14,28 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use maud::{Markup, html};
+use mesto_api::{
+    extract::{LargeJson, if_match},
+    problem::Problem,
+    spaces::wire::{FloorDocument, HallBody},
+};
+use mesto_booking::ids::DeskId;
+use mesto_service::{
+    Failure,
+    spaces::{floors::Floor, layout::WholeSpace},
+};
 use serde_json::json;
 
-use super::{Manager, Section, done, page, pressed, sketch};
+use super::{Manager, Section, done, editor_tools, page, pressed};
 use crate::{
-    booking::ids::DeskId,
-    http::{
-        extract::{LargeJson, if_match},
-        problem::Problem,
-        wire::space::{FloorDocument, HallBody},
-    },
-    pages::{
-        Shown, errors,
-        find::feature_name,
+    Shown, read,
+    shared::{
+        errors,
         form::{Form, check_call},
         links::encoded,
-        read,
         session::Guest,
     },
-    service::{Failure, floors::Floor, layout::WholeSpace},
+    spaces::feature_name,
 };
 
 /// What the modules say by themselves; a word in brackets is filled in by them.
@@ -149,7 +152,7 @@ pub(crate) async fn floor(manager: Manager, Path((space, hall)): Path<(String, S
     let found = service
         .floor(
             admin,
-            crate::service::Consistency::Linearizable,
+            mesto_service::Consistency::Linearizable,
             &space,
             &hall,
         )
@@ -182,7 +185,7 @@ async fn put(
     manager: &Manager,
     place: (&str, Option<&str>),
     headers: &HeaderMap,
-    request: &crate::http::extract::Json<FloorDocument>,
+    request: &mesto_api::extract::Json<FloorDocument>,
 ) -> Response {
     let guest = &manager.guest;
     let saved = async {
@@ -283,14 +286,14 @@ fn editor(guest: &Guest, space: &str, floor: Option<&Floor>, body: &serde_json::
         section.editor #editor hidden data-floor=(body.to_string()) data-save=(save) data-form=(guest.form_token())
             data-halls={ "/admin/spaces/" (encoded(space)) "/halls/" }
             data-say=(serde_json::Value::Object(words).to_string()) {
-            (sketch::bar(reader))
-            (sketch::clash(reader))
+            (editor_tools::bar(reader))
+            (editor_tools::clash(reader))
             div.drawing {
-                (sketch::sheet(reader))
-                (sketch::inspector(guest, floor, &FEATURES))
+                (editor_tools::sheet(reader))
+                (editor_tools::inspector(guest, floor, &FEATURES))
             }
             p #editor-say .vh role="status" aria-live="polite" {}
-            (sketch::help(reader))
+            (editor_tools::help(reader))
         }
     }
 }
@@ -299,7 +302,7 @@ fn editor(guest: &Guest, space: &str, floor: Option<&Floor>, body: &serde_json::
 fn table(guest: &Guest, space: &str, floor: &Floor) -> Markup {
     let reader = &guest.reader;
     let hall = floor.hall.id.to_string();
-    let zone_of = |desk: &crate::booking::layout::Desk| {
+    let zone_of = |desk: &mesto_booking::spaces::layout::Desk| {
         let mut zones = floor.hall.zones.iter();
         let zone = zones.find(|zone| Some(zone.id) == desk.zone);
         zone.map(|zone| zone.name.to_string()).unwrap_or_default()

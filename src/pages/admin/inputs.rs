@@ -1,17 +1,15 @@
 //! Lines of forms, with what is wrong beside the line that it is about.
 
 use maud::{Markup, html};
+use mesto_api::problem::{Code, Problem};
+use mesto_service::{Failure, FieldError};
 
-use crate::{
-    http::problem::{Code, Problem},
-    pages::{
-        errors::{explained, field, title},
-        form::Form,
-        reader::Reader,
-        session::Guest,
-        words,
-    },
-    service::{Failure, FieldError},
+use crate::shared::{
+    errors::{explained, field, title},
+    form::Form,
+    i18n,
+    locale::Reader,
+    session::Guest,
 };
 
 /// Weekdays, as the fields of opening hours name them.
@@ -74,7 +72,7 @@ fn said(reader: &Reader, error: &FieldError) -> String {
     let mut steps = error.pointer.trim_start_matches('/').split('/');
     let first = steps.next().unwrap_or_default();
     let of_field = format!("field-{first}-{}", error.code).replace('_', "-");
-    let what = words::say_if_known(reader.language, &of_field);
+    let what = i18n::say_if_known(reader.language, &of_field);
     let what = what.unwrap_or_else(|| field(reader, error));
     let line = steps.next().and_then(|step| step.parse::<u64>().ok());
     match line.filter(|_| first == "closures") {
@@ -104,7 +102,7 @@ fn called(reader: &Reader, pointer: &str) -> Option<String> {
         }
         "rules" => {
             let id = format!("rule-{}", rest.replace(['_', '/'], "-"));
-            return words::say_if_known(reader.language, &id);
+            return i18n::say_if_known(reader.language, &id);
         }
         "user" => "who-email",
         "email" => "email",

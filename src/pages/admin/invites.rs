@@ -4,6 +4,14 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
+use mesto_api::{
+    accounts::wire::{account::RoleBody, settings::NewInviteBody},
+    problem::Problem,
+};
+use mesto_booking::{
+    Instant, accounts::invite::Invite, ids::InviteId, spaces::layout::Space, text::TimeZoneName,
+};
+use mesto_service::{Failure, accounts::sessions::Secret, limits::INVITE_DAYS_DEFAULT};
 
 use super::{
     Manager, Section, done,
@@ -12,14 +20,9 @@ use super::{
     users::role,
 };
 use crate::{
-    booking::{Instant, ids::InviteId, invite::Invite, layout::Space, text::TimeZoneName},
-    http::{
-        problem::Problem,
-        wire::{account::RoleBody, settings::NewInviteBody},
-    },
-    limits::INVITE_DAYS_DEFAULT,
-    pages::{Shown, all_spaces, dates, form::Form, links, read, session::Guest, write},
-    service::{Failure, sessions::Secret},
+    Shown, all_spaces, read,
+    shared::{dates, form::Form, links, session::Guest},
+    write,
 };
 
 const PAGE: usize = 50;

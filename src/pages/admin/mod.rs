@@ -9,13 +9,13 @@ mod audit;
 mod blocks;
 mod bookings;
 mod cluster;
-mod codes;
+mod desk_codes;
 mod editor;
+mod editor_tools;
 mod inputs;
 mod invites;
-mod letters;
+mod outbox;
 mod settings;
-mod sketch;
 mod spaces;
 mod statistics;
 mod users;
@@ -32,22 +32,21 @@ use axum::{
     routing::{get, post, put},
 };
 use maud::{Markup, html};
-
-use super::{
-    Stop, all_spaces,
-    form::Form,
-    frame::{Page, Place, go},
-    read,
-    session::Guest,
-    write,
+use mesto_api::{
+    App,
+    problem::{Code, Problem},
 };
+use mesto_booking::{accounts::account::Role, spaces::layout::Space};
+use mesto_service::{Admin, Caller, Failure, Staff};
+
 use crate::{
-    booking::{account::Role, layout::Space},
-    http::{
-        App,
-        problem::{Code, Problem},
+    Stop, all_spaces, read,
+    shared::{
+        form::Form,
+        layout::{Page, Place, go},
+        session::Guest,
     },
-    service::{Admin, Caller, Failure, Staff},
+    write,
 };
 
 /// The route table of these pages.
@@ -79,7 +78,7 @@ pub(super) fn routes() -> Router<Arc<App>> {
             "/admin/spaces/{space}/blocks/{block}/remove",
             post(blocks::remove),
         )
-        .route("/admin/spaces/{space}/codes", get(codes::show))
+        .route("/admin/spaces/{space}/codes", get(desk_codes::show))
         .route("/admin/spaces/{space}/statistics", get(statistics::show))
         .route(
             "/admin/spaces/{space}/statistics.csv",
@@ -110,8 +109,8 @@ pub(super) fn routes() -> Router<Arc<App>> {
             "/admin/settings",
             get(settings::show).post(settings::change),
         )
-        .route("/admin/letters", get(letters::list))
-        .route("/admin/letters/{id}/{deed}", post(letters::decide))
+        .route("/admin/letters", get(outbox::list))
+        .route("/admin/letters/{id}/{deed}", post(outbox::decide))
         // Programs that are told what happens.
         .route(
             "/admin/webhooks",

@@ -2,6 +2,13 @@
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
+use mesto_api::{
+    accounts::wire::settings::{
+        LanguageBody, PolicyBody, RegistrationBody, SettingsBody, SettingsPatch,
+    },
+    problem::Problem,
+};
+use mesto_booking::settings::Settings;
 
 use super::{
     Manager, Section, done,
@@ -9,12 +16,9 @@ use super::{
     mendable, page,
 };
 use crate::{
-    booking::settings::Settings,
-    http::{
-        problem::Problem,
-        wire::settings::{LanguageBody, PolicyBody, RegistrationBody, SettingsBody, SettingsPatch},
-    },
-    pages::{Shown, form::Form, frame::go, read, reader::Language, session::Guest, write},
+    Shown, read,
+    shared::{form::Form, layout::go, locale::Language, session::Guest},
+    write,
 };
 
 /// Who may register, by the names in forms and messages.

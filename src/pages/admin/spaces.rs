@@ -4,6 +4,22 @@ use std::collections::BTreeMap;
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
+use mesto_api::{
+    problem::Problem,
+    spaces::wire::{
+        CheckInBody, ClosureBody, HoursBody, RulesBody, SpaceBody, SpaceChange, SpaceDocument,
+    },
+};
+use mesto_booking::{
+    ids::SpaceId,
+    spaces::{calendar::LocalDate, layout::MAX_DAYS_AHEAD},
+    text::Slug,
+};
+use mesto_service::{
+    Failure, FieldError, Staff,
+    bookings::outside_hours::Stranded,
+    spaces::{floors::SpaceCounts, layout::WholeSpace},
+};
 
 use super::{
     Manager, Section, done,
@@ -11,25 +27,14 @@ use super::{
     mendable, page,
 };
 use crate::{
-    booking::{calendar::LocalDate, ids::SpaceId, layout::MAX_DAYS_AHEAD, text::Slug},
-    http::{
-        problem::Problem,
-        wire::space::{
-            CheckInBody, ClosureBody, HoursBody, RulesBody, SpaceBody, SpaceChange, SpaceDocument,
-        },
-    },
-    pages::{
-        Shown,
+    Shown, read,
+    shared::{
         form::Form,
-        frame::go,
+        layout::go,
         links::{encoded, with_query},
-        read,
         session::Guest,
-        write,
     },
-    service::{
-        Failure, FieldError, Staff, floors::SpaceCounts, layout::WholeSpace, stranded::Stranded,
-    },
+    write,
 };
 
 const PAGE: usize = 100;

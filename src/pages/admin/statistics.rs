@@ -6,21 +6,22 @@ use axum::{
     response::IntoResponse,
 };
 use maud::{Markup, html};
+use mesto_api::reports::wire::analytics::{Table, csv};
+use mesto_booking::{
+    Instant,
+    statistics::{LEAD_HOURS, Month},
+    text::TimeZoneName,
+};
+use mesto_service::{
+    Consistency,
+    limits::ANALYTICS_MONTHS_MAX,
+    reports::analytics::{Analytics, Use, Wanted, permille},
+};
 
 use super::{Manager, Section, page};
 use crate::{
-    booking::{
-        Instant,
-        statistics::{LEAD_HOURS, Month},
-        text::TimeZoneName,
-    },
-    http::wire::analytics::{Table, csv},
-    limits::ANALYTICS_MONTHS_MAX,
-    pages::{Shown, dates, links, read, reader::Reader, session::Guest, unknown::Unknown, words},
-    service::{
-        Consistency,
-        analytics::{Analytics, Use, Wanted, permille},
-    },
+    Shown, read,
+    shared::{dates, i18n, ignored_parameters::Unknown, links, locale::Reader, session::Guest},
 };
 
 /// How many months are shown where none are asked for.
@@ -126,7 +127,7 @@ fn month_name(reader: &Reader, month: Month, first: bool) -> (String, Option<Str
     let number = number.trim_start_matches('0');
     let under = (first || number == "1").then(|| year.to_owned());
     // Some months are called otherwise where no day goes before them.
-    let alone = words::say_if_known(reader.language, &format!("month-{number}-alone"));
+    let alone = i18n::say_if_known(reader.language, &format!("month-{number}-alone"));
     let name = alone.unwrap_or_else(|| reader.say(&format!("month-{number}-short")));
     (name, under)
 }
@@ -332,7 +333,7 @@ pub(crate) async fn file(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pages::reader::Language;
+    use crate::shared::locale::Language;
     use axum::http::{HeaderMap, Uri};
 
     fn month(text: &str) -> Month {

@@ -2,19 +2,23 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
+use mesto_api::wire::admin::{Cursor, parse_role, parse_user_status};
+use mesto_booking::{
+    accounts::account::{Role, User, UserStatus},
+    ids::UserId,
+    query::{UserCursor, UserFilter},
+    spaces::layout::Space,
+    text::TimeZoneName,
+};
+use mesto_service::{
+    Failure,
+    accounts::{invites::RoleWish, user_list::UserChange},
+};
 
 use super::{Manager, Section, done, inputs::choice, page, pressed};
 use crate::{
-    booking::{
-        account::{Role, User, UserStatus},
-        ids::UserId,
-        layout::Space,
-        query::{UserCursor, UserFilter},
-        text::TimeZoneName,
-    },
-    http::wire::admin::{Cursor, parse_role, parse_user_status},
-    pages::{Shown, all_spaces, dates, form::Form, links, read, session::Guest, unknown::Unknown},
-    service::{Failure, invites::RoleWish, roster::UserChange},
+    Shown, all_spaces, read,
+    shared::{dates, form::Form, ignored_parameters::Unknown, links, session::Guest},
 };
 
 const PAGE: usize = 50;

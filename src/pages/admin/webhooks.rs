@@ -4,6 +4,19 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
+use mesto_api::{
+    problem::Problem,
+    webhooks::wire::{MadeWebhookBody, NewWebhookBody, ReplayBody, RotateBody, WebhookPatch},
+};
+use mesto_booking::{
+    Instant,
+    ids::{SpaceId, WebhookId},
+    text::TimeZoneName,
+    webhooks::{Kinds, SigningSecret, State, Trouble, Webhook},
+};
+use mesto_service::{
+    Failure, limits::WEBHOOK_OVERLAP_HOURS_DEFAULT, webhooks::admin::WebhookChange,
+};
 
 use super::{
     Manager, Section,
@@ -13,26 +26,13 @@ use super::{
     mendable, page, pressed,
 };
 use crate::{
-    booking::{
-        Instant,
-        ids::{SpaceId, WebhookId},
-        text::TimeZoneName,
-        webhook::{Kinds, SigningSecret, State, Trouble, Webhook},
-    },
-    http::{
-        problem::Problem,
-        wire::webhook::{MadeWebhookBody, NewWebhookBody, ReplayBody, RotateBody, WebhookPatch},
-    },
-    limits::WEBHOOK_OVERLAP_HOURS_DEFAULT,
-    pages::{
-        Shown, Stop, all_spaces,
+    Shown, Stop, all_spaces, read,
+    shared::{
         form::Form,
-        frame::{go, icon},
-        read,
+        layout::{go, icon},
         session::Guest,
-        write,
     },
-    service::{Failure, webhooks::WebhookChange},
+    write,
 };
 
 /// More than a cluster can have.
@@ -374,7 +374,7 @@ fn health(guest: &Guest, hook: &Webhook, spaces: &Spaces) -> Markup {
         }
         dl.strip {
             div { dt { (reader.say("webhook-delivered")) } dd { (hook.delivered) } }
-            div { dt { (reader.say("webhook-worked-off")) } dd { (crate::booking::ids::MessageId::from_number(hook.cursor).origin().0) } }
+            div { dt { (reader.say("webhook-worked-off")) } dd { (mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0) } }
             div { dt { (reader.say("space")) } dd { (space_name(guest, hook.space, spaces)) } }
             @if let Some(until) = hook.old_secret_until {
                 div { dt { (reader.say("webhook-old-secret")) } dd { (utc(guest, until)) } }
@@ -432,7 +432,7 @@ fn deeds(guest: &Guest, hook: &Webhook, told: Told<'_>) -> Markup {
         }
     };
     let hours = WEBHOOK_OVERLAP_HOURS_DEFAULT.to_string();
-    let index = crate::booking::ids::MessageId::from_number(hook.cursor)
+    let index = mesto_booking::ids::MessageId::from_number(hook.cursor)
         .origin()
         .0;
     html! {

@@ -2,25 +2,28 @@
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
+use mesto_api::bookings::wire::booking::parse_status;
+use mesto_booking::{
+    Instant,
+    bookings::booking::BookingStatus,
+    ids::{BookingId, SeriesId},
+    query::MAX_PAGE_ITEMS,
+};
+use mesto_service::{
+    Caller, Failure, Seen,
+    bookings::{booking::Listing, my_bookings::Placed},
+};
 
-use super::{deeds, status_word};
+use super::{deeds, status_word, waitlist::held_until};
 use crate::{
-    booking::{
-        Instant,
-        ids::{BookingId, SeriesId},
-        query::MAX_PAGE_ITEMS,
-        reservation::BookingStatus,
-    },
-    http::wire::booking::parse_status,
-    pages::{
-        Read, Shown, dates,
-        frame::{Page, Place, icon},
-        links, read,
+    Read, Shown, read,
+    shared::{
+        dates,
+        ignored_parameters::Unknown,
+        layout::{Page, Place, icon},
+        links,
         session::Guest,
-        unknown::Unknown,
-        waiting::held_until,
     },
-    service::{Caller, Failure, Seen, bookings::Listing, mine::Placed},
 };
 
 const PAGE: usize = 20;
@@ -69,10 +72,7 @@ impl Looked {
 }
 
 /// What is on now and to come, the next first. The service lists by when bookings were made, so the next may be on any page.
-pub(in crate::pages) async fn upcoming(
-    guest: &Guest,
-    caller: &Caller,
-) -> Result<Read<Vec<Placed>>, Failure> {
+pub(crate) async fn upcoming(guest: &Guest, caller: &Caller) -> Result<Read<Vec<Placed>>, Failure> {
     let (mut all, mut before) = (Vec::new(), None);
     loop {
         let listing = Listing {
@@ -147,7 +147,7 @@ pub(crate) async fn list(guest: Guest, RawQuery(query): RawQuery) -> Shown {
 }
 
 /// The ways to the parts of this section.
-pub(in crate::pages) fn tabs(guest: &Guest, here: &str) -> Markup {
+pub(crate) fn tabs(guest: &Guest, here: &str) -> Markup {
     let reader = &guest.reader;
     let link = |name: &str| match name {
         "upcoming" => "/bookings".to_owned(),
@@ -182,7 +182,7 @@ fn fold(placed: &[Placed], is_upcoming: bool) -> (Vec<&Placed>, Vec<(SeriesId, u
 }
 
 /// A booking in a list.
-pub(in crate::pages) fn row(guest: &Guest, placed: &Placed, now: Instant) -> Markup {
+pub(crate) fn row(guest: &Guest, placed: &Placed, now: Instant) -> Markup {
     let reader = &guest.reader;
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;

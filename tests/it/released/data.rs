@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use mesto::booking::format::NEWEST;
+use mesto_booking::format::NEWEST;
 use serde::Deserialize;
 use serde_json::Value;
 

@@ -1,7 +1,7 @@
 //! API tokens, invitations, letters and second factors: what is good once is good once, and what is over is over, on all nodes.
 
 use hmac::{Hmac, KeyInit, Mac};
-use mesto::service::postman::Message;
+use mesto_service::mail::postman::Message;
 use serde_json::{Value, json};
 use sha1::Sha1;
 

@@ -3,8 +3,8 @@
 //!
 //! Each story ends at its first request that is not acknowledged, which is what `None` says.
 
-use mesto::booking::ids::MessageId;
-use mesto::service::postman::Message;
+use mesto_booking::ids::MessageId;
+use mesto_service::mail::postman::Message;
 use serde_json::{Value, json};
 
 use super::identity::text;

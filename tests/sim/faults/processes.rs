@@ -1,7 +1,7 @@
 //! What goes wrong with processes, power and clocks.
 
-use mesto::clock::Clock;
 use mesto_raft::NodeId;
+use mesto_service::clock::Clock;
 
 use super::{JUMPS_MS, Later};
 use crate::audit;

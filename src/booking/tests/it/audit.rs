@@ -2,12 +2,16 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, Instant, Interval, MemoryStore, Outcome, StoreMut,
+    bookings::waitlist::{HOLD_MS, Wanted, ZonePlacements},
+    codec,
+    command::Command,
+    ledger::{Break, ChainHash, PairWalk, Record, Walked},
+    query::{self, AuditFilter, MAX_WALKED},
+};
+
 use crate::world::{World, moment};
-use mesto_booking::command::Command;
-use mesto_booking::ledger::{Break, ChainHash, PairWalk, Record, Walked};
-use mesto_booking::query::{self, AuditFilter, MAX_WALKED};
-use mesto_booking::waiting::{HOLD_MS, Wanted, ZonePlacements};
-use mesto_booking::{Actor, Instant, Interval, MemoryStore, Outcome, StoreMut, codec};
 use proptest::prelude::*;
 
 const LEDGER: u8 = 0x30;

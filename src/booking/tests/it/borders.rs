@@ -2,19 +2,26 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::world::{World, desk_draft, hall_draft, moment};
-use mesto_booking::block::{BlockDraft, MAX_BLOCKED_DESK_DAYS, MAX_DESKS_PER_BLOCK};
-use mesto_booking::clearing::{Clearing, MAX_CLEARED_DAYS, MAX_CLEARED_DESKS};
-use mesto_booking::command::Command;
-use mesto_booking::ids::{DeskId, ZoneId};
-use mesto_booking::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::layout::{
-    FloorDesk, FloorDraft, HallDraft, MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_PLAN_SIDE, MAX_ZONES,
-    Point, Wall, ZoneDraft, ZoneRules,
+use mesto_booking::{
+    Actor, Interval, Outcome, Refusal,
+    bookings::{
+        bulk_cancel::{Clearing, MAX_CLEARED_DAYS, MAX_CLEARED_DESKS},
+        waitlist::{Wanted, ZonePlacements, is_within_bounds},
+    },
+    command::Command,
+    ids::{DeskId, ZoneId},
+    instant::{DAY_MS, MINUTE_MS},
+    reply::Invalid,
+    spaces::{
+        block::{BlockDraft, MAX_BLOCKED_DESK_DAYS, MAX_DESKS_PER_BLOCK},
+        layout::{
+            FloorDesk, FloorDraft, HallDraft, MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_PLAN_SIDE,
+            MAX_ZONES, Point, Wall, ZoneDraft, ZoneRules,
+        },
+    },
 };
-use mesto_booking::reply::Invalid;
-use mesto_booking::waiting::{Wanted, ZonePlacements, is_within_bounds};
-use mesto_booking::{Actor, Interval, Outcome, Refusal};
+
+use crate::world::{World, desk_draft, hall_draft, moment};
 use std::collections::BTreeSet;
 
 fn desks(number: usize) -> BTreeSet<DeskId> {

@@ -2,24 +2,31 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::world::{World, import_row, moment};
-use mesto_booking::access::AccessCommand;
-use mesto_booking::account::{Role, RoleKind};
-use mesto_booking::clearing::{Clearing, MAX_SHEETS_LOOKED_AT};
-use mesto_booking::command::Command;
-use mesto_booking::ids::{DeskId, HallId, LetterId, SpaceId, UserId};
-use mesto_booking::instant::DAY_MS;
-use mesto_booking::invite::MAX_INVITES;
-use mesto_booking::layout::CheckIn;
-use mesto_booking::outbox::{
-    MAX_ATTEMPTS, MAX_DEAD_LETTERS, MAX_REPORTED, MAX_WAITING_LETTERS, MessagesCommand, Tried,
-    Trouble,
+use mesto_booking::{
+    Actor, Interval, Outcome, Refusal,
+    accounts::{
+        access::AccessCommand,
+        account::{Role, RoleKind},
+        invite::MAX_INVITES,
+    },
+    bookings::{
+        bulk_cancel::{Clearing, MAX_SHEETS_LOOKED_AT},
+        waitlist::{MAX_WAITS_PER_USER, Wanted, ZonePlacements},
+    },
+    command::Command,
+    ids::{DeskId, HallId, LetterId, SpaceId, UserId},
+    instant::DAY_MS,
+    mail::{
+        MAX_ATTEMPTS, MAX_DEAD_LETTERS, MAX_REPORTED, MAX_WAITING_LETTERS, MessagesCommand, Tried,
+        Trouble,
+    },
+    query::{self, AuditFilter, BookingFilter, UserFilter},
+    secret::TokenHash,
+    spaces::layout::CheckIn,
+    text::Email,
 };
-use mesto_booking::query::{AuditFilter, BookingFilter, UserFilter};
-use mesto_booking::secret::TokenHash;
-use mesto_booking::text::Email;
-use mesto_booking::waiting::{MAX_WAITS_PER_USER, Wanted, ZonePlacements};
-use mesto_booking::{Actor, Interval, Outcome, Refusal, query};
+
+use crate::world::{World, import_row, moment};
 use std::collections::BTreeSet;
 use std::ops::Range;
 

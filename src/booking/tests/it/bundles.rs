@@ -2,19 +2,27 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::story::{Line, Story, email};
-use crate::world::{World, desk_draft, hall_draft, moment};
-use mesto_booking::block::BlockDraft;
-use mesto_booking::bundle::{MAX_OCCURRENCES, MAX_SEATS, Seat};
-use mesto_booking::command::{Command, MAX_COMMAND_BYTES};
-use mesto_booking::ids::{DeskId, GroupId, SeriesId};
-use mesto_booking::instant::DAY_MS;
-use mesto_booking::layout::{Point, ZoneDraft, ZoneRules};
-use mesto_booking::recurrence::{Frequency, Recurrence, Weekdays};
-use mesto_booking::rules::CheckIn;
-use mesto_booking::text::Email;
 use mesto_booking::{
-    Actor, DedupKey, Envelope, Fingerprint, Interval, Outcome, Placement, Refusal, query,
+    Actor, DedupKey, Envelope, Fingerprint, Interval, Outcome, Placement, Refusal,
+    bookings::{
+        group_and_series::{MAX_OCCURRENCES, MAX_SEATS, Seat},
+        recurrence::{Frequency, Recurrence, Weekdays},
+    },
+    command::{Command, MAX_COMMAND_BYTES},
+    ids::{DeskId, GroupId, SeriesId},
+    instant::DAY_MS,
+    query,
+    spaces::{
+        block::BlockDraft,
+        layout::{Point, ZoneDraft, ZoneRules},
+        rules::CheckIn,
+    },
+    text::Email,
+};
+
+use crate::{
+    story::{Line, Story, email},
+    world::{World, desk_draft, hall_draft, moment},
 };
 
 impl Story {

@@ -2,11 +2,14 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, Instant, Interval, Outcome,
+    bookings::bulk_cancel::{Clearing, MAX_CLEARED_AT_ONCE},
+    command::{Command, ImportRow},
+    query::{self, BookingFilter, bookings_by_start},
+};
+
 use crate::world::{World, local_of, moment};
-use mesto_booking::clearing::{Clearing, MAX_CLEARED_AT_ONCE};
-use mesto_booking::command::{Command, ImportRow};
-use mesto_booking::query::{BookingFilter, bookings_by_start};
-use mesto_booking::{Actor, Instant, Interval, Outcome, query};
 use std::collections::BTreeSet;
 
 const DAYS: u64 = 4;

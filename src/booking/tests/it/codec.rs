@@ -7,26 +7,35 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::codec_access;
-use crate::world::{hall_draft, local_of, moment, space_details, week_of};
-use crate::{codec_admin, codec_times, webhooks};
-use mesto_booking::account::Role;
-use mesto_booking::block::{BlockDraft, InTheWay};
-use mesto_booking::bundle::{Conflict, Seat};
-use mesto_booking::calendar::Closure;
-use mesto_booking::command::{Command, Draw, Grid, ImportRow};
-use mesto_booking::ids::{
-    BlockId, BookingId, DeskId, GroupId, HallId, KeyId, LetterId, SeriesId, SessionId, SpaceId,
-    UserId, WaitId, ZoneId,
-};
-use mesto_booking::layout::{DeskDraft, PlanLabel, Point, Wall, ZoneDraft, ZoneRules};
-use mesto_booking::outbox::{MessagesCommand, Preferences, Topic, Tried, Trouble};
-use mesto_booking::recurrence::{Frequency, Recurrence, Weekdays};
-use mesto_booking::reply::{Invalid, Kind, Quota};
-use mesto_booking::secret::{KeySecret, PasswordHash, Seed, TokenHash};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,
-    Stamp, StoreMut, apply, decode_reply, query,
+    Stamp, StoreMut,
+    accounts::account::Role,
+    apply,
+    bookings::{
+        group_and_series::{Conflict, Seat},
+        recurrence::{Frequency, Recurrence, Weekdays},
+    },
+    command::{Command, Draw, Grid, ImportRow},
+    decode_reply,
+    ids::{
+        BlockId, BookingId, DeskId, GroupId, HallId, KeyId, LetterId, SeriesId, SessionId, SpaceId,
+        UserId, WaitId, ZoneId,
+    },
+    mail::{MessagesCommand, Preferences, Topic, Tried, Trouble},
+    query,
+    reply::{Invalid, Kind, Quota},
+    secret::{KeySecret, PasswordHash, Seed, TokenHash},
+    spaces::{
+        block::{BlockDraft, InTheWay},
+        calendar::Closure,
+        layout::{DeskDraft, PlanLabel, Point, Wall, ZoneDraft, ZoneRules},
+    },
+};
+
+use crate::{
+    codec_access, codec_admin, codec_times, webhooks,
+    world::{hall_draft, local_of, moment, space_details, week_of},
 };
 use std::collections::BTreeSet;
 use std::fmt::Write as _;

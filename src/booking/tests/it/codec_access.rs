@@ -2,18 +2,22 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::codec::password;
-use crate::world::moment;
-use mesto_booking::access::AccessCommand;
-use mesto_booking::account::Role;
-use mesto_booking::command::Command;
-use mesto_booking::ids::{ApiTokenId, InviteId, SpaceId, UserId};
-use mesto_booking::reply::{Invalid, Kind};
-use mesto_booking::second_factor::{FactorProof, STEP_MS};
-use mesto_booking::secret::{TokenHash, TotpSecret};
-use mesto_booking::settings::{Language, Registration};
-use mesto_booking::token::Scope;
-use mesto_booking::{Actor, Refusal};
+use mesto_booking::{
+    Actor, Refusal,
+    accounts::{
+        access::AccessCommand,
+        account::Role,
+        second_factor::{FactorProof, STEP_MS},
+        token::Scope,
+    },
+    command::Command,
+    ids::{ApiTokenId, InviteId, SpaceId, UserId},
+    reply::{Invalid, Kind},
+    secret::{TokenHash, TotpSecret},
+    settings::{Language, Registration},
+};
+
+use crate::{codec::password, world::moment};
 
 /// Commands about settings, invitations and identity, the first of which is at that index.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {

@@ -2,14 +2,17 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, Interval, Refusal,
+    accounts::account::Role,
+    bookings::bulk_cancel::Clearing,
+    command::{Command, ImportRow},
+    ids::{DeskId, HallId, SpaceId, UserId, ZoneId},
+    reply::Invalid,
+    spaces::layout::{FloorDesk, FloorDraft, Point, ZoneDraft, ZoneRules},
+};
+
 use crate::world::{hall_draft, local_of, moment};
-use mesto_booking::account::Role;
-use mesto_booking::clearing::Clearing;
-use mesto_booking::command::{Command, ImportRow};
-use mesto_booking::ids::{DeskId, HallId, SpaceId, UserId, ZoneId};
-use mesto_booking::layout::{FloorDesk, FloorDraft, Point, ZoneDraft, ZoneRules};
-use mesto_booking::reply::Invalid;
-use mesto_booking::{Actor, Interval, Refusal};
 
 /// Carried out after those of earlier builds, in the store as it was when it held something of every kind.
 pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {

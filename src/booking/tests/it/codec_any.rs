@@ -3,20 +3,22 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::codec::{commands, envelopes};
-use crate::world::{World, local_of};
-use mesto_booking::calendar::LocalStart;
-use mesto_booking::codec::{self, DecodeError};
-use mesto_booking::command::{Command, Draw, Grid, GridRefusal, MAX_COMMAND_BYTES};
-use mesto_booking::ids::{
-    BookingId, DeskId, GroupId, HallId, KeyId, SeriesId, SpaceId, UserId, WaitId, ZoneId,
-};
-use mesto_booking::instant::DAY_MS;
-use mesto_booking::reservation::{Booking, Hold};
-use mesto_booking::secret::Seed;
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, Outcome, Placement, Reply, Stamp,
-    apply, decode_reply,
+    apply,
+    bookings::booking::{Booking, Hold},
+    codec::{self, DecodeError},
+    command::{Command, Draw, Grid, GridRefusal, MAX_COMMAND_BYTES},
+    decode_reply,
+    ids::{BookingId, DeskId, GroupId, HallId, KeyId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
+    instant::DAY_MS,
+    secret::Seed,
+    spaces::calendar::LocalStart,
+};
+
+use crate::{
+    codec::{commands, envelopes},
+    world::{World, local_of},
 };
 use proptest::prelude::*;
 
@@ -74,8 +76,10 @@ fn values_check_themselves_when_decoded() {
     let email = codec::encode(&"anna");
     assert!(codec::decode::<mesto_booking::text::Email>(&email).is_err());
     assert!(
-        codec::decode::<mesto_booking::calendar::LocalDate>(&codec::encode(&(2023u16, 2u8, 29u8)))
-            .is_err()
+        codec::decode::<mesto_booking::spaces::calendar::LocalDate>(&codec::encode(&(
+            2023u16, 2u8, 29u8
+        )))
+        .is_err()
     );
     assert_eq!(
         codec::decode::<Instant>(&codec::encode(&u64::MAX)),

@@ -2,16 +2,20 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, Interval, Placement, Refusal,
+    bookings::{
+        desk_code::DeskCode,
+        waitlist::{Wanted, ZonePlacements},
+    },
+    command::{Command, Grid},
+    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
+    reply::{Invalid, Kind},
+    secret::KeySecret,
+    spaces::{block::BlockDraft, layout::CheckIn},
+};
+
 use crate::world::{local_of, moment, space_details};
-use mesto_booking::block::BlockDraft;
-use mesto_booking::command::{Command, Grid};
-use mesto_booking::desk_code::DeskCode;
-use mesto_booking::ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId};
-use mesto_booking::layout::CheckIn;
-use mesto_booking::reply::{Invalid, Kind};
-use mesto_booking::secret::KeySecret;
-use mesto_booking::waiting::{Wanted, ZonePlacements};
-use mesto_booking::{Actor, Interval, Placement, Refusal};
 use std::collections::BTreeSet;
 
 /// A booking to which somebody comes, in both ways, and one to which nobody has come yet.

@@ -2,17 +2,22 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::world::{World, desk_draft, hall_draft, import_row, moment};
-use mesto_booking::block::{BlockDraft, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY};
-use mesto_booking::command::{Command, ImportRow};
-use mesto_booking::ids::{BookingId, DeskId, SpaceId, UserId};
-use mesto_booking::layout::{MAX_ZONES, Point, ZoneDraft, ZoneRules};
-use mesto_booking::reply::Invalid;
-use mesto_booking::waiting::{Wanted, ZonePlacements};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Order, Outcome, Pair, Refusal,
-    Stamp, Store, StoreMut, apply, decode_reply, query,
+    Stamp, Store, StoreMut, apply,
+    bookings::waitlist::{Wanted, ZonePlacements},
+    command::{Command, ImportRow},
+    decode_reply,
+    ids::{BookingId, DeskId, SpaceId, UserId},
+    query,
+    reply::Invalid,
+    spaces::{
+        block::{BlockDraft, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY},
+        layout::{MAX_ZONES, Point, ZoneDraft, ZoneRules},
+    },
 };
+
+use crate::world::{World, desk_draft, hall_draft, import_row, moment};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 

@@ -1,11 +1,15 @@
 //! Statistics counted a second time: from the bookings, minute by minute.
 
+use mesto_booking::{
+    Actor, Interval, MemoryStore,
+    bookings::booking::Booking,
+    command::Command,
+    ids::{DeskId, SpaceId},
+    query,
+    statistics::{Counts, Month},
+};
+
 use crate::world::{World, import_row, moment};
-use mesto_booking::command::Command;
-use mesto_booking::ids::{DeskId, SpaceId};
-use mesto_booking::reservation::Booking;
-use mesto_booking::statistics::{Counts, Month};
-use mesto_booking::{Actor, Interval, MemoryStore, query};
 use std::collections::BTreeMap;
 
 /// What is counted is what the bookings say, desk by desk and month by month, and nothing else is.

@@ -2,20 +2,26 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, Interval, Outcome,
+    accounts::{
+        access::AccessCommand,
+        account::{Role, UserStatus},
+        second_factor::{FactorProof, STEP_MS},
+        token::Scope,
+    },
+    bookings::waitlist::{Wanted, ZonePlacements},
+    command::Command,
+    ids::UserId,
+    instant::{DAY_MS, HOUR_MS, MINUTE_MS},
+    mail::{MessagesCommand, Preferences},
+    query,
+    secret::{KeySecret, TokenHash, TotpSecret},
+    spaces::rules::CheckIn,
+    text::Email,
+};
+
 use crate::world::{World, import_row, moment};
-use mesto_booking::access::AccessCommand;
-use mesto_booking::account::{Role, UserStatus};
-use mesto_booking::command::Command;
-use mesto_booking::ids::UserId;
-use mesto_booking::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
-use mesto_booking::outbox::{MessagesCommand, Preferences};
-use mesto_booking::rules::CheckIn;
-use mesto_booking::second_factor::{FactorProof, STEP_MS};
-use mesto_booking::secret::{KeySecret, TokenHash, TotpSecret};
-use mesto_booking::text::Email;
-use mesto_booking::token::Scope;
-use mesto_booking::waiting::{Wanted, ZonePlacements};
-use mesto_booking::{Actor, Interval, Outcome, query};
 use std::collections::BTreeSet;
 use std::ops::Range;
 

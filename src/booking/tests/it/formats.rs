@@ -2,14 +2,19 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::world::{World, hall_draft, space_details};
-use mesto_booking::calendar::{Closure, LocalDate};
-use mesto_booking::layout::{
-    MAX_CLOSURES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft,
-    ZoneRules,
+use mesto_booking::{
+    Actor, Command, DedupKey, Envelope, Fingerprint, Refusal, codec, query,
+    reply::Invalid,
+    spaces::{
+        calendar::{Closure, LocalDate},
+        layout::{
+            MAX_CLOSURES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft,
+            ZoneRules,
+        },
+    },
 };
-use mesto_booking::reply::Invalid;
-use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Refusal, codec, query};
+
+use crate::world::{World, hall_draft, space_details};
 
 fn rename(world: &mut World, name: &str) -> Vec<u8> {
     let command = Command::UpdateUser {

@@ -2,23 +2,28 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::world::{World, desk_draft, hall_draft, import_row, moment, space_details};
-use mesto_booking::calendar::{Closure, LocalDate, Opening, OpeningHours};
-use mesto_booking::command::{Command, ImportRow, MAX_IMPORT_ROWS};
-use mesto_booking::ids::{DeskId, SpaceId, UserId};
-use mesto_booking::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::layout::{
-    CheckIn, DeskDraft, MAX_BUFFER_MINUTES, MAX_CLOSURES, MAX_DAYS_AHEAD, MAX_DESKS_PER_HALL,
-    MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_NOTICE_MINUTES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES,
-    PlanLabel, Point, Wall, ZoneDraft, ZoneRules,
-};
-use mesto_booking::reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Quota};
-use mesto_booking::reservation::BookingStatus;
-use mesto_booking::secret::{PasswordHash, TokenHash};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Order, Outcome, Pair, Refusal,
-    Stamp, Store, StoreMut, apply, decode_reply, query,
+    Stamp, Store, StoreMut, apply,
+    bookings::booking::BookingStatus,
+    command::{Command, ImportRow, MAX_IMPORT_ROWS},
+    decode_reply,
+    ids::{DeskId, SpaceId, UserId},
+    instant::{DAY_MS, MINUTE_MS},
+    query,
+    reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Quota},
+    secret::{PasswordHash, TokenHash},
+    spaces::{
+        calendar::{Closure, LocalDate, Opening, OpeningHours},
+        layout::{
+            CheckIn, DeskDraft, MAX_BUFFER_MINUTES, MAX_CLOSURES, MAX_DAYS_AHEAD,
+            MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_NOTICE_MINUTES,
+            MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft, ZoneRules,
+        },
+    },
 };
+
+use crate::world::{World, desk_draft, hall_draft, import_row, moment, space_details};
 use std::cell::Cell;
 
 const MAX_VALUE_BYTES: usize = 7 * 1024;

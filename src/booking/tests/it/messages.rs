@@ -2,14 +2,18 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::shown::show_time;
-use crate::story::{Line, Story};
-use mesto_booking::ids::LetterId;
-use mesto_booking::ledger::EventKind;
-use mesto_booking::outbox::{
-    Demand, MessagesCommand, Preferences, Subject, Topic, Tried, Trouble, demand,
+use mesto_booking::{
+    Actor, Command,
+    ids::LetterId,
+    ledger::EventKind,
+    mail::{Demand, MessagesCommand, Preferences, Subject, Topic, Tried, Trouble, demand},
+    query,
 };
-use mesto_booking::{Actor, Command, query};
+
+use crate::{
+    shown::show_time,
+    story::{Line, Story},
+};
 use std::fmt::Write as _;
 
 impl Story {
@@ -79,7 +83,7 @@ impl Story {
             .collect()
     }
 
-    fn stuck(&self) -> Vec<mesto_booking::outbox::StuckLetter> {
+    fn stuck(&self) -> Vec<mesto_booking::mail::StuckLetter> {
         query::stuck_letters(&self.world.store, None, 100).items
     }
 
@@ -119,7 +123,7 @@ impl Story {
 
     fn about(&self, letter: LetterId) -> String {
         let event = query::event_of_letter(&self.world.store, letter).unwrap();
-        let (topic, subject) = mesto_booking::outbox::subject(&event.kind).unwrap();
+        let (topic, subject) = mesto_booking::mail::subject(&event.kind).unwrap();
         let (user, about) = match subject {
             Subject::Booking(booking) => {
                 let user = query::booking(&self.world.store, booking).unwrap().user;

@@ -3,16 +3,21 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, Instant, Interval, Placement, Refusal,
+    accounts::account::Role,
+    bookings::booking::Booking,
+    command::GridRefusal,
+    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, ZoneId},
+    instant::{DAY_MS, HOUR_MS, MINUTE_MS},
+    reply::{Kind, Quota},
+    spaces::{
+        block::InTheWay,
+        layout::{Rules, ZoneRules},
+    },
+};
+
 use crate::world::week_of;
-use mesto_booking::account::Role;
-use mesto_booking::block::InTheWay;
-use mesto_booking::command::GridRefusal;
-use mesto_booking::ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, ZoneId};
-use mesto_booking::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
-use mesto_booking::layout::{Rules, ZoneRules};
-use mesto_booking::reply::{Kind, Quota};
-use mesto_booking::reservation::Booking;
-use mesto_booking::{Actor, Instant, Interval, Placement, Refusal};
 use std::collections::BTreeMap;
 
 /// The rules of the contract over plain lists.

@@ -7,22 +7,32 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::counted;
-use crate::model::{Model, is_held};
-use crate::steps::{DESKS, Step, Time, USERS, a_step};
-use crate::world::{World, desk_draft, hall_draft, moment};
-use mesto_booking::account::Role;
-use mesto_booking::block::BlockDraft;
-use mesto_booking::check::{Finding, Question, Sieve, check};
-use mesto_booking::command::{Command, Grid};
-use mesto_booking::ids::{BookingId, DeskId, HallId, UserId, ZoneId};
-use mesto_booking::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::judge::{Rule, Verdict};
-use mesto_booking::layout::{DeskDraft, Rules, ZoneDraft, ZoneRules};
-use mesto_booking::reservation::{Booking, BookingStatus};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
-    Refusal, Stamp, apply, decode_reply, query,
+    Refusal, Stamp,
+    accounts::account::Role,
+    apply,
+    bookings::{
+        booking::{Booking, BookingStatus},
+        dry_run::{Finding, Question, Sieve, check},
+        judge::{Rule, Verdict},
+    },
+    command::{Command, Grid},
+    decode_reply,
+    ids::{BookingId, DeskId, HallId, UserId, ZoneId},
+    instant::{DAY_MS, MINUTE_MS},
+    query,
+    spaces::{
+        block::BlockDraft,
+        layout::{DeskDraft, Rules, ZoneDraft, ZoneRules},
+    },
+};
+
+use crate::{
+    counted,
+    model::{Model, is_held},
+    steps::{DESKS, Step, Time, USERS, a_step},
+    world::{World, desk_draft, hall_draft, moment},
 };
 use proptest::prelude::*;
 use std::collections::BTreeMap;

@@ -2,18 +2,20 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, DedupKey, Fingerprint, Interval, Outcome, Refusal, Stamp,
+    accounts::{access::AccessCommand, account::Role},
+    command::Command,
+    ids::SpaceId,
+    instant::{DAY_MS, HOUR_MS, MINUTE_MS},
+    ledger::{ChainHash, Head},
+    mail::{MessagesCommand, Preferences},
+    query::{self, MAX_PAGE_ITEMS},
+    secret::{KeySecret, PasswordHash, TokenHash},
+    spaces::layout::Point,
+};
+
 use crate::world::{World, desk_draft, hall_draft, moment};
-use mesto_booking::access::AccessCommand;
-use mesto_booking::account::Role;
-use mesto_booking::command::Command;
-use mesto_booking::ids::SpaceId;
-use mesto_booking::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
-use mesto_booking::layout::Point;
-use mesto_booking::ledger::{ChainHash, Head};
-use mesto_booking::outbox::{MessagesCommand, Preferences};
-use mesto_booking::query::MAX_PAGE_ITEMS;
-use mesto_booking::secret::{KeySecret, PasswordHash, TokenHash};
-use mesto_booking::{Actor, DedupKey, Fingerprint, Interval, Outcome, Refusal, Stamp, query};
 
 #[test]
 fn accounts_and_spaces_come_in_pages_oldest_first() {

@@ -2,12 +2,18 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, Interval, Outcome,
+    bookings::{
+        bulk_cancel::Clearing,
+        waitlist::{Wanted, ZonePlacements},
+    },
+    command::Command,
+    ids::{BookingId, DeskId, HallId, SpaceId, UserId},
+    query,
+};
+
 use crate::world::{World, moment};
-use mesto_booking::clearing::Clearing;
-use mesto_booking::command::Command;
-use mesto_booking::ids::{BookingId, DeskId, HallId, SpaceId, UserId};
-use mesto_booking::waiting::{Wanted, ZonePlacements};
-use mesto_booking::{Actor, Interval, Outcome, query};
 use std::collections::BTreeSet;
 
 const DESKS: usize = 60;

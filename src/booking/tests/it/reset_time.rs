@@ -2,13 +2,16 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Actor, Command, DedupKey, Outcome,
+    accounts::{access::AccessCommand, account::Role},
+    ids::UserId,
+    instant::DAY_MS,
+    query, reset_time,
+    secret::TokenHash,
+};
+
 use crate::world::{World, moment};
-use mesto_booking::access::AccessCommand;
-use mesto_booking::account::Role;
-use mesto_booking::ids::UserId;
-use mesto_booking::instant::DAY_MS;
-use mesto_booking::secret::TokenHash;
-use mesto_booking::{Actor, Command, DedupKey, Outcome, query, reset_time};
 
 fn sign_in(user: UserId, token: u8) -> Command {
     Command::OpenSession {

@@ -2,20 +2,28 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::story::{Line, Story};
-use crate::story_access::show_settings;
-use crate::world::moment;
-use mesto_booking::block::Block;
-use mesto_booking::bundle::Conflict;
-use mesto_booking::check::{Question, check};
-use mesto_booking::ids::{DeskId, LetterId, SessionId};
-use mesto_booking::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::judge::Verdict;
-use mesto_booking::ledger::EventKind;
-use mesto_booking::reply::Quota;
-use mesto_booking::reservation::{Booking, BookingStatus};
-use mesto_booking::secret::TokenHash;
-use mesto_booking::{Instant, Interval, Outcome, Placement, Refusal, Reply, query};
+use mesto_booking::{
+    Instant, Interval, Outcome, Placement, Refusal, Reply,
+    bookings::{
+        booking::{Booking, BookingStatus},
+        dry_run::{Question, check},
+        group_and_series::Conflict,
+        judge::Verdict,
+    },
+    ids::{DeskId, LetterId, SessionId},
+    instant::{DAY_MS, MINUTE_MS},
+    ledger::EventKind,
+    query,
+    reply::Quota,
+    secret::TokenHash,
+    spaces::block::Block,
+};
+
+use crate::{
+    story::{Line, Story},
+    story_access::show_settings,
+    world::moment,
+};
 use std::fmt::Write as _;
 
 impl Story {

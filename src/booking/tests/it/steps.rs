@@ -2,10 +2,13 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use mesto_booking::{
+    Interval,
+    command::GridRefusal,
+    spaces::layout::{CheckIn, Rules, ZoneRules},
+};
+
 use crate::world::moment;
-use mesto_booking::Interval;
-use mesto_booking::command::GridRefusal;
-use mesto_booking::layout::{CheckIn, Rules, ZoneRules};
 use proptest::prelude::*;
 
 /// How many users and desks there are.

@@ -2,17 +2,21 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::world::{World, import_row, moment};
-use mesto_booking::check::Question;
-use mesto_booking::command::{Command, Grid, GridRefusal, ImportRow};
-use mesto_booking::ids::{
-    ApiTokenId, BlockId, BookingId, DeskId, GroupId, HallId, InviteId, KeyId, SeriesId, SessionId,
-    SpaceId, UserId, WaitId, WebhookId,
+use mesto_booking::{
+    Actor, DedupKey, Instant, Interval, Outcome, Placement, Reply,
+    bookings::dry_run::Question,
+    command::{Command, Grid, GridRefusal, ImportRow},
+    ids::{
+        ApiTokenId, BlockId, BookingId, DeskId, GroupId, HallId, InviteId, KeyId, SeriesId,
+        SessionId, SpaceId, UserId, WaitId, WebhookId,
+    },
+    instant::HOUR_MS,
+    query,
+    secret::{KeySecret, PasswordHash, TokenHash},
+    text::{Email, Slug},
 };
-use mesto_booking::instant::HOUR_MS;
-use mesto_booking::secret::{KeySecret, PasswordHash, TokenHash};
-use mesto_booking::text::{Email, Slug};
-use mesto_booking::{Actor, DedupKey, Instant, Interval, Outcome, Placement, Reply, query};
+
+use crate::world::{World, import_row, moment};
 use std::collections::BTreeMap;
 
 /// A world, and the names that its things have in the story.

@@ -2,20 +2,28 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::shown::show_time;
-use crate::story::{Line, Story, email, hash, password};
-use mesto_booking::access::AccessCommand;
-use mesto_booking::account::Role;
-use mesto_booking::command::Command;
-use mesto_booking::ids::{ApiTokenId, InviteId};
-use mesto_booking::instant::{DAY_MS, HOUR_MS};
-use mesto_booking::invite::Invite;
-use mesto_booking::ledger::{EventKind, Record};
-use mesto_booking::second_factor::{FactorProof, STEP_MS};
-use mesto_booking::secret::{TokenHash, TotpSecret};
-use mesto_booking::settings::{Language, Registration, Settings};
-use mesto_booking::token::{ApiToken, Scope};
-use mesto_booking::{Actor, query};
+use mesto_booking::{
+    Actor,
+    accounts::{
+        access::AccessCommand,
+        account::Role,
+        invite::Invite,
+        second_factor::{FactorProof, STEP_MS},
+        token::{ApiToken, Scope},
+    },
+    command::Command,
+    ids::{ApiTokenId, InviteId},
+    instant::{DAY_MS, HOUR_MS},
+    ledger::{EventKind, Record},
+    query,
+    secret::{TokenHash, TotpSecret},
+    settings::{Language, Registration, Settings},
+};
+
+use crate::{
+    shown::show_time,
+    story::{Line, Story, email, hash, password},
+};
 use std::fmt::Write as _;
 
 impl Story {
@@ -321,7 +329,7 @@ fn settings(line: &Line<'_>) -> AccessCommand {
     }
 }
 
-fn scopes(names: &str) -> mesto_booking::token::Scopes {
+fn scopes(names: &str) -> mesto_booking::accounts::token::Scopes {
     let named = |name: &str| Scope::ALL.into_iter().find(|scope| scope.name() == name);
     names.split(',').filter_map(named).collect()
 }

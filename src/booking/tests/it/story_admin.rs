@@ -2,16 +2,20 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::story::{Line, Story};
-use crate::world::hall_draft;
-use mesto_booking::account::{Role, UserStatus};
-use mesto_booking::clearing::Clearing;
-use mesto_booking::command::Command;
-use mesto_booking::ids::{HallId, ZoneId};
-use mesto_booking::layout::{FloorDesk, FloorDraft, Point, ZoneDraft, ZoneRules};
-use mesto_booking::query::{BookingFilter, UserFilter};
-use mesto_booking::reservation::BookingStatus;
-use mesto_booking::{Actor, query};
+use mesto_booking::{
+    Actor,
+    accounts::account::{Role, UserStatus},
+    bookings::{booking::BookingStatus, bulk_cancel::Clearing},
+    command::Command,
+    ids::{HallId, ZoneId},
+    query::{self, BookingFilter, UserFilter},
+    spaces::layout::{FloorDesk, FloorDraft, Point, ZoneDraft, ZoneRules},
+};
+
+use crate::{
+    story::{Line, Story},
+    world::hall_draft,
+};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 

@@ -2,13 +2,21 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::story::{Line, Story};
-use crate::world::{desk_draft, hall_draft, space_details};
-use mesto_booking::block::BlockDraft;
-use mesto_booking::command::Command;
-use mesto_booking::ids::{HallId, ZoneId};
-use mesto_booking::layout::{CheckIn, Point, SpaceDetails, ZoneDraft, ZoneRules};
-use mesto_booking::{Actor, query};
+use mesto_booking::{
+    Actor,
+    command::Command,
+    ids::{HallId, ZoneId},
+    query,
+    spaces::{
+        block::BlockDraft,
+        layout::{CheckIn, Point, SpaceDetails, ZoneDraft, ZoneRules},
+    },
+};
+
+use crate::{
+    story::{Line, Story},
+    world::{desk_draft, hall_draft, space_details},
+};
 
 impl Story {
     /// The command that these words mean, and who asks.

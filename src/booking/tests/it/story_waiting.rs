@@ -2,14 +2,19 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::shown::{show, show_time};
-use crate::story::{Line, Story};
-use mesto_booking::command::{Command, GridRefusal};
-use mesto_booking::ids::{DeskId, HallId, WaitId};
-use mesto_booking::ledger::EventKind;
-use mesto_booking::query::Waiting;
-use mesto_booking::waiting::{Wait, Wanted, ZonePlacements};
-use mesto_booking::{Actor, Interval, Placement, query};
+use mesto_booking::{
+    Actor, Interval, Placement,
+    bookings::waitlist::{Wait, Wanted, ZonePlacements},
+    command::{Command, GridRefusal},
+    ids::{DeskId, HallId, WaitId},
+    ledger::EventKind,
+    query::{self, Waiting},
+};
+
+use crate::{
+    shown::{show, show_time},
+    story::{Line, Story},
+};
 use std::fmt::Write as _;
 
 impl Story {

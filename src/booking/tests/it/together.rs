@@ -3,17 +3,25 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::bundles::daily;
-use crate::model::Model;
-use crate::properties::Pair;
-use crate::steps::{Step, Time};
-use crate::world::moment;
-use mesto_booking::bundle::{Conflict, Seat};
-use mesto_booking::command::Command;
-use mesto_booking::ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId};
-use mesto_booking::reply::{Invalid, Kind};
-use mesto_booking::reservation::Booking;
-use mesto_booking::{Actor, Instant, Placement, Refusal, query};
+use mesto_booking::{
+    Actor, Instant, Placement, Refusal,
+    bookings::{
+        booking::Booking,
+        group_and_series::{Conflict, Seat},
+    },
+    command::Command,
+    ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
+    query,
+    reply::{Invalid, Kind},
+};
+
+use crate::{
+    bundles::daily,
+    model::Model,
+    properties::Pair,
+    steps::{Step, Time},
+    world::moment,
+};
 
 /// Whose a part will be, where and when.
 type Part = (Result<UserId, Refusal>, DeskId, Placement);

@@ -6,14 +6,22 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::model::MAX_LATE_MS;
-use crate::world::{World, moment};
-use mesto_booking::command::Command;
-use mesto_booking::ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId};
-use mesto_booking::instant::MINUTE_MS;
-use mesto_booking::reservation::BookingStatus;
-use mesto_booking::waiting::{HOLD_MS, Wanted, ZonePlacements};
-use mesto_booking::{Actor, Instant, Interval, Outcome, Refusal, query};
+use mesto_booking::{
+    Actor, Instant, Interval, Outcome, Refusal,
+    bookings::{
+        booking::BookingStatus,
+        waitlist::{HOLD_MS, Wanted, ZonePlacements},
+    },
+    command::Command,
+    ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
+    instant::MINUTE_MS,
+    query,
+};
+
+use crate::{
+    model::MAX_LATE_MS,
+    world::{World, moment},
+};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 

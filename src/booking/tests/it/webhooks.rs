@@ -2,14 +2,20 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::shown::show_time;
-use crate::story::{Line, Story};
-use mesto_booking::ids::{MessageId, SpaceId, WebhookId};
-use mesto_booking::instant::HOUR_MS;
-use mesto_booking::ledger::Event;
-use mesto_booking::reply::{Invalid, Kind};
-use mesto_booking::webhook::{Failing, Kinds, Progress, State, Trouble, Webhook, WebhookCommand};
-use mesto_booking::{Actor, Command, Refusal, query};
+use mesto_booking::{
+    Actor, Command, Refusal,
+    ids::{MessageId, SpaceId, WebhookId},
+    instant::HOUR_MS,
+    ledger::Event,
+    query,
+    reply::{Invalid, Kind},
+    webhooks::{Failing, Kinds, Progress, State, Trouble, Webhook, WebhookCommand},
+};
+
+use crate::{
+    shown::show_time,
+    story::{Line, Story},
+};
 use std::fmt::Write as _;
 
 impl Story {

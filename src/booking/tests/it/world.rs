@@ -3,15 +3,19 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use mesto_booking::calendar::{LocalDate, LocalStart, Opening, OpeningHours};
-use mesto_booking::command::{Command, Grid, ImportRow};
-use mesto_booking::ids::{DeskId, HallId, SpaceId, UserId, ZoneId};
-use mesto_booking::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::layout::{DeskDraft, HallDraft, Plan, Point, Rules, Space, SpaceDetails};
-use mesto_booking::secret::PasswordHash;
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
-    Reply, Stamp, apply, decode_reply, query,
+    Reply, Stamp, apply,
+    command::{Command, Grid, ImportRow},
+    decode_reply,
+    ids::{DeskId, HallId, SpaceId, UserId, ZoneId},
+    instant::{DAY_MS, MINUTE_MS},
+    query,
+    secret::PasswordHash,
+    spaces::{
+        calendar::{LocalDate, LocalStart, Opening, OpeningHours},
+        layout::{DeskDraft, HallDraft, Plan, Point, Rules, Space, SpaceDetails},
+    },
 };
 use std::collections::BTreeSet;
 

@@ -158,7 +158,7 @@ fn released() -> Value {
 
 #[test]
 fn the_api_of_the_release_remains() {
-    let today = serde_json::from_str(mesto::http::openapi_document()).expect("a document");
+    let today = serde_json::from_str(mesto_api::openapi_document()).expect("a document");
     assert_compatible(&surface(&released()).broken_by(&surface(&today)));
 }
 

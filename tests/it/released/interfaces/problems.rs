@@ -1,6 +1,6 @@
 //! Problem codes, each with its status and whether it is retryable.
 
-use mesto::http::problem::Code;
+use mesto_api::problem::Code;
 
 use super::assert_compatible;
 use crate::released::read_text;

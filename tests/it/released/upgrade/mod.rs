@@ -7,7 +7,7 @@ mod rolling;
 
 use std::path::PathBuf;
 
-use mesto::booking::format::NEWEST;
+use mesto_booking::format::NEWEST;
 
 const RELEASED_FORMAT: u32 = 6;
 

@@ -1,14 +1,22 @@
 //! Histories for a trace that no scenario script has: bytes that are no command, and texts and counts at their limits.
 
-use crate::codec::password;
-use crate::world::{World, desk_draft, hall_draft, import_row, moment, space_details};
-use mesto_booking::block::BlockDraft;
-use mesto_booking::clearing::Clearing;
-use mesto_booking::command::{Command, MAX_COMMAND_BYTES};
-use mesto_booking::layout::{CheckIn, MAX_HALLS_PER_SPACE, PlanLabel, Point};
-use mesto_booking::secret::TokenHash;
-use mesto_booking::text::{ClientLabel, DisplayName, Label, Name, Notice, Reason};
-use mesto_booking::{Actor, DedupKey, Envelope, Fingerprint, Interval, codec};
+use mesto_booking::{
+    Actor, DedupKey, Envelope, Fingerprint, Interval,
+    bookings::bulk_cancel::Clearing,
+    codec,
+    command::{Command, MAX_COMMAND_BYTES},
+    secret::TokenHash,
+    spaces::{
+        block::BlockDraft,
+        layout::{CheckIn, MAX_HALLS_PER_SPACE, PlanLabel, Point},
+    },
+    text::{ClientLabel, DisplayName, Label, Name, Notice, Reason},
+};
+
+use crate::{
+    codec::password,
+    world::{World, desk_draft, hall_draft, import_row, moment, space_details},
+};
 
 /// Stands for the text under test, which the text types may refuse to hold.
 const PLACEHOLDER: &str = "placeholder";

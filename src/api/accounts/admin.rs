@@ -1,0 +1,140 @@
+//! Accounts as administrators see and change them.
+
+use std::sync::Arc;
+
+use axum::{extract::State, http::HeaderMap};
+use mesto_booking::query::{UserCursor, UserFilter};
+
+use super::wire::account::UserBody;
+use crate::{
+    App,
+    extract::{
+        Administrator, Given, Json, PageOf, Parameters, PathText, Plain, Query, bad_query, if_match,
+    },
+    problem::Problem,
+    response::Answer,
+    wire::{
+        ListBody,
+        admin::{Cursor, UserChangeRequest, parse_role, parse_user_status},
+    },
+};
+
+/// Which accounts, from where on.
+#[derive(Debug)]
+pub(crate) struct Wanted {
+    filter: UserFilter,
+    after: Option<UserCursor>,
+    limit: usize,
+}
+
+/// Accounts
+///
+/// Oldest first, or by address where `email` is given. A page may hold fewer than `limit`, even none, though more follow: go
+/// by `next_cursor`.
+#[utoipa::path(get, path = "/api/v1/admin/users", tag = "admin", operation_id = "list_users",
+    params(
+        ("role" = Option<String>, Query, description = "`member`, `front_desk` or `admin`", pattern = "^(member|front_desk|admin)$"),
+        ("status" = Option<String>, Query, description = "`active`, `disabled` or `erased`", pattern = "^(active|disabled|erased)$"),
+        ("email" = Option<String>, Query, description = "The beginning of the address; letter case does not count", min_length = 1, max_length = 254),
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+    ),
+    responses((status = 200, description = "A page of accounts", body = ListBody<UserBody>)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    query: Query<Wanted>,
+) -> Result<Answer<ListBody<UserBody>>, Problem> {
+    let Wanted {
+        filter,
+        after,
+        limit,
+    } = query.value;
+    let seen = app
+        .service
+        .users(&admin, query.consistency, &filter, after.as_ref(), limit)
+        .await?;
+    Ok(Answer::ok(seen, |page| ListBody {
+        items: page.items.iter().map(UserBody::show).collect(),
+        next_cursor: page.next.map(|next| Cursor(next).to_string()),
+    }))
+}
+
+impl Parameters for Wanted {
+    const NAMES: &'static [(&'static str, bool)] = &[
+        ("role", false),
+        ("status", false),
+        ("email", false),
+        ("cursor", false),
+        ("limit", false),
+    ];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        let role = given.one("role");
+        let role = role.map(|text| {
+            parse_role(&text).ok_or_else(|| bad_query("role", "there is no such role"))
+        });
+        let status = given.one("status");
+        let status = status.map(|text| {
+            parse_user_status(&text)
+                .ok_or_else(|| bad_query("status", "it is active, disabled or erased"))
+        });
+        let email = match given.one("email") {
+            Some(text) if text.is_empty() || text.len() > 254 => {
+                return Err(bad_query("email", "it must be the beginning of an address"));
+            }
+            text => text.map(|text| text.to_lowercase()),
+        };
+        let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(given)?;
+        Ok(Self {
+            filter: UserFilter {
+                role: role.transpose()?,
+                status: status.transpose()?,
+                email,
+            },
+            after: cursor.map(|Cursor(after)| after),
+            limit,
+        })
+    }
+}
+
+/// An account
+#[utoipa::path(get, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "show_user",
+    params(("user" = String, Path, description = "The user's id or e-mail address")),
+    responses((status = 200, description = "The account", body = UserBody)))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(user): PathText,
+    query: Query<Plain>,
+) -> Result<Answer<UserBody>, Problem> {
+    let seen = app.service.user(&admin, query.consistency, &user).await?;
+    Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
+}
+
+/// Change an account
+///
+/// Its role, or whether it is barred, or both in one step. Barring closes its sessions; its bookings stay.
+#[utoipa::path(patch, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "change_user", request_body = UserChangeRequest,
+    params(
+        ("user" = String, Path, description = "The user's id or e-mail address"),
+        ("If-Match" = Option<String>, Header, description = "Only if the account still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+    ),
+    responses(
+        (status = 200, description = "The account as it is now", body = UserBody),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(crate) async fn change(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(user): PathText,
+    headers: HeaderMap,
+    request: Json<UserChangeRequest>,
+) -> Result<Answer<UserBody>, Problem> {
+    let change = request.value.parse(if_match(&headers)?)?;
+    let seen = app
+        .service
+        .change_user(&admin, &request.write, &user, change)
+        .await?;
+    Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
+}

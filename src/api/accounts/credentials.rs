@@ -1,0 +1,216 @@
+//! The ways in which a user shows who they are: sessions, API tokens, the second factor.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+
+use super::wire::credentials::{
+    ApiTokenBody, CodeBody, MadeTokenBody, NewTokenBody, NewTotpBody, OpenSessionBody,
+    RecoveryBody, TotpBody,
+};
+use crate::{
+    App,
+    extract::{Administrator, Json, NoBody, PathText, Plain, Query, SignedIn, id_in_path},
+    problem::Problem,
+    response::{Answer, Done},
+    wire::ListBody,
+};
+
+/// My sessions
+///
+/// All that are open, oldest first, at most 200.
+#[utoipa::path(get, path = "/api/v1/me/sessions", tag = "me", operation_id = "list_sessions", responses(
+    (status = 200, description = "The sessions", body = ListBody<OpenSessionBody>),
+))]
+pub(crate) async fn sessions(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<Plain>,
+) -> Result<Answer<ListBody<OpenSessionBody>>, Problem> {
+    let seen = app.service.sessions(&caller, query.consistency).await?;
+    Ok(Answer::ok(seen, |sessions| ListBody {
+        items: OpenSessionBody::show_all(&sessions),
+        next_cursor: None,
+    }))
+}
+
+/// Close a session of mine
+///
+/// Its tokens are worth nothing from then on.
+#[utoipa::path(delete, path = "/api/v1/me/sessions/{id}", tag = "me",
+    params(("id" = String, Path, description = "The session's id")),
+    responses((status = 204, description = "The session is closed")))]
+pub(crate) async fn close_session(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let session = id_in_path(&id, "session")?;
+    let index = app
+        .service
+        .close_session(&caller, &request.write, session)
+        .await?;
+    Ok(Done { index })
+}
+
+/// Make an API token
+///
+/// For a program that acts for me, within these scopes and as far as my role goes. It is shown this once; a retry with the same
+/// `Idempotency-Key` shows it again.
+#[utoipa::path(post, path = "/api/v1/me/tokens", tag = "me", request_body = NewTokenBody, responses(
+    (status = 201, description = "The token", body = MadeTokenBody),
+    (status = 409, description = "`full`: there are as many as there may be"),
+))]
+pub(crate) async fn create_token(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Json<NewTokenBody>,
+) -> Result<Answer<MadeTokenBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .create_api_token(&caller, &request.write, wanted)
+        .await?;
+    Ok(Answer::created(seen, |(token, secret)| {
+        MadeTokenBody::show(&token, &secret)
+    }))
+}
+
+/// My API tokens
+///
+/// All that have not expired, oldest first, at most 50.
+#[utoipa::path(get, path = "/api/v1/me/tokens", tag = "me", operation_id = "list_tokens", responses(
+    (status = 200, description = "The tokens, without what opens", body = ListBody<ApiTokenBody>),
+))]
+pub(crate) async fn tokens(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<Plain>,
+) -> Result<Answer<ListBody<ApiTokenBody>>, Problem> {
+    let seen = app.service.api_tokens(&caller, query.consistency).await?;
+    Ok(Answer::ok(seen, |tokens| ListBody {
+        items: tokens.iter().map(ApiTokenBody::show).collect(),
+        next_cursor: None,
+    }))
+}
+
+/// Revoke an API token of mine
+#[utoipa::path(delete, path = "/api/v1/me/tokens/{id}", tag = "me",
+    params(("id" = String, Path, description = "The token's id")),
+    responses((status = 204, description = "The token is worth nothing any more")))]
+pub(crate) async fn revoke_token(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let token = id_in_path(&id, "API token")?;
+    let index = app
+        .service
+        .delete_api_token(&caller, &request.write, token)
+        .await?;
+    Ok(Done { index })
+}
+
+/// My second factor
+#[utoipa::path(get, path = "/api/v1/me/totp", tag = "me", operation_id = "show_totp", responses(
+    (status = 200, description = "Whether there is one", body = TotpBody),
+))]
+pub(crate) async fn totp(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<Plain>,
+) -> Result<Answer<TotpBody>, Problem> {
+    let seen = app
+        .service
+        .second_factor(&caller, query.consistency)
+        .await?;
+    Ok(Answer::ok(seen, |factor| TotpBody::show(factor.as_ref())))
+}
+
+/// Set a second factor up
+///
+/// Answers the secret for an authenticator app (TOTP, RFC 6238: SHA-1, six digits, thirty seconds), this once. It is asked for once a first
+/// code has confirmed that the app has it; until then a new one takes its place.
+#[utoipa::path(post, path = "/api/v1/me/totp", tag = "me", responses(
+    (status = 201, description = "The secret", body = NewTotpBody),
+    (status = 409, description = "`second_factor_on`: remove it first"),
+))]
+pub(crate) async fn set_up_totp(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: NoBody,
+) -> Result<Answer<NewTotpBody>, Problem> {
+    let seen = app
+        .service
+        .set_up_second_factor(&caller, &request.write)
+        .await?;
+    Ok(Answer::created(seen, |factor| NewTotpBody::show(&factor)))
+}
+
+/// Turn my second factor on
+///
+/// With a first code of the app. Answers the codes to recover with, each good once, this once.
+#[utoipa::path(post, path = "/api/v1/me/totp/confirm", tag = "me", request_body = CodeBody, responses(
+    (status = 200, description = "The codes to recover with", body = RecoveryBody),
+    (status = 401, description = "`code_rejected`"),
+    (status = 404, description = "`not_found`: none was set up"),
+    (status = 409, description = "`second_factor_on`"),
+    (status = 429, description = "`too_many_attempts`: the code was wrong too often"),
+))]
+pub(crate) async fn confirm_totp(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Json<CodeBody>,
+) -> Result<Answer<RecoveryBody>, Problem> {
+    let code = &request.value.code;
+    let seen = app
+        .service
+        .confirm_second_factor(&caller, &request.write, code)
+        .await?;
+    Ok(Answer::ok(seen, |codes| RecoveryBody::show(&codes)))
+}
+
+/// Turn my second factor off
+///
+/// In a session that was opened, with a code, within the last fifteen minutes.
+#[utoipa::path(delete, path = "/api/v1/me/totp", tag = "me", responses(
+    (status = 204, description = "It is not asked for any more"),
+    (status = 403, description = "`sign_in_too_old`: sign in again first"),
+    (status = 404, description = "`not_found`: there is none"),
+))]
+pub(crate) async fn remove_totp(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let index = app
+        .service
+        .remove_second_factor(&caller, &request.write)
+        .await?;
+    Ok(Done { index })
+}
+
+/// Turn a user's second factor off
+///
+/// For people who have lost their phone and the codes to recover with. Make sure that it is they who ask.
+#[utoipa::path(delete, path = "/api/v1/admin/users/{user}/totp", tag = "admin", operation_id = "remove_user_totp",
+    params(("user" = String, Path, description = "The user's id")),
+    responses(
+        (status = 204, description = "It is not asked for any more"),
+        (status = 403, description = "`sign_in_too_old`: it is your own, and you signed in too long ago"),
+))]
+pub(crate) async fn remove_totp_of(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(user): PathText,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let user = id_in_path(&user, "user")?;
+    let index = app
+        .service
+        .remove_second_factor_of(&admin, &request.write, user)
+        .await?;
+    Ok(Done { index })
+}

@@ -1,0 +1,121 @@
+//! What is set for the whole cluster, and invitations to it. For administrators.
+
+use std::sync::Arc;
+
+use axum::{extract::State, http::HeaderMap};
+use mesto_booking::ids::InviteId;
+
+use super::wire::settings::{
+    InviteBody, MadeInviteBody, NewInviteBody, SettingsBody, SettingsPatch,
+};
+use crate::{
+    App,
+    extract::{Administrator, Json, NoBody, PageOf, PathText, Plain, Query, id_in_path, if_match},
+    problem::Problem,
+    response::{Answer, Done},
+    wire::ListBody,
+};
+
+/// Settings of the cluster
+#[utoipa::path(get, path = "/api/v1/admin/settings", tag = "admin", operation_id = "show_settings", responses(
+    (status = 200, description = "What is set", body = SettingsBody),
+))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    query: Query<Plain>,
+) -> Result<Answer<SettingsBody>, Problem> {
+    let seen = app.service.settings(&admin, query.consistency).await?;
+    Ok(Answer::ok(seen, |settings| SettingsBody::show(&settings)).version(|body| body.version))
+}
+
+/// Change settings of the cluster
+///
+/// What is left out stays. They hold from the log entry on that changes them.
+#[utoipa::path(patch, path = "/api/v1/admin/settings", tag = "admin", operation_id = "change_settings", request_body = SettingsPatch,
+    params(("If-Match" = Option<String>, Header, description = "Only if the settings still have this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#)),
+    responses(
+        (status = 200, description = "What is set now", body = SettingsBody),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(crate) async fn change(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    headers: HeaderMap,
+    request: Json<SettingsPatch>,
+) -> Result<Answer<SettingsBody>, Problem> {
+    let change = request.value.parse(if_match(&headers)?)?;
+    let seen = app
+        .service
+        .change_settings(&admin, &request.write, change)
+        .await?;
+    Ok(Answer::ok(seen, |settings| SettingsBody::show(&settings)).version(|body| body.version))
+}
+
+/// Invite somebody
+///
+/// The token lets one person register, whatever the settings say, with the role that is given here. It is shown this once; a retry with
+/// the same `Idempotency-Key` shows it again. Sending it is up to you.
+#[utoipa::path(post, path = "/api/v1/admin/invites", tag = "admin", request_body = NewInviteBody, responses(
+    (status = 201, description = "The invitation with its token", body = MadeInviteBody),
+    (status = 409, description = "`full`: there are as many as there may be"),
+))]
+pub(crate) async fn create_invite(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    request: Json<NewInviteBody>,
+) -> Result<Answer<MadeInviteBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .create_invite(&admin, &request.write, wanted)
+        .await?;
+    Ok(Answer::created(seen, |(invite, token)| {
+        MadeInviteBody::show(&invite, &token)
+    }))
+}
+
+/// Invitations
+///
+/// Oldest first; those included that were used or have expired not long ago.
+#[utoipa::path(get, path = "/api/v1/admin/invites", tag = "admin", operation_id = "list_invites",
+    params(
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+    ),
+    responses((status = 200, description = "A page of invitations", body = ListBody<InviteBody>)))]
+pub(crate) async fn invites(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    query: Query<PageOf<InviteId>>,
+) -> Result<Answer<ListBody<InviteBody>>, Problem> {
+    let PageOf { cursor, limit } = query.value;
+    let seen = app
+        .service
+        .invites(&admin, query.consistency, cursor, limit)
+        .await?;
+    Ok(Answer::ok(seen, |page| ListBody {
+        items: page.items.iter().map(InviteBody::show).collect(),
+        next_cursor: page.next.map(|next| next.to_string()),
+    }))
+}
+
+/// Take an invitation back
+///
+/// Or remove a used one from the list.
+#[utoipa::path(delete, path = "/api/v1/admin/invites/{id}", tag = "admin",
+    params(("id" = String, Path, description = "The invitation's id")),
+    responses((status = 204, description = "The invitation is gone")))]
+pub(crate) async fn remove_invite(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let invite = id_in_path(&id, "invitation")?;
+    let index = app
+        .service
+        .delete_invite(&admin, &request.write, invite)
+        .await?;
+    Ok(Done { index })
+}

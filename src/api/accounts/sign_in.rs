@@ -1,0 +1,132 @@
+//! Registering, signing in and out.
+
+use std::sync::Arc;
+
+use axum::{Extension, extract::State};
+use mesto_service::Context;
+
+use super::wire::account::{Credentials, NewUser, Refresh, SessionBody, UserBody};
+use crate::{
+    App,
+    extract::{ClientAddress, ClientName, Json, Leaving, NoBody},
+    problem::Problem,
+    response::{Answer, Done},
+};
+
+/// Register
+///
+/// Makes an account with the role of a member, or the one that the invitation gives. Whether it takes an invitation, or an address
+/// of some domain, is set for the whole cluster. A retry with the same `Idempotency-Key`, e-mail and password gets the
+/// account that the first try made.
+#[utoipa::path(post, path = "/api/v1/users", tag = "accounts", security(()), request_body = NewUser, responses(
+    (status = 201, description = "The account", body = UserBody),
+    (status = 403, description = "`invitation_needed`, `invite_invalid`, `email_domain_refused`"),
+    (status = 409, description = "`email_taken`"),
+    (status = 429, description = "`too_many_attempts`: too much was refused that came from this address"),
+))]
+pub(crate) async fn register(
+    State(app): State<Arc<App>>,
+    Extension(context): Extension<Context>,
+    ClientAddress(address): ClientAddress,
+    request: Json<NewUser>,
+) -> Result<Answer<UserBody>, Problem> {
+    let account = request.value.parse()?;
+    let key = request.write.key.as_ref();
+    let seen = app
+        .service
+        .register(&context, key, address, account)
+        .await?;
+    Ok(Answer::created(seen, |user| UserBody::show(&user))
+        .at(|_| "/api/v1/me".to_owned())
+        .version(|user| user.version))
+}
+
+/// Sign in
+///
+/// Opens a session. Where the account has a second factor, `code` is needed too: one of the authenticator app, or one to recover
+/// with; each is good once. What the client calls itself in `User-Agent` is kept with the session. A retry with the same
+/// `Idempotency-Key` gets the same session, as long as that was neither continued nor closed.
+#[utoipa::path(post, path = "/api/v1/sessions", tag = "accounts", security(()), request_body = Credentials, responses(
+    (status = 201, description = "The session with its tokens", body = SessionBody),
+    (status = 401, description = "`bad_credentials`, whichever of the two is wrong; `second_factor_required`; `code_rejected`"),
+    (status = 429, description = "`too_many_attempts`: too many failed sign-ins of this account or from this address"),
+))]
+pub(crate) async fn sign_in(
+    State(app): State<Arc<App>>,
+    Extension(context): Extension<Context>,
+    ClientAddress(address): ClientAddress,
+    ClientName(label): ClientName,
+    request: Json<Credentials>,
+) -> Result<Answer<SessionBody>, Problem> {
+    let key = request.write.key.clone();
+    let wanted = request.value.parse(label)?;
+    let seen = app
+        .service
+        .sign_in(&context, key.as_ref(), address, wanted)
+        .await?;
+    Ok(Answer::created(seen, |session| SessionBody::show(&session)))
+}
+
+/// Refresh a session
+///
+/// Exchanges a refresh token for a new pair of tokens. Each token is good once: showing one again closes its session.
+/// A retry with the same `Idempotency-Key` gets the same new refresh token, and does not.
+#[utoipa::path(post, path = "/api/v1/sessions/refresh", tag = "accounts", operation_id = "refresh_session", security(()), request_body = Refresh, responses(
+    (status = 201, description = "The session with its new tokens", body = SessionBody),
+    (status = 401, description = "`session_unknown`, `refresh_token_reused`"),
+))]
+pub(crate) async fn refresh(
+    State(app): State<Arc<App>>,
+    Extension(context): Extension<Context>,
+    request: Json<Refresh>,
+) -> Result<Answer<SessionBody>, Problem> {
+    let seen = app
+        .service
+        .refresh(
+            &context,
+            request.write.key.as_ref(),
+            &request.value.refresh_token,
+        )
+        .await?;
+    Ok(Answer::created(seen, |session| SessionBody::show(&session)))
+}
+
+/// Sign out
+///
+/// Closes the session of this access token. A retry with the same `Idempotency-Key` is told the same, though the session is closed.
+#[utoipa::path(delete, path = "/api/v1/sessions/current", tag = "accounts", responses(
+    (status = 204, description = "The session is closed"),
+))]
+pub(crate) async fn sign_out(
+    State(app): State<Arc<App>>,
+    who: Leaving,
+    NoBody { write }: NoBody,
+) -> Result<Done, Problem> {
+    let index = match who {
+        Leaving::SignedIn(caller) => app.service.sign_out(&caller, &write).await?,
+        Leaving::Gone(user) => app.service.signed_out(user, &write).await?,
+    };
+    Ok(Done { index })
+}
+
+/// Sign out everywhere
+///
+/// Closes all sessions of this user. A retry with the same `Idempotency-Key` is told the same, though its session is closed.
+#[utoipa::path(delete, path = "/api/v1/sessions", tag = "accounts", responses(
+    (status = 204, description = "All sessions are closed"),
+))]
+pub(crate) async fn sign_out_everywhere(
+    State(app): State<Arc<App>>,
+    who: Leaving,
+    NoBody { write }: NoBody,
+) -> Result<Done, Problem> {
+    let service = &app.service;
+    let index = match who {
+        Leaving::SignedIn(caller) => {
+            let closed = service.sign_out_everywhere(&caller, &write);
+            closed.await?
+        }
+        Leaving::Gone(user) => service.signed_out(user, &write).await?,
+    };
+    Ok(Done { index })
+}

@@ -1,0 +1,396 @@
+//! Accounts and sessions on the wire.
+
+use mesto_booking::{
+    accounts::account::{Role, User, UserStatus},
+    text::{ClientLabel, DisplayName},
+};
+use mesto_service::{
+    Failure,
+    accounts::{
+        account::{Export, NewAccount},
+        invites::RoleWish,
+        passwords::{Password, PasswordShape},
+        sessions::{SignedIn, SigningIn},
+    },
+};
+use serde::{Deserialize, Deserializer, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    credentials::{ApiTokenBody, LetterBody, OpenSessionBody, TotpBody},
+    settings::InviteBody,
+};
+use crate::{
+    bookings::wire::{booking::BookingBody, waitlist::WaitBody},
+    mail::wire::NotificationsBody,
+    wire::{Fields, show_utc},
+};
+
+/// An account to be made.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewUser {
+    /// An e-mail address; letter case does not count.
+    #[schema(example = "member@example.com", max_length = 254)]
+    pub email: String,
+    /// 8 to 128 characters.
+    #[schema(example = "correct horse battery", min_length = 8, max_length = 128, format = Password)]
+    pub password: String,
+    /// What to call the user.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 100)]
+    pub display_name: Option<String>,
+    /// The invitation, where it takes one or one is at hand.
+    #[serde(default)]
+    #[schema(max_length = 43)]
+    pub invite: Option<String>,
+}
+
+/// Who signs in.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Credentials {
+    /// The account's e-mail address.
+    #[schema(example = "member@example.com")]
+    pub email: String,
+    /// Its password.
+    #[schema(example = "correct horse battery", format = Password)]
+    pub password: String,
+    /// A code of the second factor: six digits of the authenticator app, or one to recover with.
+    #[serde(default)]
+    #[schema(max_length = 40)]
+    pub code: Option<String>,
+}
+
+/// A session to be continued.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Refresh {
+    /// The refresh token that the session gave last.
+    pub refresh_token: String,
+}
+
+/// What to change about oneself.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Profile {
+    /// What to call the user; `null` for nothing.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
+    pub display_name: Option<Option<String>>,
+}
+
+/// A change of password.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PasswordChange {
+    /// The password so far.
+    #[schema(format = Password)]
+    pub current_password: String,
+    /// The new one, 8 to 128 characters.
+    #[schema(min_length = 8, max_length = 128, format = Password)]
+    pub new_password: String,
+}
+
+/// A role to be given.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RoleChange {
+    /// The role from now on.
+    pub role: RoleBody,
+    /// With `front_desk`, and refused with others: the space, by id or slug.
+    #[serde(default)]
+    #[schema(example = "nevsky")]
+    pub space: Option<String>,
+}
+
+/// What a user may do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum RoleBody {
+    /// Books for themselves.
+    Member,
+    /// Manages spaces and everyone's bookings.
+    Admin,
+    /// Manages bookings and blocks of one space.
+    FrontDesk,
+}
+
+/// An account.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct UserBody {
+    /// Its id.
+    #[schema(example = "usr_0000000002000")]
+    pub id: String,
+    /// Its e-mail address, in lower case.
+    pub email: Option<String>,
+    /// What to call the user.
+    pub display_name: Option<String>,
+    /// What the user may do.
+    pub role: RoleBody,
+    /// The id of the space whose front desk it is, with the role `front_desk`.
+    pub space: Option<String>,
+    /// Whether it was shown that the address is the user's.
+    pub email_verified: bool,
+    /// `active`, `disabled` or `erased`.
+    pub status: String,
+    /// When it was made.
+    pub created_at: String,
+    /// Counts its changes; also the `ETag`.
+    pub version: u32,
+}
+
+/// An open session. The tokens are shown this once.
+#[derive(Serialize, ToSchema)]
+pub struct SessionBody {
+    /// For `Authorization: Bearer`.
+    pub access_token: String,
+    /// Always `Bearer`.
+    #[schema(example = "Bearer")]
+    pub token_type: String,
+    /// For how many seconds the access token is valid.
+    pub expires_in: u64,
+    /// For `POST /sessions/refresh`, once.
+    pub refresh_token: String,
+    /// Whose session it is.
+    pub user: UserBody,
+}
+
+/// Everything that is stored about a user.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ExportBody {
+    /// The account.
+    pub user: UserBody,
+    /// When it was shown that the address is the user's.
+    pub email_verified_at: Option<String>,
+    /// Open sessions.
+    pub sessions: Vec<OpenSessionBody>,
+    /// API tokens, without what opens.
+    pub api_tokens: Vec<ApiTokenBody>,
+    /// The second factor, without what proves it.
+    pub second_factor: TotpBody,
+    /// Letters with a token that was not used.
+    pub letters: Vec<LetterBody>,
+    /// Invitations that the user made, used or was sent.
+    pub invites: Vec<InviteBody>,
+    /// Which letters the user wants.
+    pub notifications: NotificationsBody,
+    /// Since when the calendar feed is open; `null` where it is not.
+    pub calendar_since: Option<String>,
+    /// What the user waits for.
+    pub waitlist: Vec<WaitBody>,
+    /// Bookings, newest first.
+    pub bookings: Vec<BookingBody>,
+    /// There are more bookings than an export holds; the list of bookings has them all.
+    pub truncated: bool,
+}
+
+impl NewUser {
+    /// The parsed account.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(self) -> Result<NewAccount, Failure> {
+        let mut fields = Fields::new();
+        let email = fields.text("/email", &self.email);
+        let display_name = match self.display_name {
+            None => Some(None),
+            Some(name) => fields.text::<DisplayName>("/display_name", &name).map(Some),
+        };
+        let password = chosen(&mut fields, "/password", self.password);
+        let account = email.zip(display_name).zip(password);
+        let invite = self.invite;
+        fields.finish(account.map(|((email, display_name), password)| NewAccount {
+            email,
+            display_name,
+            password,
+            invite,
+        }))
+    }
+}
+
+impl Credentials {
+    /// The parsed credentials.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(self, label: Option<ClientLabel>) -> Result<SigningIn, Failure> {
+        let mut fields = Fields::new();
+        let email = fields.text("/email", &self.email);
+        let password = claimed(&mut fields, "/password", self.password);
+        let signing_in = email.zip(password).map(|(email, password)| SigningIn {
+            email,
+            password,
+            code: self.code,
+            label,
+        });
+        fields.finish(signing_in)
+    }
+}
+
+impl Profile {
+    /// The parsed change; nothing where nothing is to be changed.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(self) -> Result<Option<Option<DisplayName>>, Failure> {
+        let mut fields = Fields::new();
+        let display_name = match self.display_name {
+            None => Some(None),
+            Some(None) => Some(Some(None)),
+            Some(Some(name)) => fields
+                .text("/display_name", &name)
+                .map(|name| Some(Some(name))),
+        };
+        fields.finish(display_name)
+    }
+}
+
+impl PasswordChange {
+    /// The current and the new password.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(self) -> Result<(Password, Password), Failure> {
+        let mut fields = Fields::new();
+        let current = claimed(&mut fields, "/current_password", self.current_password);
+        let new = chosen(&mut fields, "/new_password", self.new_password);
+        fields.finish(current.zip(new))
+    }
+}
+
+impl RoleChange {
+    /// The role that is meant.
+    ///
+    /// # Errors
+    /// Where a space is missing, or too many.
+    pub fn parse(&self) -> Result<RoleWish, Failure> {
+        let mut fields = Fields::new();
+        let role = fields.role(Some(self.role), self.space.as_ref());
+        fields.finish(role.flatten())
+    }
+}
+
+impl Fields {
+    /// A role in `/role`, and the space that goes with that of a front desk, and with no other, in `/space`.
+    pub(crate) fn role(
+        &mut self,
+        role: Option<RoleBody>,
+        space: Option<&String>,
+    ) -> Option<Option<RoleWish>> {
+        match (role, space) {
+            (None, None) => Some(None),
+            (Some(RoleBody::Member), None) => Some(Some(RoleWish::Member)),
+            (Some(RoleBody::Admin), None) => Some(Some(RoleWish::Admin)),
+            (Some(RoleBody::FrontDesk), Some(space)) => {
+                Some(Some(RoleWish::FrontDesk(space.clone())))
+            }
+            (Some(RoleBody::FrontDesk), None) => {
+                self.refuse("/space", "missing_field", "a front desk is that of a space");
+                None
+            }
+            (_, Some(_)) => {
+                let why = "only a front desk is that of a space";
+                self.refuse("/space", "not_taken", why);
+                None
+            }
+        }
+    }
+}
+
+/// A role as it is shown, and the id of its space.
+pub(crate) fn show_role(role: Role) -> (RoleBody, Option<String>) {
+    match role {
+        Role::Member => (RoleBody::Member, None),
+        Role::Admin => (RoleBody::Admin, None),
+        Role::FrontDesk(space) => (RoleBody::FrontDesk, Some(space.to_string())),
+    }
+}
+
+impl UserBody {
+    /// An account.
+    #[must_use]
+    pub fn show(user: &User) -> Self {
+        let status = match user.status {
+            UserStatus::Active => "active",
+            UserStatus::Disabled => "disabled",
+            UserStatus::Erased => "erased",
+        };
+        let (role, space) = show_role(user.role);
+        Self {
+            id: user.id.to_string(),
+            email: user.email.as_ref().map(ToString::to_string),
+            display_name: user.display_name.as_ref().map(ToString::to_string),
+            role,
+            space,
+            email_verified: user.email_verified_at.is_some(),
+            status: status.to_owned(),
+            created_at: show_utc(user.created_at),
+            version: user.version,
+        }
+    }
+}
+
+impl SessionBody {
+    /// An open session, with its tokens.
+    #[must_use]
+    pub fn show(session: &SignedIn) -> Self {
+        Self {
+            access_token: session.access_token.reveal().to_owned(),
+            token_type: "Bearer".to_owned(),
+            expires_in: session.expires_in_s,
+            refresh_token: session.refresh_token.reveal(),
+            user: UserBody::show(&session.user),
+        }
+    }
+}
+
+impl ExportBody {
+    /// Everything that is stored about a user.
+    #[must_use]
+    pub fn show(export: &Export) -> Self {
+        Self {
+            user: UserBody::show(&export.user),
+            email_verified_at: export.user.email_verified_at.map(show_utc),
+            sessions: export
+                .sessions
+                .iter()
+                .map(|session| OpenSessionBody::show(session, None))
+                .collect(),
+            api_tokens: export.api_tokens.iter().map(ApiTokenBody::show).collect(),
+            second_factor: TotpBody::show(export.second_factor.as_ref()),
+            letters: export.letters.iter().map(LetterBody::show).collect(),
+            invites: export.invites.iter().map(InviteBody::show).collect(),
+            notifications: NotificationsBody::show(&export.preferences),
+            calendar_since: export.feed_since.map(show_utc),
+            waitlist: export.waits.iter().map(WaitBody::show).collect(),
+            bookings: export.bookings.iter().map(BookingBody::show).collect(),
+            truncated: export.truncated,
+        }
+    }
+}
+
+pub(crate) fn chosen(fields: &mut Fields, pointer: &str, text: String) -> Option<Password> {
+    Password::chosen(text)
+        .map_err(|shape| refuse(fields, pointer, shape))
+        .ok()
+}
+
+fn claimed(fields: &mut Fields, pointer: &str, text: String) -> Option<Password> {
+    Password::claimed(text)
+        .map_err(|shape| refuse(fields, pointer, shape))
+        .ok()
+}
+
+fn refuse(fields: &mut Fields, pointer: &str, shape: PasswordShape) {
+    let code = match shape {
+        PasswordShape::TooShort => "too_short",
+        PasswordShape::TooLong => "too_long",
+    };
+    fields.refuse(pointer, code, shape);
+}
+
+/// Tells a member that is `null` from one that is not there.
+fn given<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<String>>, D::Error> {
+    Option::deserialize(deserializer).map(Some)
+}

@@ -1,0 +1,368 @@
+//! Sessions, API tokens, second factors and letters on the wire.
+
+use mesto_booking::{
+    accounts::{
+        account::Session,
+        second_factor::SecondFactor,
+        token::{ApiToken, MAX_API_TOKEN_TTL_MS, OneTimeToken, Purpose, Scope},
+    },
+    ids::SessionId,
+    instant::DAY_MS,
+    text::Email,
+};
+use mesto_service::{
+    Failure,
+    accounts::{
+        api_tokens::NewApiToken,
+        passwords::Password,
+        second_factor::NewFactor,
+        sessions::{Secret, Sessions},
+    },
+    limits::API_TOKEN_DAYS_DEFAULT,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::account::chosen;
+use crate::wire::{Fields, show_utc};
+
+/// A session without its tokens.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct OpenSessionBody {
+    /// Its id.
+    #[schema(example = "ses_0000000002000")]
+    pub id: String,
+    /// When it was opened.
+    pub created_at: String,
+    /// When it was last refreshed.
+    pub rotated_at: String,
+    /// When it ends unless refreshed.
+    pub expires_at: String,
+    /// What the client called itself at sign-in.
+    pub user_agent: Option<String>,
+    /// Whether it is the one in which this was asked.
+    pub current: bool,
+}
+
+/// An API token to be made.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewTokenBody {
+    /// What to call it.
+    #[schema(example = "nightly report", min_length = 1, max_length = 60)]
+    pub name: String,
+    /// What it is good for.
+    #[schema(min_items = 1)]
+    pub scopes: Vec<ScopeBody>,
+    /// For how many days, 1 to 366; 90 if left out.
+    #[serde(default)]
+    #[schema(minimum = 1, maximum = 366)]
+    pub expires_in_days: Option<u16>,
+}
+
+/// What an API token is good for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ScopeBody {
+    /// Reading what its user may read.
+    Read,
+    /// Making, changing and cancelling bookings.
+    Book,
+    /// What its user may do as an administrator or at a front desk.
+    Admin,
+}
+
+/// An API token without what opens.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ApiTokenBody {
+    /// Its id.
+    #[schema(example = "tok_0000000002000")]
+    pub id: String,
+    /// What its user calls it.
+    pub name: String,
+    /// What it is good for.
+    pub scopes: Vec<ScopeBody>,
+    /// Its last four characters.
+    #[schema(example = "x7Qa")]
+    pub last_four: String,
+    /// When it was made.
+    pub created_at: String,
+    /// When it ends.
+    pub expires_at: String,
+}
+
+/// A new API token. What opens is shown this once.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct MadeTokenBody {
+    /// The token, for `Authorization: Bearer`.
+    #[schema(example = "mesto_0000000002000_…")]
+    pub token: String,
+    /// All that is kept of it.
+    #[serde(flatten)]
+    pub shown: ApiTokenBody,
+}
+
+/// Whether there is a second factor.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct TotpBody {
+    /// Whether it is asked for at sign-in.
+    pub enabled: bool,
+    /// When it was turned on.
+    pub enabled_at: Option<String>,
+    /// Whether one was set up and waits for its first code.
+    pub pending: bool,
+    /// How many codes to recover with are left.
+    pub recovery_codes_left: usize,
+}
+
+/// A second factor that was set up. The secret is shown this once.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct NewTotpBody {
+    /// The secret in base 32, to be typed into an authenticator app.
+    #[schema(example = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ")]
+    pub secret: String,
+    /// The same to be shown as a QR code.
+    #[schema(example = "otpauth://totp/Mesto:member%40example.com?secret=…")]
+    pub otpauth_uri: String,
+}
+
+/// A code.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CodeBody {
+    /// Six digits, as the authenticator app shows them.
+    #[schema(example = "123456", max_length = 40)]
+    pub code: String,
+}
+
+/// Codes to recover with where the phone is lost. They are shown this once.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct RecoveryBody {
+    /// Each is good once, instead of a code of the app.
+    pub recovery_codes: Vec<String>,
+}
+
+/// Whose password is forgotten.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ForgottenBody {
+    /// The account's e-mail address.
+    #[schema(example = "member@example.com", max_length = 254)]
+    pub email: String,
+}
+
+/// A new password for whoever got a letter.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PasswordResetBody {
+    /// The token of the letter.
+    pub token: String,
+    /// 8 to 128 characters.
+    #[schema(min_length = 8, max_length = 128, format = Password)]
+    pub password: String,
+}
+
+/// What shows that an address is somebody's.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct VerificationBody {
+    /// The token of the letter.
+    pub token: String,
+}
+
+/// A letter is on its way, if there is somebody to write to.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AcceptedBody {
+    /// Always `accepted`.
+    #[schema(example = "accepted")]
+    pub status: String,
+}
+
+/// A letter with a token that was not used.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct LetterBody {
+    /// `password_reset` or `email_verification`.
+    pub purpose: String,
+    /// Until when its token is good.
+    pub expires_at: String,
+}
+
+impl OpenSessionBody {
+    /// A session; `current` is the one in which it is asked for.
+    #[must_use]
+    pub fn show(session: &Session, current: Option<SessionId>) -> Self {
+        Self {
+            id: session.id.to_string(),
+            created_at: show_utc(session.created_at),
+            rotated_at: show_utc(session.rotated_at),
+            expires_at: show_utc(session.expires_at),
+            user_agent: session.label.as_ref().map(ToString::to_string),
+            current: current == Some(session.id),
+        }
+    }
+
+    /// All of a user's, oldest first.
+    #[must_use]
+    pub fn show_all(sessions: &Sessions) -> Vec<Self> {
+        let show = |session| Self::show(session, sessions.current);
+        sessions.open.iter().map(show).collect()
+    }
+}
+
+impl From<ScopeBody> for Scope {
+    fn from(scope: ScopeBody) -> Self {
+        match scope {
+            ScopeBody::Read => Self::Read,
+            ScopeBody::Book => Self::Book,
+            ScopeBody::Admin => Self::Admin,
+        }
+    }
+}
+
+impl From<Scope> for ScopeBody {
+    fn from(scope: Scope) -> Self {
+        match scope {
+            Scope::Read => Self::Read,
+            Scope::Book => Self::Book,
+            Scope::Admin => Self::Admin,
+        }
+    }
+}
+
+impl NewTokenBody {
+    /// The parsed token.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(self) -> Result<NewApiToken, Failure> {
+        let mut fields = Fields::new();
+        let name = fields.text("/name", &self.name);
+        let days = fields.days(
+            self.expires_in_days,
+            API_TOKEN_DAYS_DEFAULT,
+            MAX_API_TOKEN_TTL_MS / DAY_MS,
+        );
+        if self.scopes.is_empty() {
+            fields.refuse("/scopes", "empty", "a token is good for something");
+        }
+        let scopes = self.scopes.into_iter().map(Scope::from).collect();
+        let token = name.zip(days);
+        fields.finish(token.map(|(name, days)| NewApiToken { name, scopes, days }))
+    }
+}
+
+impl ApiTokenBody {
+    /// An API token.
+    #[must_use]
+    pub fn show(token: &ApiToken) -> Self {
+        Self {
+            id: token.id.to_string(),
+            name: token.name.to_string(),
+            scopes: token.scopes.iter().map(ScopeBody::from).collect(),
+            last_four: token.last_four.as_str().to_owned(),
+            created_at: show_utc(token.created_at),
+            expires_at: show_utc(token.expires_at),
+        }
+    }
+}
+
+impl MadeTokenBody {
+    /// A new API token, with what opens.
+    #[must_use]
+    pub fn show(token: &ApiToken, secret: &Secret) -> Self {
+        Self {
+            token: secret.reveal().to_owned(),
+            shown: ApiTokenBody::show(token),
+        }
+    }
+}
+
+impl TotpBody {
+    /// A second factor, or that there is none.
+    #[must_use]
+    pub fn show(factor: Option<&SecondFactor>) -> Self {
+        let enabled_at = factor.and_then(|factor| factor.confirmed_at);
+        Self {
+            enabled: enabled_at.is_some(),
+            enabled_at: enabled_at.map(show_utc),
+            pending: factor.is_some() && enabled_at.is_none(),
+            recovery_codes_left: factor.map_or(0, |factor| factor.recovery.len()),
+        }
+    }
+}
+
+impl NewTotpBody {
+    /// What an authenticator app is told.
+    #[must_use]
+    pub fn show(factor: &NewFactor) -> Self {
+        Self {
+            secret: factor.secret.reveal().to_owned(),
+            otpauth_uri: factor.uri.reveal().to_owned(),
+        }
+    }
+}
+
+impl RecoveryBody {
+    /// Codes to recover with.
+    #[must_use]
+    pub fn show(codes: &[Secret]) -> Self {
+        Self {
+            recovery_codes: codes.iter().map(|code| code.reveal().to_owned()).collect(),
+        }
+    }
+}
+
+impl ForgottenBody {
+    /// The address.
+    ///
+    /// # Errors
+    /// Where it is none.
+    pub fn parse(&self) -> Result<Email, Failure> {
+        let mut fields = Fields::new();
+        let email = fields.text("/email", &self.email);
+        fields.finish(email)
+    }
+}
+
+impl PasswordResetBody {
+    /// The token and the password.
+    ///
+    /// # Errors
+    /// Where the password is too short or too long.
+    pub fn parse(self) -> Result<(String, Password), Failure> {
+        let mut fields = Fields::new();
+        let password = chosen(&mut fields, "/password", self.password);
+        fields.finish(password.map(|password| (self.token, password)))
+    }
+}
+
+impl AcceptedBody {
+    /// The one answer.
+    #[must_use]
+    pub fn new() -> Self {
+        Self {
+            status: "accepted".to_owned(),
+        }
+    }
+}
+
+impl Default for AcceptedBody {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
+impl LetterBody {
+    /// A letter.
+    #[must_use]
+    pub fn show(token: &OneTimeToken) -> Self {
+        let purpose = match token.purpose {
+            Purpose::PasswordReset => "password_reset",
+            Purpose::EmailVerification => "email_verification",
+        };
+        Self {
+            purpose: purpose.to_owned(),
+            expires_at: show_utc(token.expires_at),
+        }
+    }
+}

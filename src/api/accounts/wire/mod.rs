@@ -1,0 +1,5 @@
+//! Request and response bodies for accounts.
+
+pub mod account;
+pub mod credentials;
+pub mod settings;

@@ -1,0 +1,264 @@
+//! Settings of the cluster, and invitations, on the wire.
+
+use mesto_booking::{
+    accounts::invite::{Invite, MAX_INVITE_TTL_MS},
+    instant::DAY_MS,
+    settings::{Language, Registration, Settings},
+    text::MailDomain,
+};
+use mesto_service::{
+    Failure,
+    accounts::{invites::NewInvite, sessions::Secret},
+    limits::INVITE_DAYS_DEFAULT,
+    settings::SettingsChange,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::account::{RoleBody, show_role};
+use crate::wire::{Fields, show_utc};
+
+/// What is set for the whole cluster.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SettingsBody {
+    /// Who may register.
+    pub registration: RegistrationBody,
+    /// Whether an address must be verified before its user books for themselves.
+    pub verify_email: bool,
+    /// The language of letters to those who have chosen none: `en` or `ru`.
+    pub language: LanguageBody,
+    /// Counts changes, from 0; also the `ETag`.
+    pub version: u32,
+}
+
+/// A change of settings. What is left out stays.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SettingsPatch {
+    /// Who may register.
+    #[serde(default)]
+    pub registration: Option<RegistrationBody>,
+    /// Whether an address must be verified before its user books for themselves.
+    #[serde(default)]
+    pub verify_email: Option<bool>,
+    /// The language of letters to those who have chosen none.
+    #[serde(default)]
+    pub language: Option<LanguageBody>,
+}
+
+/// Who may register by themselves. An invitation lets its holder in under each policy.
+#[derive(Debug, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RegistrationBody {
+    /// Everybody, who was invited, or whose address is of one of the domains.
+    pub policy: PolicyBody,
+    /// With the policy `domains`, and empty or left out with others: 1 to 20.
+    #[serde(default)]
+    #[schema(example = json!(["example.com"]), max_items = 20)]
+    pub domains: Vec<String>,
+}
+
+/// Who may register.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PolicyBody {
+    /// Everybody.
+    Open,
+    /// Who was invited.
+    Invitation,
+    /// Whose address is of one of some domains.
+    Domains,
+}
+
+/// A language.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum LanguageBody {
+    /// English.
+    En,
+    /// Russian.
+    Ru,
+}
+
+/// An invitation to be made.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewInviteBody {
+    /// Who may use it; left out: whoever has it.
+    #[serde(default)]
+    #[schema(example = "member@example.com", max_length = 254)]
+    pub email: Option<String>,
+    /// What the new account may do; a member if left out.
+    #[serde(default)]
+    pub role: Option<RoleBody>,
+    /// With the role `front_desk`: the space, by id or slug.
+    #[serde(default)]
+    #[schema(example = "nevsky")]
+    pub space: Option<String>,
+    /// For how many days, 1 to 90; 7 if left out.
+    #[serde(default)]
+    #[schema(minimum = 1, maximum = 90)]
+    pub expires_in_days: Option<u16>,
+}
+
+/// An invitation without its token.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct InviteBody {
+    /// Its id.
+    #[schema(example = "inv_0000000002000")]
+    pub id: String,
+    /// Who may use it; `null` for whoever has it.
+    pub email: Option<String>,
+    /// What the new account may do.
+    pub role: RoleBody,
+    /// The id of the space of a front desk.
+    pub space: Option<String>,
+    /// The id of the administrator who made it; `null` for the operator.
+    pub created_by: Option<String>,
+    /// When it was made.
+    pub created_at: String,
+    /// Until when it can be used.
+    pub expires_at: String,
+    /// The id of the user who used it.
+    pub used_by: Option<String>,
+    /// When it was used.
+    pub used_at: Option<String>,
+}
+
+/// A new invitation. Its token is shown this once.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct MadeInviteBody {
+    /// For `invite` of `POST /users`.
+    pub token: String,
+    /// All that is kept of it.
+    #[serde(flatten)]
+    pub shown: InviteBody,
+}
+
+impl SettingsBody {
+    /// What is set.
+    #[must_use]
+    pub fn show(settings: &Settings) -> Self {
+        let (policy, domains) = match &settings.registration {
+            Registration::Open => (PolicyBody::Open, Vec::new()),
+            Registration::Invitation => (PolicyBody::Invitation, Vec::new()),
+            Registration::Domains(domains) => {
+                let domains = domains.iter().map(ToString::to_string).collect();
+                (PolicyBody::Domains, domains)
+            }
+        };
+        Self {
+            registration: RegistrationBody { policy, domains },
+            verify_email: settings.verify_email,
+            language: match settings.language {
+                Language::English => LanguageBody::En,
+                Language::Russian => LanguageBody::Ru,
+            },
+            version: settings.version,
+        }
+    }
+}
+
+impl SettingsPatch {
+    /// The parsed change.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(self, expected_version: Option<u32>) -> Result<SettingsChange, Failure> {
+        let mut fields = Fields::new();
+        let registration = match self.registration {
+            None => Some(None),
+            Some(body) => body.parse(&mut fields).map(Some),
+        };
+        let change = registration.map(|registration| SettingsChange {
+            registration,
+            verify_email: self.verify_email,
+            language: self.language.map(|language| match language {
+                LanguageBody::En => Language::English,
+                LanguageBody::Ru => Language::Russian,
+            }),
+            expected_version,
+        });
+        fields.finish(change)
+    }
+}
+
+impl RegistrationBody {
+    fn parse(&self, fields: &mut Fields) -> Option<Registration> {
+        let at = "/registration/domains";
+        match self.policy {
+            PolicyBody::Domains if self.domains.is_empty() => {
+                fields.refuse(at, "empty", "name the domains");
+                None
+            }
+            PolicyBody::Domains => {
+                let parse = |(number, text): (usize, &String)| {
+                    fields.text::<MailDomain>(&format!("{at}/{number}"), text)
+                };
+                let domains: Vec<Option<MailDomain>> =
+                    self.domains.iter().enumerate().map(parse).collect();
+                let all: Option<Vec<MailDomain>> = domains.into_iter().collect();
+                all.map(Registration::Domains)
+            }
+            _ if !self.domains.is_empty() => {
+                fields.refuse(at, "not_taken", "domains go with the policy domains");
+                None
+            }
+            PolicyBody::Open => Some(Registration::Open),
+            PolicyBody::Invitation => Some(Registration::Invitation),
+        }
+    }
+}
+
+impl NewInviteBody {
+    /// The parsed invitation.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(self) -> Result<NewInvite, Failure> {
+        let mut fields = Fields::new();
+        let role = self.role.unwrap_or(RoleBody::Member);
+        let role = fields.role(Some(role), self.space.as_ref()).flatten();
+        let email = match &self.email {
+            None => Some(None),
+            Some(email) => fields.text("/email", email).map(Some),
+        };
+        let days = fields.days(
+            self.expires_in_days,
+            INVITE_DAYS_DEFAULT,
+            MAX_INVITE_TTL_MS / DAY_MS,
+        );
+        let invite = email.zip(days).zip(role);
+        fields.finish(invite.map(|((email, days), role)| NewInvite { email, role, days }))
+    }
+}
+
+impl InviteBody {
+    /// An invitation.
+    #[must_use]
+    pub fn show(invite: &Invite) -> Self {
+        let (role, space) = show_role(invite.role);
+        Self {
+            id: invite.id.to_string(),
+            email: invite.email.as_ref().map(ToString::to_string),
+            role,
+            space,
+            created_by: invite.created_by.map(|user| user.to_string()),
+            created_at: show_utc(invite.created_at),
+            expires_at: show_utc(invite.expires_at),
+            used_by: invite.used.map(|used| used.by.to_string()),
+            used_at: invite.used.map(|used| show_utc(used.at)),
+        }
+    }
+}
+
+impl MadeInviteBody {
+    /// A new invitation, with its token.
+    #[must_use]
+    pub fn show(invite: &Invite, token: &Secret) -> Self {
+        Self {
+            token: token.reveal().to_owned(),
+            shown: InviteBody::show(invite),
+        }
+    }
+}

@@ -1,0 +1,139 @@
+//! Every booking, for administrators; for the front desk of a space, those of its space.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use mesto_booking::{ids::BookingId, query::StartCursor};
+use mesto_service::bookings::booking_list::{Next, Order, Overview};
+
+use super::wire::booking::parse_status;
+use crate::{
+    App,
+    extract::{Given, Json, PageOf, Parameters, Query, Staffed, bad_query},
+    problem::Problem,
+    response::Answer,
+    wire::{
+        ListBody,
+        admin::{ClearedBody, ClearingRequest, Cursor, ListedBookingBody},
+        parse_bound,
+    },
+};
+
+/// Every booking
+///
+/// With whose it is; a front desk names its space. Newest first, with the cancelled ones; or, of one space, by start, those that hold a desk. A page may hold
+/// fewer than `limit`, even none, though more follow: go by `next_cursor`.
+#[utoipa::path(get, path = "/api/v1/admin/bookings", tag = "admin", operation_id = "list_all_bookings",
+    params(
+        ("space" = Option<String>, Query, description = "Of this space, by id or slug; needed with `order=start`", min_length = 1),
+        ("hall" = Option<String>, Query, description = "In this hall, by id", pattern = "^hal_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
+        ("desk" = Option<String>, Query, description = "Of this desk, by id", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
+        ("user" = Option<String>, Query, description = "Of this user, by id or e-mail address", min_length = 1),
+        ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
+        ("from" = Option<String>, Query, description = "Only those that end after this moment, RFC 3339 with an offset", format = DateTime),
+        ("to" = Option<String>, Query, description = "Only those that start before this moment, RFC 3339 with an offset", format = DateTime),
+        ("order" = Option<String>, Query, description = "`newest`, also if left out, or `start`, which begins now unless `from` is given", pattern = "^(newest|start)$"),
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+    ),
+    responses((status = 200, description = "A page of bookings", body = ListBody<ListedBookingBody>)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    Staffed(staff): Staffed,
+    query: Query<Overview>,
+) -> Result<Answer<ListBody<ListedBookingBody>>, Problem> {
+    let seen = app
+        .service
+        .every_booking(&staff, query.consistency, &query.value)
+        .await?;
+    Ok(Answer::ok(seen, |(items, next)| ListBody {
+        items: items.iter().map(ListedBookingBody::show).collect(),
+        next_cursor: next.map(|next| match next {
+            Next::Newest(id) => id.to_string(),
+            Next::Start(place) => Cursor(place).to_string(),
+        }),
+    }))
+}
+
+impl Parameters for Overview {
+    const NAMES: &'static [(&'static str, bool)] = &[
+        ("space", false),
+        ("hall", false),
+        ("desk", false),
+        ("user", false),
+        ("status", false),
+        ("from", false),
+        ("to", false),
+        ("order", false),
+        ("cursor", false),
+        ("limit", false),
+    ];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        let mut name = |name: &str| match given.one(name) {
+            Some(text) if text.is_empty() || text.len() > 254 => {
+                Err(bad_query(name, "it must be a name or an id"))
+            }
+            text => Ok(text),
+        };
+        let (space, user) = (name("space")?, name("user")?);
+        let hall = given.id("hall")?;
+        let desk = given.id("desk")?;
+        let status = given.one("status");
+        let status = status.map(|text| {
+            parse_status(&text)
+                .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))
+        });
+        let mut moment = |name: &str| match given.one(name) {
+            None => Ok(None),
+            Some(text) => parse_bound(&text)
+                .map(Some)
+                .map_err(|why| bad_query(name, why)),
+        };
+        let (from, to) = (moment("from")?, moment("to")?);
+        let (order, limit) = match given.one("order").as_deref() {
+            None | Some("newest") => {
+                let PageOf { cursor, limit } = PageOf::<BookingId>::take(given)?;
+                (Order::Newest(cursor), limit)
+            }
+            Some("start") if space.is_none() => {
+                return Err(bad_query("space", "order=start needs it"));
+            }
+            Some("start") => {
+                let PageOf { cursor, limit } = PageOf::<Cursor<StartCursor>>::take(given)?;
+                (Order::Start(cursor.map(|Cursor(place)| place)), limit)
+            }
+            Some(_) => return Err(bad_query("order", "it is newest or start")),
+        };
+        Ok(Self {
+            space,
+            hall,
+            desk,
+            user,
+            status: status.transpose()?,
+            from,
+            to,
+            order,
+            limit,
+        })
+    }
+}
+
+/// Cancel many bookings
+///
+/// Those of a space that overlap an interval and have not started, at most 100 at once: where `more` is true, ask again with
+/// `starts_at` set to `resume_at`. Their users are told the notice. Deadlines for cancelling do not hold.
+#[utoipa::path(post, path = "/api/v1/admin/bookings/cancel", tag = "admin", operation_id = "cancel_bookings", request_body = ClearingRequest, responses(
+    (status = 200, description = "How many were cancelled", body = ClearedBody),
+    (status = 404, description = "`not_found`: there is no such space, hall, zone or desk in it"),
+    (status = 422, description = "`in_the_past`: all of the interval has passed"),
+))]
+pub(crate) async fn cancel(
+    State(app): State<Arc<App>>,
+    Staffed(staff): Staffed,
+    request: Json<ClearingRequest>,
+) -> Result<Answer<ClearedBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app.service.clear(&staff, &request.write, wanted).await?;
+    Ok(Answer::ok(seen, |cleared| ClearedBody::show(&cleared)))
+}

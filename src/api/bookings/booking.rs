@@ -1,0 +1,203 @@
+//! Bookings.
+
+use std::sync::Arc;
+
+use axum::{extract::State, http::HeaderMap};
+use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId};
+use mesto_service::{
+    Seen,
+    bookings::booking::{Listing, Shown},
+};
+
+use super::wire::{
+    booking::{BookingBody, BookingChange, BookingRequest, parse_status},
+    dry_run::{CheckBody, CheckRequest},
+};
+use crate::{
+    App,
+    extract::{
+        Ask, Given, Json, NoBody, PageOf, Parameters, PathText, Plain, Query, SignedIn, bad_query,
+        id_in_path, if_match,
+    },
+    problem::Problem,
+    response::Answer,
+    wire::ListBody,
+};
+
+/// Book a desk
+///
+/// One slot, or several that follow each other. Of all who want the same desk at the same time, exactly one gets it.
+#[utoipa::path(post, path = "/api/v1/bookings", tag = "bookings", operation_id = "create_booking", request_body = BookingRequest, responses(
+    (status = 201, description = "The booking", body = BookingBody),
+    (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space"),
+    (status = 404, description = "`not_found`: there is no such desk or user"),
+    (status = 409, description = "`desk_blocked`, `slot_taken` and `buffer_required` with `alternatives`, which this user could book; `slot_taken` with `booking` where the user has the desk already; `user_already_booked`, `quota_exceeded`, `desk_inactive`, `space_closed`"),
+))]
+pub(crate) async fn create(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    Json { mut value, write }: Json<BookingRequest>,
+) -> Result<Answer<BookingBody>, Problem> {
+    let address = value.take_address()?;
+    let wanted = value.parse()?;
+    let service = &app.service;
+    let seen = match address {
+        Some(address) => {
+            let booked = service.book_for(&caller, &write, &address, wanted);
+            booked.await?
+        }
+        None => service.book(&caller, &write, wanted).await?,
+    };
+    Ok(
+        answer(Answer::created(seen, |shown| BookingBody::show(&shown)))
+            .at(|body| format!("/api/v1/bookings/{}", body.id)),
+    )
+}
+
+/// Ask what the rules say
+///
+/// Of one or many intervals, for a new booking or for the move of one: every rule, in order of precedence, whether it is kept
+/// and why not. A read: it changes nothing, promises nothing, takes the consistency parameters and no `Idempotency-Key`.
+#[utoipa::path(post, path = "/api/v1/bookings/check", tag = "bookings", operation_id = "check_booking", request_body = CheckRequest, responses(
+    (status = 200, description = "What each rule says of each interval", body = CheckBody),
+    (status = 403, description = "`forbidden`: only administrators ask for others, and the front desk of that space"),
+    (status = 404, description = "`not_found`: there is no such desk, booking or user"),
+))]
+pub(crate) async fn check(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Ask<CheckRequest>,
+) -> Result<Answer<CheckBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .check(&caller, request.consistency, &wanted)
+        .await?;
+    Ok(Answer::ok(seen, |checked| CheckBody::show(&checked)))
+}
+
+/// My bookings
+///
+/// Newest first. With a status a page may hold fewer than `limit`, even none, though more follow: go by `next_cursor`.
+#[utoipa::path(get, path = "/api/v1/bookings", tag = "bookings", operation_id = "list_bookings",
+    params(
+        ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+    ),
+    responses((status = 200, description = "A page of bookings", body = ListBody<BookingBody>)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<Listing>,
+) -> Result<Answer<ListBody<BookingBody>>, Problem> {
+    let seen = app
+        .service
+        .bookings(&caller, query.consistency, query.value)
+        .await?;
+    Ok(Answer::ok(seen, |(items, next)| ListBody {
+        items: items.iter().map(BookingBody::show).collect(),
+        next_cursor: next.map(|next| next.to_string()),
+    }))
+}
+
+impl Parameters for Listing {
+    const NAMES: &'static [(&'static str, bool)] =
+        &[("status", false), ("cursor", false), ("limit", false)];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        let status: Option<BookingStatus> = match given.one("status") {
+            None => None,
+            Some(text) => Some(
+                parse_status(&text)
+                    .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))?,
+            ),
+        };
+        let PageOf { cursor, limit } = PageOf::<BookingId>::take(given)?;
+        Ok(Self {
+            status,
+            before: cursor,
+            limit,
+        })
+    }
+}
+
+/// A booking
+#[utoipa::path(get, path = "/api/v1/bookings/{id}", tag = "bookings", operation_id = "show_booking",
+    params(("id" = String, Path, description = "Its id")),
+    responses((status = 200, description = "The booking", body = BookingBody)))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    query: Query<Plain>,
+) -> Result<Answer<BookingBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    let seen = app.service.booking(&caller, query.consistency, id).await?;
+    Ok(shown(seen))
+}
+
+/// Move a booking
+///
+/// To another time, another desk, or both, in one step: the old place is given up only if the new one is had.
+#[utoipa::path(patch, path = "/api/v1/bookings/{id}", tag = "bookings", operation_id = "move_booking", request_body = BookingChange,
+    params(
+        ("id" = String, Path, description = "Its id"),
+        ("If-Match" = Option<String>, Header, description = "Only if the booking still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+    ),
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 409, description = "As for a new booking; `already_started`, `booking_cancelled`, `too_late_to_cancel`"),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(crate) async fn change(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    headers: HeaderMap,
+    request: Json<BookingChange>,
+) -> Result<Answer<BookingBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    let wanted = request.value.parse(id, if_match(&headers)?)?;
+    let seen = app
+        .service
+        .move_booking(&caller, &request.write, wanted)
+        .await?;
+    Ok(shown(seen))
+}
+
+/// Cancel a booking
+///
+/// Possible until its first slot starts, and for members as long as the space's `cancel_notice_minutes` are left. Cancelling a cancelled booking changes nothing.
+#[utoipa::path(post, path = "/api/v1/bookings/{id}/cancel", tag = "bookings", operation_id = "cancel_booking",
+    params(
+        ("id" = String, Path, description = "Its id"),
+        ("If-Match" = Option<String>, Header, description = "Only if the booking still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+    ),
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 409, description = "`already_started`, `too_late_to_cancel`"),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(crate) async fn cancel(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    headers: HeaderMap,
+    request: NoBody,
+) -> Result<Answer<BookingBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    let seen = app
+        .service
+        .cancel(&caller, &request.write, id, if_match(&headers)?)
+        .await?;
+    Ok(shown(seen))
+}
+
+fn shown(seen: Seen<Shown>) -> Answer<BookingBody> {
+    answer(Answer::ok(seen, |shown| BookingBody::show(&shown)))
+}
+
+fn answer(answer: Answer<BookingBody>) -> Answer<BookingBody> {
+    answer.version(|body| body.version)
+}

@@ -1,0 +1,132 @@
+//! Checking in, and the codes that stand on desks.
+
+use std::sync::Arc;
+
+use axum::{
+    body::Body,
+    extract::State,
+    http::{HeaderMap, HeaderValue, Response, header},
+    response::IntoResponse,
+};
+
+use super::wire::{
+    booking::BookingBody,
+    check_in::{DeskCheckInRequest, DeskCodeBody, qr_svg},
+};
+use crate::{
+    App,
+    auth::host_of,
+    extract::{Administrator, Json, NoBody, PathText, Plain, Query, SignedIn, id_in_path},
+    middleware::AnswerIndex,
+    problem::Problem,
+    response::Answer,
+};
+
+/// Check in
+///
+/// Says that its user has come. Possible within `check_in` of the booking; doing it again changes nothing. Who does not check
+/// in in time loses the desk.
+#[utoipa::path(post, path = "/api/v1/bookings/{id}/check-in", tag = "bookings",
+    params(("id" = String, Path, description = "The booking's id")),
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 409, description = "`check_in_too_early` with `opens_at`, `check_in_too_late` with `closed_at`, `check_in_off`, `booking_cancelled`"),
+))]
+pub(crate) async fn check_in(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Answer<BookingBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    let seen = app.service.check_in(&caller, &request.write, id).await?;
+    Ok(Answer::ok(seen, |shown| BookingBody::show(&shown)).version(|body| body.version))
+}
+
+/// Check in at a desk
+///
+/// By the code of its QR code, to whichever of my bookings is there now.
+#[utoipa::path(post, path = "/api/v1/desks/{id}/check-in", tag = "bookings", request_body = DeskCheckInRequest,
+    params(("id" = String, Path, description = "The desk's id")),
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 409, description = "`no_booking_here`, and as for checking in to a booking"),
+        (status = 422, description = "`wrong_desk_code`"),
+))]
+pub(crate) async fn check_in_at_desk(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: Json<DeskCheckInRequest>,
+) -> Result<Answer<BookingBody>, Problem> {
+    let desk = id_in_path(&id, "desk")?;
+    let code = request.value.parse()?;
+    let seen = app
+        .service
+        .check_in_at_desk(&caller, &request.write, desk, code)
+        .await?;
+    Ok(Answer::ok(seen, |shown| BookingBody::show(&shown)).version(|body| body.version))
+}
+
+/// The check-in code of a desk
+///
+/// The same for ever. Whoever knows it can check in there without being there.
+#[utoipa::path(get, path = "/api/v1/admin/desks/{id}/check-in-code", tag = "admin", operation_id = "show_desk_code",
+    params(("id" = String, Path, description = "The desk's id")),
+    responses((status = 200, description = "The code", body = DeskCodeBody)))]
+pub(crate) async fn code(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    query: Query<Plain>,
+) -> Result<Answer<DeskCodeBody>, Problem> {
+    let desk = id_in_path(&id, "desk")?;
+    let seen = app
+        .service
+        .desk_code(&admin, query.consistency, desk)
+        .await?;
+    Ok(Answer::ok(seen, |(desk, code)| {
+        DeskCodeBody::show(&desk, code)
+    }))
+}
+
+/// The QR code of a desk
+///
+/// A picture to print and put there. It leads to the desk's check-in page on the host by which this request came.
+#[utoipa::path(get, path = "/api/v1/admin/desks/{id}/qr", tag = "admin", operation_id = "draw_desk_code",
+    params(("id" = String, Path, description = "The desk's id")),
+    responses((status = 200, description = "The picture", body = String, content_type = "image/svg+xml")))]
+pub(crate) async fn qr(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    headers: HeaderMap,
+    query: Query<Plain>,
+) -> Result<Response<Body>, Problem> {
+    let desk = id_in_path(&id, "desk")?;
+    let seen = app
+        .service
+        .desk_code(&admin, query.consistency, desk)
+        .await?;
+    let (desk, code) = seen.value;
+    let link = format!(
+        "{}{}",
+        origin(&headers),
+        DeskCodeBody::show(&desk, code).path
+    );
+    let kind = HeaderValue::from_static("image/svg+xml");
+    let mut response = ([(header::CONTENT_TYPE, kind)], qr_svg(&link)).into_response();
+    response.extensions_mut().insert(AnswerIndex(seen.index));
+    Ok(response)
+}
+
+/// How the client reached us, as far as a proxy before us says; nothing where it does not say.
+fn origin(headers: &HeaderMap) -> String {
+    let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
+    let host = host_of(headers);
+    let scheme = match text("x-forwarded-proto") {
+        Some("https") => "https",
+        _ => "http",
+    };
+    host.map_or(String::new(), |host| format!("{scheme}://{host}"))
+}

@@ -1,0 +1,147 @@
+//! Calendar feeds, and the token that opens one's own.
+
+use std::sync::Arc;
+
+use axum::{
+    body::Body,
+    extract::State,
+    http::{HeaderMap, HeaderValue, Response, StatusCode, header},
+    response::IntoResponse,
+};
+use mesto_service::{
+    Failure, Seen,
+    bookings::{feeds::FeedToken, ical::Calendar},
+};
+
+use super::wire::feeds::FeedBody;
+use crate::{
+    App,
+    extract::{
+        Administrator, Given, NoBody, Parameters, PathText, Plain, Query, SignedIn, bad_query,
+        id_in_path,
+    },
+    middleware::{AnswerIndex, etag},
+    problem::Problem,
+    response::{Answer, Done},
+};
+
+/// Open my calendar feed
+///
+/// Makes a token that opens `GET /me/calendar.ics` and nothing else; an earlier one opens nothing from now on. It is shown
+/// this once.
+#[utoipa::path(post, path = "/api/v1/me/calendar-token", tag = "me", operation_id = "open_calendar", responses(
+    (status = 201, description = "The token, and the path of the feed", body = FeedBody),
+))]
+pub(crate) async fn open(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: NoBody,
+) -> Result<Answer<FeedBody>, Problem> {
+    let seen = app.service.open_feed(&caller, &request.write).await?;
+    Ok(Answer::created(seen, |feed| FeedBody::show(&feed)))
+}
+
+/// Close my calendar feed
+///
+/// Its token opens nothing any more. Closing a feed that is not open is fine.
+#[utoipa::path(delete, path = "/api/v1/me/calendar-token", tag = "me", operation_id = "close_calendar", responses(
+    (status = 204, description = "The feed is closed"),
+))]
+pub(crate) async fn close(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let index = app.service.close_feed(&caller, &request.write).await?;
+    Ok(Done { index })
+}
+
+/// The token in a feed's address.
+#[derive(Debug)]
+pub(crate) struct WithToken(FeedToken);
+
+impl Parameters for WithToken {
+    const NAMES: &'static [(&'static str, bool)] = &[("token", false)];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        let token = given
+            .one("token")
+            .ok_or_else(|| bad_query("token", "it is needed"))?;
+        let token = FeedToken::parse(&token).ok_or(Failure::Unauthenticated)?;
+        Ok(Self(token))
+    }
+}
+
+/// My calendar feed
+///
+/// My bookings as iCalendar, for a calendar program to fetch again and again: those of the last 30 days and all to come, with
+/// those that were cancelled.
+#[utoipa::path(get, path = "/api/v1/me/calendar.ics", tag = "me", operation_id = "show_calendar", security(()),
+    params(
+        ("token" = String, Query, description = "The token that `POST /me/calendar-token` gave"),
+        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the feed that you already have"),
+    ),
+    responses(
+        (status = 200, description = "The calendar", body = String, content_type = "text/calendar"),
+        (status = 304, description = "It is as it was"),
+        (status = 401, description = "`unauthenticated`: the token in the address is not good, or not any more"),
+))]
+pub(crate) async fn mine(
+    State(app): State<Arc<App>>,
+    headers: HeaderMap,
+    query: Query<WithToken>,
+) -> Result<Response<Body>, Problem> {
+    let seen = app.service.feed(query.consistency, &query.value.0).await?;
+    Ok(calendar(&headers, &seen))
+}
+
+/// A desk's calendar
+///
+/// Who has it when, and when it is blocked, as iCalendar: the last 30 days and all to come. For administrators.
+#[utoipa::path(get, path = "/api/v1/desks/{desk}/calendar.ics", tag = "admin", operation_id = "show_desk_calendar",
+    params(
+        ("desk" = String, Path, description = "The desk's id"),
+        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the feed that you already have"),
+    ),
+    responses(
+        (status = 200, description = "The calendar", body = String, content_type = "text/calendar"),
+        (status = 304, description = "It is as it was"),
+        (status = 403, description = "`forbidden`"),
+))]
+pub(crate) async fn of_desk(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(desk): PathText,
+    headers: HeaderMap,
+    query: Query<Plain>,
+) -> Result<Response<Body>, Problem> {
+    let desk = id_in_path(&desk, "desk")?;
+    let seen = app
+        .service
+        .feed_of_desk(&admin, query.consistency, desk)
+        .await?;
+    Ok(calendar(&headers, &seen))
+}
+
+/// The calendar, unless it is what the client has already. A program that fetches a feed every quarter of an hour gets the
+/// same text until something changes.
+fn calendar(headers: &HeaderMap, seen: &Seen<Calendar>) -> Response<Body> {
+    let text = seen.value.render();
+    let hash = blake3::hash(text.as_bytes()).to_hex();
+    let tag = format!("\"{}\"", &hash[..32]);
+    let tag = HeaderValue::try_from(tag).expect("a hash is visible ASCII");
+    let mut response = if etag::is_known(headers, &tag) {
+        StatusCode::NOT_MODIFIED.into_response()
+    } else {
+        let kind = HeaderValue::from_static("text/calendar; charset=utf-8");
+        ([(header::CONTENT_TYPE, kind)], text).into_response()
+    };
+    let headers = response.headers_mut();
+    headers.insert(header::ETAG, tag);
+    headers.insert(
+        header::CACHE_CONTROL,
+        HeaderValue::from_static("private, no-cache"),
+    );
+    response.extensions_mut().insert(AnswerIndex(seen.index));
+    response
+}

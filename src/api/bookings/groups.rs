@@ -1,0 +1,102 @@
+//! Several desks at once.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+
+use super::wire::{
+    group::{GroupBody, GroupRequest},
+    suggestion::{SuggestBody, SuggestRequest},
+};
+use crate::{
+    App,
+    extract::{Ask, Json, NoBody, PathText, Plain, Query, SignedIn, id_in_path},
+    problem::Problem,
+    response::Answer,
+};
+
+/// Book several desks
+///
+/// For oneself and for others, who are named by the addresses of their accounts: all seats, or none. Each booking is its own
+/// user's, under that user's limits. Where it cannot be done, `conflicts` lists every seat that cannot be had: `seat` (its
+/// number from 0), `desk`, `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have.
+#[utoipa::path(post, path = "/api/v1/bookings/group", tag = "bookings", operation_id = "create_group", request_body = GroupRequest, responses(
+    (status = 201, description = "The group", body = GroupBody),
+    (status = 404, description = "`not_found`: none of the desks is there"),
+    (status = 409, description = "`conflicts` with what stands in the way of each seat"),
+))]
+pub(crate) async fn create(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Json<GroupRequest>,
+) -> Result<Answer<GroupBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .book_group(&caller, &request.write, &wanted)
+        .await?;
+    Ok(Answer::created(seen, |shown| GroupBody::show(&shown))
+        .at(|body| format!("/api/v1/bookings/groups/{}", body.id)))
+}
+
+/// Desks near each other
+///
+/// At most five sets of free desks of one hall, those nearest together first, for people who want to sit together. A read: it
+/// promises nothing, takes the consistency parameters and no `Idempotency-Key`.
+#[utoipa::path(post, path = "/api/v1/bookings/suggest", tag = "bookings", operation_id = "suggest_desks", request_body = SuggestRequest, responses(
+    (status = 200, description = "Some sets of desks; none where too few are free", body = SuggestBody),
+    (status = 404, description = "`not_found`: there is no such space"),
+))]
+pub(crate) async fn suggest(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Ask<SuggestRequest>,
+) -> Result<Answer<SuggestBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .suggest(&caller, request.consistency, &wanted)
+        .await?;
+    Ok(Answer::ok(seen, |suggested| SuggestBody::show(&suggested)))
+}
+
+/// A group
+///
+/// For the person who made it, the front desk of the space, and administrators.
+#[utoipa::path(get, path = "/api/v1/bookings/groups/{id}", tag = "bookings", operation_id = "show_group",
+    params(("id" = String, Path, description = "Its id")),
+    responses((status = 200, description = "The group", body = GroupBody)))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    query: Query<Plain>,
+) -> Result<Answer<GroupBody>, Problem> {
+    let id = id_in_path(&id, "group")?;
+    let seen = app.service.group(&caller, query.consistency, id).await?;
+    Ok(Answer::ok(seen, |shown| GroupBody::show(&shown)))
+}
+
+/// Cancel a group
+///
+/// All of its bookings that can still be given up; what has started, or starts too soon, stays. For the person
+/// who made it, the front desk of the space, and administrators. Cancelling it again changes nothing.
+#[utoipa::path(post, path = "/api/v1/bookings/groups/{id}/cancel", tag = "bookings", operation_id = "cancel_group",
+    params(("id" = String, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The group as it is now", body = GroupBody),
+        (status = 409, description = "None of it can be given up any more: `already_started`, `too_late_to_cancel`"),
+))]
+pub(crate) async fn cancel(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Answer<GroupBody>, Problem> {
+    let id = id_in_path(&id, "group")?;
+    let seen = app
+        .service
+        .cancel_group(&caller, &request.write, id)
+        .await?;
+    Ok(Answer::ok(seen, |shown| GroupBody::show(&shown)))
+}

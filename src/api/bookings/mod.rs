@@ -1,0 +1,10 @@
+//! API handlers for bookings: single, group and recurring bookings, check-in and waitlists.
+
+pub(crate) mod admin;
+pub(crate) mod booking;
+pub(crate) mod check_ins;
+pub(crate) mod feeds;
+pub(crate) mod groups;
+pub(crate) mod series;
+pub(crate) mod waitlist;
+pub mod wire;

@@ -1,0 +1,79 @@
+//! One desk again and again.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+
+use super::wire::series::{SeriesBody, SeriesCancelRequest, SeriesRequest};
+use crate::{
+    App,
+    extract::{Json, JsonOrNothing, PathText, Plain, Query, SignedIn, id_in_path},
+    problem::Problem,
+    response::Answer,
+};
+
+/// Book a desk again and again
+///
+/// Every day or week, on some weekdays, until a date, at most 40 times: every time, or none. The clock on the space's wall
+/// shows the same each time. Where it cannot be done, `conflicts` lists every time that cannot be had: `occurrence` (its number
+/// from 0), `desk`, `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have. To go without
+/// some of them, name their dates in `except`.
+#[utoipa::path(post, path = "/api/v1/bookings/series", tag = "bookings", operation_id = "create_series", request_body = SeriesRequest, responses(
+    (status = 201, description = "The series", body = SeriesBody),
+    (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space"),
+    (status = 404, description = "`not_found`: there is no such desk"),
+    (status = 409, description = "`conflicts` with what stands in the way of each time"),
+))]
+pub(crate) async fn create(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Json<SeriesRequest>,
+) -> Result<Answer<SeriesBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .book_series(&caller, &request.write, &wanted)
+        .await?;
+    Ok(Answer::created(seen, |shown| SeriesBody::show(&shown))
+        .at(|body| format!("/api/v1/bookings/series/{}", body.id)))
+}
+
+/// A series
+#[utoipa::path(get, path = "/api/v1/bookings/series/{id}", tag = "bookings", operation_id = "show_series",
+    params(("id" = String, Path, description = "Its id")),
+    responses((status = 200, description = "The series", body = SeriesBody)))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    query: Query<Plain>,
+) -> Result<Answer<SeriesBody>, Problem> {
+    let id = id_in_path(&id, "series")?;
+    let seen = app.service.series(&caller, query.consistency, id).await?;
+    Ok(Answer::ok(seen, |shown| SeriesBody::show(&shown)))
+}
+
+/// Cancel the rest of a series
+///
+/// All of its bookings, or those from a moment on, that can still be given up; what has started, or starts too soon, stays.
+/// Cancelling it again changes nothing. A single one is cancelled like any booking. The body may be left out.
+#[utoipa::path(post, path = "/api/v1/bookings/series/{id}/cancel", tag = "bookings", operation_id = "cancel_series", request_body = Option<SeriesCancelRequest>,
+    params(("id" = String, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The series as it is now", body = SeriesBody),
+        (status = 409, description = "None of that can be given up any more: `already_started`, `too_late_to_cancel`"),
+))]
+pub(crate) async fn cancel(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: JsonOrNothing<SeriesCancelRequest>,
+) -> Result<Answer<SeriesBody>, Problem> {
+    let JsonOrNothing(request) = request;
+    let (id, from) = (id_in_path(&id, "series")?, request.value.parse()?);
+    let seen = app
+        .service
+        .cancel_series(&caller, &request.write, id, from)
+        .await?;
+    Ok(Answer::ok(seen, |shown| SeriesBody::show(&shown)))
+}

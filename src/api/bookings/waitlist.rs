@@ -1,0 +1,122 @@
+//! Waiting lists.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+
+use super::wire::{
+    booking::BookingBody,
+    waitlist::{WaitBody, WaitRequest},
+};
+use crate::{
+    App,
+    extract::{Json, NoBody, PathText, Plain, Query, SignedIn, id_in_path},
+    problem::Problem,
+    response::{Answer, Done},
+    wire::ListBody,
+};
+
+/// Wait for a desk
+///
+/// For one, or for any of a zone or hall with given features, that is not free. First come, first served: what becomes free
+/// goes to the first whom all rules let have it, as a booking, or, with `hold`, held for 15 minutes to be confirmed.
+#[utoipa::path(post, path = "/api/v1/waitlist", tag = "waitlist", operation_id = "join_waitlist", request_body = WaitRequest, responses(
+    (status = 201, description = "The entry", body = WaitBody),
+    (status = 403, description = "`forbidden`: only administrators let others wait, and the front desk of that space"),
+    (status = 404, description = "`not_found`: there is no such space, hall or zone, or no desk that would do"),
+    (status = 409, description = "`slot_free` with `desk`, which can be booked; `already_waiting` with `wait`: the user's own entry for the same desk, zone or hall at an overlapping time; `user_already_booked`, `quota_exceeded`, `space_closed`; `full`: the list, or one's own entries, are as many as there may be"),
+    (status = 422, description = "As for a booking, whose interval it must be"),
+))]
+pub(crate) async fn join(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Json<WaitRequest>,
+) -> Result<Answer<WaitBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .join_waitlist(
+            &caller,
+            &request.write,
+            request.value.space.as_deref(),
+            &wanted,
+        )
+        .await?;
+    Ok(Answer::created(seen, |waiting| WaitBody::show(&waiting))
+        .at(|body| format!("/api/v1/waitlist/{}", body.id)))
+}
+
+/// What I wait for
+///
+/// Oldest first, each with its place in the list.
+#[utoipa::path(get, path = "/api/v1/waitlist", tag = "waitlist", operation_id = "list_waitlist",
+    responses((status = 200, description = "All of it: at most 20 entries", body = ListBody<WaitBody>)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<Plain>,
+) -> Result<Answer<ListBody<WaitBody>>, Problem> {
+    let seen = app.service.waitlist(&caller, query.consistency).await?;
+    Ok(Answer::ok(seen, |waits| ListBody {
+        items: waits.iter().map(WaitBody::show).collect(),
+        next_cursor: None,
+    }))
+}
+
+/// An entry of a waiting list
+#[utoipa::path(get, path = "/api/v1/waitlist/{id}", tag = "waitlist", operation_id = "show_wait",
+    params(("id" = String, Path, description = "The entry's id")),
+    responses((status = 200, description = "The entry", body = WaitBody)))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    query: Query<Plain>,
+) -> Result<Answer<WaitBody>, Problem> {
+    let id = id_in_path(&id, "waitlist entry")?;
+    let seen = app.service.waiting(&caller, query.consistency, id).await?;
+    Ok(Answer::ok(seen, |waiting| WaitBody::show(&waiting)))
+}
+
+/// Wait no longer
+///
+/// What is held goes to the next.
+#[utoipa::path(delete, path = "/api/v1/waitlist/{id}", tag = "waitlist", operation_id = "leave_waitlist",
+    params(("id" = String, Path, description = "The entry's id")),
+    responses((status = 204, description = "The entry is gone")))]
+pub(crate) async fn leave(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let id = id_in_path(&id, "waitlist entry")?;
+    let index = app
+        .service
+        .leave_waitlist(&caller, &request.write, id)
+        .await?;
+    Ok(Done { index })
+}
+
+/// Take what is held
+///
+/// Within 15 minutes, and before the interval starts; then it goes to the next.
+#[utoipa::path(post, path = "/api/v1/waitlist/{id}/confirm", tag = "waitlist", operation_id = "confirm_hold",
+    params(("id" = String, Path, description = "The entry's id")),
+    responses(
+        (status = 200, description = "The booking", body = BookingBody),
+        (status = 409, description = "`nothing_held`"),
+))]
+pub(crate) async fn confirm(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Answer<BookingBody>, Problem> {
+    let id = id_in_path(&id, "waitlist entry")?;
+    let seen = app
+        .service
+        .confirm_hold(&caller, &request.write, id)
+        .await?;
+    Ok(Answer::ok(seen, |shown| BookingBody::show(&shown)).version(|body| body.version))
+}

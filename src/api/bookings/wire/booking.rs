@@ -1,0 +1,482 @@
+//! Bookings, availability and live changes on the wire.
+
+use mesto_booking::{
+    bookings::booking::BookingStatus,
+    command::MAX_IMPORT_ROWS,
+    ids::{BookingId, DeskId},
+    spaces::layout::Desk,
+    text::{Email, TimeZoneName},
+};
+use mesto_service::{
+    Failure,
+    bookings::booking::{ImportLine, Imported, Move, NewBooking, Shown},
+    json::show_kind,
+    spaces::{availability::Availability, events::Change, schedule::Slot},
+};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use utoipa::ToSchema;
+
+use crate::{
+    spaces::wire::SpaceSummary,
+    wire::{Fields, show_instant},
+};
+
+/// A booking to be made.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BookingRequest {
+    /// The desk's id.
+    #[schema(
+        example = "dsk_0000000002000",
+        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
+    )]
+    pub desk: String,
+    /// From when: the start of a slot.
+    #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
+    pub starts_at: String,
+    /// Until when: the end of a slot. One slot if left out.
+    #[serde(default)]
+    #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
+    pub ends_at: Option<String>,
+    /// For whom, by id or e-mail address; oneself if left out. Administrators book for everybody, the front desk of a space there.
+    #[serde(default)]
+    #[schema(
+        example = "member@example.com",
+        pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$"
+    )]
+    pub user: Option<String>,
+}
+
+/// A change of a booking. What is left out stays; a new start without an end keeps the length.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BookingChange {
+    /// To which desk.
+    #[serde(default)]
+    #[schema(pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub desk: Option<String>,
+    /// From when.
+    #[serde(default)]
+    #[schema(format = DateTime)]
+    pub starts_at: Option<String>,
+    /// Until when.
+    #[serde(default)]
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
+}
+
+/// Bookings to bring in, all of one space.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ImportRequest {
+    /// The space, by id or slug.
+    #[schema(example = "nevsky")]
+    pub space: String,
+    /// At most 500.
+    #[schema(min_items = 1, max_items = 500)]
+    pub bookings: Vec<ImportItem>,
+}
+
+/// A booking to bring in.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ImportItem {
+    /// For whom: an id or an e-mail address.
+    #[schema(min_length = 1)]
+    pub user: String,
+    /// The desk's id.
+    #[schema(pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub desk: String,
+    /// From when.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when; one slot if left out.
+    #[serde(default)]
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
+}
+
+/// What became of an import.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ImportBody {
+    /// How many were booked.
+    pub accepted: u32,
+    /// How many were not.
+    pub refused: u32,
+    /// The first that were not.
+    pub first_refusals: Vec<RefusedRow>,
+}
+
+/// A row that was not booked.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct RefusedRow {
+    /// Its number, from 0.
+    pub row: u16,
+    /// Why, as the code of a problem.
+    #[schema(example = "slot_taken")]
+    pub code: String,
+}
+
+/// A booking.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct BookingBody {
+    /// Its id.
+    #[schema(example = "bkg_0000000002000")]
+    pub id: String,
+    /// The space's id.
+    pub space: String,
+    /// The hall's id.
+    pub hall: String,
+    /// The desk's id.
+    pub desk: String,
+    /// What stands on the desk.
+    #[schema(example = "A-12")]
+    pub desk_label: String,
+    /// The user's id.
+    pub user: String,
+    /// From when, in the space's local time.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when, in the space's local time.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+    /// The space's IANA time zone.
+    pub time_zone: String,
+    /// `active`, `past` or `cancelled`.
+    #[schema(example = "active")]
+    pub status: String,
+    /// How many slots it covers.
+    pub slots: u16,
+    /// When it was made.
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// When it was cancelled, if it was.
+    #[schema(format = DateTime)]
+    pub cancelled_at: Option<String>,
+    /// The group it belongs to, if any.
+    pub group: Option<String>,
+    /// The series it belongs to, if any.
+    pub series: Option<String>,
+    /// Counts its changes; the `ETag` is `"v<version>"`.
+    pub version: u32,
+    /// The log index of its last change.
+    pub index: u64,
+    /// The id of the desk's zone when the booking was placed, if it had one.
+    pub zone: Option<String>,
+    /// What an administrator said when it was cancelled with others, if anything.
+    pub notice: Option<String>,
+    /// From when until when its user checks in; null where that is not asked.
+    pub check_in: Option<CheckInWindowBody>,
+    /// When its user came, if that was said.
+    #[schema(format = DateTime)]
+    pub checked_in_at: Option<String>,
+    /// Whether its user did not come in time, so that the desk is free again; such a booking is `past`.
+    pub no_show: bool,
+    /// When the desk was taken away because nobody came.
+    #[schema(format = DateTime)]
+    pub released_at: Option<String>,
+    /// What it is held for, if it has to be confirmed yet.
+    pub hold: Option<HoldBody>,
+}
+
+/// A booking that is held for somebody who waited for it: confirm it by the entry of the waiting list.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct HoldBody {
+    /// The entry of the waiting list.
+    pub wait: String,
+    /// Until when it has to be confirmed; then it is cancelled.
+    #[schema(format = DateTime)]
+    pub expires_at: String,
+}
+
+/// When one checks in to a booking.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct CheckInWindowBody {
+    /// From when on.
+    #[schema(format = DateTime)]
+    pub opens_at: String,
+    /// Until when; then the desk is free again if nobody came.
+    #[schema(format = DateTime)]
+    pub closes_at: String,
+}
+
+/// What is free on one local day.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AvailabilityBody {
+    /// The space.
+    pub space: SpaceSummary,
+    /// The local date.
+    #[schema(example = "2026-03-02")]
+    pub date: String,
+    /// In whose local time.
+    pub time_zone: String,
+    /// The slots that have not started, in order of start. Those of zones that open at times of their own may overlap
+    /// others.
+    pub slots: Vec<SlotBody>,
+    /// Desks with a free slot.
+    pub desks: Vec<FreeDeskBody>,
+}
+
+/// A slot.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SlotBody {
+    /// From when.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+    /// The local start.
+    #[schema(example = "09:00")]
+    pub local: String,
+}
+
+/// A desk with a free slot.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct FreeDeskBody {
+    /// Its id.
+    pub desk: String,
+    /// What stands on it.
+    pub label: String,
+    /// The hall's id.
+    pub hall: String,
+    /// The zone's id, if it has one.
+    pub zone: Option<String>,
+    /// What it has.
+    pub features: Vec<String>,
+    /// Which slots are free: indexes into `slots`, from 0.
+    pub free: Vec<usize>,
+}
+
+impl BookingRequest {
+    /// Takes the address out of `user`, if it is one and not an id.
+    ///
+    /// # Errors
+    /// Where it is neither.
+    pub fn take_address(&mut self) -> Result<Option<Email>, Failure> {
+        let Some(text) = self.user.take_if(|user| user.contains('@')) else {
+            return Ok(None);
+        };
+        let mut fields = Fields::new();
+        let address = fields.text("/user", &text);
+        fields.finish(address).map(Some)
+    }
+
+    /// The parsed booking.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<NewBooking, Failure> {
+        let mut fields = Fields::new();
+        let desk = fields.parse("/desk", &self.desk);
+        let starts_at = fields.instant("/starts_at", &self.starts_at);
+        let ends_at = optional(self.ends_at.as_deref(), |text| {
+            fields.instant("/ends_at", text)
+        });
+        let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
+        let all = desk.zip(starts_at).zip(ends_at.zip(user));
+        fields.finish(all.map(|((desk, starts_at), (ends_at, user))| NewBooking {
+            user,
+            desk,
+            starts_at,
+            ends_at,
+        }))
+    }
+}
+
+impl BookingChange {
+    /// The parsed change.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be; a change of nothing is one.
+    pub fn parse(
+        &self,
+        booking: BookingId,
+        expected_version: Option<u32>,
+    ) -> Result<Move, Failure> {
+        let mut fields = Fields::new();
+        if self.desk.is_none() && self.starts_at.is_none() && self.ends_at.is_none() {
+            fields.refuse("", "empty", "name a desk, a start or an end to move to");
+        }
+        let desk: Option<Option<DeskId>> =
+            optional(self.desk.as_deref(), |text| fields.parse("/desk", text));
+        let starts_at = optional(self.starts_at.as_deref(), |text| {
+            fields.instant("/starts_at", text)
+        });
+        let ends_at = optional(self.ends_at.as_deref(), |text| {
+            fields.instant("/ends_at", text)
+        });
+        let all = desk.zip(starts_at).zip(ends_at);
+        fields.finish(all.map(|((desk, starts_at), ends_at)| Move {
+            booking,
+            desk,
+            starts_at,
+            ends_at,
+            expected_version,
+        }))
+    }
+}
+
+impl ImportRequest {
+    /// The parsed rows.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<Vec<ImportLine>, Failure> {
+        let mut fields = Fields::new();
+        if !(1..=MAX_IMPORT_ROWS).contains(&self.bookings.len()) {
+            fields.refuse(
+                "/bookings",
+                "out_of_range",
+                format!("a page has 1 to {MAX_IMPORT_ROWS} bookings"),
+            );
+        }
+        let rows = self.bookings.iter().enumerate().map(|(number, item)| {
+            let at = format!("/bookings/{number}");
+            let desk = fields.parse(&format!("{at}/desk"), &item.desk);
+            let starts_at = fields.instant(&format!("{at}/starts_at"), &item.starts_at);
+            let ends_at = optional(item.ends_at.as_deref(), |text| {
+                fields.instant(&format!("{at}/ends_at"), text)
+            });
+            Some(ImportLine {
+                user: item.user.clone(),
+                desk: desk?,
+                starts_at: starts_at?,
+                ends_at: ends_at?,
+            })
+        });
+        let rows: Option<Vec<ImportLine>> = rows.collect();
+        fields.finish(rows)
+    }
+}
+
+impl ImportBody {
+    /// What became of an import.
+    #[must_use]
+    pub fn show(imported: &Imported) -> Self {
+        let rows = imported.first_refusals.iter();
+        let rows = rows.map(|(row, refusal)| RefusedRow {
+            row: *row,
+            code: refusal.code().to_owned(),
+        });
+        Self {
+            accepted: imported.accepted,
+            refused: imported.refused,
+            first_refusals: rows.collect(),
+        }
+    }
+}
+
+impl BookingBody {
+    /// A booking.
+    #[must_use]
+    pub fn show(shown: &Shown) -> Self {
+        let (booking, zone) = (&shown.details.booking, &shown.details.time_zone);
+        Self {
+            id: booking.id.to_string(),
+            space: booking.space.to_string(),
+            hall: booking.hall.to_string(),
+            desk: booking.desk.to_string(),
+            desk_label: shown.details.desk_label.to_string(),
+            user: booking.user.to_string(),
+            starts_at: show_instant(booking.interval.starts(), zone),
+            ends_at: show_instant(booking.interval.ends(), zone),
+            time_zone: zone.to_string(),
+            status: status_text(shown.status).to_owned(),
+            slots: booking.slots,
+            created_at: show_instant(booking.created_at, zone),
+            cancelled_at: booking.cancelled_at.map(|at| show_instant(at, zone)),
+            group: booking.group.map(|group| group.to_string()),
+            series: booking.series.map(|series| series.to_string()),
+            version: booking.version,
+            index: booking.index,
+            zone: booking.zone.map(|zone| zone.to_string()),
+            notice: shown.details.notice.as_ref().map(ToString::to_string),
+            check_in: booking.check_in.map(|window| CheckInWindowBody {
+                opens_at: show_instant(window.starts(), zone),
+                closes_at: show_instant(window.ends(), zone),
+            }),
+            checked_in_at: booking.checked_in_at.map(|at| show_instant(at, zone)),
+            no_show: booking.released_at.is_some(),
+            released_at: booking.released_at.map(|at| show_instant(at, zone)),
+            hold: booking.hold.map(|hold| HoldBody {
+                wait: hold.wait.to_string(),
+                expires_at: show_instant(hold.until, zone),
+            }),
+        }
+    }
+}
+
+impl AvailabilityBody {
+    /// What is free.
+    #[must_use]
+    pub fn show(availability: &Availability, date: String) -> Self {
+        let space = &availability.whole.space;
+        let zone = &space.details.time_zone;
+        let slot = |slot: &Slot| SlotBody {
+            starts_at: show_instant(slot.interval.starts(), zone),
+            ends_at: show_instant(slot.interval.ends(), zone),
+            local: slot.local(),
+        };
+        let desk = |(desk, free): (&Desk, &[usize])| FreeDeskBody {
+            desk: desk.id.to_string(),
+            label: desk.label.to_string(),
+            hall: desk.hall.to_string(),
+            zone: desk.zone.map(|zone| zone.to_string()),
+            features: desk.features.iter().map(ToString::to_string).collect(),
+            free: free.to_vec(),
+        };
+        Self {
+            date,
+            time_zone: zone.to_string(),
+            slots: availability.slots.iter().map(slot).collect(),
+            desks: availability.desks().map(desk).collect(),
+            space: SpaceSummary::show(space),
+        }
+    }
+}
+
+/// How a status is written.
+#[must_use]
+pub fn status_text(status: BookingStatus) -> &'static str {
+    match status {
+        BookingStatus::Active => "active",
+        BookingStatus::Past => "past",
+        BookingStatus::Cancelled => "cancelled",
+    }
+}
+
+/// The status that a text names.
+#[must_use]
+pub fn parse_status(text: &str) -> Option<BookingStatus> {
+    [
+        BookingStatus::Active,
+        BookingStatus::Past,
+        BookingStatus::Cancelled,
+    ]
+    .into_iter()
+    .find(|status| status_text(*status) == text)
+}
+
+/// What one log entry changed, as the data of an event.
+#[must_use]
+pub fn show_change(change: &Change, zone: &TimeZoneName) -> Value {
+    let kinds: Vec<Value> = change
+        .kinds
+        .iter()
+        .map(|kind| show_kind(kind, zone))
+        .collect();
+    json!({"index": change.index, "at": show_instant(change.at, zone), "changes": kinds})
+}
+
+/// A field that may be left out: `None` only where it is there and wrong.
+pub(crate) fn optional<T>(
+    text: Option<&str>,
+    parse: impl FnOnce(&str) -> Option<T>,
+) -> Option<Option<T>> {
+    match text {
+        None => Some(None),
+        Some(text) => parse(text).map(Some),
+    }
+}

@@ -1,0 +1,80 @@
+//! Checking in on the wire.
+
+use std::fmt::Write as _;
+
+use mesto_booking::{bookings::desk_code::DeskCode, spaces::layout::Desk};
+use mesto_service::Failure;
+use qrcodegen::{QrCode, QrCodeEcc};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::wire::Fields;
+
+/// How many modules of white a QR code has around it, by its standard.
+const QUIET_ZONE: i32 = 4;
+
+/// What stands on a desk.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DeskCheckInRequest {
+    /// The code from the desk's QR code.
+    #[schema(example = "0123456789abcdef", pattern = "^[0-9a-hjkmnp-tv-z]{16}$")]
+    pub code: String,
+}
+
+/// The check-in code of a desk.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct DeskCodeBody {
+    /// The desk's id.
+    pub desk: String,
+    /// What stands on the desk.
+    pub desk_label: String,
+    /// The code.
+    pub code: String,
+    /// Where the desk's QR code leads, on any node.
+    pub path: String,
+}
+
+impl DeskCheckInRequest {
+    /// The parsed code.
+    ///
+    /// # Errors
+    /// It is no code.
+    pub fn parse(&self) -> Result<DeskCode, Failure> {
+        let mut fields = Fields::new();
+        let code = fields.parse("/code", &self.code);
+        fields.finish(code)
+    }
+}
+
+impl DeskCodeBody {
+    /// The code of a desk.
+    #[must_use]
+    pub fn show(desk: &Desk, code: DeskCode) -> Self {
+        Self {
+            desk: desk.id.to_string(),
+            desk_label: desk.label.to_string(),
+            code: code.to_string(),
+            path: format!("/desks/{}/check-in?code={code}", desk.id),
+        }
+    }
+}
+
+/// A QR code as a picture: one path of squares, a unit a module.
+#[must_use]
+pub fn qr_svg(text: &str) -> String {
+    let code = QrCode::encode_text(text, QrCodeEcc::Medium)
+        .expect("a link of some hundred characters fits a QR code");
+    let side = code.size() + 2 * QUIET_ZONE;
+    let mut squares = String::new();
+    for y in 0..code.size() {
+        for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
+            let (left, top) = (x + QUIET_ZONE, y + QUIET_ZONE);
+            write!(squares, "M{left} {top}h1v1h-1z").expect("a string takes all text");
+        }
+    }
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side} {side}\" shape-rendering=\"crispEdges\">\
+         <rect width=\"{side}\" height=\"{side}\" fill=\"#fff\"/><path d=\"{squares}\" fill=\"#000\"/></svg>\n"
+    )
+}

@@ -1,0 +1,205 @@
+//! Dry runs on the wire.
+
+use mesto_booking::{
+    Interval, Refusal,
+    bookings::{dry_run::Finding, judge::Verdict},
+    ids::{BookingId, DeskId, UserId},
+    text::TimeZoneName,
+};
+use mesto_service::{
+    Failure,
+    bookings::dry_run::{Checked, Checking},
+    limits::CHECKED_INTERVALS_MAX,
+};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use utoipa::ToSchema;
+
+use crate::{
+    refusal,
+    wire::{Fields, show_instant},
+};
+
+/// Intervals to be judged.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CheckRequest {
+    /// The desk's id. Where a booking would move, the one that it has if left out.
+    #[serde(default)]
+    #[schema(
+        example = "dsk_0000000002000",
+        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
+    )]
+    pub desk: Option<String>,
+    /// The booking that would move there, by id; a new one if left out.
+    #[serde(default)]
+    #[schema(pattern = "^bkg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub booking: Option<String>,
+    /// For whom a new one would be, by id; administrators and the front desk of that space only, oneself if left out.
+    #[serde(default)]
+    #[schema(pattern = "^usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub user: Option<String>,
+    /// At most 50; each is judged for itself.
+    #[schema(min_items = 1, max_items = 50)]
+    pub intervals: Vec<IntervalRequest>,
+}
+
+/// An interval to be judged.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct IntervalRequest {
+    /// From when.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when. If left out: one slot, or as long as the booking that would move.
+    #[serde(default)]
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
+}
+
+/// What the rules say.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct CheckBody {
+    /// The desk's id.
+    pub desk: String,
+    /// In whose local time the intervals are shown.
+    pub time_zone: String,
+    /// The intervals, in the order of the request.
+    pub intervals: Vec<CheckedBody>,
+}
+
+/// What the rules say of an interval.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct CheckedBody {
+    /// From when.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+    /// Whether all rules are kept.
+    pub allowed: bool,
+    /// The code that it would be refused with: that of the first rule that is broken.
+    #[schema(example = "slot_taken")]
+    pub code: Option<String>,
+    /// Every rule, in order of precedence.
+    pub rules: Vec<RuleBody>,
+}
+
+/// What a rule says of an interval.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct RuleBody {
+    /// Its name.
+    #[schema(example = "desk_free")]
+    pub rule: String,
+    /// `pass`, `fail`, or `unknown` where a rule before it, on which it builds, fails.
+    #[schema(example = "fail")]
+    pub verdict: String,
+    /// The code of the problem, where it fails.
+    #[schema(example = "slot_taken")]
+    pub code: Option<String>,
+    /// Why, where it fails.
+    pub detail: Option<String>,
+    /// What the problem would say in members of its own.
+    #[schema(value_type = Object)]
+    pub members: Map<String, Value>,
+}
+
+impl CheckRequest {
+    /// The parsed question.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<Checking, Failure> {
+        let mut fields = Fields::new();
+        let desk: Option<Option<DeskId>> = match &self.desk {
+            Some(text) => fields.parse("/desk", text).map(Some),
+            None => Some(None),
+        };
+        let moving: Option<Option<BookingId>> = match &self.booking {
+            Some(text) => fields.parse("/booking", text).map(Some),
+            None => Some(None),
+        };
+        let user: Option<Option<UserId>> = match &self.user {
+            Some(text) => fields.parse("/user", text).map(Some),
+            None => Some(None),
+        };
+        if self.desk.is_none() && self.booking.is_none() {
+            fields.refuse("/desk", "missing", "name a desk, or a booking to move");
+        }
+        if self.user.is_some() && self.booking.is_some() {
+            fields.refuse("/user", "mismatch", "a booking that moves has its user");
+        }
+        if !(1..=CHECKED_INTERVALS_MAX).contains(&self.intervals.len()) {
+            let why = format!("ask about 1 to {CHECKED_INTERVALS_MAX} intervals");
+            fields.refuse("/intervals", "out_of_range", why);
+        }
+        let bounded = self.intervals.iter().take(CHECKED_INTERVALS_MAX);
+        let spans: Option<Vec<_>> = bounded
+            .enumerate()
+            .map(|(number, interval)| {
+                let at = format!("/intervals/{number}");
+                let starts_at = fields.instant(&format!("{at}/starts_at"), &interval.starts_at);
+                let ends_at = match &interval.ends_at {
+                    Some(text) => fields.instant(&format!("{at}/ends_at"), text).map(Some),
+                    None => Some(None),
+                };
+                starts_at.zip(ends_at)
+            })
+            .collect();
+        let all = desk.zip(moving).zip(user.zip(spans));
+        fields.finish(all.map(|((desk, moving), (user, spans))| Checking {
+            user,
+            moving,
+            desk,
+            spans,
+        }))
+    }
+}
+
+impl CheckBody {
+    /// What the rules say.
+    #[must_use]
+    pub fn show(checked: &Checked) -> Self {
+        let zone = &checked.time_zone;
+        let intervals = checked.intervals.iter();
+        Self {
+            desk: checked.desk.to_string(),
+            time_zone: zone.to_string(),
+            intervals: intervals
+                .map(|(interval, findings)| CheckedBody::show(*interval, findings, zone))
+                .collect(),
+        }
+    }
+}
+
+impl CheckedBody {
+    fn show(interval: Interval, findings: &[Finding], zone: &TimeZoneName) -> Self {
+        let rules: Vec<RuleBody> = findings.iter().map(RuleBody::show).collect();
+        let first = rules.iter().find_map(|rule| rule.code.clone());
+        Self {
+            starts_at: show_instant(interval.starts(), zone),
+            ends_at: show_instant(interval.ends(), zone),
+            allowed: first.is_none(),
+            code: first,
+            rules,
+        }
+    }
+}
+
+impl RuleBody {
+    fn show(finding: &Finding) -> Self {
+        let said = |verdict: &str, refusal: Option<&Refusal>| Self {
+            rule: finding.rule.name().to_owned(),
+            verdict: verdict.to_owned(),
+            code: refusal.map(|refusal| refusal::code(refusal).as_str().to_owned()),
+            detail: refusal.map(ToString::to_string),
+            members: refusal.map(refusal::members).unwrap_or_default(),
+        };
+        match &finding.verdict {
+            Verdict::Kept => said("pass", None),
+            Verdict::Broken(refusal) => said("fail", Some(refusal)),
+            Verdict::Open => said("unknown", None),
+        }
+    }
+}

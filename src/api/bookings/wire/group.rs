@@ -1,0 +1,113 @@
+//! Groups on the wire.
+
+use mesto_booking::bookings::group_and_series::MAX_SEATS;
+use mesto_service::{
+    Failure,
+    bookings::groups::{NewGroup, NewSeat, ShownGroup},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::booking::{BookingBody, optional};
+use crate::wire::{Fields, show_instant};
+
+/// Several desks to be booked at once, all or none.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct GroupRequest {
+    /// From when: the start of a slot.
+    #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
+    pub starts_at: String,
+    /// Until when: the end of a slot. One slot if left out.
+    #[serde(default)]
+    #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
+    pub ends_at: Option<String>,
+    /// The seats, at most 20, all in one space.
+    #[schema(min_items = 1, max_items = 20)]
+    pub seats: Vec<SeatRequest>,
+}
+
+/// A seat of a group.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SeatRequest {
+    /// The desk's id.
+    #[schema(
+        example = "dsk_0000000002000",
+        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
+    )]
+    pub desk: String,
+    /// Whose it will be: the address of anyone who has an account. Oneself if left out.
+    #[serde(default)]
+    #[schema(example = "anna@example.com", min_length = 3, max_length = 254)]
+    pub email: Option<String>,
+}
+
+/// A group.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct GroupBody {
+    /// Its id.
+    #[schema(example = "grp_0000000002000")]
+    pub id: String,
+    /// The space's id.
+    pub space: String,
+    /// The id of the user who made it.
+    pub organiser: String,
+    /// When it was made.
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// Its bookings as they are now, in the order of the seats. Each is its own user's.
+    pub bookings: Vec<BookingBody>,
+}
+
+impl GroupRequest {
+    /// The parsed group.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<NewGroup, Failure> {
+        let mut fields = Fields::new();
+        let starts_at = fields.instant("/starts_at", &self.starts_at);
+        let ends_at = optional(self.ends_at.as_deref(), |text| {
+            fields.instant("/ends_at", text)
+        });
+        if !(1..=MAX_SEATS).contains(&self.seats.len()) {
+            let why = format!("a group has 1 to {MAX_SEATS} seats");
+            fields.refuse("/seats", "out_of_range", why);
+        }
+        let bounded = self.seats.iter().take(MAX_SEATS).enumerate();
+        let seats: Vec<Option<NewSeat>> = bounded
+            .map(|(number, seat)| {
+                let at = format!("/seats/{number}");
+                let desk = fields.parse(&format!("{at}/desk"), &seat.desk);
+                let email = optional(seat.email.as_deref(), |text| {
+                    fields.text(&format!("{at}/email"), text)
+                });
+                let (desk, email) = desk.zip(email)?;
+                Some(NewSeat { desk, email })
+            })
+            .collect();
+        let seats: Option<Vec<NewSeat>> = seats.into_iter().collect();
+        let all = starts_at.zip(ends_at).zip(seats);
+        fields.finish(all.map(|((starts_at, ends_at), seats)| NewGroup {
+            starts_at,
+            ends_at,
+            seats,
+        }))
+    }
+}
+
+impl GroupBody {
+    /// A group.
+    #[must_use]
+    pub fn show(shown: &ShownGroup) -> Self {
+        let group = &shown.group;
+        Self {
+            id: group.id.to_string(),
+            space: group.space.to_string(),
+            organiser: group.organiser.to_string(),
+            created_at: show_instant(group.created_at, &shown.time_zone),
+            bookings: shown.bookings.iter().map(BookingBody::show).collect(),
+        }
+    }
+}

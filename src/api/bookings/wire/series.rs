@@ -1,0 +1,261 @@
+//! Series on the wire.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    Instant,
+    bookings::{
+        group_and_series::MAX_OCCURRENCES,
+        recurrence::{Frequency, Weekdays},
+    },
+    spaces::calendar::LocalDate,
+};
+use mesto_service::{
+    Failure,
+    bookings::{
+        recurrence::{Ends, MAX_INTERVAL, Pattern, RuleError},
+        series::{NewSeries, ShownSeries},
+    },
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::booking::{BookingBody, optional};
+use crate::wire::{Fields, show_instant};
+
+const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+
+/// A desk to be booked again and again, every time or none. When it repeats is said by `every` and `until`, or by `rrule`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SeriesRequest {
+    /// The desk's id.
+    #[schema(
+        example = "dsk_0000000002000",
+        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
+    )]
+    pub desk: String,
+    /// When the first time starts. What the clock on the space's wall shows then holds of all of them.
+    #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
+    pub starts_at: String,
+    /// When that ends. One slot if left out. All of them end when the clock on the wall shows that.
+    #[serde(default)]
+    #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
+    pub ends_at: Option<String>,
+    /// `day` or `week`.
+    #[serde(default)]
+    #[schema(example = "week", pattern = "^(day|week)$")]
+    pub every: Option<String>,
+    /// How many days or weeks from one to the next, 1 to 52. 1 if left out. Weeks begin on Monday.
+    #[serde(default)]
+    #[schema(minimum = 1, maximum = 52)]
+    pub interval: Option<u8>,
+    /// On these weekdays only: `mon` to `sun`. If left out, on every day, or on that of `starts_at`.
+    #[serde(default)]
+    #[schema(min_items = 1, max_items = 7)]
+    pub weekdays: Option<Vec<String>>,
+    /// Until when: a local date, which counts, or a moment at which the last may start. At most 366 days after `starts_at`.
+    #[serde(default)]
+    #[schema(example = "2026-04-30", min_length = 10, max_length = 35)]
+    pub until: Option<String>,
+    /// Instead of these four: a recurrence rule of iCalendar, as far as they can say it, with `COUNT` or `UNTIL`.
+    #[serde(default)]
+    #[schema(
+        example = "FREQ=WEEKLY;BYDAY=MO,WE;COUNT=10",
+        min_length = 1,
+        max_length = 200
+    )]
+    pub rrule: Option<String>,
+    /// Local dates that are left out.
+    #[serde(default)]
+    #[schema(max_items = 40)]
+    pub except: Vec<String>,
+    /// For whom, by id; administrators and the front desk of that space only, oneself if left out.
+    #[serde(default)]
+    #[schema(pattern = "^usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub user: Option<String>,
+}
+
+/// Which bookings of a series to cancel.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SeriesCancelRequest {
+    /// Those that start then or later; all if left out.
+    #[serde(default)]
+    #[schema(format = DateTime)]
+    pub from: Option<String>,
+}
+
+/// A series.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SeriesBody {
+    /// Its id.
+    #[schema(example = "srs_0000000002000")]
+    pub id: String,
+    /// The space's id.
+    pub space: String,
+    /// The id of the desk that it was made for.
+    pub desk: String,
+    /// The user's id.
+    pub user: String,
+    /// When it repeats, as a recurrence rule of iCalendar whose last date is a local one. Dates that were left out are in it.
+    #[schema(example = "FREQ=WEEKLY;BYDAY=MO,WE;UNTIL=20260430")]
+    pub rrule: String,
+    /// When it was made.
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// Its bookings as they are now, in order of time as it was made.
+    pub bookings: Vec<BookingBody>,
+}
+
+impl SeriesRequest {
+    /// The parsed series.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<NewSeries, Failure> {
+        let mut fields = Fields::new();
+        let desk = fields.parse("/desk", &self.desk);
+        let starts_at = fields.instant("/starts_at", &self.starts_at);
+        let ends_at = optional(self.ends_at.as_deref(), |text| {
+            fields.instant("/ends_at", text)
+        });
+        let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
+        let pattern = self.pattern(&mut fields);
+        let except = self.except(&mut fields);
+        let end_field = match self.rrule {
+            Some(_) => "/rrule",
+            None => "/until",
+        };
+        let all = desk.zip(starts_at).zip(ends_at.zip(user));
+        let all = all.zip(pattern.zip(except));
+        fields.finish(all.map(
+            |(((desk, starts_at), (ends_at, user)), (pattern, except))| NewSeries {
+                user,
+                desk,
+                starts_at,
+                ends_at,
+                pattern,
+                except,
+                end_field,
+            },
+        ))
+    }
+
+    fn pattern(&self, fields: &mut Fields) -> Option<Pattern> {
+        let Some(rule) = &self.rrule else {
+            return self.spelled_out(fields);
+        };
+        for (name, is_there) in [
+            ("/every", self.every.is_some()),
+            ("/interval", self.interval.is_some()),
+            ("/weekdays", self.weekdays.is_some()),
+            ("/until", self.until.is_some()),
+        ] {
+            if is_there {
+                fields.refuse(name, "mismatch", "a rule says that");
+            }
+        }
+        let parsed = rule.parse::<Pattern>();
+        let refuse = |error| match error {
+            RuleError::Unsupported => fields.refuse("/rrule", "unsupported", error),
+            _ => fields.refuse("/rrule", "malformed", error),
+        };
+        parsed.map_err(refuse).ok()
+    }
+
+    fn spelled_out(&self, fields: &mut Fields) -> Option<Pattern> {
+        let frequency = match self.every.as_deref() {
+            Some("day") => Some(Frequency::Daily),
+            Some("week") => Some(Frequency::Weekly),
+            Some(_) => {
+                fields.refuse("/every", "malformed", "it is day or week");
+                None
+            }
+            None => {
+                fields.refuse("/every", "missing", "say every day or week, or a rule");
+                None
+            }
+        };
+        let ends = match self.until.as_deref() {
+            Some(text) => until(fields, text),
+            None => {
+                fields.refuse("/until", "missing", "say until when");
+                None
+            }
+        };
+        let weekdays = match &self.weekdays {
+            Some(names) => weekdays(fields, names).map(Some),
+            None => Some(None),
+        };
+        let interval = self.interval.unwrap_or(1);
+        if !(1..=MAX_INTERVAL).contains(&interval) {
+            fields.refuse("/interval", "out_of_range", RuleError::Interval);
+        }
+        let (frequency, (weekdays, ends)) = frequency.zip(weekdays.zip(ends))?;
+        Pattern::new(frequency, interval, weekdays, ends).ok()
+    }
+
+    fn except(&self, fields: &mut Fields) -> Option<BTreeSet<LocalDate>> {
+        if self.except.len() > MAX_OCCURRENCES {
+            let why = format!("at most {MAX_OCCURRENCES} dates are left out");
+            fields.refuse("/except", "out_of_range", why);
+            return None;
+        }
+        let dates = self.except.iter().enumerate();
+        let dates: Vec<Option<LocalDate>> = dates
+            .map(|(number, text)| fields.parse(&format!("/except/{number}"), text))
+            .collect();
+        dates.into_iter().collect()
+    }
+}
+
+fn until(fields: &mut Fields, text: &str) -> Option<Ends> {
+    match text.parse::<LocalDate>() {
+        Ok(date) => Some(Ends::On(date)),
+        Err(_) => fields.bound("/until", text).map(Ends::At),
+    }
+}
+
+fn weekdays(fields: &mut Fields, names: &[String]) -> Option<Weekdays> {
+    let day = |name: &String| WEEKDAYS.iter().zip(0..).find(|(known, _)| *known == name);
+    let days: Option<Vec<u8>> = names.iter().map(|name| Some(day(name)?.1)).collect();
+    let days = days.and_then(|days| Weekdays::new(days).ok());
+    if days.is_none() {
+        fields.refuse(
+            "/weekdays",
+            "malformed",
+            "they are mon to sun, at least one",
+        );
+    }
+    days
+}
+
+impl SeriesCancelRequest {
+    /// From when on.
+    ///
+    /// # Errors
+    /// It is no time.
+    pub fn parse(&self) -> Result<Option<Instant>, Failure> {
+        let mut fields = Fields::new();
+        let from = optional(self.from.as_deref(), |text| fields.bound("/from", text));
+        fields.finish(from)
+    }
+}
+
+impl SeriesBody {
+    /// A series.
+    #[must_use]
+    pub fn show(shown: &ShownSeries) -> Self {
+        let series = &shown.series;
+        Self {
+            id: series.id.to_string(),
+            space: series.space.to_string(),
+            desk: series.desk.to_string(),
+            user: series.user.to_string(),
+            rrule: series.rule.to_string(),
+            created_at: show_instant(series.created_at, &shown.time_zone),
+            bookings: shown.bookings.iter().map(BookingBody::show).collect(),
+        }
+    }
+}

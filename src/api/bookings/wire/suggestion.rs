@@ -1,0 +1,165 @@
+//! Suggestions on the wire.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{bookings::group_and_series::MAX_SEATS, spaces::layout::Desk, text::Slug};
+use mesto_service::{
+    Failure,
+    bookings::suggestions::{Seats, Suggested, Suggestion},
+    limits::FILTER_FEATURES_MAX,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::booking::optional;
+use crate::wire::{Fields, show_instant};
+
+/// How many desks near each other, when, and what they must be like.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SuggestRequest {
+    /// The space, by id or slug.
+    #[schema(example = "nevsky", min_length = 1, max_length = 64)]
+    pub space: String,
+    /// From when: the start of a slot.
+    #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
+    pub starts_at: String,
+    /// Until when: the end of a slot. One slot if left out.
+    #[serde(default)]
+    #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
+    pub ends_at: Option<String>,
+    /// How many desks, at most 20.
+    #[schema(minimum = 1, maximum = 20)]
+    pub seats: usize,
+    /// Only in this hall, by id or name.
+    #[serde(default)]
+    #[schema(max_length = 64)]
+    pub hall: Option<String>,
+    /// Only in this zone, by id, name or kind.
+    #[serde(default)]
+    #[schema(max_length = 64)]
+    pub zone: Option<String>,
+    /// Only desks with all of these.
+    #[serde(default)]
+    #[schema(max_items = 16)]
+    pub features: Vec<String>,
+}
+
+/// Sets of free desks.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SuggestBody {
+    /// The space's id.
+    pub space: String,
+    /// From when, in the space's local time.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+    /// How many desks that were asked for are free then.
+    pub free: usize,
+    /// At most five, those nearest together first.
+    pub items: Vec<SuggestionBody>,
+}
+
+/// Desks of one hall that are free and near each other.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SuggestionBody {
+    /// The hall's name.
+    pub hall_name: String,
+    /// The sum of the distances between any two of them, in units of the hall's plan.
+    pub spread: u64,
+    /// The desks.
+    pub desks: Vec<SuggestedDeskBody>,
+}
+
+/// A desk that is free.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SuggestedDeskBody {
+    /// Its id.
+    pub desk: String,
+    /// What stands on it.
+    pub label: String,
+    /// The hall's id.
+    pub hall: String,
+    /// The zone's id, if it has one.
+    pub zone: Option<String>,
+    /// What it has.
+    pub features: Vec<String>,
+    /// Plan units from the left.
+    pub x: u16,
+    /// Plan units from the top.
+    pub y: u16,
+}
+
+impl SuggestRequest {
+    /// The parsed question.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<Seats, Failure> {
+        let mut fields = Fields::new();
+        let starts_at = fields.instant("/starts_at", &self.starts_at);
+        let ends_at = optional(self.ends_at.as_deref(), |text| {
+            fields.instant("/ends_at", text)
+        });
+        if !(1..=MAX_SEATS).contains(&self.seats) {
+            let why = format!("ask for 1 to {MAX_SEATS} seats");
+            fields.refuse("/seats", "out_of_range", why);
+        }
+        if self.features.len() > FILTER_FEATURES_MAX {
+            let why = format!("ask for at most {FILTER_FEATURES_MAX} features");
+            fields.refuse("/features", "out_of_range", why);
+        }
+        let named = self.features.iter().take(FILTER_FEATURES_MAX).enumerate();
+        let features: Vec<Option<Slug>> = named
+            .map(|(number, text)| fields.text(&format!("/features/{number}"), text))
+            .collect();
+        let features: Option<BTreeSet<Slug>> = features.into_iter().collect();
+        let all = starts_at.zip(ends_at).zip(features);
+        fields.finish(all.map(|((starts_at, ends_at), features)| Seats {
+            space: self.space.clone(),
+            starts_at,
+            ends_at,
+            seats: self.seats,
+            hall: self.hall.clone(),
+            zone: self.zone.clone(),
+            features,
+        }))
+    }
+}
+
+impl SuggestBody {
+    /// What is suggested.
+    #[must_use]
+    pub fn show(suggested: &Suggested) -> Self {
+        let zone = &suggested.space.details.time_zone;
+        let items = suggested.suggestions.iter();
+        Self {
+            space: suggested.space.id.to_string(),
+            starts_at: show_instant(suggested.interval.starts(), zone),
+            ends_at: show_instant(suggested.interval.ends(), zone),
+            free: suggested.free,
+            items: items.map(SuggestionBody::show).collect(),
+        }
+    }
+}
+
+impl SuggestionBody {
+    fn show(suggestion: &Suggestion) -> Self {
+        let show = |desk: &Desk| SuggestedDeskBody {
+            desk: desk.id.to_string(),
+            label: desk.label.to_string(),
+            hall: desk.hall.to_string(),
+            zone: desk.zone.map(|zone| zone.to_string()),
+            features: desk.features.iter().map(ToString::to_string).collect(),
+            x: desk.at.x,
+            y: desk.at.y,
+        };
+        Self {
+            hall_name: suggestion.hall.to_string(),
+            spread: suggestion.spread,
+            desks: suggestion.desks.iter().map(show).collect(),
+        }
+    }
+}

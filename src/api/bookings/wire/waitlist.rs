@@ -1,0 +1,187 @@
+//! Waiting lists on the wire.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{query::Waiting, spaces::layout::MAX_FEATURES};
+use mesto_service::{
+    Failure,
+    bookings::waitlist::{NewWait, Wish},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::wire::{Fields, show_instant};
+
+/// What somebody wants to wait for. Exactly one of `desk`, `zone` and `hall` says where.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct WaitRequest {
+    /// The space, by id or slug. Where it is left out, that of the desk, zone or hall; where it is not, they must be in it.
+    #[serde(default)]
+    #[schema(example = "nevsky", min_length = 1)]
+    pub space: Option<String>,
+    /// This desk.
+    #[serde(default)]
+    #[schema(pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub desk: Option<String>,
+    /// Any desk of this zone.
+    #[serde(default)]
+    #[schema(pattern = "^zon_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub zone: Option<String>,
+    /// Any desk of this hall.
+    #[serde(default)]
+    #[schema(pattern = "^hal_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub hall: Option<String>,
+    /// Only desks that have all of these.
+    #[serde(default)]
+    #[schema(max_items = 12)]
+    pub features: Vec<String>,
+    /// From when: the start of a slot.
+    #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
+    pub starts_at: String,
+    /// Until when: the end of a slot. One slot if left out.
+    #[serde(default)]
+    #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
+    pub ends_at: Option<String>,
+    /// Whether the desk is only to be held, for 15 minutes, until it is confirmed.
+    #[serde(default)]
+    pub hold: bool,
+    /// For whom, by id; administrators and the front desk of that space only, oneself if left out.
+    #[serde(default)]
+    #[schema(pattern = "^usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub user: Option<String>,
+}
+
+/// An entry of a waiting list.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct WaitBody {
+    /// Its id.
+    #[schema(example = "wai_0000000002000")]
+    pub id: String,
+    /// The user's id.
+    pub user: String,
+    /// The space's id.
+    pub space: String,
+    /// The hall's id.
+    pub hall: String,
+    /// The zone's id, if only desks of one would do.
+    pub zone: Option<String>,
+    /// The desk's id, if only one would do.
+    pub desk: Option<String>,
+    /// What a desk must have.
+    pub features: Vec<String>,
+    /// From when, in the space's local time.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when, in the space's local time.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+    /// The space's IANA time zone.
+    pub time_zone: String,
+    /// Whether the desk is only held until it is confirmed.
+    pub hold: bool,
+    /// The place among those who may want the same desk at an overlapping time, from 1.
+    pub position: usize,
+    /// `waiting`, or `held` where something waits to be confirmed.
+    #[schema(example = "waiting")]
+    pub status: String,
+    /// The booking that is held.
+    pub booking: Option<String>,
+    /// Until when it has to be confirmed.
+    #[schema(format = DateTime)]
+    pub hold_expires_at: Option<String>,
+    /// When it was made.
+    #[schema(format = DateTime)]
+    pub created_at: String,
+}
+
+impl WaitRequest {
+    /// What is wanted.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<NewWait, Failure> {
+        let mut fields = Fields::new();
+        let wanted = self.wish(&mut fields);
+        let mut features = BTreeSet::new();
+        for (number, feature) in self.features.iter().enumerate() {
+            features.extend(fields.parse(&format!("/features/{number}"), feature));
+        }
+        if self.features.len() > MAX_FEATURES {
+            let why = format!("a desk has at most {MAX_FEATURES} features");
+            fields.refuse("/features", "out_of_range", why);
+        }
+        let starts_at = fields.instant("/starts_at", &self.starts_at);
+        let ends_at = match self.ends_at.as_deref() {
+            None => Some(None),
+            Some(text) => fields.instant("/ends_at", text).map(Some),
+        };
+        let user = match self.user.as_deref() {
+            None => Some(None),
+            Some(text) => fields.parse("/user", text).map(Some),
+        };
+        let all = wanted.zip(starts_at).zip(ends_at.zip(user));
+        fields.finish(all.map(|((wanted, starts_at), (ends_at, user))| NewWait {
+            user,
+            wanted,
+            features,
+            starts_at,
+            ends_at,
+            hold: self.hold,
+        }))
+    }
+
+    fn wish(&self, fields: &mut Fields) -> Option<Wish> {
+        match (&self.desk, &self.zone, &self.hall) {
+            (Some(desk), None, None) => fields.parse("/desk", desk).map(Wish::Desk),
+            (None, Some(zone), None) => fields.parse("/zone", zone).map(Wish::Zone),
+            (None, None, Some(hall)) => fields.parse("/hall", hall).map(Wish::Hall),
+            _ => {
+                let why = "name exactly one of desk, zone and hall";
+                fields.refuse("", "one_of", why);
+                None
+            }
+        }
+    }
+}
+
+impl WaitBody {
+    /// An entry.
+    #[must_use]
+    pub fn show(waiting: &Waiting) -> Self {
+        let Waiting {
+            wait,
+            position,
+            time_zone,
+        } = waiting;
+        let interval = wait.placements.interval();
+        let status = if wait.held.is_some() {
+            "held"
+        } else {
+            "waiting"
+        };
+        Self {
+            id: wait.id.to_string(),
+            user: wait.user.to_string(),
+            space: wait.space.to_string(),
+            hall: wait.wanted.hall.to_string(),
+            zone: wait.wanted.zone.map(|zone| zone.to_string()),
+            desk: wait.wanted.desk.map(|desk| desk.to_string()),
+            features: wait
+                .wanted
+                .features
+                .iter()
+                .map(ToString::to_string)
+                .collect(),
+            starts_at: show_instant(interval.starts(), time_zone),
+            ends_at: show_instant(interval.ends(), time_zone),
+            time_zone: time_zone.to_string(),
+            hold: wait.hold,
+            position: *position,
+            status: status.to_owned(),
+            booking: wait.held.map(|held| held.booking.to_string()),
+            hold_expires_at: wait.held.map(|held| show_instant(held.until, time_zone)),
+            created_at: show_instant(wait.created_at, time_zone),
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Backups, for whoever holds the operator's token.
+//!
+//! A backup holds everything: the hashes of passwords, and the keys that sign access tokens. Who may set up spaces and
+//! roles is trusted with less than that, so an administrator is refused.
+
+use std::{io, sync::Arc, time::Duration};
+
+use axum::{
+    body::{Body, Bytes},
+    extract::State,
+    http::{HeaderValue, StatusCode, header},
+    response::{IntoResponse, Response},
+};
+use futures_util::{StreamExt, stream};
+use mesto_service::{limits, replica::Control};
+use tokio::sync::mpsc::{self, Sender, error::SendTimeoutError};
+
+use crate::{
+    App, cluster,
+    extract::{Operator, Plain, Query},
+    middleware::AnswerIndex,
+    problem::{Code, Problem},
+};
+
+/// Pieces that are read ahead of whoever fetches them.
+const PIECES_AHEAD: usize = 2;
+
+/// Take a backup
+///
+/// The whole state at one log index: `mesto backup` fetches it, `mesto restore` founds a new cluster on it. It holds all
+/// that was acknowledged before the call, or with `consistency=local` what this node has, which needs no quorum. The
+/// node builds it before the first byte comes. A stream that is broken off shows in the file, which has checksums and an
+/// end. It holds the keys that sign access tokens, so only the operator's token is good for this.
+#[utoipa::path(get, path = "/api/v1/cluster/backup", tag = "cluster", operation_id = "take_backup", responses(
+    (status = 200, description = "The backup; `Mesto-Index` is an index that it contains", body = Vec<u8>, content_type = "application/octet-stream"),
+    (status = 409, description = "`cluster_refused`"),
+))]
+pub(crate) async fn take(
+    State(app): State<Arc<App>>,
+    _: Operator,
+    query: Query<Plain>,
+) -> Result<Response, Problem> {
+    let control = Arc::clone(cluster::control(&app)?);
+    let turn = Arc::clone(&app.backups).try_acquire_owned().map_err(|_| {
+        Problem::new(
+            Code::Overloaded,
+            "as many backups are being fetched from this node as may",
+        )
+    })?;
+    let reached = app.service.read(None, query.consistency, |_| ()).await?;
+    let (sender, mut receiver) = mpsc::channel(PIECES_AHEAD);
+    tokio::spawn(async move {
+        hand_out(control.as_ref(), &sender).await;
+        drop(turn);
+    });
+    let body = Body::from_stream(stream::poll_fn(move |context| receiver.poll_recv(context)));
+    let kind = HeaderValue::from_static("application/octet-stream");
+    let mut response = (StatusCode::OK, [(header::CONTENT_TYPE, kind)], body).into_response();
+    response.extensions_mut().insert(AnswerIndex(reached.index));
+    Ok(response)
+}
+
+/// Sends the pieces, and in the end, where there was a failure, one: the connection is cut then.
+async fn hand_out(control: &dyn Control, sender: &Sender<io::Result<Bytes>>) {
+    let mut pieces = match control.backup().await {
+        Ok(pieces) => pieces,
+        Err(error) => stream::iter([Err(io::Error::other(error))]).boxed(),
+    };
+    let patience = Duration::from_millis(limits::BACKUP_STALL_MS);
+    while let Some(piece) = pieces.next().await {
+        if let Err(error) = &piece {
+            tracing::error!(%error, "a backup is broken off");
+        }
+        match sender.send_timeout(piece, patience).await {
+            Ok(()) => {}
+            Err(SendTimeoutError::Closed(_)) => return,
+            Err(SendTimeoutError::Timeout(_)) => {
+                tracing::warn!("a backup is broken off, since nobody reads it");
+                // What was sent lacks its end, which a reader of the file notices.
+                return;
+            }
+        }
+    }
+}

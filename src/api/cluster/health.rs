@@ -1,0 +1,110 @@
+//! What tells whether this node lives, serves, and how it is.
+
+use std::{sync::Arc, time::Duration};
+
+use axum::{
+    Router,
+    extract::State,
+    http::{HeaderValue, StatusCode, Uri, header},
+    response::{IntoResponse, Response},
+    routing::get,
+};
+use mesto_service::replica::ReadError;
+use serde_json::json;
+
+use crate::{
+    App,
+    problem::{Code, Problem},
+};
+
+/// How long a probe waits for the cluster.
+const PROBE: Duration = Duration::from_millis(1_000);
+
+/// The same below the API's own path, for clients that know no other. The document names each once.
+pub(crate) fn under_the_api() -> Router<Arc<App>> {
+    Router::new()
+        .route("/api/v1/livez", get(livez))
+        .route("/api/v1/readyz", get(readyz))
+        .route("/api/v1/metrics", get(metrics))
+}
+
+/// Whether this is the path of a probe, which is let through however busy the node is.
+pub(crate) fn is_probe(path: &str) -> bool {
+    let path = path.strip_prefix("/api/v1").unwrap_or(path);
+    matches!(path, "/livez" | "/readyz" | "/metrics")
+}
+
+/// Alive
+///
+/// The process is up and its event loop turns.
+#[utoipa::path(get, path = "/livez", tag = "health", operation_id = "check_alive", security(()), responses((status = 200, description = "It is")))]
+pub(crate) async fn livez() -> Response {
+    axum::Json(json!({"status": "live"})).into_response()
+}
+
+/// Ready
+///
+/// This node can serve a booking: it knows of nothing that prevents it, and a linearizable read goes through now. Otherwise the
+/// answer is 503, with the cause in `detail`. Either way `problems` names the kinds of problems that the node has.
+#[utoipa::path(get, path = "/readyz", tag = "health", operation_id = "check_ready", security(()), responses((status = 200, description = "It can")))]
+pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Problem> {
+    let replica = app.service.replica();
+    let read = match replica.refuses_clients() {
+        Some(_) => Err(ReadError::Unavailable),
+        None => replica.read_barrier(PROBE).await,
+    };
+    let problems = replica.cluster().problems;
+    let kinds: Vec<&str> = problems.iter().map(|problem| problem.kind).collect();
+    let messages: Vec<&str> = problems.iter().map(|problem| &*problem.message).collect();
+    let causes = messages.join(". Also, ");
+    let problem = match read {
+        _ if problems.iter().any(|problem| problem.blocking) => {
+            Problem::new(Code::Unavailable, causes)
+        }
+        Ok(index) => {
+            let ready = json!({"status": "ready", "index": index, "problems": kinds});
+            return Ok(axum::Json(ready).into_response());
+        }
+        Err(error @ (ReadError::NoLeader | ReadError::Timeout | ReadError::NotInitialized))
+            if !causes.is_empty() =>
+        {
+            Problem::from(error).saying(&causes)
+        }
+        Err(ReadError::NoLeader) => Problem::new(
+            Code::NoLeader,
+            "this node reaches no leader with a majority",
+        ),
+        Err(error) => error.into(),
+    };
+    Err(problem.with("problems", kinds))
+}
+
+/// Refuses a client's request while this node's answers could be wrong. An operator may still ask for this node's own view and data.
+pub(crate) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
+    let Some(kind) = app.service.replica().refuses_clients() else {
+        return Ok(());
+    };
+    let is_allowed = match uri.path() {
+        "/api/v1/cluster" => true,
+        "/api/v1/cluster/backup" => uri.query() == Some("consistency=local"),
+        path => is_probe(path) || path.starts_with("/assets/"),
+    };
+    if is_allowed {
+        return Ok(());
+    }
+    let detail = format!("this node does not serve ({kind}); ask another, and see its /readyz");
+    Err(Problem::new(Code::Unavailable, detail))
+}
+
+/// Metrics
+///
+/// In the text format of OpenMetrics, for Prometheus.
+#[utoipa::path(get, path = "/metrics", tag = "health", operation_id = "show_metrics", security(()), responses(
+    (status = 200, description = "The metrics", body = String, content_type = "application/openmetrics-text"),
+))]
+pub(crate) async fn metrics(State(app): State<Arc<App>>) -> Response {
+    let text = app.metrics.encode(&app);
+    let kind =
+        HeaderValue::from_static("application/openmetrics-text; version=1.0.0; charset=utf-8");
+    (StatusCode::OK, [(header::CONTENT_TYPE, kind)], text).into_response()
+}

@@ -1,0 +1,265 @@
+//! The cluster, for operators.
+
+pub(crate) mod backup;
+pub(crate) mod health;
+
+use std::sync::Arc;
+
+use axum::{extract::State, http::StatusCode};
+use mesto_service::{
+    Seen,
+    replica::{Control, NewNode},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{
+    App,
+    extract::{Administrator, Json, NoBody, PathText, Plain, Query, id_in_path},
+    problem::{Code, Problem},
+    response::Answer,
+};
+
+/// Whom to hand leadership to.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Transfer {
+    /// The node; the most advanced other voter if left out.
+    #[serde(default)]
+    pub to: Option<u64>,
+}
+
+/// A node that is to join.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NodeRequest {
+    /// Never used before in this cluster.
+    pub id: u64,
+    /// Where it serves clients.
+    #[schema(example = "127.0.0.1:8104")]
+    pub http: String,
+    /// Where it serves its peers.
+    #[schema(example = "127.0.0.1:8204")]
+    pub peer: String,
+}
+
+/// New addresses of a member. One that is left out stays.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NodeChange {
+    /// Where it serves clients.
+    #[serde(default)]
+    #[schema(example = "127.0.0.1:8104")]
+    pub http: Option<String>,
+    /// Where it serves its peers.
+    #[serde(default)]
+    #[schema(example = "127.0.0.1:8204")]
+    pub peer: Option<String>,
+}
+
+/// The result of an upgrade.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct FormatBody {
+    /// The active format.
+    pub format: u32,
+}
+
+/// A cluster that was made.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ClusterId {
+    /// The cluster's id.
+    pub cluster_id: String,
+}
+
+/// A snapshot that was taken.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SnapshotBody {
+    /// The last log index that it covers.
+    pub index: u64,
+}
+
+/// What was done.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct Confirmation {
+    /// Always true.
+    pub done: bool,
+}
+
+/// The cluster
+///
+/// As this node sees it at once, whatever consistency is asked for: who leads, how far each node is, which builds they run, and what is wrong.
+#[utoipa::path(get, path = "/api/v1/cluster", tag = "cluster", operation_id = "show_cluster", responses(
+    (status = 200, description = "The cluster", body = serde_json::Value, example = json!({
+        "leader": 2, "term": 5, "node": 1, "format": 7, "version": "0.2.0", "formats": [6, 7], "problems": [],
+        "nodes": [{"id": 1, "http": "127.0.0.1:8101", "state": "follower", "up": true, "applied": 812}]
+    })),
+))]
+pub(super) async fn show(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    _: Query<Plain>,
+) -> Result<axum::response::Response, Problem> {
+    use axum::response::IntoResponse;
+    Ok((StatusCode::OK, axum::Json(app.service.replica().cluster())).into_response())
+}
+
+/// Make the cluster
+///
+/// Once, on one node.
+#[utoipa::path(post, path = "/api/v1/cluster/init", tag = "cluster", operation_id = "init_cluster", responses(
+    (status = 200, description = "The cluster is made", body = ClusterId),
+    (status = 409, description = "`already_initialized`"),
+))]
+pub(super) async fn init(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    _: NoBody,
+) -> Result<Answer<ClusterId>, Problem> {
+    let cluster_id = control(&app)?.initialize().await?;
+    Ok(answer(&app, ClusterId { cluster_id }))
+}
+
+/// Hand over leadership
+#[utoipa::path(post, path = "/api/v1/cluster/transfer-leader", tag = "cluster", request_body = Transfer, responses(
+    (status = 200, description = "Another node leads, or is about to", body = Confirmation),
+    (status = 409, description = "`cluster_refused`"),
+))]
+pub(super) async fn transfer_leader(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    request: Json<Transfer>,
+) -> Result<Answer<Confirmation>, Problem> {
+    control(&app)?.transfer_leader(request.value.to).await?;
+    Ok(answer(&app, Confirmation { done: true }))
+}
+
+/// Take a snapshot
+///
+/// On this node.
+#[utoipa::path(post, path = "/api/v1/cluster/snapshot", tag = "cluster", operation_id = "take_snapshot", responses(
+    (status = 200, description = "The snapshot is taken", body = SnapshotBody),
+    (status = 409, description = "`cluster_refused`"),
+))]
+pub(super) async fn snapshot(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    _: NoBody,
+) -> Result<Answer<SnapshotBody>, Problem> {
+    let index = control(&app)?.snapshot().await?;
+    Ok(answer(&app, SnapshotBody { index }))
+}
+
+/// Add a node
+///
+/// It must be running, with an empty data directory.
+#[utoipa::path(post, path = "/api/v1/cluster/nodes", tag = "cluster", request_body = NodeRequest, responses(
+    (status = 200, description = "The node is a voter", body = Confirmation),
+    (status = 409, description = "`cluster_refused`"),
+))]
+pub(super) async fn add_node(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    request: Json<NodeRequest>,
+) -> Result<Answer<Confirmation>, Problem> {
+    let NodeRequest { id, http, peer } = request.value;
+    check_addresses(Some(&http), Some(&peer))?;
+    control(&app)?.add_node(NewNode { id, http, peer }).await?;
+    Ok(answer(&app, Confirmation { done: true }))
+}
+
+/// Remove a node
+///
+/// For good: its id is never used again.
+#[utoipa::path(delete, path = "/api/v1/cluster/nodes/{id}", tag = "cluster",
+    params(("id" = u64, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The node is no member any more", body = Confirmation),
+        (status = 409, description = "`cluster_refused`"),
+))]
+pub(super) async fn remove_node(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    PathText(id): PathText,
+    _: NoBody,
+) -> Result<Answer<Confirmation>, Problem> {
+    let id = id_in_path(&id, "node")?;
+    control(&app)?.remove_node(id).await?;
+    Ok(answer(&app, Confirmation { done: true }))
+}
+
+/// Change a node's addresses
+///
+/// It must be running at the new ones, with the data directory that it had.
+#[utoipa::path(patch, path = "/api/v1/cluster/nodes/{id}", tag = "cluster", request_body = NodeChange,
+    params(("id" = u64, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The membership has these addresses", body = Confirmation),
+        (status = 409, description = "`cluster_refused`"),
+))]
+pub(super) async fn update_node(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    PathText(id): PathText,
+    request: Json<NodeChange>,
+) -> Result<Answer<Confirmation>, Problem> {
+    let id = id_in_path(&id, "node")?;
+    let NodeChange { http, peer } = request.value;
+    check_addresses(http.as_deref(), peer.as_deref())?;
+    control(&app)?.update_node(id, http, peer).await?;
+    Ok(answer(&app, Confirmation { done: true }))
+}
+
+/// Raise the format
+///
+/// To the highest that every member can run. Afterwards older builds no longer start on the members' disks. Asking again changes nothing.
+#[utoipa::path(post, path = "/api/v1/cluster/upgrade", tag = "cluster", operation_id = "upgrade_cluster", responses(
+    (status = 200, description = "The format is as high as it can be", body = FormatBody),
+    (status = 409, description = "`cluster_refused`: a member is down or has an older build"),
+))]
+pub(super) async fn upgrade(
+    State(app): State<Arc<App>>,
+    _: Administrator,
+    _: NoBody,
+) -> Result<Answer<FormatBody>, Problem> {
+    control(&app)?.upgrade().await?;
+    let format = app.service.replica().format();
+    Ok(answer(&app, FormatBody { format }))
+}
+
+fn check_addresses(http: Option<&str>, peer: Option<&str>) -> Result<(), Problem> {
+    for (pointer, address) in [("/http", http), ("/peer", peer)] {
+        if address.is_some_and(|address| !is_address(address)) {
+            let detail = "an address is a host and a port";
+            return Err(Problem::field(pointer, "malformed", detail));
+        }
+    }
+    Ok(())
+}
+
+pub fn control(app: &App) -> Result<&Arc<dyn Control>, Problem> {
+    let refused = || Problem::new(Code::ClusterRefused, "this node is not part of a cluster");
+    app.control.as_ref().ok_or_else(refused)
+}
+
+fn answer<T>(app: &App, value: T) -> Answer<T> {
+    Answer::ok(
+        Seen {
+            value,
+            index: *app.applied.borrow(),
+        },
+        |value| value,
+    )
+}
+
+/// A host and a port.
+fn is_address(text: &str) -> bool {
+    let split = text
+        .rsplit_once(':')
+        .filter(|_| text.len() <= 261 && text.is_ascii());
+    split.is_some_and(|(host, port)| {
+        let good = |byte: u8| {
+            byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'[' | b']' | b':')
+        };
+        !host.is_empty() && host.bytes().all(good) && port.parse::<u16>().is_ok_and(|port| port > 0)
+    })
+}

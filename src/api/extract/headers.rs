@@ -1,0 +1,114 @@
+//! What the headers of a request ask for.
+
+use axum::http::{HeaderMap, HeaderName, header};
+use mesto_service::IdempotencyKey;
+
+use crate::problem::{Code, Problem};
+
+/// The client's key for safe retries.
+pub const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
+
+pub(super) fn idempotency_key(headers: &HeaderMap) -> Result<Option<IdempotencyKey>, Problem> {
+    let mut values = headers.get_all(IDEMPOTENCY_KEY).iter();
+    let Some(value) = values.next() else {
+        return Ok(None);
+    };
+    let key = value
+        .to_str()
+        .ok()
+        .and_then(IdempotencyKey::parse)
+        .filter(|_| values.next().is_none());
+    key.map(Some).ok_or_else(|| {
+        Problem::new(
+            Code::InvalidHeader,
+            "Idempotency-Key must be sent once, 1 to 255 visible ASCII characters",
+        )
+    })
+}
+
+/// The log index in the header of this name, as the documentation writes it, if there is one.
+///
+/// # Errors
+/// `invalid_header` where it is no whole number.
+pub fn log_index(headers: &HeaderMap, name: &str) -> Result<Option<u64>, Problem> {
+    let Some(value) = headers.get(name) else {
+        return Ok(None);
+    };
+    let digits = value
+        .to_str()
+        .ok()
+        .filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()));
+    match digits.and_then(|text| text.parse().ok()) {
+        Some(index) => Ok(Some(index)),
+        None => Err(Problem::new(
+            Code::InvalidHeader,
+            format!("{name} must be a log index: a whole number"),
+        )),
+    }
+}
+
+/// The version that `If-Match` asks for. `*` asks for none; a tag that is not one of ours matches nothing.
+///
+/// # Errors
+/// Where the header is not an entity tag.
+pub fn if_match(headers: &HeaderMap) -> Result<Option<u32>, Problem> {
+    let mut values = headers.get_all(header::IF_MATCH).iter();
+    let Some(value) = values.next() else {
+        return Ok(None);
+    };
+    let bad = || {
+        Problem::new(
+            Code::InvalidHeader,
+            "If-Match must be one entity tag, as the ETag header gave it",
+        )
+    };
+    if values.next().is_some() {
+        return Err(bad());
+    }
+    let text = value.to_str().map_err(|_| bad())?.trim();
+    if text == "*" {
+        return Ok(None);
+    }
+    // Ours are strong. A proxy that packs answers makes weak ones of them, of the same version.
+    let tag = text.strip_prefix("W/").unwrap_or(text);
+    let inner = tag
+        .strip_prefix('"')
+        .and_then(|tag| tag.strip_suffix('"'))
+        .filter(|tag| !tag.contains('"'));
+    let inner = inner.ok_or_else(bad)?;
+    // Whatever is none of ours matches nothing: no version gets that far.
+    let version = inner
+        .strip_prefix('v')
+        .and_then(|digits| digits.parse().ok());
+    Ok(Some(version.unwrap_or(u32::MAX)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn headers(name: &HeaderName, values: &[&str]) -> HeaderMap {
+        let mut headers = HeaderMap::new();
+        for value in values {
+            headers.append(name, value.parse().expect("a header value"));
+        }
+        headers
+    }
+
+    #[test]
+    fn an_entity_tag_is_a_version_in_quotes() {
+        let version = |text: &str| {
+            if_match(&headers(&header::IF_MATCH, &[text])).map_err(|problem| problem.code())
+        };
+        assert_eq!(version("\"v3\""), Ok(Some(3)));
+        assert_eq!(version("W/\"v3\""), Ok(Some(3)));
+        assert_eq!(version("*"), Ok(None));
+        for other in ["\"3\"", "\"vv\"", "\"\"", "\"v99999999999\""] {
+            assert_eq!(version(other), Ok(Some(u32::MAX)), "{other}");
+        }
+        for bad in ["v3", "\"v3", "\"v1\", \"v2\"", ""] {
+            assert_eq!(version(bad), Err(Code::InvalidHeader), "{bad}");
+        }
+        assert_eq!(if_match(&HeaderMap::new()).ok(), Some(None));
+    }
+}

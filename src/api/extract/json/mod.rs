@@ -1,0 +1,225 @@
+//! Bodies: how much of them is read, how long, and what is said of JSON that is not as it should be.
+
+use std::{pin::pin, time::Duration};
+
+use axum::{
+    body::{Body, Bytes},
+    extract::Request,
+    http::{HeaderMap, header},
+};
+use http_body_util::{BodyExt, Limited};
+use mesto_service::limits::{DISCARDED_BYTES, DISCARDING_MS, Limits, SLOW_BODY_MS};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+use crate::{
+    middleware::SlowBodies,
+    problem::{Code, Problem},
+    strict_json::Strict,
+};
+
+/// What has been parsed into a type already, so that this cannot fail; maps are sorted by key.
+pub(super) fn canonical(body: &[u8]) -> Result<String, Problem> {
+    let value: Value = serde_json::from_slice(body).map_err(|error| malformed(&error))?;
+    Ok(value.to_string())
+}
+
+/// The body of a request that says that it is JSON.
+pub(super) async fn json_body(
+    request: Request,
+    limits: &Limits,
+    max_bytes: usize,
+) -> Result<Bytes, Problem> {
+    if !is_json(request.headers()) {
+        return Err(Problem::new(
+            Code::UnsupportedMediaType,
+            "send the body as application/json",
+        ));
+    }
+    read(request, limits, max_bytes).await
+}
+
+pub(super) fn is_json(headers: &HeaderMap) -> bool {
+    is_of_kind(headers, "application/json")
+}
+
+/// Whether a body is said to be of a kind, whatever parameters follow.
+pub fn is_of_kind(headers: &HeaderMap, wanted: &str) -> bool {
+    let kind = headers
+        .get(header::CONTENT_TYPE)
+        .and_then(|value| value.to_str().ok())
+        .unwrap_or("");
+    let kind = kind.split(';').next().unwrap_or("").trim();
+    kind.eq_ignore_ascii_case(wanted)
+}
+
+/// A whole body, bounded in bytes and time.
+///
+/// # Errors
+/// Says which bound it broke.
+pub async fn read(request: Request, limits: &Limits, max_bytes: usize) -> Result<Bytes, Problem> {
+    let too_long = || {
+        Problem::new(
+            Code::PayloadTooLarge,
+            format!("the body may have {max_bytes} bytes"),
+        )
+    };
+    let announced = request
+        .headers()
+        .get(header::CONTENT_LENGTH)
+        .and_then(|value| value.to_str().ok());
+    if announced
+        .and_then(|text| text.parse::<usize>().ok())
+        .is_some_and(|length| length > max_bytes)
+    {
+        discard(request.into_body()).await;
+        return Err(too_long());
+    }
+    // A body gets half of the request's time, so that a slow one is told so while it is certain that nothing happened.
+    let patience = Duration::from_millis(limits.request_ms / 2);
+    let soon = patience.min(Duration::from_millis(SLOW_BODY_MS));
+    let slow = request.extensions().get::<SlowBodies>().cloned();
+    let mut body = pin!(axum::body::to_bytes(request.into_body(), max_bytes));
+    let arrived = match tokio::time::timeout(soon, &mut body).await {
+        Ok(arrived) => Ok(arrived),
+        Err(_) => {
+            let _place = match &slow {
+                Some(slow) => Some(slow.0.try_acquire().map_err(|_| {
+                    Problem::new(
+                        Code::Overloaded,
+                        "too many bodies are awaited; send it at once",
+                    )
+                })?),
+                None => None,
+            };
+            tokio::time::timeout(patience - soon, body).await
+        }
+    };
+    match arrived {
+        Err(_) => Err(Problem::new(
+            Code::RequestTimeout,
+            "the body took too long to arrive",
+        )),
+        Ok(Ok(bytes)) => Ok(bytes),
+        Ok(Err(error)) => {
+            use std::error::Error;
+            let is_limit = error
+                .source()
+                .is_some_and(<dyn Error>::is::<http_body_util::LengthLimitError>);
+            if is_limit {
+                Err(too_long())
+            } else {
+                Err(Problem::new(Code::BadRequest, "the body broke off"))
+            }
+        }
+    }
+}
+
+/// Reads what nobody wants, for a while. Many programs look for an answer only once they have sent everything, and would find the
+/// connection closed instead.
+async fn discard(body: Body) {
+    let mut body = Limited::new(body, DISCARDED_BYTES);
+    let whole = async { while let Some(Ok(_)) = body.frame().await {} };
+    // Whoever sends more, or slowly, is hung up on.
+    let _ = tokio::time::timeout(Duration::from_millis(DISCARDING_MS), whole).await;
+}
+
+pub(super) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Problem> {
+    let mut reader = serde_json::Deserializer::from_slice(body);
+    let value = serde_path_to_error::deserialize(Strict(&mut reader)).map_err(bad_body)?;
+    reader.end().map_err(|error| malformed(&error))?;
+    Ok(value)
+}
+
+fn bad_body(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
+    let pointer = pointer(error.path());
+    let inner = error.into_inner();
+    if inner.is_data() {
+        bad_field(&pointer, &inner)
+    } else {
+        malformed(&inner)
+    }
+}
+
+pub(super) fn malformed(error: &serde_json::Error) -> Problem {
+    let detail = format!(
+        "the body is not valid JSON at line {}, column {}",
+        error.line(),
+        error.column()
+    );
+    Problem::new(Code::MalformedJson, detail)
+}
+
+/// What the parser says about a field, without the values that it may quote.
+fn bad_field(pointer: &str, error: &serde_json::Error) -> Problem {
+    let text = error.to_string();
+    let named = |prefix: &str| {
+        text.strip_prefix(prefix)
+            .and_then(|rest| rest.split('`').next())
+            .map(|name| bounded(name).into_owned())
+    };
+    if let Some(name) = named("unknown field `") {
+        let parent = pointer
+            .strip_suffix(&format!("/{}", escape(&name)))
+            .unwrap_or(pointer);
+        let pointer = format!("{parent}/{}", escape(&name));
+        return Problem::field(
+            &pointer,
+            "unknown_field",
+            "this call does not take this field",
+        );
+    }
+    if let Some(name) = named("missing field `") {
+        return Problem::field(
+            &format!("{pointer}/{name}"),
+            "missing_field",
+            "this field is needed",
+        );
+    }
+    if let Some(name) = named("duplicate field `") {
+        return Problem::field(
+            &format!("{pointer}/{name}"),
+            "duplicate_field",
+            "this field is there twice",
+        );
+    }
+    if text.starts_with("unknown variant") {
+        return Problem::field(
+            pointer,
+            "unknown_value",
+            "this field does not take this value",
+        );
+    }
+    Problem::field(
+        pointer,
+        "wrong_type",
+        "this field has another type, or is out of its range",
+    )
+}
+
+fn pointer(path: &serde_path_to_error::Path) -> String {
+    use serde_path_to_error::Segment;
+    path.iter()
+        .filter_map(|segment| match segment {
+            Segment::Seq { index } => Some(format!("/{index}")),
+            Segment::Map { key } => Some(format!("/{}", escape(&bounded(key)))),
+            Segment::Enum { variant } => Some(format!("/{variant}")),
+            Segment::Unknown => None,
+        })
+        .collect()
+}
+
+fn escape(name: &str) -> String {
+    name.replace('~', "~0").replace('/', "~1")
+}
+
+/// A name that a client made up, no longer than is useful in an answer.
+pub(super) fn bounded(name: &str) -> std::borrow::Cow<'_, str> {
+    match name.char_indices().nth(64) {
+        Some((end, _)) => format!("{}…", &name[..end]).into(),
+        None => name.into(),
+    }
+}
+
+#[cfg(test)]
+mod tests;

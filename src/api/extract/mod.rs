@@ -1,0 +1,303 @@
+//! What handlers take out of a request, each failure of it a problem.
+//!
+//! Bodies are bounded before they are parsed, must say that they are JSON, and take no unknown field. A write takes no
+//! query string and may carry an `Idempotency-Key`; a read takes the consistency parameters and its own, and no other.
+//! A body that is asked for twice with the same key is compared in a canonical form, in which the order of members and
+//! white space do not count.
+
+mod headers;
+mod json;
+mod query;
+
+use std::sync::Arc;
+
+use axum::{
+    extract::{FromRequest, FromRequestParts, Path, Request},
+    http::{Extensions, request::Parts},
+};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+pub use self::json::{is_of_kind, read};
+use self::{
+    headers::idempotency_key,
+    json::{bounded, canonical, is_json, json_body, malformed, parse},
+};
+pub use self::{
+    headers::{IDEMPOTENCY_KEY, if_match, log_index},
+    query::{Given, LOG_INDEXES, PageOf, Parameters, Plain, Query, bad_query},
+};
+pub use crate::auth::{
+    Administrator, Anyone, ClientAddress, ClientName, Leaving, Operator, SignedIn, Staffed,
+};
+use mesto_booking::Fingerprint;
+use mesto_service::{Consistency, Context, FieldError, IdempotencyKey, Write, limits::Limits};
+
+use crate::{
+    App,
+    problem::{Code, Problem},
+    spaces::wire::json_of_toml,
+    wire::Fields,
+};
+
+/// A JSON body of the usual length, and what makes the write safe to retry.
+#[derive(Debug)]
+pub struct Json<T> {
+    /// The body.
+    pub value: T,
+    /// The client's key, and the fingerprint of the request.
+    pub write: Write,
+}
+
+/// A JSON body that only asks: with the consistency parameters of a read, and without a key.
+#[derive(Debug)]
+pub struct Ask<T> {
+    /// The body.
+    pub value: T,
+    /// How fresh the answer must be.
+    pub consistency: Consistency,
+}
+
+/// As [`Json`], for whole spaces and pages of imports.
+#[derive(Debug)]
+pub struct LargeJson<T>(pub Json<T>);
+
+/// As [`LargeJson`], in JSON or in TOML.
+#[derive(Debug)]
+pub struct Document<T>(pub Json<T>);
+
+/// As [`Json`], where everything in the body may be left out, and the body too.
+#[derive(Debug)]
+pub struct JsonOrNothing<T>(pub Json<T>);
+
+/// A write without a body; an empty object is taken too.
+#[derive(Debug)]
+pub struct NoBody {
+    /// The client's key, and the fingerprint of the request.
+    pub write: Write,
+}
+
+impl<T: DeserializeOwned> FromRequest<Arc<App>> for Json<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+        json(
+            request,
+            app.service.limits(),
+            app.service.limits().body_bytes,
+        )
+        .await
+    }
+}
+
+impl<T: DeserializeOwned> FromRequest<Arc<App>> for Ask<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+        let (mut parts, body) = request.into_parts();
+        let query = Query::<Plain>::from_request_parts(&mut parts, app).await?;
+        let request = Request::from_parts(parts, body);
+        let limits = app.service.limits();
+        let body = json_body(request, limits, limits.body_bytes).await?;
+        Ok(Self {
+            value: parse(&body)?,
+            consistency: query.consistency,
+        })
+    }
+}
+
+impl<T: DeserializeOwned> FromRequest<Arc<App>> for LargeJson<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+        json(
+            request,
+            app.service.limits(),
+            app.service.limits().page_body_bytes,
+        )
+        .await
+        .map(Self)
+    }
+}
+
+impl<T: DeserializeOwned> FromRequest<Arc<App>> for Document<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+        if !is_of_kind(request.headers(), "application/toml") {
+            return LargeJson::from_request(request, app)
+                .await
+                .map(|LargeJson(json)| Self(json));
+        }
+        let start = start_of(&request)?;
+        let limits = app.service.limits();
+        let body = read(request, limits, limits.page_body_bytes).await?;
+        let text = std::str::from_utf8(&body)
+            .map_err(|_| Problem::new(Code::MalformedToml, "the body is not UTF-8"))?;
+        let json = json_of_toml(text).map_err(|why| Problem::new(Code::MalformedToml, why))?;
+        // The same document is the same request, whichever way it is written.
+        let canonical = json.to_string();
+        Ok(Self(Json {
+            value: parse(canonical.as_bytes())?,
+            write: start.write(canonical.as_bytes()),
+        }))
+    }
+}
+
+impl<T: DeserializeOwned + Default> FromRequest<Arc<App>> for JsonOrNothing<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+        let limits = app.service.limits();
+        if is_json(request.headers()) {
+            return json(request, limits, limits.body_bytes).await.map(Self);
+        }
+        let start = start_of(&request)?;
+        if !read(request, limits, limits.body_bytes).await?.is_empty() {
+            return Err(Problem::new(
+                Code::UnsupportedMediaType,
+                "send the body as application/json",
+            ));
+        }
+        Ok(Self(Json {
+            value: T::default(),
+            write: start.write(b"{}"),
+        }))
+    }
+}
+
+impl FromRequest<Arc<App>> for NoBody {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+        let start = start_of(&request)?;
+        let body = read(
+            request,
+            app.service.limits(),
+            app.service.limits().body_bytes,
+        )
+        .await?;
+        if !body.is_empty() {
+            let value: Value = serde_json::from_slice(&body).map_err(|error| malformed(&error))?;
+            match value {
+                Value::Object(members) if members.is_empty() => {}
+                Value::Object(members) => {
+                    let unknown = members.keys().map(|name| {
+                        FieldError::new(
+                            &format!("/{}", bounded(name)),
+                            "unknown_field",
+                            "this call takes no fields",
+                        )
+                    });
+                    return Err(Problem::fields(unknown.take(8).collect()));
+                }
+                _ => return Err(Problem::field("", "wrong_type", "this call takes no body")),
+            }
+        }
+        Ok(Self {
+            write: start.write(b""),
+        })
+    }
+}
+
+/// What a write is, apart from its body.
+struct Start {
+    context: Context,
+    method: String,
+    path: String,
+    key: Option<IdempotencyKey>,
+}
+
+impl Start {
+    fn write(self, canonical: &[u8]) -> Write {
+        let fingerprint =
+            Fingerprint::of(&[self.method.as_bytes(), self.path.as_bytes(), canonical]);
+        Write {
+            context: self.context,
+            key: self.key,
+            fingerprint,
+        }
+    }
+}
+
+/// What belongs to a request, whatever it asks; the layer around it has put it there.
+pub fn context_of(extensions: &Extensions) -> Context {
+    let context = extensions.get::<Context>().cloned();
+    context.unwrap_or_else(|| Context::new("none"))
+}
+
+fn start_of(request: &Request) -> Result<Start, Problem> {
+    let query = request.uri().query().unwrap_or("").as_bytes();
+    if let Some((name, _)) = form_urlencoded::parse(query).next() {
+        return Err(bad_query(
+            &bounded(&name),
+            "a write takes no query parameters",
+        ));
+    }
+    Ok(Start {
+        context: context_of(request.extensions()),
+        method: request.method().to_string(),
+        path: request.uri().path().to_owned(),
+        key: idempotency_key(request.headers())?,
+    })
+}
+
+async fn json<T: DeserializeOwned>(
+    request: Request,
+    limits: &Limits,
+    max_bytes: usize,
+) -> Result<Json<T>, Problem> {
+    let start = start_of(&request)?;
+    let body = json_body(request, limits, max_bytes).await?;
+    Ok(Json {
+        value: parse(&body)?,
+        write: start.write(canonical(&body)?.as_bytes()),
+    })
+}
+
+/// The id in a path. What is not an id names nothing.
+///
+/// # Errors
+/// `not_found`.
+pub fn id_in_path<T: std::str::FromStr>(text: &str, what: &str) -> Result<T, Problem> {
+    text.parse()
+        .map_err(|_| Problem::new(Code::NotFound, format!("there is no such {what}")))
+}
+
+/// One text of the path.
+#[derive(Debug)]
+pub struct PathText(pub String);
+
+impl FromRequestParts<Arc<App>> for PathText {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        let path = Path::<String>::from_request_parts(parts, app).await;
+        let Path(text) =
+            path.map_err(|_| Problem::new(Code::NotFound, "there is nothing at this path"))?;
+        Ok(Self(text))
+    }
+}
+
+/// Two texts of the path, in order.
+#[derive(Debug)]
+pub struct PathTexts(pub String, pub String);
+
+impl FromRequestParts<Arc<App>> for PathTexts {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        let path = Path::<(String, String)>::from_request_parts(parts, app).await;
+        let Path((first, second)) =
+            path.map_err(|_| Problem::new(Code::NotFound, "there is nothing at this path"))?;
+        Ok(Self(first, second))
+    }
+}
+
+/// Ends a request whose fields were collected.
+///
+/// # Errors
+/// All that was noted.
+pub fn finish<T>(fields: Fields, value: Option<T>) -> Result<T, Problem> {
+    fields.finish(value).map_err(Problem::from)
+}

@@ -1,0 +1,211 @@
+//! The queries of reads: the consistency parameters and each call's own, and no other.
+
+use std::{collections::BTreeMap, ops::RangeInclusive, sync::Arc};
+
+use axum::{extract::FromRequestParts, http::request::Parts};
+use mesto_service::{
+    Consistency,
+    limits::{PAGE_ITEMS_DEFAULT, PAGE_ITEMS_MAX},
+};
+
+use super::json::bounded;
+use crate::{
+    App,
+    problem::{Code, Problem},
+};
+
+/// The query of a read.
+#[derive(Debug)]
+pub struct Query<T> {
+    /// The call's own parameters.
+    pub value: T,
+    /// How fresh the answer must be.
+    pub consistency: Consistency,
+}
+
+/// Parameters that a read takes.
+pub trait Parameters: Sized {
+    /// Their names, and whether each may be repeated.
+    const NAMES: &'static [(&'static str, bool)];
+    /// Takes them out of what was sent.
+    ///
+    /// # Errors
+    /// Says what is wrong.
+    fn take(given: &mut Given) -> Result<Self, Problem>;
+}
+
+/// No parameters of its own.
+#[derive(Debug)]
+pub struct Plain;
+
+/// A page of a list.
+#[derive(Debug)]
+pub struct PageOf<C> {
+    /// Where it begins.
+    pub cursor: Option<C>,
+    /// How many items.
+    pub limit: usize,
+}
+
+/// The log indexes that may be asked about: those that the document's `int64` can name.
+pub const LOG_INDEXES: RangeInclusive<u64> = 0..=i64::MAX.cast_unsigned();
+
+/// Parameters as they were sent.
+#[derive(Debug, Default)]
+pub struct Given(BTreeMap<String, Vec<String>>);
+
+impl Given {
+    /// A parameter that may be sent once.
+    pub fn one(&mut self, name: &str) -> Option<String> {
+        self.0.remove(name).and_then(|mut values| values.pop())
+    }
+
+    /// Forgets a parameter that was sent without a value, as forms and programs do that have none: it is as good as left out.
+    pub fn skip_empty(&mut self, name: &str) {
+        let is_empty = |values: &Vec<String>| values.iter().all(String::is_empty);
+        if self.0.get(name).is_some_and(is_empty) {
+            self.0.remove(name);
+        }
+    }
+
+    /// A parameter that may be repeated.
+    pub fn all(&mut self, name: &str) -> Vec<String> {
+        self.0.remove(name).unwrap_or_default()
+    }
+
+    /// An id.
+    ///
+    /// # Errors
+    /// Where it is not one of this kind.
+    pub fn id<T: std::str::FromStr>(&mut self, name: &str) -> Result<Option<T>, Problem> {
+        let Some(text) = self.one(name) else {
+            return Ok(None);
+        };
+        let id = text.parse().map(Some);
+        id.map_err(|_| bad_query(name, "it must be an id of this kind"))
+    }
+
+    /// A whole number.
+    ///
+    /// # Errors
+    /// Where it is not one, or not within the bounds.
+    pub fn number(
+        &mut self,
+        name: &str,
+        bounds: RangeInclusive<u64>,
+    ) -> Result<Option<u64>, Problem> {
+        let Some(text) = self.one(name) else {
+            return Ok(None);
+        };
+        let digits =
+            (1..=20).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
+        match text.parse::<u64>() {
+            Ok(number) if digits && bounds.contains(&number) => Ok(Some(number)),
+            _ => {
+                let (from, to) = bounds.into_inner();
+                let range = if to >= *LOG_INDEXES.end() {
+                    "a whole number".to_owned()
+                } else {
+                    format!("{from} to {to}")
+                };
+                Err(bad_query(name, &format!("it must be {range}")))
+            }
+        }
+    }
+}
+
+/// A parameter that is not what it should be.
+pub fn bad_query(name: &str, why: &str) -> Problem {
+    Problem::new(Code::InvalidQuery, format!("{name}: {why}")).with("parameter", name)
+}
+
+impl Parameters for Plain {
+    const NAMES: &'static [(&'static str, bool)] = &[];
+
+    fn take(_given: &mut Given) -> Result<Self, Problem> {
+        Ok(Self)
+    }
+}
+
+impl<C: std::str::FromStr> Parameters for PageOf<C> {
+    const NAMES: &'static [(&'static str, bool)] = &[("cursor", false), ("limit", false)];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        given.skip_empty("cursor");
+        let most = u64::try_from(PAGE_ITEMS_MAX).unwrap_or(u64::MAX);
+        let limit = given.number("limit", 1..=most)?;
+        let limit = limit
+            .and_then(|limit| usize::try_from(limit).ok())
+            .unwrap_or(PAGE_ITEMS_DEFAULT);
+        let cursor = match given.one("cursor") {
+            None => None,
+            Some(text) => Some(text.parse().map_err(|_| {
+                Problem::new(
+                    Code::InvalidCursor,
+                    "the cursor is not one that this API gave",
+                )
+            })?),
+        };
+        Ok(Self { cursor, limit })
+    }
+}
+
+impl<T: Parameters> FromRequestParts<Arc<App>> for Query<T> {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _app: &Arc<App>) -> Result<Self, Problem> {
+        let mut given = Given::default();
+        for (name, value) in form_urlencoded::parse(parts.uri.query().unwrap_or("").as_bytes()) {
+            let known = T::NAMES.iter().find(|(known, _)| *known == name);
+            let repeatable = known.is_some_and(|(_, repeatable)| *repeatable);
+            if known.is_none() && name != "consistency" && name != "max_staleness_ms" {
+                return Err(bad_query(&bounded(&name), "this call does not take it"));
+            }
+            let values = given.0.entry(name.clone().into_owned()).or_default();
+            values.push(value.into_owned());
+            if values.len() > 1 && !repeatable {
+                return Err(bad_query(&name, "it may be sent once"));
+            }
+        }
+        let consistency = consistency(&mut given)?;
+        Ok(Self {
+            value: T::take(&mut given)?,
+            consistency,
+        })
+    }
+}
+
+fn consistency(given: &mut Given) -> Result<Consistency, Problem> {
+    let max_staleness_ms = given.number("max_staleness_ms", 0..=u64::MAX)?;
+    match (given.one("consistency").as_deref(), max_staleness_ms) {
+        (Some("local"), max_staleness_ms) => Ok(Consistency::Local { max_staleness_ms }),
+        (Some("linearizable") | None, None) => Ok(Consistency::Linearizable),
+        (Some("linearizable") | None, Some(_)) => Err(bad_query(
+            "max_staleness_ms",
+            "it goes with consistency=local",
+        )),
+        (Some(_), _) => Err(bad_query("consistency", "it is linearizable or local")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_first_page_may_be_asked_for_with_an_empty_cursor() {
+        let page = |cursor: &str, limit: &str| {
+            let sent = [("cursor", cursor), ("limit", limit)];
+            let sent = sent.map(|(name, value)| (name.to_owned(), vec![value.to_owned()]));
+            let page = PageOf::<u8>::take(&mut Given(BTreeMap::from(sent)));
+            page.map(|page| (page.cursor, page.limit))
+                .map_err(|problem| problem.code())
+        };
+        assert_eq!(page("", "5"), Ok((None, 5)));
+        assert_eq!(page("7", "5"), Ok((Some(7), 5)));
+        assert_eq!(page("x", "5"), Err(Code::InvalidCursor));
+        for limit in ["x", ""] {
+            assert_eq!(page("", limit), Err(Code::InvalidQuery));
+        }
+    }
+}

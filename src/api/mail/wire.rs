@@ -1,0 +1,198 @@
+//! What users are written about, and letters that are stuck, on the wire.
+
+use mesto_booking::{
+    ids::index_of,
+    mail::{self, Preferences, Subject, Topic, Trouble},
+    settings::Language,
+};
+use mesto_service::mail::outbox::{MailState, ShownLetter};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{webhooks::wire::WebhookBody, wire::show_utc};
+
+/// Which letters somebody gets, in which language.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NotificationsBody {
+    /// In which language; `null` for the cluster's.
+    #[serde(default)]
+    pub language: Option<LanguageBody>,
+    /// When a desk was booked.
+    #[serde(default = "yes")]
+    pub booked: bool,
+    /// When a booking has another desk or another time.
+    #[serde(default = "yes")]
+    pub changed: bool,
+    /// When a booking was cancelled.
+    #[serde(default = "yes")]
+    pub cancelled: bool,
+    /// When a desk was given away because nobody came.
+    #[serde(default = "yes")]
+    pub no_show: bool,
+    /// When who waited has got a desk.
+    #[serde(default = "yes")]
+    pub promoted: bool,
+    /// When a desk is held for somebody who waited.
+    #[serde(default = "yes")]
+    pub held: bool,
+    /// When what was held was not taken in time.
+    #[serde(default = "yes")]
+    pub hold_expired: bool,
+    /// When who waited has waited in vain.
+    #[serde(default = "yes")]
+    pub wait_ended: bool,
+    /// How many minutes before a booking starts to be reminded of it, 5 to 10080; `null` or left out: not at all.
+    #[serde(default)]
+    #[schema(minimum = 5, maximum = 10080)]
+    pub reminder_minutes: Option<u16>,
+}
+
+/// A language of letters.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum LanguageBody {
+    /// English.
+    En,
+    /// Russian.
+    Ru,
+}
+
+/// How the mail stands.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct OutboxBody {
+    /// The log index up to which the ledger has been worked off.
+    pub worked_off: u64,
+    /// How many letters are tried again.
+    pub waiting: u16,
+    /// How many letters were given up.
+    pub dead: u16,
+    /// A page of both, oldest first.
+    pub items: Vec<StuckLetterBody>,
+    /// Where the next page begins.
+    pub next_cursor: Option<String>,
+    /// Webhooks whose next message could not be delivered, those included that gave up; the same on each page.
+    pub webhooks: Vec<WebhookBody>,
+}
+
+/// A letter that could not be handed over.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct StuckLetterBody {
+    /// Its id.
+    #[schema(example = "ltr_0000000002000")]
+    pub id: String,
+    /// What it is about: The name of a kind of letter, as in `/me/notifications`.
+    pub topic: Option<&'static str>,
+    /// About which booking, where it is about one.
+    pub booking: Option<String>,
+    /// How often it was tried.
+    pub attempts: u16,
+    /// When it was tried last.
+    pub tried_at: String,
+    /// When it is tried again; `null` if it was given up.
+    pub retry_at: Option<String>,
+    /// What was wrong: `postponed`, `refused` or `malformed`.
+    pub trouble: &'static str,
+    /// The mail server's code, if it gave one.
+    pub smtp_code: Option<u16>,
+}
+
+fn yes() -> bool {
+    true
+}
+
+impl NotificationsBody {
+    /// What was said.
+    #[must_use]
+    pub fn parse(&self) -> Preferences {
+        let wanted = |topic: &Topic| match topic {
+            Topic::Booked => self.booked,
+            Topic::Changed => self.changed,
+            Topic::Cancelled => self.cancelled,
+            Topic::NoShow => self.no_show,
+            Topic::Promoted => self.promoted,
+            Topic::Held => self.held,
+            Topic::HoldExpired => self.hold_expired,
+            Topic::WaitEnded => self.wait_ended,
+            // Whoever wants none says so by the minutes.
+            Topic::Reminder => true,
+        };
+        let language = self.language.map(|language| match language {
+            LanguageBody::En => Language::English,
+            LanguageBody::Ru => Language::Russian,
+        });
+        let silent = Topic::ALL.into_iter().filter(|topic| !wanted(topic));
+        Preferences {
+            language,
+            silent: silent.collect(),
+            reminder_minutes: self.reminder_minutes,
+        }
+    }
+
+    /// As it is shown.
+    #[must_use]
+    pub fn show(preferences: &Preferences) -> Self {
+        let wanted = |topic| !preferences.silent.contains(&topic);
+        Self {
+            language: preferences.language.map(|language| match language {
+                Language::English => LanguageBody::En,
+                Language::Russian => LanguageBody::Ru,
+            }),
+            booked: wanted(Topic::Booked),
+            changed: wanted(Topic::Changed),
+            cancelled: wanted(Topic::Cancelled),
+            no_show: wanted(Topic::NoShow),
+            promoted: wanted(Topic::Promoted),
+            held: wanted(Topic::Held),
+            hold_expired: wanted(Topic::HoldExpired),
+            wait_ended: wanted(Topic::WaitEnded),
+            reminder_minutes: preferences.reminder_minutes,
+        }
+    }
+}
+
+impl OutboxBody {
+    /// As it is shown.
+    #[must_use]
+    pub fn show(state: &MailState) -> Self {
+        Self {
+            worked_off: index_of(state.outbox.cursor),
+            waiting: state.outbox.waiting,
+            dead: state.outbox.dead,
+            items: state
+                .stuck
+                .items
+                .iter()
+                .map(StuckLetterBody::show)
+                .collect(),
+            next_cursor: state.stuck.next.map(|next| next.to_string()),
+            webhooks: state.failing.iter().map(WebhookBody::show).collect(),
+        }
+    }
+}
+
+impl StuckLetterBody {
+    fn show(shown: &ShownLetter) -> Self {
+        let stuck = &shown.stuck;
+        let subject = shown.event.as_ref();
+        let subject = subject.and_then(|event| mail::subject(&event.kind));
+        let (trouble, smtp_code) = match stuck.trouble {
+            Trouble::Postponed { code } => ("postponed", Some(code)),
+            Trouble::Refused { code } => ("refused", Some(code)),
+            Trouble::Malformed => ("malformed", None),
+        };
+        Self {
+            id: stuck.letter.to_string(),
+            topic: subject.map(|(topic, _)| topic.name()),
+            booking: subject.and_then(|(_, about)| match about {
+                Subject::Booking(booking) => Some(booking.to_string()),
+                Subject::Wait(_) => None,
+            }),
+            attempts: stuck.attempts,
+            tried_at: show_utc(stuck.tried_at),
+            retry_at: stuck.retry_at.map(show_utc),
+            trouble,
+            smtp_code,
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! What goes over the line smaller than it is: gzip, for whoever takes it.
+
+use std::io::Write;
+
+use axum::{
+    body::Body,
+    http::{HeaderMap, HeaderValue, Response, StatusCode, header},
+};
+use bytes::Bytes;
+use flate2::{Compression, write::GzEncoder};
+
+use super::etag;
+
+/// A document that is the same for everyone as long as the node runs: packed once, and sent to nobody twice.
+pub(crate) struct Document {
+    kind: &'static str,
+    bytes: Bytes,
+    /// The same for those who take gzip; none where that makes it no smaller.
+    packed: Option<Bytes>,
+    /// A weak one: it stands for the content, packed or not.
+    tag: HeaderValue,
+}
+
+impl Document {
+    /// A document of this media type.
+    pub(crate) fn new(kind: &'static str, bytes: impl Into<Bytes>) -> Self {
+        let bytes = bytes.into();
+        let hash = blake3::hash(&bytes).to_hex();
+        let tag = format!("W/\"{}\"", &hash[..20]);
+        Self {
+            kind,
+            packed: gzip(&bytes, Compression::best()),
+            bytes,
+            tag: HeaderValue::try_from(tag).expect("a hash is visible ASCII"),
+        }
+    }
+
+    /// The document, in the shape that the client takes, unless it has it.
+    pub(crate) fn answer(&self, asked: &HeaderMap) -> Response<Body> {
+        let mut response = Response::new(Body::empty());
+        let headers = response.headers_mut();
+        headers.insert(header::ETAG, self.tag.clone());
+        headers.insert(header::VARY, HeaderValue::from_static("Accept-Encoding"));
+        let check = HeaderValue::from_static("public, no-cache");
+        headers.insert(header::CACHE_CONTROL, check);
+        if etag::is_known(asked, &self.tag) {
+            *response.status_mut() = StatusCode::NOT_MODIFIED;
+            return response;
+        }
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.kind));
+        let packed = self.packed.as_ref().filter(|_| takes_gzip(asked));
+        if packed.is_some() {
+            let encoding = HeaderValue::from_static("gzip");
+            headers.insert(header::CONTENT_ENCODING, encoding);
+        }
+        *response.body_mut() = Body::from(packed.unwrap_or(&self.bytes).clone());
+        response
+    }
+}
+
+/// The bytes, packed; none where that makes them no smaller.
+pub fn gzip(bytes: &[u8], level: Compression) -> Option<Bytes> {
+    let mut packer = GzEncoder::new(Vec::with_capacity(bytes.len() / 4), level);
+    packer.write_all(bytes).ok()?;
+    let packed = packer.finish().ok()?;
+    (packed.len() < bytes.len()).then(|| packed.into())
+}
+
+/// Whether a client takes gzip: names it, or anything, and does not rule it out.
+pub fn takes_gzip(headers: &HeaderMap) -> bool {
+    let lines = headers.get_all(header::ACCEPT_ENCODING).iter();
+    let items = lines
+        .filter_map(|line| line.to_str().ok())
+        .flat_map(|line| line.split(','));
+    let mut any = false;
+    for item in items {
+        let mut parts = item.split(';').map(str::trim);
+        let name = parts.next().unwrap_or("");
+        let ruled_out = parts.any(|part| {
+            let weight = part.strip_prefix("q=").or_else(|| part.strip_prefix("Q="));
+            weight.is_some_and(|weight| weight.parse::<f32>().is_ok_and(|weight| weight <= 0.0))
+        });
+        if name.eq_ignore_ascii_case("gzip") || name.eq_ignore_ascii_case("x-gzip") {
+            return !ruled_out;
+        }
+        any |= name == "*" && !ruled_out;
+    }
+    any
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn gzip_goes_only_to_who_takes_it() {
+        let takes = |line: &'static str| {
+            let mut headers = HeaderMap::new();
+            headers.insert(header::ACCEPT_ENCODING, HeaderValue::from_static(line));
+            takes_gzip(&headers)
+        };
+        for line in [
+            "gzip",
+            "br, GZIP;q=0.5",
+            "deflate, *",
+            "x-gzip",
+            "gzip ; q=1.0",
+        ] {
+            assert!(takes(line), "{line}");
+        }
+        for line in ["", "identity", "br, gzip;q=0", "*;q=0", "gzip; q=0.000, *"] {
+            assert!(!takes(line), "{line}");
+        }
+        assert!(!takes_gzip(&HeaderMap::new()));
+    }
+
+    #[tokio::test]
+    async fn a_document_is_sent_as_the_client_takes_it_and_once() {
+        use std::io::Read;
+
+        let text = "the same again and again ".repeat(100);
+        let document = Document::new("text/plain", text.clone());
+        let ask = async |name: header::HeaderName, value: &HeaderValue| {
+            let headers = HeaderMap::from_iter([(name, value.clone())]);
+            let (head, body) = document.answer(&headers).into_parts();
+            let body = axum::body::to_bytes(body, text.len()).await;
+            (head, body.expect("it is no longer than the text"))
+        };
+        let identity = HeaderValue::from_static("identity");
+        let (head, plain) = ask(header::ACCEPT_ENCODING, &identity).await;
+        assert_eq!(head.headers.get(header::CONTENT_ENCODING), None);
+        assert_eq!(plain, text);
+        let gzip = HeaderValue::from_static("gzip");
+        let (head, packed) = ask(header::ACCEPT_ENCODING, &gzip).await;
+        assert_eq!(head.headers[header::CONTENT_ENCODING], "gzip");
+        assert_eq!(head.headers[header::VARY], "Accept-Encoding");
+        let mut unpacked = String::new();
+        let mut reader = flate2::read::GzDecoder::new(&*packed);
+        reader.read_to_string(&mut unpacked).expect("it is gzip");
+        assert_eq!(unpacked, text);
+        let tag = &head.headers[header::ETAG];
+        let (head, nothing) = ask(header::IF_NONE_MATCH, tag).await;
+        assert_eq!(head.status, StatusCode::NOT_MODIFIED);
+        assert!(nothing.is_empty());
+    }
+
+    #[test]
+    fn what_does_not_shrink_stays_as_it_is() {
+        assert!(gzip(b"x", Compression::best()).is_none());
+        assert!(gzip(&[b'x'; 4_000], Compression::fast()).is_some_and(|packed| packed.len() < 100));
+    }
+}

@@ -1,0 +1,79 @@
+//! Whether a client has already what it asks for: `If-None-Match`, as RFC 9110 has it in section 13.1.2.
+
+use axum::http::{HeaderMap, HeaderValue, header};
+
+/// Whether the client names this entity tag: in a list, in several lines, weakly or not, or as `*`, which is any.
+///
+/// The comparison is the weak one: `W/"a"` and `"a"` are the same content. What is not a list of tags names none from where it
+/// stops being one.
+#[must_use]
+pub fn is_known(headers: &HeaderMap, tag: &HeaderValue) -> bool {
+    let Some((wanted, _)) = next_tag(tag.as_bytes()) else {
+        return false;
+    };
+    let mut lines = headers.get_all(header::IF_NONE_MATCH).iter();
+    lines.any(|line| {
+        let list = line.as_bytes().trim_ascii();
+        let mut rest = list;
+        let mut tags = std::iter::from_fn(|| {
+            let (tag, after) = next_tag(rest)?;
+            rest = after;
+            Some(tag)
+        });
+        list == b"*" || tags.any(|tag| tag == wanted)
+    })
+}
+
+/// What is between the quotes of the next tag of a list, where there may be commas, and what comes after it.
+fn next_tag(list: &[u8]) -> Option<(&[u8], &[u8])> {
+    let begins = list
+        .iter()
+        .position(|byte| !matches!(byte, b' ' | b'\t' | b','))?;
+    let tag = &list[begins..];
+    let quoted = tag.strip_prefix(b"W/").unwrap_or(tag).strip_prefix(b"\"")?;
+    let ends = quoted.iter().position(|byte| *byte == b'"')?;
+    Some((&quoted[..ends], &quoted[ends + 1..]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_client_knows_what_it_names() {
+        let known = |lines: &[&str], tag: &'static str| {
+            let mut headers = HeaderMap::new();
+            for line in lines {
+                let line = HeaderValue::from_str(line).expect("a header value");
+                headers.append(header::IF_NONE_MATCH, line);
+            }
+            is_known(&headers, &HeaderValue::from_static(tag))
+        };
+        for lines in [
+            &["\"a,b\""][..],
+            &["W/\"a,b\""],
+            &["*"],
+            &[" * "],
+            &["\"x\", \"a,b\""],
+            &["\"x\",W/\"a,b\" , \"y\""],
+            &["\"x\"", "\"a,b\""],
+            &[", ,\"a,b\""],
+        ] {
+            assert!(known(lines, "\"a,b\""), "{lines:?}");
+            assert!(known(lines, "W/\"a,b\""), "{lines:?}");
+        }
+        for lines in [
+            &[][..],
+            &[""],
+            &["\"a\""],
+            &["a,b"],
+            &["\"a,b"],
+            &["\"A,B\""],
+            &["w/\"a,b\""],
+            &["\"*\""],
+            &["x, \"a,b\""],
+        ] {
+            assert!(!known(lines, "\"a,b\""), "{lines:?}");
+        }
+    }
+}

@@ -1,0 +1,311 @@
+//! The one place that says what each refusal of the state machine means to a client.
+
+use mesto_booking::{Interval, Refusal, reply::Quota, spaces::block::InTheWay};
+use mesto_service::{FieldError, Refused, RefusedPart};
+use serde_json::{Map, Value, json};
+
+use crate::{
+    problem::{Code, Problem},
+    wire::{show_instant, show_utc},
+};
+
+/// The problem that a refusal is to a client.
+pub(super) fn problem(refused: &Refused) -> Problem {
+    let Refused {
+        refusal,
+        index,
+        is_anothers,
+        own,
+        alternatives,
+        parts,
+    } = refused;
+    let code = code(refusal);
+    let problem = match refusal {
+        Refusal::Invalid(invalid) => {
+            let pointer = format!("/{}", invalid.field());
+            Problem::fields(vec![FieldError::new(
+                &pointer,
+                "out_of_range",
+                invalid.to_string(),
+            )])
+        }
+        _ => Problem::new(code, refusal.to_string()),
+    };
+    let mut problem = match (own, is_anothers) {
+        (Some(_), false) => problem.saying(OWN),
+        (Some(_), true) => problem.saying(THEIRS),
+        (None, _) => problem,
+    };
+    if let Some(booking) = own {
+        problem = problem.with("booking", booking.to_string());
+    }
+    if *is_anothers {
+        problem = problem.of_anothers();
+    }
+    for (name, value) in members(refusal) {
+        problem = problem.with(&name, value);
+    }
+    if matches!(refusal, Refusal::Conflicts(_)) {
+        let conflicts: Vec<Value> = parts.iter().map(part_json).collect();
+        problem = problem.with("conflicts", conflicts);
+    }
+    if suggests(refusal) {
+        problem = problem.with("alternatives", alternatives_json(alternatives));
+    }
+    problem.at_index(*index)
+}
+
+/// What stands in the way of who asks for what they have.
+const OWN: &str = "you have this desk yourself at that time";
+/// The same where it is asked for somebody else.
+const THEIRS: &str = "the same person has this desk at that time";
+
+/// Whether others of the hall may do instead of the desk.
+fn suggests(refusal: &Refusal) -> bool {
+    matches!(
+        refusal,
+        Refusal::SlotTaken { .. } | Refusal::BufferRequired { .. } | Refusal::DeskBlocked { .. }
+    )
+}
+
+/// What a refusal says in members of its own.
+pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
+    let said = match refusal {
+        Refusal::VersionMismatch { current } => json!({"current_version": current}),
+        Refusal::Full { max } => json!({"max": max}),
+        Refusal::QuotaExceeded(quota) => json!({"quota": quota_json(quota)}),
+        Refusal::UserAlreadyBooked { booking } => json!({"booking": booking.to_string()}),
+        Refusal::SlotTaken { taken } => json!({"taken": span_json(*taken)}),
+        Refusal::BufferRequired { taken, minutes } => {
+            json!({"taken": span_json(*taken), "buffer_minutes": minutes})
+        }
+        Refusal::DeskBlocked { blocked, reason } => {
+            let reason = reason.as_ref().map(ToString::to_string);
+            json!({"blocked": span_json(*blocked), "reason": reason})
+        }
+        Refusal::BookingsInTheWay { bookings, more } => {
+            json!({"bookings": in_the_way_json(bookings), "more": more})
+        }
+        Refusal::SlotFree { desk } => json!({"desk": desk.to_string()}),
+        Refusal::AlreadyWaiting { wait } => json!({"wait": wait.to_string()}),
+        Refusal::CheckInTooEarly { opens_at } => json!({"opens_at": show_utc(*opens_at)}),
+        Refusal::CheckInTooLate { closed_at } => json!({"closed_at": show_utc(*closed_at)}),
+        Refusal::TooShort { min } => json!({"min_slots": min}),
+        Refusal::AlreadyInRequest { part } => json!({"other": part}),
+        Refusal::TooLateToCancel { minutes } => json!({"cancel_notice_minutes": minutes}),
+        _ => Value::Null,
+    };
+    match said {
+        Value::Object(members) => members,
+        _ => Map::new(),
+    }
+}
+
+/// The code of a refusal. Fields out of bounds share the code of all bad fields.
+pub(super) fn code(refusal: &Refusal) -> Code {
+    match refusal {
+        Refusal::BadCommand => Code::BadCommand,
+        Refusal::IdempotencyKeyReused => Code::IdempotencyKeyReused,
+        Refusal::Forbidden => Code::Forbidden,
+        Refusal::NotFound(_) => Code::NotFound,
+        Refusal::VersionMismatch { .. } => Code::VersionMismatch,
+        Refusal::Invalid(_) => Code::InvalidFields,
+        Refusal::EmailTaken => Code::EmailTaken,
+        Refusal::SlugTaken => Code::SlugTaken,
+        Refusal::LabelTaken => Code::LabelTaken,
+        Refusal::ZoneInUse => Code::ZoneInUse,
+        Refusal::Full { .. } => Code::Full,
+        Refusal::SessionUnknown => Code::SessionUnknown,
+        Refusal::RefreshTokenReused => Code::RefreshTokenReused,
+        Refusal::BookingCancelled => Code::BookingCancelled,
+        Refusal::AlreadyStarted => Code::AlreadyStarted,
+        Refusal::SpaceClosed => Code::SpaceClosed,
+        Refusal::DeskInactive => Code::DeskInactive,
+        Refusal::StaleSchedule { .. } => Code::StaleSchedule,
+        Refusal::OffGrid => Code::OffGrid,
+        Refusal::OutsideOpeningHours => Code::OutsideOpeningHours,
+        Refusal::Closed => Code::Closed,
+        Refusal::InThePast => Code::InThePast,
+        Refusal::TooShortNotice => Code::TooShortNotice,
+        Refusal::TooFarAhead => Code::TooFarAhead,
+        Refusal::TooLong => Code::TooLong,
+        Refusal::QuotaExceeded(_) => Code::QuotaExceeded,
+        Refusal::SlotTaken { .. } => Code::SlotTaken,
+        Refusal::UserAlreadyBooked { .. } => Code::UserAlreadyBooked,
+        Refusal::NameTaken => Code::NameTaken,
+        Refusal::TooShort { .. } => Code::TooShort,
+        Refusal::BufferRequired { .. } => Code::BufferRequired,
+        Refusal::TooLateToCancel { .. } => Code::TooLateToCancel,
+        Refusal::DeskBlocked { .. } => Code::DeskBlocked,
+        Refusal::BookingsInTheWay { .. } => Code::BookingsInTheWay,
+        Refusal::EmailUnverified => Code::EmailUnverified,
+        Refusal::InvitationNeeded => Code::InvitationNeeded,
+        Refusal::EmailDomainRefused => Code::EmailDomainRefused,
+        Refusal::InviteInvalid => Code::InviteInvalid,
+        Refusal::SecondFactorRequired => Code::SecondFactorRequired,
+        Refusal::CodeRejected => Code::CodeRejected,
+        Refusal::SecondFactorOn => Code::SecondFactorOn,
+        Refusal::SignInTooOld => Code::SignInTooOld,
+        Refusal::TokenInvalid => Code::TokenInvalid,
+        Refusal::EmailAlreadyVerified => Code::EmailAlreadyVerified,
+        Refusal::CatchingUp => Code::CatchingUp,
+        Refusal::CheckInOff => Code::CheckInOff,
+        Refusal::CheckInTooEarly { .. } => Code::CheckInTooEarly,
+        Refusal::CheckInTooLate { .. } => Code::CheckInTooLate,
+        Refusal::WrongDeskCode => Code::WrongDeskCode,
+        Refusal::NoBookingHere => Code::NoBookingHere,
+        Refusal::SlotFree { .. } => Code::SlotFree,
+        Refusal::NothingHeld => Code::NothingHeld,
+        Refusal::Conflicts(_) => Code::Conflicts,
+        Refusal::AlreadyInRequest { .. } => Code::AlreadyInRequest,
+        Refusal::OtherSpace => Code::OtherSpace,
+        Refusal::WebhookOff => Code::WebhookOff,
+        Refusal::AlreadyWaiting { .. } => Code::AlreadyWaiting,
+    }
+}
+
+fn span_json(span: Interval) -> Value {
+    json!({"starts_at": show_utc(span.starts()), "ends_at": show_utc(span.ends())})
+}
+
+fn alternatives_json(alternatives: &[(String, String)]) -> Vec<Value> {
+    let desk = |(desk, label): &(String, String)| json!({"desk": desk, "label": label});
+    alternatives.iter().map(desk).collect()
+}
+
+fn in_the_way_json(bookings: &[InTheWay]) -> Vec<Value> {
+    let show = |found: &InTheWay| {
+        let mut shown = span_json(found.interval);
+        shown["booking"] = found.booking.to_string().into();
+        shown["desk"] = found.desk.to_string().into();
+        shown
+    };
+    bookings.iter().map(show).collect()
+}
+
+/// One of several bookings that were asked for together: which, when, and as a problem of its own why not.
+fn part_json(part: &RefusedPart) -> Value {
+    let mut shown = members(&part.refusal);
+    if part.is_anothers {
+        shown.remove("booking");
+    }
+    shown.insert(part.name.to_owned(), part.number.into());
+    shown.insert("desk".to_owned(), part.desk.to_string().into());
+    shown.insert("code".to_owned(), code(&part.refusal).as_str().into());
+    let detail = match (part.own, part.is_callers) {
+        (Some(_), true) => OWN.to_owned(),
+        (Some(_), false) => THEIRS.to_owned(),
+        (None, _) => part.refusal.to_string(),
+    };
+    shown.insert("detail".to_owned(), detail.into());
+    if let Some(booking) = part.own {
+        shown.insert("booking".to_owned(), booking.to_string().into());
+    }
+    if let Some((interval, zone)) = &part.when {
+        let (starts_at, ends_at) = (interval.starts(), interval.ends());
+        shown.insert("starts_at".to_owned(), show_instant(starts_at, zone).into());
+        shown.insert("ends_at".to_owned(), show_instant(ends_at, zone).into());
+    }
+    let alternatives = alternatives_json(&part.alternatives);
+    shown.insert("alternatives".to_owned(), alternatives.into());
+    Value::Object(shown)
+}
+
+fn quota_json(quota: &Quota) -> Value {
+    match quota {
+        Quota::OpenBookings { max } => json!({"kind": "open_bookings", "max": max}),
+        Quota::HoursPerWeek { max } => json!({"kind": "hours_per_week", "max": max}),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use mesto_booking::{
+        Instant,
+        ids::{BookingId, DeskId, WaitId},
+        reply::{Invalid, Kind},
+    };
+
+    #[test]
+    fn clients_see_the_code_that_the_state_machine_gave() {
+        let taken = Interval::new(Instant::EPOCH, Instant::from_ms(1)).expect("in order");
+        for refusal in [
+            Refusal::BadCommand,
+            Refusal::IdempotencyKeyReused,
+            Refusal::Forbidden,
+            Refusal::NotFound(Kind::Desk),
+            Refusal::VersionMismatch { current: 2 },
+            Refusal::EmailTaken,
+            Refusal::SlugTaken,
+            Refusal::NameTaken,
+            Refusal::LabelTaken,
+            Refusal::ZoneInUse,
+            Refusal::Full { max: 3 },
+            Refusal::SessionUnknown,
+            Refusal::RefreshTokenReused,
+            Refusal::BookingCancelled,
+            Refusal::AlreadyStarted,
+            Refusal::SpaceClosed,
+            Refusal::DeskInactive,
+            Refusal::StaleSchedule { current: 1 },
+            Refusal::OffGrid,
+            Refusal::OutsideOpeningHours,
+            Refusal::Closed,
+            Refusal::InThePast,
+            Refusal::TooShortNotice,
+            Refusal::TooFarAhead,
+            Refusal::TooLong,
+            Refusal::QuotaExceeded(Quota::OpenBookings { max: 1 }),
+            Refusal::SlotTaken { taken },
+            Refusal::UserAlreadyBooked {
+                booking: BookingId::from_number(1),
+            },
+            Refusal::TooShort { min: 2 },
+            Refusal::BufferRequired { taken, minutes: 5 },
+            Refusal::TooLateToCancel { minutes: 5 },
+            Refusal::DeskBlocked {
+                blocked: taken,
+                reason: None,
+            },
+            Refusal::BookingsInTheWay {
+                bookings: Vec::new(),
+                more: false,
+            },
+            Refusal::EmailUnverified,
+            Refusal::InvitationNeeded,
+            Refusal::EmailDomainRefused,
+            Refusal::InviteInvalid,
+            Refusal::SecondFactorRequired,
+            Refusal::CodeRejected,
+            Refusal::SecondFactorOn,
+            Refusal::SignInTooOld,
+            Refusal::TokenInvalid,
+            Refusal::EmailAlreadyVerified,
+            Refusal::CatchingUp,
+            Refusal::CheckInOff,
+            Refusal::CheckInTooEarly {
+                opens_at: Instant::EPOCH,
+            },
+            Refusal::CheckInTooLate {
+                closed_at: Instant::EPOCH,
+            },
+            Refusal::WrongDeskCode,
+            Refusal::NoBookingHere,
+            Refusal::SlotFree {
+                desk: DeskId::from_number(1),
+            },
+            Refusal::NothingHeld,
+            Refusal::Conflicts(Vec::new()),
+            Refusal::AlreadyInRequest { part: 1 },
+            Refusal::OtherSpace,
+            Refusal::WebhookOff,
+            Refusal::AlreadyWaiting {
+                wait: WaitId::from_number(1),
+            },
+        ] {
+            assert_eq!(code(&refusal).as_str(), refusal.code());
+        }
+        assert_eq!(code(&Refusal::Invalid(Invalid::Walls)), Code::InvalidFields);
+    }
+}

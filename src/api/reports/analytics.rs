@@ -1,0 +1,150 @@
+//! How much a space is used.
+
+use std::sync::Arc;
+
+use axum::{
+    extract::State,
+    http::{HeaderMap, header},
+    response::{IntoResponse, Response},
+};
+use mesto_booking::statistics::Month;
+use mesto_service::{limits::ANALYTICS_MONTHS_MAX, reports::analytics::Wanted};
+
+use super::wire::analytics::{AnalyticsBody, Table, csv};
+use crate::{
+    App,
+    extract::{Administrator, Given, Parameters, PathText, Query, bad_query},
+    problem::Problem,
+    response::{Answer, File},
+};
+
+/// What is asked for, and in which form.
+#[derive(Debug)]
+pub(crate) struct Asked {
+    wanted: Wanted,
+    csv: Option<bool>,
+    table: Table,
+}
+
+impl Parameters for Asked {
+    const NAMES: &'static [(&'static str, bool)] = &[
+        ("from", false),
+        ("to", false),
+        ("hall", false),
+        ("zone", false),
+        ("format", false),
+        ("table", false),
+    ];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        let mut month = |name: &str| {
+            let text = given
+                .one(name)
+                .ok_or_else(|| bad_query(name, "it is needed"))?;
+            let month = text.parse();
+            month.map_err(|_| bad_query(name, "it must be a month from 1970-01 on, YYYY-MM"))
+        };
+        let (from, to): (Month, Month) = (month("from")?, month("to")?);
+        if to < from {
+            return Err(bad_query("to", "it must not be before from"));
+        }
+        let months = u64::from(to.number() - from.number()) + 1;
+        if usize::try_from(months).is_ok_and(|months| months > ANALYTICS_MONTHS_MAX) {
+            let why = format!("there may be {ANALYTICS_MONTHS_MAX} months at once");
+            return Err(bad_query("to", &why));
+        }
+        let mut name = |name: &str| match given.one(name) {
+            Some(text) if text.is_empty() || text.len() > 128 => {
+                Err(bad_query(name, "it must be a name or an id"))
+            }
+            text => Ok(text),
+        };
+        let (hall, zone) = (name("hall")?, name("zone")?);
+        let csv = match given.one("format").as_deref() {
+            None => None,
+            Some("json") => Some(false),
+            Some("csv") => Some(true),
+            Some(_) => return Err(bad_query("format", "it is json or csv")),
+        };
+        let table = match given.one("table") {
+            None => Table::Desks,
+            Some(text) => Table::named(&text).ok_or_else(|| {
+                let tables = "it is desks, zones, months, weekdays, hours or lead_times";
+                bad_query("table", tables)
+            })?,
+        };
+        Ok(Self {
+            wanted: Wanted {
+                from,
+                to,
+                hall,
+                zone,
+            },
+            csv,
+            table,
+        })
+    }
+}
+
+/// How much a space is used
+///
+/// Over whole local months: bookings, cancellations, no-shows, lead times, and occupancy by month, zone, weekday, hour and desk,
+/// of the minutes for which the space is open by its hours and closures of today. With `format=csv` or `Accept: text/csv` one
+/// of the tables as CSV.
+#[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/analytics", tag = "admin", operation_id = "show_analytics",
+    params(
+        ("slug" = String, Path, description = "The space's slug or id"),
+        ("from" = String, Query, description = "The first month, `YYYY-MM`, from 1970 on", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
+        ("to" = String, Query, description = "The last month, `YYYY-MM`; at most 24 with the first", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
+        ("hall" = Option<String>, Query, description = "Only this hall, by id or name", min_length = 1),
+        ("zone" = Option<String>, Query, description = "Only this zone, by id, name or kind", min_length = 1),
+        ("format" = Option<String>, Query, description = "`json` or `csv`; by `Accept` if left out", pattern = "^(json|csv)$"),
+        ("table" = Option<String>, Query, description = "Which table, as CSV: `desks`, also if left out, `zones`, `months`, `weekdays`, `hours` or `lead_times`", pattern = "^(desks|zones|months|weekdays|hours|lead_times)$"),
+    ),
+    responses((status = 200, description = "The numbers", content((AnalyticsBody = "application/json"), (String = "text/csv")))))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(space): PathText,
+    headers: HeaderMap,
+    query: Query<Asked>,
+) -> Result<Response, Problem> {
+    let Asked {
+        wanted,
+        csv: as_csv,
+        table,
+    } = query.value;
+    let seen = app
+        .service
+        .analytics(&admin, query.consistency, &space, &wanted)
+        .await?;
+    if !as_csv.unwrap_or_else(|| accepts_csv(&headers)) {
+        let answer = Answer::ok(seen, |analytics| AnalyticsBody::show(&analytics));
+        return Ok(answer.into_response());
+    }
+    let slug = &seen.value.space.details.slug;
+    let file = File {
+        index: seen.index,
+        kind: "text/csv; charset=utf-8",
+        name: format!("{slug}-{}-{}-{}.csv", table.name(), wanted.from, wanted.to),
+        text: csv(&seen.value, table),
+    };
+    Ok(file.into_response())
+}
+
+/// Whether the client would rather have CSV than JSON.
+fn accepts_csv(headers: &HeaderMap) -> bool {
+    let accept = headers.get(header::ACCEPT);
+    let accept = accept.and_then(|value| value.to_str().ok()).unwrap_or("");
+    // Where no weight is said it is 1.
+    let weight = |wanted: &str| {
+        let weights = accept.split(',').filter_map(|kind| {
+            let mut parts = kind.split(';').map(str::trim);
+            let is_wanted = parts.next()?.eq_ignore_ascii_case(wanted);
+            let weight = parts.find_map(|part| part.strip_prefix("q=")?.parse::<f32>().ok());
+            is_wanted.then(|| weight.unwrap_or(1.0))
+        });
+        weights.fold(0.0, f32::max)
+    };
+    weight("text/csv") > weight("application/json")
+}

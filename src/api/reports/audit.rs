@@ -1,0 +1,135 @@
+//! Who did what when, and the proof of it.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use mesto_booking::{
+    ledger::{EventKind, Walked},
+    query::Place,
+};
+use mesto_service::reports::audit::{AuditWanted, WantedActor};
+
+use super::wire::audit::{AuditRecordBody, ProofBody};
+use crate::{
+    App,
+    extract::{Administrator, Given, LOG_INDEXES, PageOf, Parameters, Query, bad_query},
+    problem::Problem,
+    response::Answer,
+    wire::{ListBody, admin::Cursor},
+};
+
+/// The audit trail
+///
+/// Everything that was done, the newest first: who, when, what, by log index. A page may hold fewer than `limit`, even none,
+/// though more follow: go by `next_cursor`. Nothing is ever removed from it.
+#[utoipa::path(get, path = "/api/v1/admin/audit", tag = "admin", operation_id = "list_audit_trail",
+    params(
+        ("space" = Option<String>, Query, description = "About this space, by id or slug", min_length = 1),
+        ("actor" = Option<String>, Query, description = "What this user did, by id or e-mail address; or `operator`, `system`", min_length = 1),
+        ("booking" = Option<String>, Query, description = "About this booking, by id", pattern = "^bkg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
+        ("account" = Option<String>, Query, description = "About this account, its bookings or what it waits for, by id or e-mail address", min_length = 1),
+        ("kind" = Option<String>, Query, description = "Of this kind"),
+        ("from" = Option<u64>, Query, description = "From this log index on", minimum = 0),
+        ("to" = Option<u64>, Query, description = "Up to this log index", minimum = 0),
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+    ),
+    responses((status = 200, description = "A page of records", body = ListBody<AuditRecordBody>)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    query: Query<AuditWanted>,
+) -> Result<Answer<ListBody<AuditRecordBody>>, Problem> {
+    let seen = app
+        .service
+        .audit(&admin, query.consistency, &query.value)
+        .await?;
+    Ok(Answer::ok(seen, |page| ListBody {
+        items: page.items.iter().map(AuditRecordBody::show).collect(),
+        next_cursor: page.next.map(|next| Cursor(next).to_string()),
+    }))
+}
+
+impl Parameters for AuditWanted {
+    const NAMES: &'static [(&'static str, bool)] = &[
+        ("space", false),
+        ("actor", false),
+        ("booking", false),
+        ("account", false),
+        ("kind", false),
+        ("from", false),
+        ("to", false),
+        ("cursor", false),
+        ("limit", false),
+    ];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        let mut name = |name: &str| match given.one(name) {
+            Some(text) if text.is_empty() || text.len() > 254 => {
+                Err(bad_query(name, "it must be a name or an id"))
+            }
+            text => Ok(text),
+        };
+        let space = name("space")?;
+        let actor = name("actor")?.map(|text| match text.as_str() {
+            "operator" => WantedActor::Operator,
+            "system" => WantedActor::System,
+            _ => WantedActor::User(text),
+        });
+        let account = name("account")?;
+        let booking = given.id("booking")?;
+        let kind = match given.one("kind") {
+            Some(text) if !EventKind::is_name(&text) => {
+                return Err(bad_query("kind", "there is no such kind"));
+            }
+            kind => kind,
+        };
+        let from = given.number("from", LOG_INDEXES)?;
+        let to = given.number("to", LOG_INDEXES)?;
+        let PageOf { cursor, limit } = PageOf::<Cursor<Place>>::take(given)?;
+        Ok(Self {
+            space,
+            actor,
+            booking,
+            account,
+            kind,
+            from,
+            to,
+            before: cursor.map(|Cursor(place)| place),
+            limit,
+        })
+    }
+}
+
+/// From where on to prove.
+#[derive(Debug)]
+pub(crate) struct From(Walked);
+
+impl Parameters for From {
+    const NAMES: &'static [(&'static str, bool)] = &[("cursor", false)];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        let page: PageOf<Cursor<Walked>> = PageOf::take(given)?;
+        let from = page.cursor.map_or(Walked::START, |Cursor(walked)| walked);
+        Ok(Self(from))
+    }
+}
+
+/// The proof of the audit trail
+///
+/// Every record carries the hash of itself and of the hash before it. This node recomputes them from the beginning, at most 5,000
+/// a call: go on with `next_cursor` until `complete`. Then every record is as it was written, none was left out, and the last is
+/// the one that the head names; or `broken` says where not. Keep `records` and `chain` elsewhere: who made the whole ledger anew
+/// cannot have made these.
+#[utoipa::path(get, path = "/api/v1/admin/audit/proof", tag = "admin", operation_id = "prove_audit_trail",
+    params(("cursor" = Option<String>, Query, description = "`next_cursor` of the call before")),
+    responses((status = 200, description = "How far it is proven", body = ProofBody)))]
+pub(crate) async fn prove(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    query: Query<From>,
+) -> Result<Answer<ProofBody>, Problem> {
+    let From(from) = query.value;
+    let seen = app.service.prove(&admin, query.consistency, from).await?;
+    Ok(Answer::ok(seen, |proof| ProofBody::show(&proof, from)))
+}

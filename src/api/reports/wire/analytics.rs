@@ -1,0 +1,492 @@
+//! The use of a space on the wire, as JSON and as tables in CSV.
+
+use mesto_booking::statistics::LEAD_HOURS;
+use mesto_service::{
+    limits::ANALYTICS_DESKS_MAX,
+    reports::analytics::{Analytics, DeskUse, Use, ZoneUse, permille},
+};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::spaces::wire::SpaceSummary;
+
+const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+
+/// The use of a space, or of a part of it. Shares are in thousandths, `null` where there is nothing to have a share of.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AnalyticsBody {
+    /// The space.
+    pub space: SpaceSummary,
+    /// The first local month.
+    #[schema(example = "2026-01")]
+    pub from: String,
+    /// The last local month.
+    #[schema(example = "2026-12")]
+    pub to: String,
+    /// All together.
+    pub total: UseBody,
+    /// By local month.
+    pub months: Vec<MonthUseBody>,
+    /// By zone; desks that are in none stand in a row of their hall.
+    pub zones: Vec<ZoneUseBody>,
+    /// By weekday.
+    pub weekdays: Vec<WeekdayUseBody>,
+    /// By hour of the local day.
+    pub hours: Vec<HourUseBody>,
+    /// By how long before their start bookings were made.
+    pub lead_times: Vec<LeadTimeBody>,
+    /// By desk, the most used first; at most 1,000.
+    pub desks: Vec<DeskUseBody>,
+    /// How many desks were left out.
+    pub desks_left_out: usize,
+}
+
+/// What was booked, of what could have been.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct UseBody {
+    /// Bookings that were not cancelled.
+    pub bookings: u32,
+    /// Bookings that were.
+    pub cancelled: u32,
+    /// Bookings to which nobody came.
+    pub no_shows: u32,
+    /// Minutes for which desks were held.
+    pub minutes: u64,
+    /// Minutes for which they could have been.
+    pub open_minutes: u64,
+    /// The share of these minutes.
+    pub occupancy_permille: Option<u64>,
+    /// The share of cancelled bookings among all.
+    pub cancelled_permille: Option<u64>,
+    /// The share of those to which nobody came among those that were not cancelled.
+    pub no_show_permille: Option<u64>,
+}
+
+/// The use in a month.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct MonthUseBody {
+    /// The local month.
+    #[schema(example = "2026-01")]
+    pub month: String,
+    /// Its use.
+    #[serde(flatten)]
+    pub usage: UseBody,
+}
+
+/// The use of a zone.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ZoneUseBody {
+    /// The hall's id.
+    pub hall: String,
+    /// The hall's name.
+    pub hall_name: String,
+    /// The zone's id; `null` for what is in none.
+    pub zone: Option<String>,
+    /// The zone's name.
+    pub zone_name: Option<String>,
+    /// How many desks it has.
+    pub desks: usize,
+    /// Its use.
+    #[serde(flatten)]
+    pub usage: UseBody,
+}
+
+/// The use on a weekday.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct WeekdayUseBody {
+    /// `mon` to `sun`.
+    #[schema(example = "mon")]
+    pub weekday: &'static str,
+    /// Minutes for which desks were held.
+    pub minutes: u64,
+    /// Minutes for which they could have been.
+    pub open_minutes: u64,
+    /// The share.
+    pub occupancy_permille: Option<u64>,
+}
+
+/// The use in an hour of the day.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct HourUseBody {
+    /// The hour, from 0 to 23.
+    pub hour: usize,
+    /// Minutes for which desks were held.
+    pub minutes: u64,
+    /// Minutes for which they could have been.
+    pub open_minutes: u64,
+    /// The share.
+    pub occupancy_permille: Option<u64>,
+}
+
+/// Bookings by lead time.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct LeadTimeBody {
+    /// At least so many hours before the start; `null` for what was brought in after it.
+    pub from_hours: Option<u64>,
+    /// Less than so many hours before the start; `null` for any number more.
+    pub under_hours: Option<u64>,
+    /// How many bookings.
+    pub bookings: u32,
+}
+
+/// The use of a desk.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct DeskUseBody {
+    /// The desk's id.
+    pub desk: String,
+    /// What stands on it.
+    pub label: String,
+    /// The hall's id.
+    pub hall: String,
+    /// The zone's id, if it is in one.
+    pub zone: Option<String>,
+    /// Whether it can be booked.
+    pub active: bool,
+    /// Its use.
+    #[serde(flatten)]
+    pub usage: UseBody,
+}
+
+impl AnalyticsBody {
+    /// The use of a space.
+    #[must_use]
+    pub fn show(analytics: &Analytics) -> Self {
+        let shown = analytics.desks.len().min(ANALYTICS_DESKS_MAX);
+        let months = analytics.months.iter();
+        Self {
+            space: SpaceSummary::show(&analytics.space),
+            from: analytics.from.to_string(),
+            to: analytics.to.to_string(),
+            total: UseBody::show(&analytics.total),
+            months: months
+                .map(|(month, usage)| MonthUseBody {
+                    month: month.to_string(),
+                    usage: UseBody::show(usage),
+                })
+                .collect(),
+            zones: analytics.zones.iter().map(ZoneUseBody::show).collect(),
+            weekdays: weekdays(&analytics.total),
+            hours: hours(&analytics.total),
+            lead_times: lead_times(&analytics.total),
+            desks: analytics.desks[..shown]
+                .iter()
+                .map(DeskUseBody::show)
+                .collect(),
+            desks_left_out: analytics.desks.len() - shown,
+        }
+    }
+}
+
+impl UseBody {
+    fn show(usage: &Use) -> Self {
+        let counts = &usage.counts;
+        Self {
+            bookings: counts.bookings,
+            cancelled: counts.cancelled,
+            no_shows: counts.no_shows,
+            minutes: counts.minutes,
+            open_minutes: usage.open.all,
+            occupancy_permille: usage.occupancy_permille(),
+            cancelled_permille: usage.cancelled_permille(),
+            no_show_permille: usage.no_show_permille(),
+        }
+    }
+}
+
+impl ZoneUseBody {
+    fn show(row: &ZoneUse) -> Self {
+        Self {
+            hall: row.hall.to_string(),
+            hall_name: row.hall_name.to_string(),
+            zone: row.zone.as_ref().map(|(id, _)| id.to_string()),
+            zone_name: row.zone.as_ref().map(|(_, name)| name.to_string()),
+            desks: row.desks,
+            usage: UseBody::show(&row.usage),
+        }
+    }
+}
+
+impl DeskUseBody {
+    fn show(row: &DeskUse) -> Self {
+        let desk = &row.desk;
+        Self {
+            desk: desk.id.to_string(),
+            label: desk.label.to_string(),
+            hall: desk.hall.to_string(),
+            zone: desk.zone.map(|zone| zone.to_string()),
+            active: desk.active,
+            usage: UseBody::show(&row.usage),
+        }
+    }
+}
+
+fn weekdays(total: &Use) -> Vec<WeekdayUseBody> {
+    let rows = total.counts.by_weekday.iter().zip(total.open.by_weekday);
+    let rows = WEEKDAYS.iter().zip(rows);
+    rows.map(|(weekday, (minutes, open_minutes))| WeekdayUseBody {
+        weekday,
+        minutes: *minutes,
+        open_minutes,
+        occupancy_permille: permille(*minutes, open_minutes),
+    })
+    .collect()
+}
+
+fn hours(total: &Use) -> Vec<HourUseBody> {
+    let rows = total.counts.by_hour.iter().zip(total.open.by_hour);
+    rows.enumerate()
+        .map(|(hour, (minutes, open_minutes))| HourUseBody {
+            hour,
+            minutes: *minutes,
+            open_minutes,
+            occupancy_permille: permille(*minutes, open_minutes),
+        })
+        .collect()
+}
+
+fn lead_times(total: &Use) -> Vec<LeadTimeBody> {
+    let bounds = |bucket: usize| match bucket {
+        0 => (None, Some(0)),
+        1 => (Some(0), LEAD_HOURS.first().copied()),
+        _ => (
+            LEAD_HOURS.get(bucket - 2).copied(),
+            LEAD_HOURS.get(bucket - 1).copied(),
+        ),
+    };
+    let rows = total.counts.leads.iter().enumerate();
+    rows.map(|(bucket, bookings)| {
+        let (from_hours, under_hours) = bounds(bucket);
+        LeadTimeBody {
+            from_hours,
+            under_hours,
+            bookings: *bookings,
+        }
+    })
+    .collect()
+}
+
+/// A table of the numbers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Table {
+    /// By desk.
+    Desks,
+    /// By zone.
+    Zones,
+    /// By month.
+    Months,
+    /// By weekday.
+    Weekdays,
+    /// By hour.
+    Hours,
+    /// By lead time.
+    LeadTimes,
+}
+
+impl Table {
+    const ALL: [(Self, &'static str); 6] = [
+        (Self::Desks, "desks"),
+        (Self::Zones, "zones"),
+        (Self::Months, "months"),
+        (Self::Weekdays, "weekdays"),
+        (Self::Hours, "hours"),
+        (Self::LeadTimes, "lead_times"),
+    ];
+
+    /// The table of this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        let mut all = Self::ALL.iter();
+        all.find(|(_, known)| *known == name)
+            .map(|(table, _)| *table)
+    }
+
+    /// Its name.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        Self::ALL
+            .iter()
+            .find(|(table, _)| *table == self)
+            .map_or("", |(_, name)| name)
+    }
+}
+
+const USE_COLUMNS: [&str; 8] = [
+    "bookings",
+    "cancelled",
+    "no_shows",
+    "minutes",
+    "open_minutes",
+    "occupancy_permille",
+    "cancelled_permille",
+    "no_show_permille",
+];
+const SHARE_COLUMNS: [&str; 3] = ["minutes", "open_minutes", "occupancy_permille"];
+
+/// A table as CSV: RFC 4180, with a header line. The table by desk has all desks.
+#[must_use]
+pub fn csv(analytics: &Analytics, table: Table) -> String {
+    let mut csv = Csv::default();
+    match table {
+        Table::Desks => {
+            csv.head(&["desk", "label", "hall", "zone", "active"], &USE_COLUMNS);
+            for row in analytics.desks.iter().map(DeskUseBody::show) {
+                csv.text(&row.desk);
+                csv.text(&row.label);
+                csv.text(&row.hall);
+                csv.text(row.zone.as_deref().unwrap_or(""));
+                csv.text(if row.active { "true" } else { "false" });
+                csv.usage(&row.usage);
+            }
+        }
+        Table::Zones => {
+            let names = ["hall", "hall_name", "zone", "zone_name", "desks"];
+            csv.head(&names, &USE_COLUMNS);
+            for row in analytics.zones.iter().map(ZoneUseBody::show) {
+                csv.text(&row.hall);
+                csv.text(&row.hall_name);
+                csv.text(row.zone.as_deref().unwrap_or(""));
+                csv.text(row.zone_name.as_deref().unwrap_or(""));
+                csv.number(u64::try_from(row.desks).unwrap_or(u64::MAX));
+                csv.usage(&row.usage);
+            }
+        }
+        Table::Months => {
+            csv.head(&["month"], &USE_COLUMNS);
+            for (month, usage) in &analytics.months {
+                csv.text(&month.to_string());
+                csv.usage(&UseBody::show(usage));
+            }
+        }
+        Table::Weekdays => {
+            csv.head(&["weekday"], &SHARE_COLUMNS);
+            for row in weekdays(&analytics.total) {
+                csv.text(row.weekday);
+                csv.share(row.minutes, row.open_minutes, row.occupancy_permille);
+            }
+        }
+        Table::Hours => {
+            csv.head(&["hour"], &SHARE_COLUMNS);
+            for row in hours(&analytics.total) {
+                csv.number(u64::try_from(row.hour).unwrap_or(u64::MAX));
+                csv.share(row.minutes, row.open_minutes, row.occupancy_permille);
+            }
+        }
+        Table::LeadTimes => {
+            csv.head(&["from_hours", "under_hours", "bookings"], &[]);
+            for row in lead_times(&analytics.total) {
+                csv.optional(row.from_hours);
+                csv.optional(row.under_hours);
+                csv.number(row.bookings.into());
+                csv.end();
+            }
+        }
+    }
+    csv.text
+}
+
+/// A text in CSV under construction.
+#[derive(Default)]
+struct Csv {
+    text: String,
+    in_line: bool,
+}
+
+impl Csv {
+    fn head(&mut self, names: &[&str], more: &[&str]) {
+        for name in names.iter().chain(more) {
+            self.text(name);
+        }
+        self.end();
+    }
+
+    fn field(&mut self, field: &str) {
+        if self.in_line {
+            self.text.push(',');
+        }
+        self.in_line = true;
+        self.text.push_str(field);
+    }
+
+    /// A text that somebody chose. One that a spreadsheet would take for a formula begins with an apostrophe.
+    fn text(&mut self, text: &str) {
+        let formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
+        let guarded = if formula {
+            format!("'{text}")
+        } else {
+            text.to_owned()
+        };
+        if guarded.contains([',', '"', '\n', '\r']) {
+            self.field(&format!("\"{}\"", guarded.replace('"', "\"\"")));
+        } else {
+            self.field(&guarded);
+        }
+    }
+
+    fn number(&mut self, number: u64) {
+        self.field(&number.to_string());
+    }
+
+    fn optional(&mut self, number: Option<u64>) {
+        self.field(&number.map_or(String::new(), |number| number.to_string()));
+    }
+
+    fn usage(&mut self, usage: &UseBody) {
+        for number in [usage.bookings, usage.cancelled, usage.no_shows] {
+            self.number(number.into());
+        }
+        self.number(usage.minutes);
+        self.number(usage.open_minutes);
+        self.optional(usage.occupancy_permille);
+        self.optional(usage.cancelled_permille);
+        self.optional(usage.no_show_permille);
+        self.end();
+    }
+
+    fn share(&mut self, minutes: u64, open_minutes: u64, permille: Option<u64>) {
+        self.number(minutes);
+        self.number(open_minutes);
+        self.optional(permille);
+        self.end();
+    }
+
+    fn end(&mut self) {
+        self.text.push_str("\r\n");
+        self.in_line = false;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn fields_are_quoted_where_they_must_be_and_formulas_are_none() {
+        let mut csv = Csv::default();
+        csv.head(&["a", "b"], &["c"]);
+        csv.text("A-1");
+        csv.text("one, \"two\"");
+        csv.text("=SUM(A1)");
+        csv.end();
+        csv.text("-1");
+        csv.optional(None);
+        csv.number(7);
+        csv.end();
+        assert_eq!(
+            csv.text,
+            "a,b,c\r\nA-1,\"one, \"\"two\"\"\",'=SUM(A1)\r\n'-1,,7\r\n"
+        );
+    }
+
+    #[test]
+    fn lead_times_leave_no_gap() {
+        let rows = lead_times(&Use::default());
+        assert_eq!(rows.first().map(|row| row.under_hours), Some(Some(0)));
+        assert_eq!(rows.last().map(|row| row.under_hours), Some(None));
+        for pair in rows.windows(2) {
+            assert_eq!(pair[0].under_hours, pair[1].from_hours);
+        }
+        for (table, name) in Table::ALL {
+            assert_eq!((Table::named(name), table.name()), (Some(table), name));
+        }
+    }
+}

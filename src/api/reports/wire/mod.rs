@@ -1,0 +1,4 @@
+//! Request and response bodies for reports.
+
+pub mod analytics;
+pub mod audit;

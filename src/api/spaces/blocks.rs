@@ -1,0 +1,95 @@
+//! Desks that administrators, or the front desk of the space, take out of service for a while.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use mesto_booking::ids::BlockId;
+
+use super::wire::block::{BlockBody, BlockMadeBody, BlockRequest};
+use crate::{
+    App,
+    extract::{Json, NoBody, PageOf, PathText, PathTexts, Query, Staffed, id_in_path},
+    problem::Problem,
+    response::{Answer, Done},
+    wire::ListBody,
+};
+
+/// Block desks
+///
+/// For an interval, which need not lie on the grid; what has passed of it is left out. Where bookings stand in the way it is
+/// refused with a list of them, unless `cancel_bookings` is set. What has started is never cancelled.
+#[utoipa::path(post, path = "/api/v1/admin/spaces/{slug}/blocks", tag = "admin", operation_id = "create_block", request_body = BlockRequest,
+    params(("slug" = String, Path, description = "The space's slug or id")),
+    responses(
+        (status = 201, description = "The block", body = BlockMadeBody),
+        (status = 409, description = "`bookings_in_the_way` with `bookings`; `full`: one of the desks has as many blocks as it may have"),
+        (status = 422, description = "`in_the_past`: it has ended"),
+))]
+pub(crate) async fn create(
+    State(app): State<Arc<App>>,
+    Staffed(staff): Staffed,
+    PathText(space): PathText,
+    request: Json<BlockRequest>,
+) -> Result<Answer<BlockMadeBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .create_block(&staff, &request.write, &space, wanted)
+        .await?;
+    Ok(Answer::created(seen, |(shown, bookings_cancelled)| {
+        BlockMadeBody {
+            block: BlockBody::show(&shown),
+            bookings_cancelled,
+        }
+    }))
+}
+
+/// Blocks of a space
+///
+/// Oldest first; those included that ended not long ago.
+#[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/blocks", tag = "admin", operation_id = "list_blocks",
+    params(
+        ("slug" = String, Path, description = "The space's slug or id"),
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+    ),
+    responses((status = 200, description = "A page of blocks", body = ListBody<BlockBody>)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    Staffed(staff): Staffed,
+    PathText(space): PathText,
+    query: Query<PageOf<BlockId>>,
+) -> Result<Answer<ListBody<BlockBody>>, Problem> {
+    let PageOf { cursor, limit } = query.value;
+    let seen = app
+        .service
+        .blocks(&staff, query.consistency, &space, cursor, limit)
+        .await?;
+    Ok(Answer::ok(seen, |(items, next)| ListBody {
+        items: items.iter().map(BlockBody::show).collect(),
+        next_cursor: next.map(|next| next.to_string()),
+    }))
+}
+
+/// Remove a block
+///
+/// Its desks can be booked again, as far as no other block holds them.
+#[utoipa::path(delete, path = "/api/v1/admin/spaces/{slug}/blocks/{id}", tag = "admin", operation_id = "remove_block",
+    params(
+        ("slug" = String, Path, description = "The space's slug or id"),
+        ("id" = String, Path, description = "The block's id"),
+    ),
+    responses((status = 204, description = "The block is gone")))]
+pub(crate) async fn remove(
+    State(app): State<Arc<App>>,
+    Staffed(staff): Staffed,
+    PathTexts(space, id): PathTexts,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let block = id_in_path(&id, "block")?;
+    let index = app
+        .service
+        .delete_block(&staff, &request.write, &space, block)
+        .await?;
+    Ok(Done { index })
+}

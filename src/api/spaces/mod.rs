@@ -1,0 +1,6 @@
+//! API handlers for spaces: halls, desks, opening hours and blocks.
+
+pub(crate) mod admin;
+pub(crate) mod blocks;
+pub(crate) mod space;
+pub mod wire;

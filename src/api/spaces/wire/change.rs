@@ -1,0 +1,148 @@
+//! A change of some of what a space is.
+
+use mesto_booking::{
+    spaces::{
+        calendar::{Closure, OpeningHours},
+        layout::{Rules, SpaceDetails},
+    },
+    text::{Name, Slug, TimeZoneName},
+};
+use mesto_service::Failure;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{
+    HoursBody, RulesBody,
+    hours::parse_hours,
+    rules::{ClosureBody, parse_closures, parse_time_zone},
+};
+use crate::wire::Fields;
+
+/// What is to be changed about a space; what is left out stays.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SpaceChange {
+    /// The name in paths.
+    #[serde(default)]
+    #[schema(max_length = 40, pattern = "^[a-z][a-z0-9]*(-[a-z0-9]+)*$")]
+    pub slug: Option<String>,
+    /// What people call it.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: Option<String>,
+    /// An IANA time zone.
+    #[serde(default)]
+    #[schema(example = "Europe/Moscow")]
+    pub time_zone: Option<String>,
+    /// The length of a slot.
+    #[serde(default)]
+    #[schema(minimum = 15, maximum = 1440)]
+    pub slot_minutes: Option<u16>,
+    /// Opening hours by weekday, all of them.
+    #[serde(default)]
+    #[schema(value_type = Option<BTreeMap<String, Vec<Vec<String>>>>)]
+    pub opening_hours: Option<HoursBody>,
+    /// Dates without opening, all of them.
+    #[serde(default)]
+    pub closures: Option<Vec<ClosureBody>>,
+    /// The limits of booking, all of them: one that is left out has its default.
+    #[serde(default)]
+    pub rules: Option<RulesBody>,
+    /// Whether it takes bookings at all.
+    #[serde(default)]
+    pub open: Option<bool>,
+}
+
+/// A parsed change.
+#[derive(Debug)]
+pub struct Change {
+    slug: Option<Slug>,
+    name: Option<Name>,
+    time_zone: Option<TimeZoneName>,
+    slot_minutes: Option<u16>,
+    opening_hours: Option<OpeningHours>,
+    closures: Option<Vec<Closure>>,
+    rules: Option<Rules>,
+    open: Option<bool>,
+}
+
+impl SpaceChange {
+    /// The parsed change.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be; a change of nothing is one.
+    pub fn parse(&self) -> Result<Change, Failure> {
+        let mut fields = Fields::new();
+        if self.is_empty() {
+            fields.refuse("", "empty", "name something to change");
+        }
+        let slug = self.slug.as_ref().map(|text| fields.text("/slug", text));
+        let name = self.name.as_ref().map(|text| fields.text("/name", text));
+        let time_zone = self
+            .time_zone
+            .as_ref()
+            .map(|text| parse_time_zone(&mut fields, text));
+        let hours = self.opening_hours.as_ref();
+        let opening_hours = hours.map(|hours| parse_hours(&mut fields, "/opening_hours", hours));
+        let closures = self.closures.as_ref();
+        let closures = closures.map(|body| parse_closures(&mut fields, "/closures", body));
+        let change = Change {
+            slug: slug.flatten(),
+            name: name.flatten(),
+            time_zone: time_zone.flatten(),
+            slot_minutes: self.slot_minutes,
+            opening_hours: opening_hours.flatten(),
+            closures: closures.flatten(),
+            rules: self.rules.as_ref().map(RulesBody::parse),
+            open: self.open,
+        };
+        fields.finish(Some(change))
+    }
+
+    fn is_empty(&self) -> bool {
+        self.slug.is_none()
+            && self.name.is_none()
+            && self.time_zone.is_none()
+            && self.slot_minutes.is_none()
+            && self.opening_hours.is_none()
+            && self.closures.is_none()
+            && self.rules.is_none()
+            && self.open.is_none()
+    }
+}
+
+impl Change {
+    /// What a space is after it.
+    ///
+    /// # Errors
+    /// The first that is out of bounds then.
+    pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
+        let details = SpaceDetails {
+            slug: self.slug.clone().unwrap_or(details.slug),
+            name: self.name.clone().unwrap_or(details.name),
+            time_zone: self.time_zone.clone().unwrap_or(details.time_zone),
+            slot_minutes: self.slot_minutes.unwrap_or(details.slot_minutes),
+            opening_hours: self.opening_hours.clone().unwrap_or(details.opening_hours),
+            closures: self.closures.clone().unwrap_or(details.closures),
+            rules: self.rules.unwrap_or(details.rules),
+            open: self.open.unwrap_or(details.open),
+        };
+        match details.validate() {
+            Ok(()) => Ok(details),
+            Err(invalid) => {
+                let field = invalid.field();
+                let within = if matches!(field, "slot_minutes" | "closures") {
+                    ""
+                } else {
+                    "/rules"
+                };
+                let pointer = format!("{within}/{field}");
+                Err(Failure::field(
+                    &pointer,
+                    "out_of_range",
+                    invalid.to_string(),
+                ))
+            }
+        }
+    }
+}

@@ -1,0 +1,409 @@
+//! Spaces as an administrator writes them.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    spaces::layout::{DEFAULT_SLOT_MINUTES, Point, SpaceDetails},
+    text::{Label, Name, Slug},
+};
+use mesto_service::{
+    Failure,
+    spaces::layout::{DeskPlan, HallPlan, Setting, SpacePlan, ZonePlan},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    hours::{HoursBody, parse_hours},
+    plan::PlanBody,
+    rules::{ClosureBody, RulesBody, ZoneRulesBody, given, parse_closures, parse_time_zone},
+};
+use crate::wire::Fields;
+
+/// A whole space, as an administrator writes it. Settings, halls, zones and desks that are left out stay as they are; what is
+/// named is replaced whole.
+#[derive(Debug, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SpaceDocument {
+    /// The name in paths: lower-case letters, digits and hyphens.
+    #[schema(
+        example = "nevsky",
+        max_length = 40,
+        pattern = "^[a-z][a-z0-9]*(-[a-z0-9]+)*$"
+    )]
+    pub slug: String,
+    /// What people call it.
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: String,
+    /// An IANA time zone.
+    #[schema(example = "Europe/Moscow")]
+    pub time_zone: String,
+    /// The length of a slot; of a new space 60 if it is left out.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = u16, required = false, minimum = 15, maximum = 1440)]
+    pub slot_minutes: Option<u16>,
+    /// Opening hours by weekday.
+    #[schema(value_type = BTreeMap<String, Vec<Vec<String>>>)]
+    pub opening_hours: HoursBody,
+    /// Dates without opening, all of them.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Vec<ClosureBody>, required = false)]
+    pub closures: Option<Vec<ClosureBody>>,
+    /// The limits of booking, all of them: one that is left out has its default.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = RulesBody, required = false)]
+    pub rules: Option<RulesBody>,
+    /// Whether it takes bookings at all; a new space does if this is left out.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = bool, required = false)]
+    pub open: Option<bool>,
+    /// Its halls. Halls are recognised by their names, desks by their labels: what exists is changed, what is new is
+    /// made, and what is left out stays as it is.
+    #[serde(default)]
+    pub halls: Vec<HallDocument>,
+}
+
+/// A hall, as an administrator writes it.
+#[derive(Debug, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct HallDocument {
+    /// Unique in its space.
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: String,
+    /// Its floor plan.
+    pub plan: PlanBody,
+    /// Its named parts.
+    #[serde(default)]
+    pub zones: Vec<ZoneDocument>,
+    /// Its desks.
+    #[serde(default)]
+    pub desks: Vec<DeskDocument>,
+}
+
+/// A zone, as an administrator writes it.
+#[derive(Debug, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ZoneDocument {
+    /// Unique in its hall.
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: String,
+    /// What it is for.
+    #[schema(
+        example = "quiet",
+        max_length = 40,
+        pattern = "^[a-z][a-z0-9]*(-[a-z0-9]+)*$"
+    )]
+    pub kind: String,
+    /// The rules that it has instead of its space's; one that is left out is the space's.
+    #[serde(default)]
+    pub rules: ZoneRulesBody,
+}
+
+/// A desk, as an administrator writes it.
+#[derive(Debug, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DeskDocument {
+    /// Unique in its hall.
+    #[schema(example = "A-12", min_length = 1, max_length = 24)]
+    pub label: String,
+    /// Where its middle is on the plan.
+    pub x: u16,
+    /// Where its middle is on the plan.
+    pub y: u16,
+    /// Degrees clockwise.
+    #[serde(default)]
+    #[schema(maximum = 359, default = 0)]
+    pub rotation: u16,
+    /// The name of its zone, if it has one.
+    #[serde(default)]
+    pub zone: Option<String>,
+    /// What it has.
+    #[serde(default)]
+    pub features: Vec<String>,
+    /// Whether it can be booked.
+    #[serde(default = "yes")]
+    #[schema(default = true)]
+    pub active: bool,
+}
+
+impl SpaceDocument {
+    /// The parsed plan of the space.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<SpacePlan, Failure> {
+        let mut fields = Fields::new();
+        let details = self.details(&mut fields);
+        let halls: Option<Vec<HallPlan>> = self
+            .halls
+            .iter()
+            .enumerate()
+            .map(|(at, hall)| hall.parse(&mut fields, &format!("/halls/{at}")))
+            .collect();
+        let mut names = BTreeSet::new();
+        for (at, hall) in self.halls.iter().enumerate() {
+            if !names.insert(hall.name.trim()) {
+                fields.refuse(
+                    &format!("/halls/{at}/name"),
+                    "duplicate",
+                    "another hall of the space has this name",
+                );
+            }
+        }
+        if let Some((details, halls)) = details.as_ref().zip(halls.as_ref()) {
+            check_zones(&mut fields, details, halls);
+        }
+        fields.finish(details.zip(halls).map(|(details, halls)| SpacePlan {
+            details,
+            left_out: self.left_out(),
+            halls,
+        }))
+    }
+
+    fn left_out(&self) -> BTreeSet<Setting> {
+        let given = [
+            (Setting::SlotMinutes, self.slot_minutes.is_some()),
+            (Setting::Closures, self.closures.is_some()),
+            (Setting::Rules, self.rules.is_some()),
+            (Setting::Open, self.open.is_some()),
+        ];
+        let left_out = given.into_iter().filter(|(_, is_given)| !is_given);
+        left_out.map(|(setting, _)| setting).collect()
+    }
+
+    fn details(&self, fields: &mut Fields) -> Option<SpaceDetails> {
+        let slug = fields.text("/slug", &self.slug);
+        let name = fields.text("/name", &self.name);
+        let time_zone = parse_time_zone(fields, &self.time_zone);
+        let opening_hours = parse_hours(fields, "/opening_hours", &self.opening_hours);
+        let closures = parse_closures(fields, "/closures", self.closures.as_deref().unwrap_or(&[]));
+        let details = SpaceDetails {
+            slug: slug?,
+            name: name?,
+            time_zone: time_zone?,
+            opening_hours: opening_hours?,
+            closures: closures?,
+            slot_minutes: self.slot_minutes.unwrap_or(DEFAULT_SLOT_MINUTES),
+            rules: self
+                .rules
+                .as_ref()
+                .map(RulesBody::parse)
+                .unwrap_or_default(),
+            open: self.open.unwrap_or(true),
+        };
+        match details.validate() {
+            Ok(()) => Some(details),
+            Err(invalid) => {
+                let field = invalid.field();
+                let within = if matches!(field, "slot_minutes" | "closures") {
+                    ""
+                } else {
+                    "/rules"
+                };
+                fields.refuse(&format!("{within}/{field}"), "out_of_range", invalid);
+                None
+            }
+        }
+    }
+}
+
+/// A zone's rules take the place of some of the space's; what comes of both must still let someone book.
+fn check_zones(fields: &mut Fields, details: &SpaceDetails, halls: &[HallPlan]) {
+    for (hall, plan) in halls.iter().enumerate() {
+        for (zone, plan) in plan.zones.iter().enumerate() {
+            if let Err(invalid) = plan.rules.limits(details.rules).validate() {
+                let pointer = format!("/halls/{hall}/zones/{zone}/rules/{}", invalid.field());
+                fields.refuse(&pointer, "out_of_range", invalid);
+            }
+        }
+    }
+}
+
+impl HallDocument {
+    fn parse(&self, fields: &mut Fields, at: &str) -> Option<HallPlan> {
+        let name = fields.text::<Name>(&format!("{at}/name"), &self.name);
+        let plan = self.plan.parse(fields, &format!("{at}/plan"));
+        let zones: Option<Vec<ZonePlan>> = self
+            .zones
+            .iter()
+            .enumerate()
+            .map(|(number, zone)| {
+                let name = fields.text(&format!("{at}/zones/{number}/name"), &zone.name);
+                let kind = fields.text(&format!("{at}/zones/{number}/kind"), &zone.kind);
+                let rules = zone
+                    .rules
+                    .parse(fields, &format!("{at}/zones/{number}/rules"));
+                Some(ZonePlan {
+                    name: name?,
+                    kind: kind?,
+                    rules: rules?,
+                })
+            })
+            .collect();
+        let zones = zones?;
+        let mut labels = BTreeSet::new();
+        let desks: Option<Vec<DeskPlan>> = self
+            .desks
+            .iter()
+            .enumerate()
+            .map(|(number, desk)| {
+                let at = format!("{at}/desks/{number}");
+                let parsed = desk.parse(fields, &at, &zones);
+                if !labels.insert(desk.label.trim()) {
+                    fields.refuse(
+                        &format!("{at}/label"),
+                        "duplicate",
+                        "another desk of the hall has this label",
+                    );
+                }
+                parsed
+            })
+            .collect();
+        let hall = HallPlan {
+            name: name?,
+            plan: plan?,
+            zones,
+            desks: desks?,
+        };
+        if let Err(invalid) = hall.validate() {
+            fields.refuse(at, "out_of_range", invalid);
+            return None;
+        }
+        Some(hall)
+    }
+}
+
+impl DeskDocument {
+    fn parse(&self, fields: &mut Fields, at: &str, zones: &[ZonePlan]) -> Option<DeskPlan> {
+        let label = fields.text::<Label>(&format!("{at}/label"), &self.label);
+        let zone = match &self.zone {
+            None => Some(None),
+            Some(name) => {
+                let zone = zones
+                    .iter()
+                    .find(|zone| zone.name.as_str() == name.trim())
+                    .map(|zone| zone.name.clone());
+                if zone.is_none() {
+                    fields.refuse(
+                        &format!("{at}/zone"),
+                        "unknown_zone",
+                        "the hall has no zone of this name",
+                    );
+                }
+                zone.map(Some)
+            }
+        };
+        let features: Option<BTreeSet<Slug>> = self
+            .features
+            .iter()
+            .enumerate()
+            .map(|(number, feature)| fields.text(&format!("{at}/features/{number}"), feature))
+            .collect();
+        Some(DeskPlan {
+            label: label?,
+            at: Point {
+                x: self.x,
+                y: self.y,
+            },
+            rotation_degrees: self.rotation,
+            zone: zone?,
+            features: features?,
+            active: self.active,
+        })
+    }
+}
+
+pub(super) fn yes() -> bool {
+    true
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::spaces::wire::hours::show_hours;
+    use mesto_booking::spaces::layout::Rules;
+
+    fn document() -> serde_json::Value {
+        serde_json::json!({
+            "slug": "nevsky", "name": "Nevsky", "time_zone": "Europe/Moscow",
+            "opening_hours": {"mon": [["08:00", "12:00"], ["13:00", "24:00"]]},
+            "closures": [{"date": "2026-05-09"}, {"date": "2026-01-01", "reason": "New Year"}],
+            "halls": [{
+                "name": "Main", "plan": {"width": 100, "height": 50, "walls": [{"x1": 0, "y1": 0, "x2": 100, "y2": 0}]},
+                "zones": [{"name": "Quiet", "kind": "quiet"}],
+                "desks": [{"label": "A-1", "x": 10, "y": 10, "zone": "Quiet", "features": ["monitor"]}]
+            }]
+        })
+    }
+
+    fn errors(change: impl FnOnce(&mut serde_json::Value)) -> Vec<(String, &'static str)> {
+        let mut json = document();
+        change(&mut json);
+        let document: SpaceDocument = serde_json::from_value(json).expect("the types are right");
+        match document.parse() {
+            Err(Failure::Fields(errors)) => errors
+                .into_iter()
+                .map(|error| (error.pointer, error.code))
+                .collect(),
+            other => panic!("expected field errors, got {other:?}"),
+        }
+    }
+
+    #[test]
+    fn a_document_becomes_a_plan_with_defaults_and_sorted_closures() {
+        let document: SpaceDocument =
+            serde_json::from_value(document()).expect("the types are right");
+        let plan = document.parse().expect("nothing is wrong");
+        assert_eq!(plan.details.slot_minutes, 60);
+        assert!(plan.details.open);
+        let left_out = [Setting::SlotMinutes, Setting::Rules, Setting::Open];
+        assert_eq!(plan.left_out, BTreeSet::from(left_out));
+        assert_eq!(plan.details.rules, Rules::default());
+        assert_eq!(plan.details.closures[0].date.to_string(), "2026-01-01");
+        assert_eq!(
+            plan.details.opening_hours.of_weekday(0)[1].closes_minute(),
+            1440
+        );
+        assert_eq!(
+            plan.halls[0].desks[0].zone.as_ref().map(Name::as_str),
+            Some("Quiet")
+        );
+        assert_eq!(
+            show_hours(&plan.details.opening_hours)["mon"][0],
+            ["08:00", "12:00"]
+        );
+    }
+
+    #[test]
+    fn each_bad_field_is_named() {
+        let pointer = |pointer: &str, code| vec![(pointer.to_owned(), code)];
+        assert_eq!(
+            errors(|json| json["slug"] = "Невский".into()),
+            pointer("/slug", "malformed")
+        );
+        assert_eq!(
+            errors(|json| json["time_zone"] = "Mars/Base".into()),
+            pointer("/time_zone", "unknown_time_zone")
+        );
+        assert_eq!(
+            errors(|json| json["slot_minutes"] = 7.into()),
+            pointer("/slot_minutes", "out_of_range")
+        );
+        assert_eq!(
+            errors(|json| json["opening_hours"]["mon"][0][1] = "12:60".into()),
+            pointer("/opening_hours/mon/0", "malformed")
+        );
+        assert_eq!(
+            errors(|json| json["rules"] = serde_json::json!({"days_ahead": 1000})),
+            pointer("/rules/days_ahead", "out_of_range")
+        );
+        assert_eq!(
+            errors(|json| json["halls"][0]["desks"][0]["zone"] = "Loud".into()),
+            pointer("/halls/0/desks/0/zone", "unknown_zone")
+        );
+        assert_eq!(
+            errors(|json| json["halls"][0]["desks"][0]["x"] = 101.into()),
+            pointer("/halls/0", "out_of_range")
+        );
+    }
+}

@@ -1,0 +1,120 @@
+//! A space as a file: the document of a space that is there, and documents in TOML.
+//!
+//! What is exported is what can be put again: names, not ids. TOML has no `null`, which in a zone's rules lifts the space's
+//! limit; there it is written `"unlimited"`.
+
+use mesto_booking::spaces::layout::{Desk, Hall};
+use mesto_service::spaces::layout::WholeSpace;
+use serde_json::Value;
+
+use super::{
+    ClosureBody, DeskDocument, HallDocument, PlanBody, RulesBody, SpaceDocument, ZoneDocument,
+    ZoneRulesBody, hours::show_hours,
+};
+
+/// What stands in a zone's rules in TOML where JSON has `null`.
+const UNLIMITED: &str = "unlimited";
+
+impl SpaceDocument {
+    /// The document of a space.
+    #[must_use]
+    pub fn show(whole: &WholeSpace) -> Self {
+        let details = &whole.space.details;
+        let halls = whole.halls.iter();
+        Self {
+            slug: details.slug.to_string(),
+            name: details.name.to_string(),
+            time_zone: details.time_zone.to_string(),
+            slot_minutes: Some(details.slot_minutes),
+            opening_hours: show_hours(&details.opening_hours),
+            closures: Some(details.closures.iter().map(ClosureBody::show).collect()),
+            rules: Some(RulesBody::show(&details.rules)),
+            open: Some(details.open),
+            halls: halls
+                .map(|(hall, desks)| HallDocument::show(whole, hall, desks))
+                .collect(),
+        }
+    }
+}
+
+impl HallDocument {
+    fn show(whole: &WholeSpace, hall: &Hall, desks: &[Desk]) -> Self {
+        let zone = |zone: &mesto_booking::spaces::layout::Zone| ZoneDocument {
+            name: zone.name.to_string(),
+            kind: zone.kind.to_string(),
+            rules: whole
+                .zone_rules
+                .get(&zone.id)
+                .map_or_else(ZoneRulesBody::default, ZoneRulesBody::show),
+        };
+        let desk = |desk: &Desk| DeskDocument {
+            label: desk.label.to_string(),
+            x: desk.at.x,
+            y: desk.at.y,
+            rotation: desk.rotation_degrees,
+            zone: hall
+                .zones
+                .iter()
+                .find(|zone| Some(zone.id) == desk.zone)
+                .map(|zone| zone.name.to_string()),
+            features: desk.features.iter().map(ToString::to_string).collect(),
+            active: desk.active,
+        };
+        Self {
+            name: hall.name.to_string(),
+            plan: PlanBody::show(&hall.plan),
+            zones: hall.zones.iter().map(zone).collect(),
+            desks: desks.iter().map(desk).collect(),
+        }
+    }
+}
+
+/// A document in TOML.
+#[must_use]
+pub fn show_toml(document: &SpaceDocument) -> String {
+    let mut value = serde_json::to_value(document).unwrap_or_default();
+    for rules in zone_rules(&mut value) {
+        for limit in rules.values_mut().filter(|limit| limit.is_null()) {
+            *limit = UNLIMITED.into();
+        }
+    }
+    without_null(&mut value);
+    toml::to_string(&value).unwrap_or_default()
+}
+
+/// The JSON that a text in TOML stands for.
+///
+/// # Errors
+/// Where it is no TOML: what is wrong, and where, for people.
+pub fn json_of_toml(text: &str) -> Result<Value, String> {
+    let mut value: Value = toml::from_str(text).map_err(|error| error.message().to_owned())?;
+    for rules in zone_rules(&mut value) {
+        for limit in rules.values_mut().filter(|limit| *limit == UNLIMITED) {
+            *limit = Value::Null;
+        }
+    }
+    Ok(value)
+}
+
+/// The rules of all zones of all halls.
+fn zone_rules(document: &mut Value) -> Vec<&mut serde_json::Map<String, Value>> {
+    let halls = document.get_mut("halls").and_then(Value::as_array_mut);
+    let halls = halls.into_iter().flatten();
+    let zones = halls.filter_map(|hall| hall.get_mut("zones")?.as_array_mut());
+    let rules = zones
+        .flatten()
+        .filter_map(|zone| zone.get_mut("rules")?.as_object_mut());
+    rules.collect()
+}
+
+/// What is `null` elsewhere is what a member that is left out stands for too.
+fn without_null(value: &mut Value) {
+    match value {
+        Value::Object(members) => {
+            members.retain(|_, member| !member.is_null());
+            members.values_mut().for_each(without_null);
+        }
+        Value::Array(items) => items.iter_mut().for_each(without_null),
+        _ => {}
+    }
+}

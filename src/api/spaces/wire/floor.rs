@@ -1,0 +1,213 @@
+//! One hall with all that is in it, as an editor of floor plans writes it.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    spaces::layout::{FloorDesk, FloorDraft, HallDraft, MAX_ZONES, Point, ZoneDraft},
+    text::Slug,
+};
+use mesto_service::Failure;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{PlanBody, ZoneRulesBody};
+use crate::wire::Fields;
+
+/// A hall with its zones and desks.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FloorDocument {
+    /// Unique in its space.
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: String,
+    /// Its floor plan.
+    pub plan: PlanBody,
+    /// All its zones, at most 20.
+    #[serde(default)]
+    pub zones: Vec<FloorZoneDocument>,
+    /// Desks to make or change, at most 500.
+    #[serde(default)]
+    pub desks: Vec<FloorDeskDocument>,
+}
+
+/// A zone of a floor.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FloorZoneDocument {
+    /// The zone to change; left out for a new one.
+    #[serde(default)]
+    pub id: Option<String>,
+    /// Unique in its hall.
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: String,
+    /// What it is for.
+    #[schema(
+        example = "quiet",
+        max_length = 40,
+        pattern = "^[a-z][a-z0-9]*(-[a-z0-9]+)*$"
+    )]
+    pub kind: String,
+    /// The rules that it has instead of its space's; one that is left out is the space's.
+    #[serde(default)]
+    pub rules: ZoneRulesBody,
+}
+
+/// A desk of a floor.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FloorDeskDocument {
+    /// The desk to change; left out for a new one.
+    #[serde(default)]
+    pub id: Option<String>,
+    /// Unique in its hall.
+    #[schema(example = "A-12", min_length = 1, max_length = 24)]
+    pub label: String,
+    /// Where its middle is on the plan.
+    pub x: u16,
+    /// Where its middle is on the plan.
+    pub y: u16,
+    /// Degrees clockwise.
+    #[serde(default)]
+    #[schema(maximum = 359, default = 0)]
+    pub rotation: u16,
+    /// Its zone, if it has one: the id of one of this document's zones, or the name, which a new zone has only.
+    #[serde(default)]
+    pub zone: Option<String>,
+    /// What it has.
+    #[serde(default)]
+    pub features: Vec<String>,
+    /// Whether it can be booked.
+    #[serde(default = "super::document::yes")]
+    #[schema(default = true)]
+    pub active: bool,
+}
+
+impl FloorDocument {
+    /// The parsed floor.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<FloorDraft, Failure> {
+        let mut fields = Fields::new();
+        let name = fields.text("/name", &self.name);
+        let plan = self.plan.parse(&mut fields, "/plan");
+        if self.zones.len() > MAX_ZONES {
+            let why = format!("a hall has at most {MAX_ZONES} zones");
+            fields.refuse("/zones", "out_of_range", why);
+        }
+        let zones: Option<Vec<ZoneDraft>> = self
+            .zones
+            .iter()
+            .enumerate()
+            .map(|(number, zone)| zone.parse(&mut fields, &format!("/zones/{number}")))
+            .collect();
+        let mut labels = BTreeSet::new();
+        let desks: Option<Vec<FloorDesk>> = self
+            .desks
+            .iter()
+            .enumerate()
+            .map(|(number, desk)| {
+                let at = format!("/desks/{number}");
+                if !labels.insert(desk.label.trim()) {
+                    let why = "another desk of the hall has this label";
+                    fields.refuse(&format!("{at}/label"), "duplicate", why);
+                }
+                desk.parse(&mut fields, &at, &self.zones)
+            })
+            .collect();
+        let all = name.zip(plan).zip(zones.zip(desks));
+        let floor = all.map(|((name, plan), (zones, desks))| FloorDraft {
+            hall: HallDraft { name, plan, zones },
+            desks,
+        });
+        if let Some(floor) = &floor
+            && let Err((pointer, invalid)) = check(floor)
+        {
+            fields.refuse(&pointer, "out_of_range", invalid);
+        }
+        fields.finish(floor)
+    }
+}
+
+/// What is out of bounds, and where: the floor's parts one by one, so that the one can be named.
+fn check(floor: &FloorDraft) -> Result<(), (String, mesto_booking::reply::Invalid)> {
+    let hall = floor.hall.validate();
+    hall.map_err(|invalid| (format!("/{}", invalid.field()), invalid))?;
+    for (number, desk) in floor.desks.iter().enumerate() {
+        let alone = FloorDraft {
+            hall: floor.hall.clone(),
+            desks: vec![desk.clone()],
+        };
+        let at = |invalid| (format!("/desks/{number}"), invalid);
+        alone.validate().map_err(at)?;
+    }
+    let whole = floor.validate();
+    whole.map_err(|invalid| (format!("/{}", invalid.field()), invalid))
+}
+
+impl FloorZoneDocument {
+    fn parse(&self, fields: &mut Fields, at: &str) -> Option<ZoneDraft> {
+        let id = match &self.id {
+            Some(text) => fields.parse(&format!("{at}/id"), text).map(Some),
+            None => Some(None),
+        };
+        let name = fields.text(&format!("{at}/name"), &self.name);
+        let kind = fields.text(&format!("{at}/kind"), &self.kind);
+        let rules = self.rules.parse(fields, &format!("{at}/rules"));
+        Some(ZoneDraft {
+            id: id?,
+            name: name?,
+            kind: kind?,
+            rules: rules?,
+        })
+    }
+
+    fn is(&self, name: &str) -> bool {
+        self.name.trim() == name || self.id.as_deref() == Some(name)
+    }
+}
+
+impl FloorDeskDocument {
+    fn parse(
+        &self,
+        fields: &mut Fields,
+        at: &str,
+        zones: &[FloorZoneDocument],
+    ) -> Option<FloorDesk> {
+        let id = match &self.id {
+            Some(text) => fields.parse(&format!("{at}/id"), text).map(Some),
+            None => Some(None),
+        };
+        let label = fields.text(&format!("{at}/label"), &self.label);
+        let zone = match self.zone.as_deref().map(str::trim) {
+            None => Some(None),
+            Some(name) => {
+                let number = zones.iter().position(|zone| zone.is(name));
+                let number = number.and_then(|number| u8::try_from(number).ok());
+                if number.is_none() {
+                    let why = "the hall has no zone of this name or id";
+                    fields.refuse(&format!("{at}/zone"), "unknown_zone", why);
+                }
+                number.map(Some)
+            }
+        };
+        let features: Option<BTreeSet<Slug>> = self
+            .features
+            .iter()
+            .enumerate()
+            .map(|(number, feature)| fields.text(&format!("{at}/features/{number}"), feature))
+            .collect();
+        Some(FloorDesk {
+            id: id?,
+            zone: zone?,
+            label: label?,
+            at: Point {
+                x: self.x,
+                y: self.y,
+            },
+            rotation_degrees: self.rotation,
+            features: features?,
+            active: self.active,
+        })
+    }
+}

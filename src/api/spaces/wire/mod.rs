@@ -1,0 +1,20 @@
+//! Spaces on the wire: as an administrator writes them, and as everyone reads them.
+
+pub mod block;
+mod change;
+mod document;
+mod file;
+mod floor;
+mod hours;
+mod plan;
+mod rules;
+mod shown;
+
+pub use change::{Change, SpaceChange};
+pub use document::{DeskDocument, HallDocument, SpaceDocument, ZoneDocument};
+pub use file::{json_of_toml, show_toml};
+pub use floor::{FloorDeskDocument, FloorDocument, FloorZoneDocument};
+pub use hours::{HoursBody, parse_minute};
+pub use plan::{LabelBody, PlanBody, WallBody};
+pub use rules::{CheckInBody, ClosureBody, RulesBody, ZoneRulesBody};
+pub use shown::{DeskBody, HallBody, SpaceBody, SpaceSummary, ZoneBody};

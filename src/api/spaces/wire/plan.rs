@@ -1,0 +1,108 @@
+//! Floor plans on the wire.
+
+use mesto_booking::spaces::layout::{Plan, PlanLabel, Point, Wall};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::wire::Fields;
+
+/// A floor plan, in plan units from the upper left corner.
+#[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PlanBody {
+    /// From left to right.
+    #[schema(minimum = 1, maximum = 10000)]
+    pub width: u16,
+    /// From top to bottom.
+    #[schema(minimum = 1, maximum = 10000)]
+    pub height: u16,
+    /// Straight walls.
+    #[serde(default)]
+    pub walls: Vec<WallBody>,
+    /// Words on the plan.
+    #[serde(default)]
+    pub labels: Vec<LabelBody>,
+}
+
+/// A straight wall.
+#[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct WallBody {
+    /// Where it begins.
+    pub x1: u16,
+    /// Where it begins.
+    pub y1: u16,
+    /// Where it ends.
+    pub x2: u16,
+    /// Where it ends.
+    pub y2: u16,
+}
+
+/// A word on the plan.
+#[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct LabelBody {
+    /// Where it stands.
+    pub x: u16,
+    /// Where it stands.
+    pub y: u16,
+    /// The word.
+    #[schema(min_length = 1, max_length = 24)]
+    pub text: String,
+}
+
+impl PlanBody {
+    pub(super) fn parse(&self, fields: &mut Fields, at: &str) -> Option<Plan> {
+        let walls = self.walls.iter().map(|wall| Wall {
+            from: Point {
+                x: wall.x1,
+                y: wall.y1,
+            },
+            to: Point {
+                x: wall.x2,
+                y: wall.y2,
+            },
+        });
+        let labels: Option<Vec<PlanLabel>> = self
+            .labels
+            .iter()
+            .enumerate()
+            .map(|(number, label)| {
+                let text = fields.text(&format!("{at}/labels/{number}/text"), &label.text)?;
+                Some(PlanLabel {
+                    at: Point {
+                        x: label.x,
+                        y: label.y,
+                    },
+                    text,
+                })
+            })
+            .collect();
+        Some(Plan {
+            width: self.width,
+            height: self.height,
+            walls: walls.collect(),
+            labels: labels?,
+        })
+    }
+
+    pub(super) fn show(plan: &Plan) -> Self {
+        let wall = |wall: &Wall| WallBody {
+            x1: wall.from.x,
+            y1: wall.from.y,
+            x2: wall.to.x,
+            y2: wall.to.y,
+        };
+        let label = |label: &PlanLabel| LabelBody {
+            x: label.at.x,
+            y: label.at.y,
+            text: label.text.to_string(),
+        };
+        Self {
+            width: plan.width,
+            height: plan.height,
+            walls: plan.walls.iter().map(wall).collect(),
+            labels: plan.labels.iter().map(label).collect(),
+        }
+    }
+}

@@ -1,0 +1,277 @@
+//! The limits of booking on the wire: those of a space, and those of a zone that differs from it.
+
+use mesto_booking::{
+    spaces::{
+        calendar::{Closure, LocalDate},
+        layout::{CheckIn, Rules, ZoneRules},
+    },
+    text::TimeZoneName,
+};
+use mesto_service::spaces::schedule::known_zone;
+use serde::{Deserialize, Deserializer, Serialize};
+use utoipa::ToSchema;
+
+use super::hours::{HoursBody, parse_hours, show_hours};
+use crate::wire::Fields;
+
+/// A date without opening.
+#[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ClosureBody {
+    /// The local date.
+    #[schema(example = "2026-01-01", format = Date)]
+    pub date: String,
+    /// What visitors are told.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 40)]
+    pub reason: Option<String>,
+}
+
+/// The limits of booking in a space.
+#[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields, default)]
+pub struct RulesBody {
+    /// How long before its start a booking must be made.
+    #[schema(maximum = 44640)]
+    pub minimum_notice_minutes: u32,
+    /// How many days ahead of today one may book.
+    #[schema(maximum = 366)]
+    pub days_ahead: u16,
+    /// The most slots in one booking.
+    pub longest_slots: Option<u16>,
+    /// The most bookings of one user that have not ended.
+    pub open_bookings_per_user: Option<u16>,
+    /// The most hours of one user in a week.
+    pub hours_per_week: Option<u16>,
+    /// The fewest slots in one booking.
+    #[schema(minimum = 1)]
+    pub shortest_slots: Option<u16>,
+    /// How long a desk stays empty between the bookings of two people. One person's bookings may touch.
+    #[schema(maximum = 1440)]
+    pub buffer_minutes: u16,
+    /// How long before its start a booking can still be cancelled, or moved away, by its user; administrators may until it
+    /// starts.
+    #[schema(maximum = 44640)]
+    pub cancel_notice_minutes: u32,
+    /// When one checks in to a booking; null: one need not.
+    pub check_in: Option<CheckInBody>,
+}
+
+/// When one checks in to a booking. Who does not come in time loses the desk.
+#[derive(Debug, Clone, Copy, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CheckInBody {
+    /// How long before its start one can.
+    #[schema(maximum = 1440)]
+    pub opens_minutes_before: u16,
+    /// How long after its start the desk is free again if nobody came; at its end at the latest.
+    #[schema(minimum = 1, maximum = 1440)]
+    pub release_minutes_after: u16,
+}
+
+impl CheckInBody {
+    fn parse(self) -> CheckIn {
+        CheckIn {
+            opens_minutes_before: self.opens_minutes_before,
+            release_minutes_after: self.release_minutes_after,
+        }
+    }
+
+    fn show(rule: CheckIn) -> Self {
+        Self {
+            opens_minutes_before: rule.opens_minutes_before,
+            release_minutes_after: rule.release_minutes_after,
+        }
+    }
+}
+
+impl Default for RulesBody {
+    fn default() -> Self {
+        Self::show(&Rules::default())
+    }
+}
+
+impl RulesBody {
+    pub(super) fn parse(&self) -> Rules {
+        Rules {
+            minimum_notice_minutes: self.minimum_notice_minutes,
+            days_ahead: self.days_ahead,
+            longest_slots: self.longest_slots,
+            open_bookings_per_user: self.open_bookings_per_user,
+            hours_per_week: self.hours_per_week,
+            shortest_slots: self.shortest_slots,
+            buffer_minutes: self.buffer_minutes,
+            cancel_notice_minutes: self.cancel_notice_minutes,
+            check_in: self.check_in.map(CheckInBody::parse),
+        }
+    }
+
+    pub(super) fn show(rules: &Rules) -> Self {
+        Self {
+            minimum_notice_minutes: rules.minimum_notice_minutes,
+            days_ahead: rules.days_ahead,
+            longest_slots: rules.longest_slots,
+            open_bookings_per_user: rules.open_bookings_per_user,
+            hours_per_week: rules.hours_per_week,
+            shortest_slots: rules.shortest_slots,
+            buffer_minutes: rules.buffer_minutes,
+            cancel_notice_minutes: rules.cancel_notice_minutes,
+            check_in: rules.check_in.map(CheckInBody::show),
+        }
+    }
+}
+
+impl ClosureBody {
+    pub(super) fn show(closure: &Closure) -> Self {
+        Self {
+            date: closure.date.to_string(),
+            reason: closure.reason.as_ref().map(ToString::to_string),
+        }
+    }
+}
+
+/// A space's time zone, as the time-zone data spells it.
+pub(super) fn parse_time_zone(fields: &mut Fields, text: &str) -> Option<TimeZoneName> {
+    let named = fields.text("/time_zone", text)?;
+    let known = known_zone(&named);
+    if known.is_none() {
+        let why = "there is no such IANA time zone";
+        fields.refuse("/time_zone", "unknown_time_zone", why);
+    }
+    known
+}
+
+/// The closures of a space or a zone, in order of date.
+pub(super) fn parse_closures(
+    fields: &mut Fields,
+    at: &str,
+    body: &[ClosureBody],
+) -> Option<Vec<Closure>> {
+    let closures: Option<Vec<Closure>> = body
+        .iter()
+        .enumerate()
+        .map(|(number, closure)| {
+            let date = fields.parse::<LocalDate>(&format!("{at}/{number}/date"), &closure.date);
+            let reason = match &closure.reason {
+                Some(reason) => Some(fields.text(&format!("{at}/{number}/reason"), reason)?),
+                None => None,
+            };
+            Some(Closure {
+                date: date?,
+                reason,
+            })
+        })
+        .collect();
+    let mut closures = closures?;
+    closures.sort_by_key(|closure| closure.date);
+    Some(closures)
+}
+
+/// The rules that a zone has instead of its space's. One that is left out is the space's; `null`, where it is taken, lifts
+/// the space's limit.
+#[derive(Debug, Clone, Default, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields, default)]
+pub struct ZoneRulesBody {
+    /// As the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = u32, required = false, maximum = 44640)]
+    pub minimum_notice_minutes: Option<u32>,
+    /// As the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = u16, required = false, maximum = 366)]
+    pub days_ahead: Option<u16>,
+    /// As the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<u16>, minimum = 1)]
+    pub longest_slots: Option<Option<u16>>,
+    /// The most bookings of one user in this zone that have not ended. They do not count towards the space's limit.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<u16>)]
+    pub open_bookings_per_user: Option<Option<u16>>,
+    /// The most hours of one user in this zone in a week. They do not count towards the space's limit.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<u16>)]
+    pub hours_per_week: Option<Option<u16>>,
+    /// As the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<u16>, minimum = 1)]
+    pub shortest_slots: Option<Option<u16>>,
+    /// As the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = u16, required = false, maximum = 1440)]
+    pub buffer_minutes: Option<u16>,
+    /// As the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = u32, required = false, maximum = 44640)]
+    pub cancel_notice_minutes: Option<u32>,
+    /// As the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<CheckInBody>)]
+    pub check_in: Option<Option<CheckInBody>>,
+    /// When the zone is open, whenever the space is.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = BTreeMap<String, Vec<Vec<String>>>, required = false)]
+    pub opening_hours: Option<HoursBody>,
+    /// Dates on which the zone does not open: these, and not the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Vec<ClosureBody>, required = false)]
+    pub closures: Option<Vec<ClosureBody>>,
+}
+
+/// A member that is there, `null` or not.
+pub(super) fn given<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    member: D,
+) -> Result<Option<T>, D::Error> {
+    T::deserialize(member).map(Some)
+}
+
+impl ZoneRulesBody {
+    pub(super) fn parse(&self, fields: &mut Fields, at: &str) -> Option<ZoneRules> {
+        let opening_hours = match &self.opening_hours {
+            Some(hours) => Some(parse_hours(fields, &format!("{at}/opening_hours"), hours)?),
+            None => None,
+        };
+        let closures = match &self.closures {
+            Some(closures) => Some(parse_closures(fields, &format!("{at}/closures"), closures)?),
+            None => None,
+        };
+        let rules = ZoneRules {
+            minimum_notice_minutes: self.minimum_notice_minutes,
+            days_ahead: self.days_ahead,
+            longest_slots: self.longest_slots,
+            shortest_slots: self.shortest_slots,
+            open_bookings_per_user: self.open_bookings_per_user,
+            hours_per_week: self.hours_per_week,
+            buffer_minutes: self.buffer_minutes,
+            cancel_notice_minutes: self.cancel_notice_minutes,
+            check_in: self.check_in.map(|rule| rule.map(CheckInBody::parse)),
+            opening_hours,
+            closures,
+        };
+        match rules.validate() {
+            Ok(()) => Some(rules),
+            Err(invalid) => {
+                let pointer = format!("{at}/{}", invalid.field());
+                fields.refuse(&pointer, "out_of_range", invalid);
+                None
+            }
+        }
+    }
+
+    pub(super) fn show(rules: &ZoneRules) -> Self {
+        let closures = rules.closures.as_ref();
+        Self {
+            minimum_notice_minutes: rules.minimum_notice_minutes,
+            days_ahead: rules.days_ahead,
+            longest_slots: rules.longest_slots,
+            open_bookings_per_user: rules.open_bookings_per_user,
+            hours_per_week: rules.hours_per_week,
+            shortest_slots: rules.shortest_slots,
+            buffer_minutes: rules.buffer_minutes,
+            cancel_notice_minutes: rules.cancel_notice_minutes,
+            check_in: rules.check_in.map(|rule| rule.map(CheckInBody::show)),
+            opening_hours: rules.opening_hours.as_ref().map(show_hours),
+            closures: closures.map(|closures| closures.iter().map(ClosureBody::show).collect()),
+        }
+    }
+}

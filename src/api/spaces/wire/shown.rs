@@ -1,0 +1,195 @@
+//! Spaces as everyone reads them.
+
+use std::collections::BTreeMap;
+
+use mesto_booking::{
+    ids::ZoneId,
+    spaces::layout::{Desk, Hall, Space, Zone, ZoneRules},
+};
+use mesto_service::spaces::layout::WholeSpace;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::{
+    hours::{HoursBody, show_hours},
+    plan::PlanBody,
+    rules::{ClosureBody, RulesBody, ZoneRulesBody},
+};
+use crate::wire::show_instant;
+
+/// A space in a list.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SpaceSummary {
+    /// Its id.
+    #[schema(example = "spc_0000000002000")]
+    pub id: String,
+    /// Its name in paths.
+    pub slug: String,
+    /// What people call it.
+    pub name: String,
+    /// Its IANA time zone.
+    pub time_zone: String,
+    /// The length of a slot.
+    pub slot_minutes: u16,
+    /// Whether it takes bookings at all.
+    pub open: bool,
+}
+
+/// A whole space.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SpaceBody {
+    /// What a list says about it.
+    #[serde(flatten)]
+    pub summary: SpaceSummary,
+    /// Opening hours by weekday.
+    #[schema(value_type = BTreeMap<String, Vec<Vec<String>>>)]
+    pub opening_hours: HoursBody,
+    /// Dates without opening.
+    pub closures: Vec<ClosureBody>,
+    /// The limits of booking.
+    pub rules: RulesBody,
+    /// Raised by each change of the above, of a zone's rules, and of which of them hold of a desk.
+    pub schedule_revision: u32,
+    /// When it was made.
+    pub created_at: String,
+    /// Its halls.
+    pub halls: Vec<HallBody>,
+}
+
+/// A hall with its desks.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct HallBody {
+    /// Its id.
+    pub id: String,
+    /// What people call it.
+    pub name: String,
+    /// Its floor plan.
+    pub plan: PlanBody,
+    /// Its named parts.
+    pub zones: Vec<ZoneBody>,
+    /// Its desks.
+    pub desks: Vec<DeskBody>,
+    /// Counts its changes, and those of its desks.
+    pub version: u32,
+}
+
+/// A zone.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ZoneBody {
+    /// Its id.
+    pub id: String,
+    /// What people call it.
+    pub name: String,
+    /// What it is for.
+    pub kind: String,
+    /// The rules that it has instead of its space's.
+    pub rules: ZoneRulesBody,
+}
+
+/// A desk.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct DeskBody {
+    /// Its id.
+    pub id: String,
+    /// What stands on it.
+    pub label: String,
+    /// Where its middle is on the plan.
+    pub x: u16,
+    /// Where its middle is on the plan.
+    pub y: u16,
+    /// Degrees clockwise.
+    pub rotation: u16,
+    /// The id of its zone, if it has one.
+    pub zone: Option<String>,
+    /// What it has.
+    pub features: Vec<String>,
+    /// Whether it can be booked.
+    pub active: bool,
+    /// Counts its changes.
+    pub version: u32,
+}
+
+impl SpaceSummary {
+    /// What a list says about a space.
+    #[must_use]
+    pub fn show(space: &Space) -> Self {
+        Self {
+            id: space.id.to_string(),
+            slug: space.details.slug.to_string(),
+            name: space.details.name.to_string(),
+            time_zone: space.details.time_zone.to_string(),
+            slot_minutes: space.details.slot_minutes,
+            open: space.details.open,
+        }
+    }
+}
+
+impl SpaceBody {
+    /// A whole space.
+    #[must_use]
+    pub fn show(whole: &WholeSpace) -> Self {
+        let WholeSpace {
+            space,
+            halls,
+            zone_rules,
+        } = whole;
+        Self {
+            summary: SpaceSummary::show(space),
+            opening_hours: show_hours(&space.details.opening_hours),
+            closures: space
+                .details
+                .closures
+                .iter()
+                .map(ClosureBody::show)
+                .collect(),
+            rules: RulesBody::show(&space.details.rules),
+            schedule_revision: space.schedule_revision,
+            created_at: show_instant(space.created_at, &space.details.time_zone),
+            halls: halls
+                .iter()
+                .map(|(hall, desks)| HallBody::show(hall, desks, zone_rules))
+                .collect(),
+        }
+    }
+}
+
+impl HallBody {
+    /// A hall with its desks.
+    #[must_use]
+    pub fn show(hall: &Hall, desks: &[Desk], rules: &BTreeMap<ZoneId, ZoneRules>) -> Self {
+        let zone = |zone: &Zone| ZoneBody {
+            id: zone.id.to_string(),
+            name: zone.name.to_string(),
+            kind: zone.kind.to_string(),
+            rules: rules
+                .get(&zone.id)
+                .map_or_else(ZoneRulesBody::default, ZoneRulesBody::show),
+        };
+        Self {
+            id: hall.id.to_string(),
+            name: hall.name.to_string(),
+            plan: PlanBody::show(&hall.plan),
+            zones: hall.zones.iter().map(zone).collect(),
+            desks: desks.iter().map(DeskBody::show).collect(),
+            version: hall.version,
+        }
+    }
+}
+
+impl DeskBody {
+    /// A desk.
+    #[must_use]
+    pub fn show(desk: &Desk) -> Self {
+        Self {
+            id: desk.id.to_string(),
+            label: desk.label.to_string(),
+            x: desk.at.x,
+            y: desk.at.y,
+            rotation: desk.rotation_degrees,
+            zone: desk.zone.map(|zone| zone.to_string()),
+            features: desk.features.iter().map(ToString::to_string).collect(),
+            active: desk.active,
+            version: desk.version,
+        }
+    }
+}

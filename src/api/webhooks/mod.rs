@@ -1,0 +1,233 @@
+//! Webhooks: programs of others that are told what happens. For administrators.
+
+pub mod wire;
+
+use std::sync::Arc;
+
+use axum::{extract::State, http::HeaderMap};
+use mesto_booking::ids::WebhookId;
+
+use self::wire::{
+    MadeWebhookBody, NewWebhookBody, PingBody, ReplayBody, RotateBody, WebhookBody, WebhookPatch,
+};
+use crate::{
+    App,
+    extract::{
+        Administrator, Json, JsonOrNothing, NoBody, PageOf, PathText, PathTexts, Plain, Query,
+        id_in_path, if_match,
+    },
+    problem::Problem,
+    response::{Answer, Done},
+    wire::ListBody,
+};
+
+/// Make a webhook
+///
+/// It is told of what happens from now on: the guide docs/api/webhooks.md tells what is sent, and how to check
+/// the signature. The secret that signs is shown this once; a retry with the same `Idempotency-Key` shows it again.
+#[utoipa::path(post, path = "/api/v1/admin/webhooks", tag = "admin", operation_id = "create_webhook", request_body = NewWebhookBody, responses(
+    (status = 201, description = "The webhook with its secret", body = MadeWebhookBody),
+    (status = 409, description = "`full`: there are as many as there may be"),
+))]
+pub(super) async fn create(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    request: Json<NewWebhookBody>,
+) -> Result<Answer<MadeWebhookBody>, Problem> {
+    let wanted = request.value.parse()?;
+    let seen = app
+        .service
+        .create_webhook(&admin, &request.write, wanted)
+        .await?;
+    let answer = Answer::created(seen, |(hook, secret)| MadeWebhookBody::show(&hook, &secret));
+    Ok(answer
+        .at(|body| format!("/api/v1/admin/webhooks/{}", body.shown.id))
+        .version(|body| body.shown.version))
+}
+
+/// Webhooks
+///
+/// Oldest first, each with how far it has come and what is wrong with it.
+#[utoipa::path(get, path = "/api/v1/admin/webhooks", tag = "admin", operation_id = "list_webhooks",
+    params(
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+    ),
+    responses((status = 200, description = "A page of webhooks", body = ListBody<WebhookBody>)))]
+pub(super) async fn list(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    query: Query<PageOf<WebhookId>>,
+) -> Result<Answer<ListBody<WebhookBody>>, Problem> {
+    let PageOf { cursor, limit } = query.value;
+    let seen = app
+        .service
+        .webhooks(&admin, query.consistency, cursor, limit)
+        .await?;
+    Ok(Answer::ok(seen, |page| ListBody {
+        items: page.items.iter().map(WebhookBody::show).collect(),
+        next_cursor: page.next.map(|next| next.to_string()),
+    }))
+}
+
+/// A webhook
+#[utoipa::path(get, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "show_webhook",
+    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
+    responses((status = 200, description = "The webhook", body = WebhookBody)))]
+pub(super) async fn show(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    query: Query<Plain>,
+) -> Result<Answer<WebhookBody>, Problem> {
+    let webhook = id_in_path(&id, "webhook")?;
+    let seen = app
+        .service
+        .webhook(&admin, query.consistency, webhook)
+        .await?;
+    Ok(Answer::ok(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
+}
+
+/// Change a webhook
+///
+/// What is left out stays. Switched on, it goes on where it stopped, at once.
+#[utoipa::path(patch, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "change_webhook", request_body = WebhookPatch,
+    params(
+        ("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
+        ("If-Match" = Option<String>, Header, description = "Only if the webhook still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+    ),
+    responses(
+        (status = 200, description = "The webhook as it is now", body = WebhookBody),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(super) async fn change(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    headers: HeaderMap,
+    request: Json<WebhookPatch>,
+) -> Result<Answer<WebhookBody>, Problem> {
+    let webhook = id_in_path(&id, "webhook")?;
+    let change = request.value.parse(if_match(&headers)?)?;
+    let seen = app
+        .service
+        .change_webhook(&admin, &request.write, webhook, change)
+        .await?;
+    Ok(Answer::ok(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
+}
+
+/// Remove a webhook
+#[utoipa::path(delete, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "remove_webhook",
+    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
+    responses((status = 204, description = "The webhook is gone")))]
+pub(super) async fn remove(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Done, Problem> {
+    let webhook = id_in_path(&id, "webhook")?;
+    let index = app
+        .service
+        .delete_webhook(&admin, &request.write, webhook)
+        .await?;
+    Ok(Done { index })
+}
+
+/// Give a webhook a new secret
+///
+/// It signs at once, and the old one beside it for as long as asked, so that the receiver can change over. It is shown as at
+/// first.
+#[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/rotate-secret", tag = "admin", operation_id = "rotate_webhook_secret", request_body = Option<RotateBody>,
+    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
+    responses((status = 200, description = "The webhook with its new secret", body = MadeWebhookBody)))]
+pub(super) async fn rotate(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    JsonOrNothing(request): JsonOrNothing<RotateBody>,
+) -> Result<Answer<MadeWebhookBody>, Problem> {
+    let webhook = id_in_path(&id, "webhook")?;
+    let hours = request.value.parse()?;
+    let seen = app
+        .service
+        .rotate_webhook_secret(&admin, &request.write, webhook, hours)
+        .await?;
+    let answer = Answer::ok(seen, |(hook, secret)| MadeWebhookBody::show(&hook, &secret));
+    Ok(answer.version(|body| body.shown.version))
+}
+
+/// Try a webhook
+///
+/// Delivers a message of the kind `ping`, which means nothing, in its turn: behind what waits already. What became of it is
+/// seen at the webhook.
+#[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/ping", tag = "admin", operation_id = "ping_webhook",
+    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
+    responses(
+        (status = 202, description = "It will be delivered", body = PingBody),
+        (status = 409, description = "`webhook_off`: it delivers nothing now"),
+))]
+pub(super) async fn ping(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<Answer<PingBody>, Problem> {
+    let webhook = id_in_path(&id, "webhook")?;
+    let seen = app
+        .service
+        .ping_webhook(&admin, &request.write, webhook)
+        .await?;
+    Ok(Answer::accepted(seen, |message| PingBody {
+        message: message.to_string(),
+    }))
+}
+
+/// Go on from a log index
+///
+/// Back, and what was delivered since is delivered once more, under the same ids; or ahead, and what lies between is passed over:
+/// an index that is not there yet stands for the end.
+#[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/replay", tag = "admin", operation_id = "replay_webhook", request_body = ReplayBody,
+    params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
+    responses((status = 202, description = "The webhook as it is now", body = WebhookBody)))]
+pub(super) async fn replay(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(id): PathText,
+    request: Json<ReplayBody>,
+) -> Result<Answer<WebhookBody>, Problem> {
+    let webhook = id_in_path(&id, "webhook")?;
+    let index = request.value.parse()?;
+    let seen = app
+        .service
+        .replay_webhook(&admin, &request.write, webhook, index)
+        .await?;
+    Ok(Answer::accepted(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
+}
+
+/// Deliver one message once more
+///
+/// Before anything else that waits, under the same id.
+#[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/messages/{message}/replay", tag = "admin", operation_id = "replay_webhook_message",
+    params(
+        ("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
+        ("message" = String, Path, description = "The `webhook-id` of the message", pattern = "^msg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
+    ),
+    responses(
+        (status = 202, description = "The webhook as it is now", body = WebhookBody),
+        (status = 409, description = "`full`: as many wait as may"),
+))]
+pub(super) async fn replay_message(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathTexts(id, message): PathTexts,
+    request: NoBody,
+) -> Result<Answer<WebhookBody>, Problem> {
+    let webhook = id_in_path(&id, "webhook")?;
+    let message = id_in_path(&message, "message")?;
+    let seen = app
+        .service
+        .replay_message(&admin, &request.write, webhook, message)
+        .await?;
+    Ok(Answer::accepted(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
+}

@@ -1,0 +1,329 @@
+//! Webhooks on the wire.
+
+use mesto_booking::{
+    ids::MessageId,
+    instant::HOUR_MS,
+    webhooks::{
+        Failing, Kinds, MAX_OVERLAP_MS, SigningSecret, State, Trouble, Webhook, WebhookUrl,
+    },
+};
+use mesto_service::{
+    Failure,
+    limits::WEBHOOK_OVERLAP_HOURS_DEFAULT,
+    webhooks::{
+        admin::{NewWebhook, WebhookChange},
+        secret_text,
+    },
+};
+use serde::{Deserialize, Deserializer, Serialize};
+use utoipa::ToSchema;
+
+use crate::{
+    extract::LOG_INDEXES,
+    wire::{Fields, show_utc},
+};
+
+/// A webhook to be made.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewWebhookBody {
+    /// Where to: an absolute `https` URL in ASCII, without credentials or a fragment; `http` only into networks that the operator
+    /// has named. An address that can never be called is refused with `address_forbidden`.
+    #[schema(
+        example = "https://example.com/mesto",
+        min_length = 1,
+        max_length = 512
+    )]
+    pub url: String,
+    /// Of which space, by id or slug; left out or `null`: of all.
+    #[serde(default)]
+    #[schema(example = "nevsky")]
+    pub space: Option<String>,
+    /// Which events; left out or `null`: all, kinds to come included.
+    #[serde(default)]
+    #[schema(min_items = 1, max_items = 64, example = json!(["booked", "moved", "cancelled"]))]
+    pub events: Option<Vec<String>>,
+}
+
+/// A change of a webhook. What is left out stays.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct WebhookPatch {
+    /// Where to, as when it was made.
+    #[serde(default)]
+    #[schema(
+        example = "https://example.com/mesto",
+        min_length = 1,
+        max_length = 512
+    )]
+    pub url: Option<String>,
+    /// Which events; `null`: all.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<Vec<String>>, min_items = 1, max_items = 64, example = json!(["booked", "moved", "cancelled"]))]
+    pub events: Option<Option<Vec<String>>>,
+    /// Whether it delivers.
+    #[serde(default)]
+    pub enabled: Option<bool>,
+}
+
+/// How a new secret takes over.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RotateBody {
+    /// For how many hours the old one signs too, 0 to 168; 24 if left out.
+    #[serde(default)]
+    #[schema(minimum = 0, maximum = 168)]
+    pub overlap_hours: Option<u16>,
+}
+
+/// From where on to deliver.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReplayBody {
+    /// The log index, as `index` of a message or of the audit trail has it.
+    #[schema(minimum = 0)]
+    pub from_index: u64,
+}
+
+/// What will be delivered.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct PingBody {
+    /// Its `webhook-id`.
+    #[schema(example = "msg_0000000002000")]
+    pub message: String,
+}
+
+/// A webhook.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct WebhookBody {
+    /// Its id.
+    #[schema(example = "whk_0000000002000")]
+    pub id: String,
+    /// The id of the space of which it is told; `null` for all.
+    pub space: Option<String>,
+    /// Where to.
+    pub url: String,
+    /// Which events; `null` for all.
+    pub events: Option<Vec<&'static str>>,
+    /// `active`; `paused` by an administrator; `disabled` by itself, after too many tries in vain or a `410 Gone`.
+    #[schema(example = "active")]
+    pub state: &'static str,
+    /// The log index up to which the ledger has been worked off.
+    pub worked_off: u64,
+    /// The messages that are delivered once more, before anything else.
+    pub replaying: Vec<String>,
+    /// How many messages were delivered.
+    pub delivered: u64,
+    /// When the last was.
+    pub delivered_at: Option<String>,
+    /// What is wrong; `null` if the last try went well.
+    pub failing: Option<FailingBody>,
+    /// Until when the secret before this one signs too.
+    pub old_secret_until: Option<String>,
+    /// The id of the administrator who made it; `null` for the operator.
+    pub created_by: Option<String>,
+    /// When it was made.
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// Counts changes, from 1; also the `ETag`.
+    pub version: u32,
+}
+
+/// Tries in vain, one after the other.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct FailingBody {
+    /// How many.
+    pub attempts: u16,
+    /// When the last was.
+    #[schema(format = DateTime)]
+    pub tried_at: String,
+    /// When the next is; `null` if there is none.
+    pub retry_at: Option<String>,
+    /// What was wrong: `answered`, `unresolved`, `address_forbidden`, `unreachable`, `tls` or `timed_out`.
+    #[schema(example = "answered")]
+    pub trouble: &'static str,
+    /// The status that the receiver answered, if it answered.
+    #[schema(example = 500)]
+    pub status: Option<u16>,
+}
+
+/// A webhook with its secret, which is shown this once.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct MadeWebhookBody {
+    /// What signs: `whsec_` and 32 bytes in Base64.
+    #[schema(example = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSwMfKQ9r8GKYo=")]
+    pub secret: String,
+    /// The webhook.
+    #[serde(flatten)]
+    pub shown: WebhookBody,
+}
+
+impl NewWebhookBody {
+    /// The parsed webhook.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self) -> Result<NewWebhook, Failure> {
+        let mut fields = Fields::new();
+        let url = address(&mut fields, &self.url);
+        let kinds = kinds(&mut fields, self.events.as_deref());
+        fields.finish(url.zip(kinds).map(|(url, kinds)| NewWebhook {
+            space: self.space.clone(),
+            url,
+            kinds,
+        }))
+    }
+}
+
+impl WebhookPatch {
+    /// The parsed change.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be.
+    pub fn parse(&self, expected_version: Option<u32>) -> Result<WebhookChange, Failure> {
+        let mut fields = Fields::new();
+        let url = match &self.url {
+            None => Some(None),
+            Some(url) => address(&mut fields, url).map(Some),
+        };
+        let kinds = match &self.events {
+            None => Some(None),
+            Some(names) => kinds(&mut fields, names.as_deref()).map(Some),
+        };
+        fields.finish(url.zip(kinds).map(|(url, kinds)| WebhookChange {
+            url,
+            kinds,
+            enabled: self.enabled,
+            expected_version,
+        }))
+    }
+}
+
+impl ReplayBody {
+    /// From which log index.
+    ///
+    /// # Errors
+    /// Where it is larger than any.
+    pub fn parse(&self) -> Result<u64, Failure> {
+        if LOG_INDEXES.contains(&self.from_index) {
+            return Ok(self.from_index);
+        }
+        let why = "there is no such log index";
+        Err(Failure::field("/from_index", "out_of_range", why))
+    }
+}
+
+impl RotateBody {
+    /// For how many hours.
+    ///
+    /// # Errors
+    /// Where that is too long.
+    pub fn parse(&self) -> Result<u16, Failure> {
+        let hours = self.overlap_hours.unwrap_or(WEBHOOK_OVERLAP_HOURS_DEFAULT);
+        let most = MAX_OVERLAP_MS / HOUR_MS;
+        if u64::from(hours) > most {
+            let why = format!("it is 0 to {most} hours");
+            return Err(Failure::field("/overlap_hours", "out_of_range", &why));
+        }
+        Ok(hours)
+    }
+}
+
+impl WebhookBody {
+    /// A webhook.
+    #[must_use]
+    pub fn show(hook: &Webhook) -> Self {
+        Self {
+            id: hook.id.to_string(),
+            space: hook.space.map(|space| space.to_string()),
+            url: hook.url.as_str().to_owned(),
+            events: hook.kinds.map(|kinds| kinds.names().collect()),
+            state: show_state(hook.state),
+            worked_off: MessageId::from_number(hook.cursor).origin().0,
+            replaying: hook.again.iter().map(ToString::to_string).collect(),
+            delivered: hook.delivered,
+            delivered_at: hook.delivered_at.map(show_utc),
+            failing: hook.failing.as_ref().map(FailingBody::show),
+            old_secret_until: hook.old_secret_until.map(show_utc),
+            created_by: hook.created_by.map(|user| user.to_string()),
+            created_at: show_utc(hook.created_at),
+            version: hook.version,
+        }
+    }
+}
+
+impl FailingBody {
+    /// Tries in vain.
+    #[must_use]
+    pub fn show(failing: &Failing) -> Self {
+        let (trouble, status) = match failing.trouble {
+            Trouble::Answered { status } => ("answered", Some(status)),
+            Trouble::Unresolved => ("unresolved", None),
+            Trouble::Forbidden => ("address_forbidden", None),
+            Trouble::Unreachable => ("unreachable", None),
+            Trouble::Tls => ("tls", None),
+            Trouble::TimedOut => ("timed_out", None),
+        };
+        Self {
+            attempts: failing.attempts,
+            tried_at: show_utc(failing.tried_at),
+            retry_at: failing.retry_at.map(show_utc),
+            trouble,
+            status,
+        }
+    }
+}
+
+impl MadeWebhookBody {
+    /// A webhook with its secret.
+    #[must_use]
+    pub fn show(hook: &Webhook, secret: &SigningSecret) -> Self {
+        Self {
+            secret: secret_text(secret),
+            shown: WebhookBody::show(hook),
+        }
+    }
+}
+
+/// The name of a state.
+fn show_state(state: State) -> &'static str {
+    match state {
+        State::Active => "active",
+        State::Paused => "paused",
+        State::Disabled => "disabled",
+    }
+}
+
+/// An address that both we and the client that delivers can read, in the form that it reads.
+fn address(fields: &mut Fields, text: &str) -> Option<WebhookUrl> {
+    let parsed: Option<WebhookUrl> = fields.parse("/url", text);
+    let parsed = parsed?;
+    match url::Url::parse(parsed.as_str()) {
+        Ok(url) => fields.parse("/url", url.as_str()),
+        Err(_) => {
+            fields.refuse("/url", "malformed", "this is no URL");
+            None
+        }
+    }
+}
+
+fn kinds(fields: &mut Fields, names: Option<&[String]>) -> Option<Option<Kinds>> {
+    let Some(names) = names else {
+        return Some(None);
+    };
+    match Kinds::named(names.iter().map(String::as_str)) {
+        Ok(kinds) => Some(Some(kinds)),
+        Err(error) => {
+            let known = Kinds::NAMES.join(", ");
+            fields.refuse("/events", "unknown_value", format!("{error}: {known}"));
+            None
+        }
+    }
+}
+
+/// A field that is there, even if it is null.
+fn given<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Option<Option<Vec<String>>>, D::Error> {
+    Option::deserialize(deserializer).map(Some)
+}

@@ -1,0 +1,172 @@
+//! What the ledger says about accounts, settings and invitations: by ids only, never a name or an address.
+
+use super::account::Role;
+use crate::{
+    ids::{ApiTokenId, InviteId, KeyId, SessionId, UserId},
+    named::named,
+};
+use serde::{Deserialize, Serialize};
+
+/// What was done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Identity {
+    /// An account was made.
+    Registered {
+        /// The account.
+        user: UserId,
+        /// The invitation that was used up by it.
+        invite: Option<InviteId>,
+    },
+    /// A user is called otherwise.
+    Renamed {
+        /// The account.
+        user: UserId,
+    },
+    /// A user has another role.
+    RoleSet {
+        /// The account.
+        user: UserId,
+        /// The role from then on.
+        role: Role,
+    },
+    /// A user was barred.
+    Barred {
+        /// The account.
+        user: UserId,
+    },
+    /// A user was let in again.
+    Admitted {
+        /// The account.
+        user: UserId,
+    },
+    /// A password was changed by who knew the old one, or by an admin.
+    PasswordChanged {
+        /// The account.
+        user: UserId,
+    },
+    /// A password was set anew by who got a letter.
+    PasswordReset {
+        /// The account.
+        user: UserId,
+    },
+    /// Somebody signed in.
+    SessionOpened {
+        /// The account.
+        user: UserId,
+        /// The session.
+        session: SessionId,
+    },
+    /// A session was closed, or swept away after it had expired.
+    SessionClosed {
+        /// The account.
+        user: UserId,
+        /// The session.
+        session: SessionId,
+    },
+    /// An API token was made.
+    TokenMade {
+        /// The account.
+        user: UserId,
+        /// The token.
+        token: ApiTokenId,
+    },
+    /// An API token was revoked, or swept away after it had expired.
+    TokenRevoked {
+        /// The account.
+        user: UserId,
+        /// The token.
+        token: ApiTokenId,
+    },
+    /// A second factor was turned on.
+    SecondFactorOn {
+        /// The account.
+        user: UserId,
+    },
+    /// A second factor was turned off.
+    SecondFactorOff {
+        /// The account.
+        user: UserId,
+    },
+    /// It was shown that the address is the user's.
+    EmailVerified {
+        /// The account.
+        user: UserId,
+    },
+    /// An account was erased.
+    Erased {
+        /// The account.
+        user: UserId,
+    },
+    /// Settings of the cluster were changed.
+    SettingsChanged {
+        /// Their version from then on.
+        version: u32,
+    },
+    /// Somebody was invited.
+    InviteMade {
+        /// The invitation.
+        invite: InviteId,
+        /// The role that it gives.
+        role: Role,
+    },
+    /// An invitation was taken back, or swept away after it had ended.
+    InviteRemoved {
+        /// The invitation.
+        invite: InviteId,
+    },
+    /// A new key signs access tokens.
+    SigningKeyInstalled {
+        /// The key.
+        key: KeyId,
+    },
+}
+
+named! { Identity:
+    Identity::Registered { .. } => "registered",
+    Identity::Renamed { .. } => "renamed",
+    Identity::RoleSet { .. } => "role_set",
+    Identity::Barred { .. } => "barred",
+    Identity::Admitted { .. } => "admitted",
+    Identity::PasswordChanged { .. } => "password_changed",
+    Identity::PasswordReset { .. } => "password_reset",
+    Identity::SessionOpened { .. } => "session_opened",
+    Identity::SessionClosed { .. } => "session_closed",
+    Identity::TokenMade { .. } => "api_token_made",
+    Identity::TokenRevoked { .. } => "api_token_revoked",
+    Identity::SecondFactorOn { .. } => "second_factor_on",
+    Identity::SecondFactorOff { .. } => "second_factor_off",
+    Identity::EmailVerified { .. } => "email_verified",
+    Identity::Erased { .. } => "erased",
+    Identity::SettingsChanged { .. } => "settings_changed",
+    Identity::InviteMade { .. } => "invite_made",
+    Identity::InviteRemoved { .. } => "invite_removed",
+    Identity::SigningKeyInstalled { .. } => "signing_key_installed",
+}
+
+impl Identity {
+    /// Whose account it is about.
+    #[must_use]
+    pub const fn user(&self) -> Option<UserId> {
+        match *self {
+            Identity::Registered { user, .. }
+            | Identity::Renamed { user }
+            | Identity::RoleSet { user, .. }
+            | Identity::Barred { user }
+            | Identity::Admitted { user }
+            | Identity::PasswordChanged { user }
+            | Identity::PasswordReset { user }
+            | Identity::SessionOpened { user, .. }
+            | Identity::SessionClosed { user, .. }
+            | Identity::TokenMade { user, .. }
+            | Identity::TokenRevoked { user, .. }
+            | Identity::SecondFactorOn { user }
+            | Identity::SecondFactorOff { user }
+            | Identity::EmailVerified { user }
+            | Identity::Erased { user } => Some(user),
+            Identity::SettingsChanged { .. }
+            | Identity::InviteMade { .. }
+            | Identity::InviteRemoved { .. }
+            | Identity::SigningKeyInstalled { .. } => None,
+        }
+    }
+}

@@ -1,0 +1,8 @@
+//! Domain types of accounts: users, sessions, tokens and invitations.
+
+pub mod access;
+pub mod account;
+pub mod identity;
+pub mod invite;
+pub mod second_factor;
+pub mod token;

@@ -1,0 +1,205 @@
+//! Tokens that programs and letters carry: a user's own API tokens, and what proves that a letter was received.
+
+use crate::{
+    ids::{ApiTokenId, UserId},
+    instant::{DAY_MS, HOUR_MS, Instant},
+    secret::TokenHash,
+    text::Name,
+};
+use serde::{Deserialize, Serialize};
+
+/// The longest that an API token is good for, in milliseconds (366 days).
+pub const MAX_API_TOKEN_TTL_MS: u64 = 366 * DAY_MS;
+/// The most API tokens of one user.
+pub const MAX_API_TOKENS: usize = 50;
+
+/// What an API token is good for, at most: its user's role bounds it further.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Scope {
+    /// Reading what the user may read.
+    Read,
+    /// Making, changing and cancelling bookings.
+    Book,
+    /// What administrators, and the front desk, do.
+    Admin,
+}
+
+/// Some scopes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Scopes(u8);
+
+impl Scope {
+    /// Each of them.
+    pub const ALL: [Scope; 3] = [Scope::Read, Scope::Book, Scope::Admin];
+
+    /// Its stable name.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Scope::Read => "read",
+            Scope::Book => "book",
+            Scope::Admin => "admin",
+        }
+    }
+
+    const fn bit(self) -> u8 {
+        match self {
+            Scope::Read => 1,
+            Scope::Book => 2,
+            Scope::Admin => 4,
+        }
+    }
+}
+
+impl Scopes {
+    /// Whether this is one of them.
+    #[must_use]
+    pub const fn contains(self, scope: Scope) -> bool {
+        self.0 & scope.bit() != 0
+    }
+
+    /// Each of them, in order.
+    pub fn iter(self) -> impl Iterator<Item = Scope> {
+        Scope::ALL
+            .into_iter()
+            .filter(move |scope| self.contains(*scope))
+    }
+
+    /// Whether there is one at least, and none that this version doesn't know.
+    pub(crate) fn are_sound(self) -> bool {
+        self == self.iter().collect() && self.0 != 0
+    }
+}
+
+impl FromIterator<Scope> for Scopes {
+    fn from_iter<I: IntoIterator<Item = Scope>>(scopes: I) -> Self {
+        Scopes(scopes.into_iter().fold(0, |bits, scope| bits | scope.bit()))
+    }
+}
+
+/// An API token of a user's own. What opens is the token, of which only the hash is here.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ApiToken {
+    /// Assigned when it was made; part of the token.
+    pub id: ApiTokenId,
+    /// Whose it is.
+    pub user: UserId,
+    /// What its user calls it.
+    pub name: Name,
+    /// The hash of its secret part.
+    pub hash: TokenHash,
+    /// Its last four characters, so that its user knows it again.
+    pub last_four: LastFour,
+    /// What it is good for.
+    pub scopes: Scopes,
+    /// When it was made.
+    pub created_at: Instant,
+    /// When it ends.
+    pub expires_at: Instant,
+}
+
+/// The last four characters of a token: ASCII letters, digits, `-` and `_`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "[u8; 4]", into = "[u8; 4]")]
+pub struct LastFour([u8; 4]);
+
+/// The characters are not such as tokens are made of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("not the end of a token")]
+pub struct LastFourError;
+
+impl LastFour {
+    /// As text.
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        std::str::from_utf8(&self.0).expect("it was checked to be ASCII")
+    }
+}
+
+impl TryFrom<[u8; 4]> for LastFour {
+    type Error = LastFourError;
+
+    fn try_from(bytes: [u8; 4]) -> Result<Self, LastFourError> {
+        let good = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
+        bytes
+            .iter()
+            .all(good)
+            .then_some(LastFour(bytes))
+            .ok_or(LastFourError)
+    }
+}
+
+impl From<LastFour> for [u8; 4] {
+    fn from(last_four: LastFour) -> Self {
+        last_four.0
+    }
+}
+
+/// What a token is for that goes out by mail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Purpose {
+    /// Setting a new password.
+    PasswordReset,
+    /// Showing that the address is the user's.
+    EmailVerification,
+}
+
+impl Purpose {
+    /// Each of them.
+    pub const ALL: [Purpose; 2] = [Purpose::PasswordReset, Purpose::EmailVerification];
+
+    /// How long such a token is good for, in milliseconds.
+    #[must_use]
+    pub const fn ttl_ms(self) -> u64 {
+        match self {
+            Purpose::PasswordReset => HOUR_MS,
+            Purpose::EmailVerification => DAY_MS,
+        }
+    }
+
+    pub(crate) const fn number(self) -> u8 {
+        match self {
+            Purpose::PasswordReset => 0,
+            Purpose::EmailVerification => 1,
+        }
+    }
+}
+
+/// A token that is good once, and that a newer one for the same purpose takes the place of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OneTimeToken {
+    /// Whose it is.
+    pub user: UserId,
+    /// What for.
+    pub purpose: Purpose,
+    /// Until when it is good.
+    pub expires_at: Instant,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scopes_are_a_set() {
+        let some: Scopes = [Scope::Admin, Scope::Read, Scope::Admin]
+            .into_iter()
+            .collect();
+        assert!(some.contains(Scope::Read) && some.contains(Scope::Admin));
+        assert!(!some.contains(Scope::Book));
+        assert!(some.iter().eq([Scope::Read, Scope::Admin]));
+        assert!(some.are_sound());
+        assert!(!Scopes::default().are_sound());
+        assert!(!Scopes(9).are_sound());
+    }
+
+    #[test]
+    fn the_end_of_a_token_is_ascii() {
+        assert_eq!(
+            LastFour::try_from(*b"a_-9").map(|four| four.as_str().to_owned()),
+            Ok("a_-9".to_owned())
+        );
+        assert_eq!(LastFour::try_from(*b"a b9"), Err(LastFourError));
+        assert_eq!(LastFour::try_from([200; 4]), Err(LastFourError));
+    }
+}

@@ -1,0 +1,145 @@
+//! Cancelling many bookings of a space at once.
+//!
+//! The work of an entry is bounded, so a clearing may take several: each goes through whole UTC days in order, stops when it
+//! has cancelled or looked at enough, and says from where to go on. What has started is left alone, as everywhere: somebody
+//! sits there. Deadlines for giving up don't hold, since it is not the users who give up.
+
+use super::Entry;
+use crate::{
+    bookings::bulk_cancel::{Clearing, MAX_CLEARED_AT_ONCE, MAX_SHEETS_LOOKED_AT},
+    ids::{BookingId, DeskId, SpaceId},
+    instant::{Instant, Interval, UtcDay},
+    keys::{self, desk_sheet::Taken},
+    reply::{Kind, Outcome, Refusal},
+    spaces::layout::Desk,
+};
+use std::collections::BTreeSet;
+
+impl Entry<'_> {
+    pub(super) fn clear(
+        &mut self,
+        space: SpaceId,
+        clearing: &Clearing,
+    ) -> Result<Outcome, Refusal> {
+        self.require_manager_of(space)?;
+        keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        clearing.validate().map_err(Refusal::Invalid)?;
+        let desks = self.desks_to_clear(space, clearing)?;
+        let starts = clearing.interval.starts().max(self.now());
+        let interval = Interval::new(starts, clearing.interval.ends());
+        let interval = interval.map_err(|_| Refusal::InThePast)?;
+        let (found, resume_at) = self.bookings_to_clear(space, desks.as_ref(), interval);
+        for id in &found {
+            let booking = keys::booking::get(self.store, *id);
+            self.cancel(booking.expect("a sheet names bookings that exist"));
+        }
+        let cancelled = u32::try_from(found.len()).expect("a bounded number");
+        if let Some(notice) = clearing.notice.as_ref().filter(|_| !found.is_empty()) {
+            keys::notice::put(self.store, self.stamp.index, notice, found);
+        }
+        Ok(Outcome::Cleared {
+            cancelled,
+            resume_at,
+        })
+    }
+
+    /// The desks that are meant, `None` for all of the space.
+    fn desks_to_clear(
+        &self,
+        space: SpaceId,
+        clearing: &Clearing,
+    ) -> Result<Option<BTreeSet<DeskId>>, Refusal> {
+        for desk in &clearing.desks {
+            let found = keys::desk::get(self.store, *desk).filter(|desk| desk.space == space);
+            found.ok_or(Refusal::NotFound(Kind::Desk))?;
+        }
+        let halls = keys::hall::of_space(self.store, space);
+        if let Some(hall) = clearing.hall
+            && halls.iter().all(|known| known.id != hall)
+        {
+            return Err(Refusal::NotFound(Kind::Hall));
+        }
+        let mut zones = halls.iter().flat_map(|hall| &hall.zones);
+        if let Some(zone) = clearing.zone
+            && zones.all(|known| known.id != zone)
+        {
+            return Err(Refusal::NotFound(Kind::Zone));
+        }
+        if clearing.hall.is_none() && clearing.zone.is_none() && clearing.desks.is_empty() {
+            return Ok(None);
+        }
+        let candidates: Vec<DeskId> = match clearing.hall {
+            _ if !clearing.desks.is_empty() => clearing.desks.iter().copied().collect(),
+            Some(hall) => keys::desk_of_space::of_hall(self.store, space, hall),
+            None => keys::desk_of_space::of_space(self.store, space),
+        };
+        let meant = |desk: &Desk| {
+            clearing.hall.is_none_or(|hall| desk.hall == hall)
+                && clearing.zone.is_none_or(|zone| desk.zone == Some(zone))
+        };
+        let read = |id| keys::desk::get(self.store, id).expect("the index of desks names them");
+        let desks = candidates.into_iter().map(read).filter(meant);
+        Ok(Some(desks.map(|desk| desk.id).collect()))
+    }
+
+    /// The bookings that may go, as many as one entry cancels, and from when on to look for more.
+    fn bookings_to_clear(
+        &self,
+        space: SpaceId,
+        desks: Option<&BTreeSet<DeskId>>,
+        interval: Interval,
+    ) -> (Vec<BookingId>, Option<Instant>) {
+        let (mut found, mut looked_at): (Vec<BookingId>, usize) = (Vec::new(), 0);
+        for day in keys::desk_sheet::days(self.store, space, interval) {
+            let resume_at = Some(interval.starts().max(day.starts()));
+            if looked_at >= MAX_SHEETS_LOOKED_AT {
+                return (found, resume_at);
+            }
+            let (read, sheets) = self.sheets(space, day, desks);
+            looked_at += read;
+            for sheet in sheets {
+                let may_go = |taken: &&Taken| {
+                    taken.interval.overlaps(interval) && taken.interval.starts() > self.now()
+                };
+                for taken in sheet.iter().filter(may_go) {
+                    // A booking across midnight is on two sheets.
+                    if found.contains(&taken.booking) {
+                        continue;
+                    }
+                    if found.len() == MAX_CLEARED_AT_ONCE {
+                        return (found, resume_at);
+                    }
+                    found.push(taken.booking);
+                }
+            }
+        }
+        (found, None)
+    }
+
+    /// The sheets of these desks on a day, or of all, and how many were read for them: those of a few are got one by one.
+    fn sheets(
+        &self,
+        space: SpaceId,
+        day: UtcDay,
+        desks: Option<&BTreeSet<DeskId>>,
+    ) -> (usize, Vec<Vec<Taken>>) {
+        match desks {
+            Some(desks) if desks.len() <= crate::bookings::bulk_cancel::MAX_CLEARED_DESKS => {
+                let get = |desk: &DeskId| {
+                    keys::desk_sheet::get(self.store, space, day, *desk)
+                        .lines()
+                        .collect()
+                };
+                (desks.len(), desks.iter().map(get).collect())
+            }
+            _ => {
+                let all = keys::desk_sheet::of_day(self.store, space, day);
+                let read = all.len();
+                let meant = all
+                    .into_iter()
+                    .filter(|(desk, _)| desks.is_none_or(|desks| desks.contains(desk)));
+                (read, meant.map(|(_, sheet)| sheet).collect())
+            }
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! Tokens that go out by mail: a new one takes the place of the one before, each is good once, and for a while.
+
+use super::{Entry, check_unknown};
+use crate::{
+    accounts::{
+        identity::Identity,
+        token::{OneTimeToken, Purpose},
+    },
+    command::Actor,
+    ids::UserId,
+    instant::Instant,
+    keys,
+    reply::{Outcome, Refusal},
+    secret::{PasswordHash, TokenHash},
+    text::Email,
+};
+
+impl Entry<'_> {
+    /// Where nobody who may sign in has the address nothing happens, which the answer alone tells: it goes no further than to
+    /// the node that would send the letter.
+    pub(super) fn request_password_reset(
+        &mut self,
+        email: &Email,
+        hash: TokenHash,
+    ) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        let user = keys::user_by_email::get(self.store, email)
+            .and_then(|id| keys::user::get(self.store, id))
+            .filter(crate::accounts::account::User::is_active);
+        match user {
+            Some(user) => self.note_letter(user.id, Purpose::PasswordReset, hash),
+            None => Ok(Outcome::Done),
+        }
+    }
+
+    pub(super) fn request_email_verification(
+        &mut self,
+        user: UserId,
+        hash: TokenHash,
+    ) -> Result<Outcome, Refusal> {
+        self.require_oneself(user)?;
+        if self.account(user)?.email_verified_at.is_some() {
+            return Err(Refusal::EmailAlreadyVerified);
+        }
+        self.note_letter(user, Purpose::EmailVerification, hash)
+    }
+
+    pub(super) fn reset_password(
+        &mut self,
+        token: TokenHash,
+        password_hash: PasswordHash,
+    ) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        let user = self.owner(token, Purpose::PasswordReset)?;
+        self.forget_letter(user, Purpose::PasswordReset);
+        self.set_password(user, password_hash);
+        self.note(Identity::PasswordReset { user });
+        self.drop_sessions_of(user, None);
+        // Whoever registered the address may have been somebody else, who keeps no way in.
+        let proven = keys::user::get(self.store, user).and_then(|user| user.email_verified_at);
+        let is_older = |made: Instant| proven.is_none_or(|proven| made < proven);
+        for token in self.api_tokens(user) {
+            if is_older(token.created_at) {
+                self.drop_api_token(&token);
+            }
+        }
+        let factor = keys::second_factor::get(self.store, user);
+        if proven.is_none() && factor.is_some_and(|factor| factor.confirmed_at.is_some()) {
+            keys::second_factor::delete(self.store, user);
+            self.note(Identity::SecondFactorOff { user });
+        }
+        if keys::feed::get(self.store, user).is_some_and(|feed| is_older(feed.created_at)) {
+            self.drop_feed(user);
+        }
+        self.take_for_verified(user);
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn verify_email(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        let user = self.owner(token, Purpose::EmailVerification)?;
+        self.take_for_verified(user);
+        Ok(Outcome::Done)
+    }
+
+    /// Whose token it is, who may still use it.
+    fn owner(&self, token: TokenHash, purpose: Purpose) -> Result<UserId, Refusal> {
+        let known = keys::one_time_token::get(self.store, token)
+            .filter(|known| known.purpose == purpose && known.expires_at > self.now())
+            .and_then(|known| keys::user::get(self.store, known.user))
+            .filter(crate::accounts::account::User::is_active);
+        known.map(|user| user.id).ok_or(Refusal::TokenInvalid)
+    }
+
+    fn note_letter(
+        &mut self,
+        user: UserId,
+        purpose: Purpose,
+        hash: TokenHash,
+    ) -> Result<Outcome, Refusal> {
+        check_unknown(keys::one_time_token::get(self.store, hash).is_some())?;
+        self.forget_letter(user, purpose);
+        let expires_at = self.now().plus_ms(purpose.ttl_ms());
+        let token = OneTimeToken {
+            user,
+            purpose,
+            expires_at,
+        };
+        keys::one_time_token::put(self.store, hash, &token);
+        keys::one_time_token_of_user::put(self.store, user, purpose, hash);
+        Ok(Outcome::OneTimeToken { user, expires_at })
+    }
+
+    fn forget_letter(&mut self, user: UserId, purpose: Purpose) {
+        if let Some(hash) = keys::one_time_token_of_user::get(self.store, user, purpose) {
+            keys::one_time_token::delete(self.store, hash);
+            keys::one_time_token_of_user::delete(self.store, user, purpose);
+        }
+    }
+
+    /// Forgets all tokens that went out to a user.
+    pub(super) fn forget_letters_to(&mut self, user: UserId) {
+        for purpose in Purpose::ALL {
+            self.forget_letter(user, purpose);
+        }
+    }
+
+    fn take_for_verified(&mut self, user: UserId) {
+        self.forget_letter(user, Purpose::EmailVerification);
+        let mut user = keys::user::get(self.store, user).expect("accounts are never removed");
+        if user.email_verified_at.is_none() {
+            user.email_verified_at = Some(self.now());
+            self.save_user(&mut user);
+            self.note(Identity::EmailVerified { user: user.id });
+        }
+    }
+
+    /// Only the cluster itself, for a stranger whom the service layer let in.
+    pub(super) fn require_system(&self) -> Result<(), Refusal> {
+        if self.actor == Actor::System {
+            Ok(())
+        } else {
+            Err(Refusal::Forbidden)
+        }
+    }
+}

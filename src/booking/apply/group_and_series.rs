@@ -1,0 +1,338 @@
+//! Bookings that are made together, all or none, and cancelled together: groups and series.
+//!
+//! They are judged one after the other over a [`Draft`] in which those before stand, and every one that is refused is
+//! told of, not only the first. Only when all have passed is anything written.
+
+use super::{Entry, bookings::Bonds};
+use crate::{
+    accounts::account::User,
+    authorization::{Authority, guest},
+    bookings::{
+        booking::Booking,
+        group_and_series::{Conflict, Group, MAX_OCCURRENCES, MAX_SEATS, Seat, Series},
+        judge::{Case, Place, Rule, Wish, check_coherent, may_change, may_give_up},
+        recurrence::Recurrence,
+    },
+    command::Placement,
+    ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
+    instant::Instant,
+    keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    reply::{Invalid, Kind, Outcome, Refusal},
+    scratch_store::Draft,
+    store::Store,
+};
+
+/// One booking of several that are asked for together.
+struct Part<'a> {
+    /// Whose it will be, or why it cannot be theirs.
+    user: Result<UserId, Refusal>,
+    desk: DeskId,
+    placement: &'a Placement,
+}
+
+/// A part that has passed the rules.
+struct Passed<'a> {
+    user: UserId,
+    place: Place,
+    placement: &'a Placement,
+}
+
+impl Entry<'_> {
+    pub(super) fn create_group(&mut self, seats: &[Seat]) -> Result<Outcome, Refusal> {
+        let first = seats.first().filter(|_| seats.len() <= MAX_SEATS);
+        let first = first.ok_or(Refusal::Invalid(Invalid::Seats))?;
+        let organiser = guest(self.store, self.actor, None, first.desk)?;
+        let (space, interval) = (first.placement.space, first.placement.interval);
+        if seats.iter().any(|seat| seat.placement.interval != interval) {
+            return Err(Refusal::BadCommand);
+        }
+        let parts = seats.iter().map(|seat| Part {
+            user: self.guest_of_group(organiser, seat),
+            desk: seat.desk,
+            placement: &seat.placement,
+        });
+        let parts: Vec<Part<'_>> = parts.collect();
+        let passed = self.judge_together(space, &parts)?;
+        let id = GroupId::assigned(self.stamp.index, self.ordinal());
+        let bonds = Bonds {
+            group: Some(id),
+            ..Bonds::default()
+        };
+        let bookings = self.book_together(&passed, bonds);
+        let group = Group {
+            id,
+            space,
+            organiser,
+            created_at: self.now(),
+            size: size_of(&bookings),
+        };
+        keys::group::put(self.store, &group);
+        Ok(Outcome::Group { group, bookings })
+    }
+
+    /// Whoever makes a group may give a seat to anyone who has an account: that is what groups are for. It is the other's
+    /// own booking then, under the other's own limits, for the other to keep or cancel.
+    fn guest_of_group(&self, organiser: UserId, seat: &Seat) -> Result<UserId, Refusal> {
+        let Some(email) = &seat.guest else {
+            return Ok(organiser);
+        };
+        let known = keys::user_by_email::get(self.store, email);
+        let known = known.and_then(|id| keys::user::get(self.store, id));
+        let guest = known.filter(User::is_active);
+        let guest = guest.ok_or(Refusal::NotFound(Kind::User))?;
+        // A member vouches for nobody: where addresses must be verified, a guest's must be, too.
+        let is_vouched_for =
+            guest.id == organiser || self.authority()?.manages(seat.placement.space);
+        if !is_vouched_for
+            && guest.email_verified_at.is_none()
+            && keys::settings::get(self.store).verify_email
+        {
+            return Err(Refusal::EmailUnverified);
+        }
+        Ok(guest.id)
+    }
+
+    pub(super) fn create_series(
+        &mut self,
+        for_user: Option<UserId>,
+        desk: DeskId,
+        rule: Recurrence,
+        occurrences: &[Placement],
+    ) -> Result<Outcome, Refusal> {
+        let user = guest(self.store, self.actor, for_user, desk)?;
+        let first = occurrences
+            .first()
+            .filter(|_| occurrences.len() <= MAX_OCCURRENCES && in_order(occurrences));
+        let space = first.ok_or(Refusal::Invalid(Invalid::Occurrences))?.space;
+        keys::desk::get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let parts = occurrences.iter().map(|placement| Part {
+            user: Ok(user),
+            desk,
+            placement,
+        });
+        let parts: Vec<Part<'_>> = parts.collect();
+        let passed = self.judge_together(space, &parts)?;
+        let id = SeriesId::assigned(self.stamp.index, self.ordinal());
+        let bonds = Bonds {
+            series: Some(id),
+            ..Bonds::default()
+        };
+        let bookings = self.book_together(&passed, bonds);
+        let series = Series {
+            id,
+            space,
+            desk,
+            user,
+            rule,
+            created_at: self.now(),
+            size: size_of(&bookings),
+        };
+        keys::series::put(self.store, &series);
+        Ok(Outcome::Series { series, bookings })
+    }
+
+    /// Judges each part with those before it in place.
+    ///
+    /// # Errors
+    /// Everything that stands in the way of any of them; or that they must all be placed anew.
+    fn judge_together<'p>(
+        &self,
+        space: SpaceId,
+        parts: &[Part<'p>],
+    ) -> Result<Vec<Passed<'p>>, Refusal> {
+        let mut draft = Draft::over(self.store);
+        let mut passed: Vec<(u16, Passed<'p>)> = Vec::with_capacity(parts.len());
+        let mut conflicts = Vec::new();
+        for (part, number) in parts.iter().zip(0u16..) {
+            check_coherent(part.placement)?;
+            match self.judge_part(&draft, space, part) {
+                Ok(one) => {
+                    self.pencil_in(&mut draft, number, &one);
+                    passed.push((number, one));
+                }
+                Err(refusal @ Refusal::StaleSchedule { .. }) => return Err(refusal),
+                Err(refusal) => conflicts.push(Conflict {
+                    part: number,
+                    refusal: self.among_themselves(&passed, part.desk, refusal),
+                }),
+            }
+        }
+        if conflicts.is_empty() {
+            return Ok(passed.into_iter().map(|(_, one)| one).collect());
+        }
+        limit_reasons(&mut conflicts);
+        Err(Refusal::Conflicts(conflicts))
+    }
+
+    fn judge_part<'p>(
+        &self,
+        store: &dyn Store,
+        space: SpaceId,
+        part: &Part<'p>,
+    ) -> Result<Passed<'p>, Refusal> {
+        let user = part.user.clone()?;
+        let wish = Wish {
+            user,
+            desk: part.desk,
+            placement: part.placement,
+            moving: None,
+        };
+        let case = Case::of(store, self.now(), wish)?;
+        if !case.is_in(space) {
+            return Err(Refusal::OtherSpace);
+        }
+        let place = case.decide(Rule::ALL)?;
+        Ok(Passed {
+            user,
+            place,
+            placement: part.placement,
+        })
+    }
+
+    /// Enters a part on the draft's sheets, by a number that no booking has: its own place in the request.
+    fn pencil_in(&self, draft: &mut Draft<'_>, number: u16, passed: &Passed<'_>) {
+        let (desk, interval) = (&passed.place.desk, passed.placement.interval);
+        let booking = self.pencilled(number);
+        let taken = Taken { interval, booking };
+        keys::desk_sheet::insert(draft, desk.space, desk.id, taken);
+        let stay = Stay {
+            interval,
+            booking,
+            space: desk.space,
+            zone: desk.zone,
+        };
+        keys::user_sheet::insert(draft, passed.user, stay);
+    }
+
+    /// An id that no booking has yet: what was due before this command may have made some in this very entry.
+    fn pencilled(&self, number: u16) -> BookingId {
+        BookingId::assigned(self.stamp.index, self.next_ordinal + number)
+    }
+
+    /// What is in the way may be an earlier part of the same request, whose booking will never exist.
+    fn among_themselves(
+        &self,
+        passed: &[(u16, Passed<'_>)],
+        desk: DeskId,
+        refusal: Refusal,
+    ) -> Refusal {
+        let is_that = |(number, one): &&(u16, Passed<'_>)| match &refusal {
+            Refusal::SlotTaken { taken } => {
+                one.place.desk.id == desk && one.placement.interval == *taken
+            }
+            Refusal::UserAlreadyBooked { booking } => *booking == self.pencilled(*number),
+            _ => false,
+        };
+        match passed.iter().find(is_that) {
+            Some((part, _)) => Refusal::AlreadyInRequest { part: *part },
+            None => refusal,
+        }
+    }
+
+    fn book_together(&mut self, passed: &[Passed<'_>], bonds: Bonds) -> Vec<Booking> {
+        let mut bookings = Vec::with_capacity(passed.len());
+        for Passed {
+            user,
+            place,
+            placement,
+        } in passed
+        {
+            let booking = self.book(*user, place, placement, bonds);
+            self.tell_booked(&booking);
+            bookings.push(booking);
+        }
+        bookings
+    }
+
+    pub(super) fn cancel_group(&mut self, id: GroupId) -> Result<Outcome, Refusal> {
+        let authority = self.authority()?;
+        let group = keys::group::get(self.store, id)
+            .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
+            .ok_or(Refusal::NotFound(Kind::Group))?;
+        let owner = group.organiser;
+        let bookings = self.cancel_together(owner, group.bookings(), Instant::EPOCH)?;
+        Ok(Outcome::Group { group, bookings })
+    }
+
+    pub(super) fn cancel_series(
+        &mut self,
+        id: SeriesId,
+        from: Option<Instant>,
+    ) -> Result<Outcome, Refusal> {
+        let authority = self.authority()?;
+        let series = keys::series::get(self.store, id)
+            .filter(|series| authority.covers(series.user) || authority.manages(series.space))
+            .ok_or(Refusal::NotFound(Kind::Series))?;
+        let from = from.unwrap_or(Instant::EPOCH);
+        let bookings = self.cancel_together(series.user, series.bookings(), from)?;
+        Ok(Outcome::Series { series, bookings })
+    }
+
+    /// Cancels those that start at `from` or later and can still be given up; the others stay as they are, as do those that
+    /// were moved to a space where the caller has no say.
+    ///
+    /// # Errors
+    /// There are some left, and none of them can be given up: why the first of them cannot.
+    fn cancel_together(
+        &mut self,
+        owner: UserId,
+        ids: impl Iterator<Item = BookingId>,
+        from: Instant,
+    ) -> Result<Vec<Booking>, Refusal> {
+        let authority = self.authority()?;
+        let (mut given_up, mut kept) = (0, None);
+        let mut bookings = Vec::new();
+        for id in ids {
+            let booking = keys::booking::get(self.store, id);
+            let booking = booking.expect("a group and a series have bookings that exist");
+            let is_meant = booking.cancelled_at.is_none()
+                && booking.interval.starts() >= from
+                && (authority.covers(owner) || authority.manages(booking.space));
+            let may = match is_meant.then(|| self.may_cancel(authority, &booking)) {
+                Some(Ok(())) => true,
+                Some(Err(refusal)) => {
+                    kept = kept.or(Some(refusal));
+                    false
+                }
+                None => false,
+            };
+            given_up += usize::from(may);
+            bookings.push((booking, may));
+        }
+        if let (0, Some(refusal)) = (given_up, kept) {
+            return Err(refusal);
+        }
+        let give_up = |(booking, goes)| if goes { self.cancel(booking) } else { booking };
+        Ok(bookings.into_iter().map(give_up).collect())
+    }
+
+    fn may_cancel(&self, authority: Authority, booking: &Booking) -> Result<(), Refusal> {
+        may_change(booking, self.now())?;
+        if authority.manages(booking.space) {
+            return Ok(());
+        }
+        may_give_up(self.store, booking, self.now())
+    }
+}
+
+fn size_of(bookings: &[Booking]) -> u16 {
+    u16::try_from(bookings.len()).expect("groups and series are small")
+}
+
+fn in_order(occurrences: &[Placement]) -> bool {
+    let starts = |placement: &Placement| placement.interval.starts();
+    occurrences
+        .windows(2)
+        .all(|pair| starts(&pair[0]) < starts(&pair[1]))
+}
+
+/// Leaves out the reasons that would make the remembered answer longer than one value of the store.
+fn limit_reasons(conflicts: &mut [Conflict]) {
+    let mut bytes = 0;
+    for conflict in conflicts {
+        if let Refusal::DeskBlocked { reason, .. } = &mut conflict.refusal {
+            bytes += reason.as_ref().map_or(0, |reason| reason.as_str().len());
+            reason.take_if(|_| bytes > crate::spaces::rules::MAX_REASONS_BYTES);
+        }
+    }
+}

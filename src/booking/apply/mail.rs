@@ -1,0 +1,154 @@
+//! Working off the ledger: moving cursors on, and what becomes of letters that could not be handed over.
+
+use super::Entry;
+use crate::{
+    ids::{LetterId, UserId},
+    keys,
+    mail::{
+        MAX_ATTEMPTS, MAX_DEAD_LETTERS, MAX_REPORTED, MAX_RETRY_MS, MAX_WAITING_LETTERS,
+        MailOutbox, MessagesCommand, Preferences, StuckLetter, Tried,
+    },
+    reply::{Invalid, Kind, Outcome, Refusal},
+};
+
+impl Entry<'_> {
+    pub(super) fn messages(&mut self, command: MessagesCommand) -> Result<Outcome, Refusal> {
+        match command {
+            MessagesCommand::AdvanceMail { from, to, stuck } => self.advance_mail(from, to, &stuck),
+            MessagesCommand::SettleLetters { letters } => self.settle_letters(&letters),
+            MessagesCommand::RetryLetter { letter } => self.retry_letter(letter),
+            MessagesCommand::DropLetter { letter } => self.drop_letter(letter),
+            MessagesCommand::SetPreferences { user, preferences } => {
+                self.set_preferences(user, &preferences)
+            }
+        }
+    }
+
+    fn advance_mail(&mut self, from: u64, to: u64, stuck: &[Tried]) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        let within = |tried: &Tried| (from..to).contains(&tried.letter.number());
+        // No cursor goes beyond this very entry: what it skipped would never be looked at.
+        let bound = LetterId::assigned(self.stamp.index, 0).number();
+        if to < from || to > bound || stuck.len() > MAX_REPORTED || !stuck.iter().all(within) {
+            return Err(Refusal::BadCommand);
+        }
+        let mut outbox = keys::mail_outbox::get(self.store);
+        if outbox.cursor != from {
+            return Ok(Outcome::Cursor(outbox.cursor));
+        }
+        outbox.cursor = to;
+        for tried in stuck {
+            if keys::failed_email::get(self.store, tried.letter).is_none() {
+                self.note_try(&mut outbox, tried, 0);
+            }
+        }
+        self.bury(&mut outbox);
+        keys::mail_outbox::put(self.store, &outbox);
+        Ok(Outcome::Cursor(to))
+    }
+
+    fn settle_letters(&mut self, letters: &[Tried]) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        if letters.len() > MAX_REPORTED {
+            return Err(Refusal::BadCommand);
+        }
+        let mut outbox = keys::mail_outbox::get(self.store);
+        for tried in letters {
+            if let Some(letter) = keys::failed_email::get(self.store, tried.letter) {
+                self.forget_stuck(&mut outbox, &letter);
+                self.note_try(&mut outbox, tried, letter.attempts);
+            }
+        }
+        self.bury(&mut outbox);
+        keys::mail_outbox::put(self.store, &outbox);
+        Ok(Outcome::Done)
+    }
+
+    fn retry_letter(&mut self, letter: LetterId) -> Result<Outcome, Refusal> {
+        self.require_manager()?;
+        let mut stuck = self.stuck_letter(letter)?;
+        let mut outbox = keys::mail_outbox::get(self.store);
+        self.forget_stuck(&mut outbox, &stuck);
+        stuck.attempts = 0;
+        stuck.retry_at = Some(self.now());
+        outbox.waiting += 1;
+        keys::failed_email::put(self.store, &stuck);
+        keys::mail_outbox::put(self.store, &outbox);
+        Ok(Outcome::Done)
+    }
+
+    fn drop_letter(&mut self, letter: LetterId) -> Result<Outcome, Refusal> {
+        self.require_manager()?;
+        let stuck = self.stuck_letter(letter)?;
+        let mut outbox = keys::mail_outbox::get(self.store);
+        self.forget_stuck(&mut outbox, &stuck);
+        keys::mail_outbox::put(self.store, &outbox);
+        Ok(Outcome::Done)
+    }
+
+    fn stuck_letter(&self, letter: LetterId) -> Result<StuckLetter, Refusal> {
+        let stuck = keys::failed_email::get(self.store, letter);
+        stuck.ok_or(Refusal::NotFound(Kind::Letter))
+    }
+
+    fn set_preferences(
+        &mut self,
+        user: UserId,
+        preferences: &Preferences,
+    ) -> Result<Outcome, Refusal> {
+        self.account(user)?;
+        if !preferences.are_sound() {
+            return Err(Refusal::Invalid(Invalid::ReminderMinutes));
+        }
+        let before = keys::preferences::get(self.store, user);
+        self.reset_reminders(user, before.reminder_minutes, preferences.reminder_minutes);
+        keys::preferences::put(self.store, user, preferences);
+        Ok(Outcome::Done)
+    }
+
+    /// Writes down a try that failed, the next of so many.
+    fn note_try(&mut self, outbox: &mut MailOutbox, tried: &Tried, before: u16) {
+        let Some(trouble) = tried.trouble else {
+            return;
+        };
+        let attempts = before.saturating_add(1);
+        let again =
+            !trouble.is_final() && attempts < MAX_ATTEMPTS && outbox.waiting < MAX_WAITING_LETTERS;
+        let retry_in_ms = tried.retry_in_ms.min(MAX_RETRY_MS);
+        let letter = StuckLetter {
+            letter: tried.letter,
+            attempts,
+            tried_at: self.now(),
+            retry_at: again.then(|| self.now().plus_ms(retry_in_ms)),
+            trouble,
+        };
+        keys::failed_email::put(self.store, &letter);
+        *count(outbox, &letter) += 1;
+    }
+
+    fn forget_stuck(&mut self, outbox: &mut MailOutbox, letter: &StuckLetter) {
+        keys::failed_email::delete(self.store, letter.letter);
+        *count(outbox, letter) -= 1;
+    }
+
+    /// Removes the oldest letters that were given up, where there are more than are kept.
+    fn bury(&mut self, outbox: &mut MailOutbox) {
+        if outbox.dead <= MAX_DEAD_LETTERS {
+            return;
+        }
+        let all = keys::failed_email::list(self.store, None, usize::MAX);
+        let dead = all.iter().filter(|letter| letter.retry_at.is_none());
+        let too_many = usize::from(outbox.dead - MAX_DEAD_LETTERS);
+        for letter in dead.take(too_many) {
+            self.forget_stuck(outbox, letter);
+        }
+    }
+}
+
+/// The count that a letter belongs to.
+fn count<'a>(outbox: &'a mut MailOutbox, letter: &StuckLetter) -> &'a mut u16 {
+    match letter.retry_at {
+        Some(_) => &mut outbox.waiting,
+        None => &mut outbox.dead,
+    }
+}

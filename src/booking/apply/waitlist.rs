@@ -1,0 +1,400 @@
+//! The waiting list: joining, leaving, confirming. How those on it get their desks is in `serving.rs`.
+//!
+//! An entry rests on the schedule by which it was placed. When that changes, its leader places the list anew
+//! ([`Command::ReplaceWaits`](crate::Command::ReplaceWaits)); until then such entries are passed over.
+
+use super::{
+    Entry, full,
+    waitlist_promotion::{Known, Look},
+};
+use crate::{
+    authorization::{authority, guest},
+    bookings::{
+        booking::{Booking, Hold},
+        judge::check_coherent,
+        waitlist::{
+            Held, MAX_REPLACED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, Wanted,
+            ZonePlacements, is_within_bounds,
+        },
+    },
+    command::Actor,
+    ids::{BookingId, SpaceId, UserId, WaitId, ZoneId},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    ledger::{EndOfWait, EventKind},
+    reply::{Invalid, Kind, Outcome, Refusal},
+    spaces::layout::{Desk, Hall},
+};
+
+impl Entry<'_> {
+    pub(super) fn join_waitlist(
+        &mut self,
+        for_user: Option<UserId>,
+        wanted: Wanted,
+        placements: ZonePlacements,
+        hold: bool,
+    ) -> Result<Outcome, Refusal> {
+        placements.check()?;
+        placements.all().try_for_each(check_coherent)?;
+        if !is_within_bounds(&wanted) {
+            return Err(Refusal::Invalid(Invalid::DeskFeatures));
+        }
+        let hall = self.hall_of(&wanted)?;
+        let desks = self.desks_of(&hall, &wanted);
+        let one = desks.first().ok_or(Refusal::NotFound(Kind::Desk))?;
+        // All of them are of one space, which is what counts for who may act for whom.
+        let user = guest(self.store, self.actor, for_user, one.id)?;
+        let Look {
+            free,
+            may_wait,
+            hindered,
+            refusal,
+            ..
+        } = self.look(user, &placements, &desks, &mut Known::default());
+        if let Some(desk) = free {
+            return Err(Refusal::SlotFree { desk });
+        }
+        if let Some(refusal) = refusal.filter(|_| !may_wait) {
+            return Err(refusal);
+        }
+        self.check_waits_once(user, &wanted, &placements)?;
+        self.check_room(user, hall.space)?;
+        let wait = Wait {
+            id: WaitId::assigned(self.stamp.index, self.ordinal()),
+            user,
+            space: hall.space,
+            wanted,
+            placements,
+            hold,
+            created_at: self.now(),
+            held: None,
+        };
+        self.save_wait(&wait);
+        keys::wait_of_user::put(self.store, user, wait.id, hindered);
+        self.arm(ends(&wait));
+        self.record(
+            wait.space,
+            EventKind::WaitJoined {
+                wait: wait.id,
+                user,
+                interval: wait.placements.interval(),
+                wanted: wait.wanted.clone(),
+            },
+        );
+        Ok(Outcome::Waiting(wait))
+    }
+
+    fn hall_of(&self, wanted: &Wanted) -> Result<Hall, Refusal> {
+        let space = keys::hall_by_id::get(self.store, wanted.hall);
+        let hall = space.and_then(|space| keys::hall::get(self.store, space, wanted.hall));
+        let hall = hall.ok_or(Refusal::NotFound(Kind::Hall))?;
+        let has = |zone: ZoneId| hall.zones.iter().any(|known| known.id == zone);
+        if wanted.zone.is_some_and(|zone| !has(zone)) {
+            return Err(Refusal::NotFound(Kind::Zone));
+        }
+        Ok(hall)
+    }
+
+    fn desks_of(&self, hall: &Hall, wanted: &Wanted) -> Vec<Desk> {
+        match wanted.desk {
+            Some(desk) => keys::desk::get(self.store, desk)
+                .into_iter()
+                .filter(|desk| wanted.takes(desk))
+                .collect(),
+            None => self.desks(hall).filter(|desk| wanted.takes(desk)).collect(),
+        }
+    }
+
+    /// One waits for a thing once at a time: two entries would be served one after the other, whatever becomes of the first desk.
+    fn check_waits_once(
+        &self,
+        user: UserId,
+        wanted: &Wanted,
+        placements: &ZonePlacements,
+    ) -> Result<(), Refusal> {
+        for (id, _) in keys::wait_of_user::all(self.store, user) {
+            let wait = keys::wait::get(self.store, id);
+            let wait = wait.expect("the list of what a user waits for names entries");
+            let overlaps = wait.placements.interval().overlaps(placements.interval());
+            if overlaps && wait.wanted.is_for_the_same(wanted) {
+                return Err(Refusal::AlreadyWaiting { wait: id });
+            }
+        }
+        Ok(())
+    }
+
+    fn check_room(&self, user: UserId, space: SpaceId) -> Result<(), Refusal> {
+        if keys::wait_of_user::all(self.store, user).len() >= MAX_WAITS_PER_USER {
+            return Err(full(MAX_WAITS_PER_USER));
+        }
+        let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
+        if list.len() >= MAX_WAITS_PER_SPACE {
+            return Err(full(MAX_WAITS_PER_SPACE));
+        }
+        Ok(())
+    }
+
+    fn own_wait(&self, id: WaitId) -> Result<Wait, Refusal> {
+        let authority = authority(self.store, self.actor)?;
+        keys::wait::get(self.store, id)
+            .filter(|wait| authority.covers(wait.user) || authority.manages(wait.space))
+            .ok_or(Refusal::NotFound(Kind::Wait))
+    }
+
+    pub(super) fn leave_waitlist(&mut self, id: WaitId) -> Result<Outcome, Refusal> {
+        let wait = self.own_wait(id)?;
+        self.leave(&wait);
+        Ok(Outcome::Done)
+    }
+
+    /// Takes an entry off its list; what is held for it is free.
+    fn leave(&mut self, wait: &Wait) {
+        self.forget_wait(wait);
+        self.record(
+            wait.space,
+            EventKind::WaitLeft {
+                wait: wait.id,
+                user: wait.user,
+            },
+        );
+        self.give_back(wait);
+    }
+
+    fn give_back(&mut self, wait: &Wait) {
+        if let Some(held) = wait.held {
+            let mut booking = self.held_booking(held.booking);
+            booking.hold = None;
+            if booking.is_held() {
+                self.cancel(booking);
+            } else {
+                // It was released in the very entry that ends the hold: its desk is free already.
+                self.save_booking(&mut booking);
+            }
+        }
+    }
+
+    /// Whoever moves what is held for them, or sits down there, means to have it: it need not be confirmed any more.
+    pub(super) fn hold_is_wanted(&mut self, hold: Hold, booking: BookingId) {
+        let wait = keys::wait::get(self.store, hold.wait);
+        let wait = wait.expect("what is held names the entry for which it is held");
+        self.confirmed(&wait, booking);
+    }
+
+    fn confirmed(&mut self, wait: &Wait, booking: BookingId) {
+        self.forget_wait(wait);
+        self.record(
+            wait.space,
+            EventKind::HoldConfirmed {
+                wait: wait.id,
+                booking,
+                user: wait.user,
+            },
+        );
+    }
+
+    fn held_booking(&self, id: BookingId) -> Booking {
+        keys::booking::get(self.store, id).expect("what is held is a booking that exists")
+    }
+
+    /// Takes a user, who can book no more, off all lists.
+    pub(super) fn leave_all_lists(&mut self, user: UserId) {
+        for (id, _) in keys::wait_of_user::all(self.store, user) {
+            let wait = keys::wait::get(self.store, id);
+            self.leave(&wait.expect("the list of what a user waits for names entries"));
+        }
+    }
+
+    /// The booking that was held for an entry was cancelled.
+    pub(super) fn hold_is_over(&mut self, hold: Hold) {
+        if let Some(wait) = keys::wait::get(self.store, hold.wait) {
+            self.forget_wait(&wait);
+            let (space, user) = (wait.space, wait.user);
+            let wait = wait.id;
+            self.record(space, EventKind::WaitLeft { wait, user });
+        }
+    }
+
+    pub(super) fn confirm_hold(&mut self, id: WaitId) -> Result<Outcome, Refusal> {
+        let wait = self.own_wait(id)?;
+        let held = wait.held.ok_or(Refusal::NothingHeld)?;
+        let held = self.held_booking(held.booking);
+        Ok(Outcome::Booking(self.take_hold(&wait, held)))
+    }
+
+    /// A timer: nobody has confirmed what was held.
+    pub(super) fn expire_hold(&mut self, timer: Timer) {
+        let wait = keys::wait::get(self.store, WaitId::from_number(timer.id));
+        let wait = wait.expect("a timer names an entry that exists");
+        let held = wait
+            .held
+            .expect("a timer names an entry that something is held for");
+        if self.was_away_at(timer.due) {
+            return self.give_the_benefit_of_the_doubt(wait, held.booking);
+        }
+        self.forget_wait(&wait);
+        self.record(
+            wait.space,
+            EventKind::HoldExpired {
+                wait: wait.id,
+                booking: held.booking,
+                user: wait.user,
+            },
+        );
+        self.give_back(&wait);
+    }
+
+    /// Whoever had to confirm could not be heard. They get the time once more; if it has begun, they may be sitting there.
+    fn give_the_benefit_of_the_doubt(&mut self, wait: Wait, booking: BookingId) {
+        let mut held = self.held_booking(booking);
+        if held.interval.starts() <= self.now() {
+            self.take_hold(&wait, held);
+            return;
+        }
+        let until = self.hold_until(held.interval);
+        held.hold = Some(Hold {
+            wait: wait.id,
+            until,
+        });
+        self.save_booking(&mut held);
+        self.hold_for(wait, Held { booking, until });
+    }
+
+    /// What was held is a booking like any other from now on.
+    fn take_hold(&mut self, wait: &Wait, mut held: Booking) -> Booking {
+        held.hold = None;
+        self.save_booking(&mut held);
+        self.confirmed(wait, held.id);
+        held
+    }
+
+    /// A timer: the interval has started, so nobody can be given it any more.
+    pub(super) fn end_wait(&mut self, id: u64) {
+        let wait = keys::wait::get(self.store, WaitId::from_number(id));
+        let wait = wait.expect("a timer names an entry that exists");
+        self.end(&wait, EndOfWait::Started);
+    }
+
+    fn end(&mut self, wait: &Wait, why: EndOfWait) {
+        self.forget_wait(wait);
+        self.record(
+            wait.space,
+            EventKind::WaitEnded {
+                wait: wait.id,
+                user: wait.user,
+                why,
+            },
+        );
+        self.give_back(wait);
+    }
+
+    pub(super) fn save_wait(&mut self, wait: &Wait) {
+        keys::wait::put(self.store, wait);
+        keys::wait_of_space::put(self.store, wait);
+    }
+
+    pub(super) fn forget_wait(&mut self, wait: &Wait) {
+        keys::wait::delete(self.store, wait.id);
+        keys::wait_of_space::delete(self.store, wait.space, wait.id);
+        keys::wait_of_user::delete(self.store, wait.user, wait.id);
+        self.disarm(ends(wait));
+        if let Some(held) = wait.held {
+            self.disarm(expires(wait.id, held));
+        }
+    }
+
+    // Schedules that change.
+
+    /// Whether somebody waits for any desk of that zone.
+    pub(super) fn is_waited_for(&self, space: SpaceId, zone: ZoneId) -> bool {
+        let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
+        list.iter()
+            .any(|(_, listed)| listed.wanted.zone == Some(zone))
+    }
+
+    /// The schedule of a space has changed: whoever waits there is to be placed anew.
+    pub(super) fn outdate_list(&mut self, space: SpaceId) {
+        let list = keys::wait_of_space::after(self.store, space, None, 1);
+        if !list.is_empty() {
+            keys::owed::put_stale(self.store, space);
+        }
+    }
+
+    /// Whether the space is open for that, and the zone still there.
+    fn could_be_had(&self, wanted: &Wanted, placements: &ZonePlacements) -> bool {
+        let is_open = |zone| placements.of(zone).grid.is_ok();
+        match (wanted.desk, wanted.zone) {
+            (Some(desk), _) => {
+                let desk = keys::desk::get(self.store, desk);
+                is_open(desk.expect("desks are never deleted").zone)
+            }
+            (None, Some(zone)) => self.hall_of(wanted).is_ok() && is_open(Some(zone)),
+            (None, None) => placements.all().any(|placement| placement.grid.is_ok()),
+        }
+    }
+
+    /// Places entries of a list by the schedule that is in force; those that have no place in it end.
+    pub(super) fn replace_waits(
+        &mut self,
+        space: SpaceId,
+        rows: Vec<(WaitId, Option<ZonePlacements>)>,
+    ) -> Result<Outcome, Refusal> {
+        if self.actor != Actor::System {
+            return Err(Refusal::Forbidden);
+        }
+        let present = keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        let current = present.schedule_revision;
+        if rows.len() > MAX_REPLACED {
+            return Err(Refusal::BadCommand);
+        }
+        for (_, placements) in &rows {
+            let Some(placements) = placements else {
+                continue;
+            };
+            placements.check()?;
+            placements.all().try_for_each(check_coherent)?;
+            if placements.space.space != space || placements.revision() != current {
+                return Err(Refusal::StaleSchedule { current });
+            }
+        }
+        for (id, placements) in rows {
+            let wait = keys::wait::get(self.store, id).filter(|wait| wait.space == space);
+            let Some(mut wait) = wait else { continue };
+            let has_place = |placements: &ZonePlacements| {
+                // What is held for somebody stands as a booking does, whatever the schedule says now.
+                placements.interval() == wait.placements.interval()
+                    && (wait.held.is_some() || self.could_be_had(&wait.wanted, placements))
+            };
+            match placements.filter(has_place) {
+                Some(placements) => {
+                    wait.placements = placements;
+                    self.save_wait(&wait);
+                    self.serving.placed_anew.push(id);
+                }
+                None => self.end(&wait, EndOfWait::NoPlace),
+            }
+        }
+        let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
+        if list.iter().all(|(_, listed)| listed.revision == current) {
+            keys::owed::delete_stale(self.store, space);
+        }
+        Ok(Outcome::Done)
+    }
+}
+
+fn ends(wait: &Wait) -> Timer {
+    Timer {
+        due: wait.placements.interval().starts(),
+        kind: TimerKind::WaitEnds,
+        id: wait.id.number(),
+    }
+}
+
+pub(super) fn expires(wait: WaitId, held: Held) -> Timer {
+    Timer {
+        due: held.until,
+        kind: TimerKind::HoldExpires,
+        id: wait.number(),
+    }
+}

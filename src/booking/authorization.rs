@@ -1,0 +1,206 @@
+//! Rule 1: what the caller may do. Roles are read from the state at this very entry, so that a
+//! right that was taken away is gone, whatever an access token still says.
+
+use crate::{
+    accounts::{
+        account::{Role, User, UserStatus},
+        invite::Invite,
+    },
+    bookings::booking::Booking,
+    command::Actor,
+    ids::{BookingId, DeskId, SpaceId, UserId},
+    instant::{Instant, Interval},
+    keys,
+    reply::{Kind, Refusal},
+    secret::TokenHash,
+    settings::Closed,
+    store::Store,
+    text::Email,
+};
+
+/// On whose behalf the caller may act.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Authority {
+    /// Everyone's: the operator, the cluster itself, admins.
+    All,
+    /// Their own, and everyone's as far as it is about desks of one space: its front desk.
+    Space {
+        /// Who it is.
+        own: UserId,
+        /// Where.
+        space: SpaceId,
+    },
+    /// Their own only.
+    Own(UserId),
+}
+
+impl Authority {
+    /// Whether it covers that user with all that is theirs.
+    pub(crate) fn covers(self, user: UserId) -> bool {
+        match self {
+            Authority::All => true,
+            Authority::Space { own, .. } | Authority::Own(own) => own == user,
+        }
+    }
+
+    /// Whether it covers everyone's bookings, and the blocks, of that space.
+    pub(crate) fn manages(self, space: SpaceId) -> bool {
+        match self {
+            Authority::All => true,
+            Authority::Space { space: own, .. } => own == space,
+            Authority::Own(_) => false,
+        }
+    }
+
+    /// Whether it covers that booking.
+    pub(crate) fn covers_booking(self, booking: &Booking) -> bool {
+        self.covers(booking.user) || self.manages(booking.space)
+    }
+}
+
+/// The caller's authority. Barred, erased and unknown users have none.
+pub(crate) fn authority(store: &dyn Store, actor: Actor) -> Result<Authority, Refusal> {
+    let Actor::Member(id) = actor else {
+        return Ok(Authority::All);
+    };
+    let user = keys::user::get(store, id).filter(User::is_active);
+    match user.ok_or(Refusal::Forbidden)?.role {
+        Role::Admin => Ok(Authority::All),
+        Role::FrontDesk(space) => Ok(Authority::Space { own: id, space }),
+        Role::Member => Ok(Authority::Own(id)),
+    }
+}
+
+/// Only the operator and admins.
+pub(crate) fn require_manager(store: &dyn Store, actor: Actor) -> Result<(), Refusal> {
+    match (actor, authority(store, actor)?) {
+        (Actor::Member(_) | Actor::Operator, Authority::All) => Ok(()),
+        _ => Err(Refusal::Forbidden),
+    }
+}
+
+/// Only the operator, admins, and the front desk of that space.
+pub(crate) fn require_manager_of(
+    store: &dyn Store,
+    actor: Actor,
+    space: SpaceId,
+) -> Result<(), Refusal> {
+    let manages = authority(store, actor)?.manages(space);
+    if manages && actor != Actor::System {
+        Ok(())
+    } else {
+        Err(Refusal::Forbidden)
+    }
+}
+
+/// With which invitation, if any, a stranger with this address may register.
+pub(crate) fn admission(
+    store: &dyn Store,
+    now: Instant,
+    email: &Email,
+    token: Option<TokenHash>,
+) -> Result<Option<Invite>, Refusal> {
+    let Some(token) = token else {
+        return match keys::settings::get(store).registration.admits(email) {
+            Ok(()) => Ok(None),
+            Err(Closed::Invitation) => Err(Refusal::InvitationNeeded),
+            Err(Closed::Domain) => Err(Refusal::EmailDomainRefused),
+        };
+    };
+    // The space may not be there any more in a state to come.
+    let has_its_space = |invite: &Invite| match invite.role {
+        Role::FrontDesk(space) => keys::space::get(store, space).is_some(),
+        Role::Member | Role::Admin => true,
+    };
+    let invite = keys::invite_by_hash::get(store, token)
+        .and_then(|id| keys::invite::get(store, id))
+        .filter(|invite| invite.admits(email, now) && has_its_space(invite));
+    invite.map(Some).ok_or(Refusal::InviteInvalid)
+}
+
+/// The account, which the caller may act for. Erased accounts don't exist any more.
+pub(crate) fn account(store: &dyn Store, actor: Actor, id: UserId) -> Result<User, Refusal> {
+    if !authority(store, actor)?.covers(id) {
+        return Err(Refusal::Forbidden);
+    }
+    existing(store, id)
+}
+
+fn existing(store: &dyn Store, id: UserId) -> Result<User, Refusal> {
+    match keys::user::get(store, id) {
+        Some(user) if user.status != UserStatus::Erased => Ok(user),
+        _ => Err(Refusal::NotFound(Kind::User)),
+    }
+}
+
+/// The user who is to sit at a desk: the caller, unless another is named. The caller may act for that user there, who may
+/// book.
+pub(crate) fn guest(
+    store: &dyn Store,
+    actor: Actor,
+    for_user: Option<UserId>,
+    desk: DeskId,
+) -> Result<UserId, Refusal> {
+    let user = match (for_user, actor) {
+        (Some(user), _) | (None, Actor::Member(user)) => user,
+        (None, Actor::Operator | Actor::System) => return Err(Refusal::BadCommand),
+    };
+    let authority = authority(store, actor)?;
+    if !authority.covers(user) && !manages_desk(store, authority, desk) {
+        return Err(Refusal::Forbidden);
+    }
+    let account = existing(store, user)?;
+    if !account.is_active() {
+        return Err(Refusal::Forbidden);
+    }
+    check_verified(store, actor, &account)?;
+    Ok(user)
+}
+
+/// Whoever acts for themselves needs an address that is known to be theirs, where that is asked. Whoever acts for somebody else
+/// vouches for them.
+fn check_verified(store: &dyn Store, actor: Actor, user: &User) -> Result<(), Refusal> {
+    let is_for_oneself = actor == Actor::Member(user.id);
+    if is_for_oneself && user.email_verified_at.is_none() && keys::settings::get(store).verify_email
+    {
+        return Err(Refusal::EmailUnverified);
+    }
+    Ok(())
+}
+
+fn manages_desk(store: &dyn Store, authority: Authority, desk: DeskId) -> bool {
+    let Authority::Space { space, .. } = authority else {
+        return authority == Authority::All;
+    };
+    keys::desk::get(store, desk).is_some_and(|desk| desk.space == space)
+}
+
+/// Whoever moves somebody else's booking manages the desk that it goes to as well; whoever moves their own could book there.
+pub(crate) fn may_move_to(
+    store: &dyn Store,
+    actor: Actor,
+    booking: &Booking,
+    (desk, interval): (DeskId, Interval),
+) -> Result<(), Refusal> {
+    let authority = authority(store, actor)?;
+    let stays = desk == booking.desk;
+    if !stays && !authority.covers(booking.user) && !manages_desk(store, authority, desk) {
+        return Err(Refusal::Forbidden);
+    }
+    if stays && interval == booking.interval {
+        return Ok(());
+    }
+    check_verified(store, actor, &existing(store, booking.user)?)
+}
+
+/// A booking that the caller may act on. Others' bookings don't exist for a member, nor for the front desk of another space.
+pub(crate) fn own_booking(
+    store: &dyn Store,
+    actor: Actor,
+    id: BookingId,
+) -> Result<Booking, Refusal> {
+    let authority = authority(store, actor)?;
+    keys::booking::get(store, id)
+        .filter(|booking| authority.covers_booking(booking))
+        .ok_or(Refusal::NotFound(Kind::Booking))
+}

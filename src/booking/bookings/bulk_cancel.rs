@@ -1,0 +1,50 @@
+//! Cancelling many bookings of a space at once, with a word to those who lose theirs.
+
+use crate::{
+    ids::{DeskId, HallId, ZoneId},
+    instant::{DAY_MS, Interval},
+    reply::Invalid,
+    text::Notice,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The most desks that a clearing can name; a hall, a zone or the whole space can have more.
+pub const MAX_CLEARED_DESKS: usize = 64;
+/// The most UTC days that one clearing can span.
+pub const MAX_CLEARED_DAYS: u64 = 400;
+/// The most bookings that one entry cancels.
+pub const MAX_CLEARED_AT_ONCE: usize = 100;
+/// After how many sheets of desks an entry stops looking, once the day it is at is through.
+pub const MAX_SHEETS_LOOKED_AT: usize = 2_048;
+
+/// Which bookings of a space are to be cancelled, and what their users are told.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Clearing {
+    /// Those that overlap this and haven't started.
+    pub interval: Interval,
+    /// Only in this hall.
+    pub hall: Option<HallId>,
+    /// Only at desks that are in this zone now.
+    pub zone: Option<ZoneId>,
+    /// Only at these desks; all if there are none.
+    pub desks: BTreeSet<DeskId>,
+    /// What those are told who lose a booking.
+    pub notice: Option<Notice>,
+}
+
+impl Clearing {
+    /// Checks the bounds that the fields' types don't.
+    ///
+    /// # Errors
+    /// The first field out of bounds.
+    pub fn validate(&self) -> Result<(), Invalid> {
+        if self.desks.len() > MAX_CLEARED_DESKS {
+            return Err(Invalid::ClearedDesks);
+        }
+        if self.interval.length_ms() > MAX_CLEARED_DAYS * DAY_MS {
+            return Err(Invalid::ClearedLength);
+        }
+        Ok(())
+    }
+}

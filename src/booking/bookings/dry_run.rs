@@ -1,0 +1,193 @@
+//! The dry run: what each rule says of a booking, or an account, that nobody has asked for yet.
+//!
+//! It judges by the same `Case` as apply, and changes nothing. What it says is true of the state that it looks at; by the
+//! time the booking is asked for, others may have been there.
+
+use super::{
+    booking::Booking,
+    judge::{Case, Ground, Moving, Rule, Verdict, Wish, check_coherent, may_change},
+};
+use crate::{
+    authorization::{admission, authority, guest, may_move_to, own_booking},
+    command::{Actor, Placement},
+    ids::{BookingId, DeskId, SpaceId, UserId, ZoneId},
+    instant::{Instant, Interval},
+    keys,
+    reply::Refusal,
+    secret::TokenHash,
+    spaces::layout::Desk,
+    store::Store,
+    text::Email,
+};
+use std::collections::BTreeMap;
+
+/// What is asked about, but for the interval.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Question {
+    /// Who would ask for it.
+    pub actor: Actor,
+    /// For whom, if not for the actor; nothing where a booking moves.
+    pub for_user: Option<UserId>,
+    /// Which desk.
+    pub desk: DeskId,
+    /// The booking that would move there; `None` for a new one.
+    pub moving: Option<BookingId>,
+}
+
+/// What a rule says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// Which rule.
+    pub rule: Rule,
+    /// What it says.
+    pub verdict: Verdict,
+}
+
+/// Who would sit at a desk, by rule 1.
+struct Sitter {
+    user: UserId,
+    /// The booking that would move.
+    booking: Option<Booking>,
+    /// Whether the deadline for giving that up is nothing to who asks.
+    at_any_time: bool,
+}
+
+impl Sitter {
+    /// No user has this id, so none has bookings that would count or be passed over.
+    const NOBODY: Sitter = Sitter {
+        user: UserId::from_number(0),
+        booking: None,
+        at_any_time: false,
+    };
+
+    fn of(store: &dyn Store, question: &Question, interval: Interval) -> Result<Sitter, Refusal> {
+        let Question { actor, desk, .. } = *question;
+        let Some(moving) = question.moving else {
+            let user = guest(store, actor, question.for_user, desk)?;
+            return Ok(Sitter {
+                user,
+                ..Sitter::NOBODY
+            });
+        };
+        let booking = own_booking(store, actor, moving)?;
+        may_move_to(store, actor, &booking, (desk, interval))?;
+        Ok(Sitter {
+            user: booking.user,
+            at_any_time: authority(store, actor)?.manages(booking.space),
+            booking: Some(booking),
+        })
+    }
+
+    fn wish<'a>(&'a self, desk: DeskId, placement: &'a Placement) -> Wish<'a> {
+        let moving = |booking| Moving {
+            booking,
+            at_any_time: self.at_any_time,
+        };
+        Wish {
+            user: self.user,
+            desk,
+            placement,
+            moving: self.booking.as_ref().map(moving),
+        }
+    }
+}
+
+/// Tells of many desks whether they could be booked. What they have in common is read once.
+pub struct Sieve<'a> {
+    store: &'a dyn Store,
+    now: Instant,
+    sitter: Sitter,
+    /// The rules that are not asked.
+    waived: &'static [Rule],
+    grounds: BTreeMap<(SpaceId, Option<ZoneId>), Ground>,
+}
+
+impl<'a> Sieve<'a> {
+    /// For somebody who has nothing else: by every rule that is not about a person.
+    #[must_use]
+    pub fn for_anybody(store: &'a dyn Store, now: Instant) -> Self {
+        Sieve {
+            store,
+            now,
+            sitter: Sitter::NOBODY,
+            waived: Rule::OF_PEOPLE,
+            grounds: BTreeMap::new(),
+        }
+    }
+
+    /// For whom the question names, by all rules. Rights are those at the question's desk, so it is good for the desks of that space.
+    ///
+    /// # Errors
+    /// The caller may not ask that, or there is no such user or booking.
+    pub fn for_question(
+        store: &'a dyn Store,
+        now: Instant,
+        question: &Question,
+        interval: Interval,
+    ) -> Result<Self, Refusal> {
+        Ok(Sieve {
+            sitter: Sitter::of(store, question, interval)?,
+            waived: &[],
+            ..Sieve::for_anybody(store, now)
+        })
+    }
+
+    /// Whether this desk could be booked so.
+    pub fn passes(&mut self, desk: &Desk, placement: &Placement) -> bool {
+        let ground = self.grounds.entry((desk.space, desk.zone));
+        let ground = &*ground.or_insert_with(|| Ground::of_desk(self.store, desk));
+        let wish = self.sitter.wish(desk.id, placement);
+        let case = Case::on(self.store, self.now, wish, (desk, ground));
+        let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Kept;
+        check_coherent(placement).is_ok() && Rule::ALL.iter().all(is_kept)
+    }
+}
+
+/// Whether a stranger could register with this address, by the state as it is.
+///
+/// # Errors
+/// What apply would answer with.
+pub fn check_registration(
+    store: &dyn Store,
+    now: Instant,
+    email: &Email,
+    invite: Option<TokenHash>,
+) -> Result<(), Refusal> {
+    admission(store, now, email, invite)?;
+    match keys::user_by_email::get(store, email) {
+        Some(_) => Err(Refusal::EmailTaken),
+        None => Ok(()),
+    }
+}
+
+/// What each rule says, in order of precedence: the first that is broken is what apply would answer with. Rules about the
+/// booking that moves are left out for a new one.
+///
+/// # Errors
+/// What comes before all of them: the caller may not ask that, or there is no such user, booking or desk.
+pub fn check(
+    store: &dyn Store,
+    now: Instant,
+    question: &Question,
+    placement: &Placement,
+) -> Result<Vec<Finding>, Refusal> {
+    check_coherent(placement)?;
+    let sitter = Sitter::of(store, question, placement.interval)?;
+    let (wish, booking) = (sitter.wish(question.desk, placement), &sitter.booking);
+    let case = match (Case::of(store, now, wish), booking) {
+        (Err(missing), Some(booking)) => {
+            may_change(booking, now)?;
+            return Err(missing);
+        }
+        (case, _) => case?,
+    };
+    let rules = Rule::ALL.iter();
+    let applies = |rule: &&Rule| booking.is_some() || !Rule::OF_MOVES.contains(rule);
+    Ok(rules
+        .filter(applies)
+        .map(|rule| Finding {
+            rule: *rule,
+            verdict: case.judge(*rule),
+        })
+        .collect())
+}

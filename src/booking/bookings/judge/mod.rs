@@ -1,0 +1,590 @@
+//! The rules of booking, each written once, in their order of precedence: [`Rule::ALL`].
+//!
+//! ```text
+//!   (of a move: the booking is not cancelled, has not started, may still be given up)
+//! 2 space open, desk active
+//!   (then: placed by the space's present schedule? if not, the proposer places it anew)
+//! 3 on the grid, in opening hours, no closure     the proposer's verdict
+//! 4 not started
+//! 5 notice, days ahead, longest, shortest, open bookings, hours a week
+//! 6 the desk is not blocked, is free, and the buffers around
+//! 7 the user is free
+//! ```
+//!
+//! A `Case` is one wish with what all rules look at; `Case::judge` is one rule's verdict about it. Deciding a command
+//! takes the first rule that is broken (`Case::decide`); a dry run lists them all ([`crate::bookings::dry_run`]). Rule 1 (the
+//! caller may act for the user, who may book) and that the desk exists come before there is a case.
+//!
+//! Limits are those of the desk's zone where it has rules of its own ([`ZoneRules`]), else the space's.
+//!
+//! Each rule reads a bounded number of keys, whatever the history: the desk's and the user's sheets of the days that the
+//! interval touches, with the buffer around it, the desk's sheet of blocks, and for quotas the user's sheets of the days that can be booked, and the
+//! rules of each zone on them.
+
+mod quotas;
+
+use super::booking::Booking;
+use crate::{
+    command::{GridRefusal, Placement},
+    ids::{BookingId, DeskId, SpaceId, UserId},
+    instant::{DAY_MS, Instant, Interval, MINUTE_MS},
+    keys::{self, desk_sheet::Taken},
+    reply::{Kind, Refusal},
+    spaces::layout::{CheckIn, Desk, Rules, Space, ZoneRules},
+    store::Store,
+};
+
+/// The shortest booking, in milliseconds: what bounds the length of a sheet. No slot is as short.
+const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
+/// The longest booking, in milliseconds: what bounds the number of sheets that it touches.
+pub(crate) const MAX_BOOKING_MS: u64 = 7 * DAY_MS;
+/// The most UTC days that a booking touches: seven whole ones, and one more if it starts within one.
+pub(crate) const MAX_DAYS_TOUCHED: usize = 8;
+/// The longest local week, in milliseconds: seven days, and one for changes of the clock.
+const MAX_WEEK_MS: u64 = 8 * DAY_MS;
+
+macro_rules! rules {
+    ($($(#[$doc:meta])* $name:ident = $text:literal;)*) => {
+        /// A rule of booking, in order of precedence.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Rule { $($(#[$doc])* $name,)* }
+
+        impl Rule {
+            /// All of them, in order of precedence.
+            pub const ALL: &'static [Rule] = &[$(Rule::$name,)*];
+
+            /// Its stable name, in snake case.
+            #[must_use]
+            pub const fn name(self) -> &'static str {
+                match self { $(Rule::$name => $text,)* }
+            }
+        }
+    };
+}
+
+rules! {
+    /// Of a move: the booking is not cancelled.
+    NotCancelled = "not_cancelled";
+    /// Of a move: the booking has not started where it is.
+    NotBegun = "not_begun";
+    /// Of a move: it is not too late to give up where the booking is, or the new place covers the old one.
+    CancelDeadline = "cancel_deadline";
+    /// 2: the space takes bookings.
+    SpaceOpen = "space_open";
+    /// 2: the desk is in use.
+    DeskActive = "desk_active";
+    /// The interval was placed by the schedule that is in force: no rule for people, but what the next ones rest on.
+    Schedule = "schedule";
+    /// 3: the interval is made of whole slots.
+    Grid = "grid";
+    /// 3: it lies within opening hours.
+    OpeningHours = "opening_hours";
+    /// 3: it touches no closure.
+    Closures = "closures";
+    /// 4: it has not started.
+    NotStarted = "not_started";
+    /// 5: it is asked for early enough.
+    MinimumNotice = "minimum_notice";
+    /// 5: it is not too far ahead.
+    DaysAhead = "days_ahead";
+    /// 5: it is not too long.
+    LongestBooking = "longest_booking";
+    /// 5: it is not too short.
+    ShortestBooking = "shortest_booking";
+    /// 5: the user's open bookings.
+    OpenBookings = "open_bookings";
+    /// 5: the user's hours of the week.
+    HoursPerWeek = "hours_per_week";
+    /// 6: the desk is not blocked.
+    NotBlocked = "not_blocked";
+    /// 6: nobody has the desk.
+    DeskFree = "desk_free";
+    /// 6: nor does anyone else too shortly before or after.
+    Buffer = "buffer";
+    /// 7: the user is nowhere else.
+    UserFree = "user_free";
+}
+
+impl Rule {
+    /// What holds of bookings that are brought in, past ones too: not rules 4 and 5, nor the schedule, which is checked for
+    /// all rows together.
+    pub(crate) const OF_IMPORTS: &'static [Rule] = &[
+        Rule::SpaceOpen,
+        Rule::DeskActive,
+        Rule::Grid,
+        Rule::NotBlocked,
+        Rule::DeskFree,
+        Rule::Buffer,
+        Rule::UserFree,
+    ];
+    /// What must hold of who joins a waiting list, of at least one of the desks that would do.
+    pub(crate) const OF_WAITING: &'static [Rule] = &[
+        Rule::SpaceOpen,
+        Rule::Schedule,
+        Rule::Grid,
+        Rule::OpeningHours,
+        Rule::Closures,
+        Rule::NotStarted,
+        Rule::MinimumNotice,
+        Rule::DaysAhead,
+        Rule::LongestBooking,
+        Rule::ShortestBooking,
+        Rule::OpenBookings,
+        Rule::HoursPerWeek,
+        Rule::UserFree,
+    ];
+    /// What one waits for: that the desk itself can be had.
+    pub(crate) const WAITED_FOR: &'static [Rule] = &[
+        Rule::DeskActive,
+        Rule::NotBlocked,
+        Rule::DeskFree,
+        Rule::Buffer,
+    ];
+    /// What is about the person who will sit there.
+    pub(crate) const OF_PEOPLE: &'static [Rule] =
+        &[Rule::OpenBookings, Rule::HoursPerWeek, Rule::UserFree];
+    /// What is about the booking that moves, not about where it goes.
+    pub const OF_MOVES: &'static [Rule] =
+        &[Rule::NotCancelled, Rule::NotBegun, Rule::CancelDeadline];
+}
+
+/// What a rule says of a case.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// It is kept.
+    Kept,
+    /// It is broken, which is refused so.
+    Broken(Refusal),
+    /// It cannot be told, because a rule before it, on which it builds, is broken.
+    Open,
+}
+
+/// Who wants to sit where.
+#[derive(Clone, Copy)]
+pub(crate) struct Wish<'a> {
+    /// Who will sit there.
+    pub(crate) user: UserId,
+    /// Where.
+    pub(crate) desk: DeskId,
+    /// When, and what the proposer found out about that.
+    pub(crate) placement: &'a Placement,
+    /// The booking that moves, whose present place is as good as free.
+    pub(crate) moving: Option<Moving<'a>>,
+}
+
+/// The booking that moves.
+#[derive(Clone, Copy)]
+pub(crate) struct Moving<'a> {
+    /// As it is.
+    pub(crate) booking: &'a Booking,
+    /// Whether the deadline for cancelling is nothing to who moves it.
+    pub(crate) at_any_time: bool,
+}
+
+/// Where and how long a wish that passed the rules will sit.
+pub(crate) struct Place {
+    /// The desk as it is.
+    pub(crate) desk: Desk,
+    /// How many slots the interval covers.
+    pub(crate) slots: u16,
+    /// When one checks in there, if that is asked.
+    pub(crate) check_in: Option<CheckIn>,
+}
+
+/// What the cases of one zone's desks share. Whoever looks at many desks reads it once.
+pub(crate) struct Ground {
+    space: Space,
+    /// What the zone has of its own.
+    zone: ZoneRules,
+}
+
+impl Ground {
+    /// What a desk stands on.
+    pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Ground {
+        Ground {
+            space: keys::space::get(store, desk.space).expect("spaces are never deleted"),
+            zone: keys::zone_rules::of_desk(store, desk).unwrap_or_default(),
+        }
+    }
+
+    /// The space.
+    pub(crate) fn space(&self) -> &Space {
+        &self.space
+    }
+
+    /// The limits that hold there.
+    pub(crate) fn limits(&self) -> Rules {
+        self.zone.limits(self.space.details.rules)
+    }
+}
+
+/// A wish, and what all rules look at.
+pub(crate) struct Case<'a> {
+    store: &'a dyn Store,
+    now: Instant,
+    wish: Wish<'a>,
+    desk: Borrowed<'a, Desk>,
+    ground: Borrowed<'a, Ground>,
+    /// The limits that hold of the desk.
+    rules: Rules,
+}
+
+/// What was read for this case, or for several.
+enum Borrowed<'a, T> {
+    Own(T),
+    Shared(&'a T),
+}
+
+impl<T> std::ops::Deref for Borrowed<'_, T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        match self {
+            Borrowed::Own(own) => own,
+            Borrowed::Shared(shared) => shared,
+        }
+    }
+}
+
+/// Whether the parts of a placement agree with each other; no honest proposer makes another.
+pub(crate) fn check_coherent(placement: &Placement) -> Result<(), Refusal> {
+    let week = placement.week;
+    if week.contains(placement.interval.starts()) && week.length_ms() <= MAX_WEEK_MS {
+        Ok(())
+    } else {
+        Err(Refusal::BadCommand)
+    }
+}
+
+/// Whether a booking can be changed at all.
+///
+/// # Errors
+/// It is cancelled, or it has started.
+pub(crate) fn may_change(booking: &Booking, now: Instant) -> Result<(), Refusal> {
+    if booking.cancelled_at.is_some() {
+        return Err(Refusal::BookingCancelled);
+    }
+    if booking.interval.starts() <= now {
+        return Err(Refusal::AlreadyStarted);
+    }
+    Ok(())
+}
+
+/// Whether its user can still give a booking up.
+///
+/// # Errors
+/// It starts too soon.
+pub(crate) fn may_give_up(
+    store: &dyn Store,
+    booking: &Booking,
+    now: Instant,
+) -> Result<(), Refusal> {
+    if booking.hold.is_some() {
+        // Nobody has taken it yet, and the next one waits.
+        return Ok(());
+    }
+    let desk = keys::desk::get(store, booking.desk).expect("desks are never deleted");
+    let space = keys::space::get(store, booking.space).expect("spaces are never deleted");
+    let minutes = keys::zone_rules::limits_of_desk(store, &space, &desk).cancel_notice_minutes;
+    let left_ms = booking.interval.starts().ms_since(now);
+    if left_ms < u64::from(minutes) * MINUTE_MS {
+        return Err(Refusal::TooLateToCancel { minutes });
+    }
+    Ok(())
+}
+
+impl<'a> Case<'a> {
+    /// The case of a wish.
+    ///
+    /// # Errors
+    /// There is no such desk.
+    pub(crate) fn of(
+        store: &'a dyn Store,
+        now: Instant,
+        wish: Wish<'a>,
+    ) -> Result<Case<'a>, Refusal> {
+        let desk = keys::desk::get(store, wish.desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let ground = Ground::of_desk(store, &desk);
+        let rules = ground.limits();
+        Ok(Case {
+            store,
+            now,
+            wish,
+            desk: Borrowed::Own(desk),
+            ground: Borrowed::Own(ground),
+            rules,
+        })
+    }
+
+    /// The case of a wish for a desk that was read already, with what it stands on.
+    pub(crate) fn on(
+        store: &'a dyn Store,
+        now: Instant,
+        wish: Wish<'a>,
+        (desk, ground): (&'a Desk, &'a Ground),
+    ) -> Case<'a> {
+        Case {
+            store,
+            now,
+            wish,
+            desk: Borrowed::Shared(desk),
+            ground: Borrowed::Shared(ground),
+            rules: ground.limits(),
+        }
+    }
+
+    /// Whether the desk is in that space.
+    pub(crate) fn is_in(&self, space: SpaceId) -> bool {
+        self.desk.space == space
+    }
+
+    /// Where the wish will sit.
+    ///
+    /// # Errors
+    /// The first of `rules`, which are in order, that is broken.
+    pub(crate) fn decide(self, rules: &[Rule]) -> Result<Place, Refusal> {
+        match self.broken(rules) {
+            Some(refusal) => Err(refusal),
+            None => Ok(self.place()),
+        }
+    }
+
+    /// Where a wish will sit that breaks no rule.
+    pub(crate) fn place(&self) -> Place {
+        Place {
+            check_in: self.rules.check_in,
+            desk: self.desk.clone(),
+            slots: self
+                .slots()
+                .expect("a placement that is not on the grid breaks a rule"),
+        }
+    }
+
+    /// What the first of `rules`, which are in order, that is broken is refused with.
+    pub(crate) fn broken(&self, rules: &[Rule]) -> Option<Refusal> {
+        rules.iter().find_map(|rule| match self.judge(*rule) {
+            Verdict::Broken(refusal) => Some(refusal),
+            Verdict::Kept | Verdict::Open => None,
+        })
+    }
+
+    /// What a rule says.
+    pub(crate) fn judge(&self, rule: Rule) -> Verdict {
+        if self.stays_put() && !matches!(rule, Rule::NotCancelled | Rule::NotBegun) {
+            return Verdict::Kept;
+        }
+        match rule {
+            Rule::NotCancelled | Rule::NotBegun | Rule::CancelDeadline => self.leaving(rule),
+            Rule::SpaceOpen => kept(self.ground.space.details.open, || Refusal::SpaceClosed),
+            Rule::DeskActive => kept(self.desk.active, || Refusal::DeskInactive),
+            Rule::Schedule => self.schedule(),
+            Rule::Grid | Rule::OpeningHours | Rule::Closures => self.grid(rule),
+            Rule::NotStarted => kept(self.interval().starts() > self.now, || Refusal::InThePast),
+            Rule::MinimumNotice => self.minimum_notice(),
+            Rule::DaysAhead => kept(self.now >= self.wish.placement.bookable_from, || {
+                Refusal::TooFarAhead
+            }),
+            Rule::LongestBooking => self.longest(),
+            Rule::ShortestBooking => self.shortest(),
+            Rule::OpenBookings => self.open_bookings(),
+            Rule::HoursPerWeek => self.hours_per_week(),
+            Rule::NotBlocked => self.not_blocked(),
+            Rule::DeskFree => self.desk_free(),
+            Rule::Buffer => self.buffer(),
+            Rule::UserFree => self.user_free(),
+        }
+    }
+
+    fn interval(&self) -> Interval {
+        self.wish.placement.interval
+    }
+
+    /// Whether another booking than the one that moves.
+    fn is_other(&self, booking: BookingId) -> bool {
+        self.wish
+            .moving
+            .is_none_or(|moving| moving.booking.id != booking)
+    }
+
+    /// Whether the booking that moves is to go where it is: that changes nothing and is always allowed.
+    pub(crate) fn stays_put(&self) -> bool {
+        self.wish.moving.is_some_and(|Moving { booking, .. }| {
+            booking.desk == self.desk.id && booking.interval == self.interval()
+        })
+    }
+
+    fn leaving(&self, rule: Rule) -> Verdict {
+        let Some(Moving {
+            booking,
+            at_any_time,
+        }) = self.wish.moving
+        else {
+            return Verdict::Kept;
+        };
+        let change = may_change(booking, self.now);
+        match (rule, change) {
+            (Rule::NotCancelled, Err(refusal @ Refusal::BookingCancelled))
+            | (Rule::NotBegun, Err(refusal @ Refusal::AlreadyStarted)) => Verdict::Broken(refusal),
+            (Rule::NotBegun | Rule::CancelDeadline, Err(Refusal::BookingCancelled))
+            | (Rule::CancelDeadline, Err(_)) => Verdict::Open,
+            (Rule::CancelDeadline, Ok(())) => {
+                let gives_nothing_up =
+                    booking.desk == self.desk.id && self.interval().covers(booking.interval);
+                if at_any_time || gives_nothing_up {
+                    return Verdict::Kept;
+                }
+                may_give_up(self.store, booking, self.now)
+                    .map_or_else(Verdict::Broken, |()| Verdict::Kept)
+            }
+            _ => Verdict::Kept,
+        }
+    }
+
+    fn schedule(&self) -> Verdict {
+        let (placement, space) = (self.wish.placement, &self.ground.space);
+        let current = space.schedule_revision;
+        kept(
+            placement.space == space.id && placement.schedule_revision == current,
+            || Refusal::StaleSchedule { current },
+        )
+    }
+
+    /// How many slots the interval covers, if it lies on the grid.
+    fn slots(&self) -> Option<u16> {
+        let grid = self.wish.placement.grid.ok()?;
+        let whole = grid.slots > 0 && self.interval().length_ms() >= MIN_BOOKING_MS;
+        whole.then_some(grid.slots)
+    }
+
+    /// The proposer names the first of the three that is broken, and does not look at those behind it.
+    fn grid(&self, rule: Rule) -> Verdict {
+        let (broken, refusal) = match self.wish.placement.grid {
+            Ok(_) if self.slots().is_some() => return Verdict::Kept,
+            Ok(_) | Err(GridRefusal::OffGrid) => (Rule::Grid, Refusal::OffGrid),
+            Err(GridRefusal::OutsideOpeningHours) => {
+                (Rule::OpeningHours, Refusal::OutsideOpeningHours)
+            }
+            Err(GridRefusal::Closed) => (Rule::Closures, Refusal::Closed),
+        };
+        match rule.cmp(&broken) {
+            std::cmp::Ordering::Less => Verdict::Kept,
+            std::cmp::Ordering::Equal => Verdict::Broken(refusal),
+            std::cmp::Ordering::Greater => Verdict::Open,
+        }
+    }
+
+    fn minimum_notice(&self) -> Verdict {
+        let notice_ms = u64::from(self.rules.minimum_notice_minutes) * MINUTE_MS;
+        kept(
+            self.interval().starts().ms_since(self.now) >= notice_ms,
+            || Refusal::TooShortNotice,
+        )
+    }
+
+    fn longest(&self) -> Verdict {
+        if self.interval().length_ms() > MAX_BOOKING_MS {
+            return Verdict::Broken(Refusal::TooLong);
+        }
+        let longest = self.rules.longest_slots.unwrap_or(u16::MAX);
+        self.slots().map_or(Verdict::Open, |slots| {
+            kept(slots <= longest, || Refusal::TooLong)
+        })
+    }
+
+    fn shortest(&self) -> Verdict {
+        let Some(min) = self.rules.shortest_slots else {
+            return Verdict::Kept;
+        };
+        self.slots().map_or(Verdict::Open, |slots| {
+            kept(slots >= min, || Refusal::TooShort { min })
+        })
+    }
+
+    fn not_blocked(&self) -> Verdict {
+        let (space, interval) = (self.desk.space, self.interval());
+        let sheet = keys::block_sheet::get(self.store, space, self.desk.id);
+        let in_the_way = sheet
+            .iter()
+            .find(|blocked| blocked.interval.overlaps(interval));
+        in_the_way.map_or(Verdict::Kept, |blocked| {
+            let block = keys::block::get(self.store, space, blocked.block);
+            Verdict::Broken(Refusal::DeskBlocked {
+                blocked: blocked.interval,
+                reason: block.and_then(|block| block.reason),
+            })
+        })
+    }
+
+    fn desk_free(&self) -> Verdict {
+        let interval = self.interval();
+        for day in self.days_touched() {
+            let sheet = keys::desk_sheet::get(self.store, self.desk.space, day, self.desk.id);
+            let in_the_way = sheet
+                .overlapping(interval)
+                .find(|taken| self.is_other(taken.booking));
+            if let Some(taken) = in_the_way {
+                return Verdict::Broken(Refusal::SlotTaken {
+                    taken: taken.interval,
+                });
+            }
+        }
+        Verdict::Kept
+    }
+
+    /// Bookings that overlap are none of its business, nor are the user's own: see [`Rules::buffer_minutes`].
+    fn buffer(&self) -> Verdict {
+        let (interval, minutes) = (self.interval(), self.rules.buffer_minutes);
+        if minutes == 0 {
+            return Verdict::Kept;
+        }
+        let around = interval.widened(u64::from(minutes) * MINUTE_MS);
+        for day in around.days().take(MAX_DAYS_TOUCHED + 2) {
+            let sheet = keys::desk_sheet::get(self.store, self.desk.space, day, self.desk.id);
+            let near = sheet
+                .overlapping(around)
+                .filter(|taken| !taken.interval.overlaps(interval));
+            for taken in near.filter(|taken| self.is_other(taken.booking)) {
+                if !self.is_the_users(&taken) {
+                    let taken = taken.interval;
+                    return Verdict::Broken(Refusal::BufferRequired { taken, minutes });
+                }
+            }
+        }
+        Verdict::Kept
+    }
+
+    fn is_the_users(&self, taken: &Taken) -> bool {
+        let day = taken.interval.starts().day();
+        let stays = keys::user_sheet::get(self.store, self.wish.user, day);
+        stays.lines().any(|stay| stay.booking == taken.booking)
+    }
+
+    fn user_free(&self) -> Verdict {
+        let interval = self.interval();
+        for day in self.days_touched() {
+            let sheet = keys::user_sheet::get(self.store, self.wish.user, day);
+            let in_the_way = sheet
+                .overlapping(interval)
+                .find(|stay| self.is_other(stay.booking));
+            if let Some(stay) = in_the_way {
+                return Verdict::Broken(Refusal::UserAlreadyBooked {
+                    booking: stay.booking,
+                });
+            }
+        }
+        Verdict::Kept
+    }
+
+    /// The UTC days that the interval touches; of one that is longer than any booking, as many as a booking can touch.
+    fn days_touched(&self) -> impl Iterator<Item = crate::instant::UtcDay> + use<> {
+        self.interval().days().take(MAX_DAYS_TOUCHED)
+    }
+}
+
+fn kept(holds: bool, otherwise: impl FnOnce() -> Refusal) -> Verdict {
+    if holds {
+        Verdict::Kept
+    } else {
+        Verdict::Broken(otherwise())
+    }
+}

@@ -1,0 +1,85 @@
+//! The user's quotas (rule 5): open bookings, and hours of the local week.
+
+use super::{Case, Verdict, kept};
+use crate::{
+    ids::ZoneId,
+    instant::HOUR_MS,
+    keys::{self, user_sheet::Stay},
+    reply::{Quota, Refusal},
+    spaces::layout::{MAX_DAYS_AHEAD, ZoneRules},
+};
+
+/// The most sheets read to count a user's open bookings.
+const MAX_OPEN_SHEETS: usize = MAX_DAYS_AHEAD as usize + 31;
+
+impl Case<'_> {
+    /// Of these stays, those that count towards a quota of the user here; the booking that moves doesn't.
+    ///
+    /// A zone that sets the quota (`sets`) has an account of its own; all other zones, and desks without one, share the
+    /// space's. Each other zone among the stays is one key more to read.
+    fn counted<'s>(
+        &self,
+        stays: &'s [Stay],
+        sets: fn(&ZoneRules) -> bool,
+    ) -> impl Iterator<Item = &'s Stay> {
+        let mut zones: Vec<ZoneId> = stays.iter().filter_map(|stay| stay.zone).collect();
+        zones.sort_unstable();
+        zones.dedup();
+        let has_own = |zone: &ZoneId| {
+            keys::zone_rules::get(self.store, self.ground.space.id, *zone)
+                .is_some_and(|own| sets(&own))
+        };
+        let own = if sets(&self.ground.zone) {
+            self.desk.zone
+        } else {
+            None
+        };
+        if own.is_some() {
+            zones.retain(|zone| Some(*zone) == own);
+        } else {
+            zones.retain(|zone| Some(*zone) != self.desk.zone && has_own(zone));
+        }
+        let (space, moving) = (
+            self.ground.space.id,
+            self.wish.moving.map(|moving| moving.booking.id),
+        );
+        let is_listed = move |stay: &Stay| {
+            stay.zone
+                .is_some_and(|zone| zones.binary_search(&zone).is_ok())
+        };
+        stays.iter().filter(move |stay| {
+            stay.space == space && Some(stay.booking) != moving && is_listed(stay) == own.is_some()
+        })
+    }
+
+    pub(super) fn open_bookings(&self) -> Verdict {
+        let Some(max) = self.rules.open_bookings_per_user else {
+            return Verdict::Kept;
+        };
+        let today = self.now.day();
+        let stays = keys::user_sheet::from_day(self.store, self.wish.user, today, MAX_OPEN_SHEETS);
+        let counted = self.counted(&stays, |zone| zone.open_bookings_per_user.is_some());
+        let open = counted.filter(|stay| stay.interval.ends() > self.now);
+        kept(open.count() < usize::from(max), || {
+            Refusal::QuotaExceeded(Quota::OpenBookings { max })
+        })
+    }
+
+    pub(super) fn hours_per_week(&self) -> Verdict {
+        let Some(max) = self.rules.hours_per_week else {
+            return Verdict::Kept;
+        };
+        let week = self.wish.placement.week;
+        let (first, sheets) = (week.starts().day(), week.days().count());
+        let stays = keys::user_sheet::from_day(self.store, self.wish.user, first, sheets);
+        let booked_ms: u64 = self
+            .counted(&stays, |zone| zone.hours_per_week.is_some())
+            .filter(|stay| week.contains(stay.interval.starts()))
+            .map(|stay| stay.interval.length_ms())
+            .sum();
+        kept(
+            booked_ms + self.interval().length_ms() <= u64::from(max) * HOUR_MS,
+            || Refusal::QuotaExceeded(Quota::HoursPerWeek { max }),
+        )
+    }
+}

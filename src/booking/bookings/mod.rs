@@ -1,0 +1,13 @@
+//! Domain types of bookings: single, group and recurring bookings, check-in and waitlists.
+
+pub mod booking;
+pub mod bulk_cancel;
+pub mod desk_code;
+pub mod dry_run;
+pub mod feed;
+pub mod group_and_series;
+pub mod judge;
+pub mod nearby;
+pub mod recurrence;
+pub mod sheet;
+pub mod waitlist;

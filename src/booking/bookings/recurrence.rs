@@ -1,0 +1,153 @@
+//! What repeats: every so many days or weeks, on these weekdays, until a date. A series is stored with that, for those who look at it;
+//! on which dates it falls is the proposer's affair, and travels in the command.
+//!
+//! As text it is a recurrence rule of iCalendar (RFC 5545, section 3.3.10). Weeks begin on Monday.
+
+use crate::spaces::calendar::LocalDate;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+const DAY_NAMES: [&str; 7] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
+
+/// What is counted from one time to the next.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Frequency {
+    /// Days.
+    Daily,
+    /// Weeks, Monday to Sunday.
+    Weekly,
+}
+
+/// Some days of the week; never none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "u8", into = "u8")]
+pub struct Weekdays(u8);
+
+/// A set of weekdays without one, or with one that there is not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("name at least one weekday")]
+pub struct NoWeekday;
+
+impl Weekdays {
+    /// All seven.
+    pub const ALL: Weekdays = Weekdays(0x7f);
+
+    /// These days, 0 for Monday to 6 for Sunday.
+    ///
+    /// # Errors
+    /// There is none, or one that there is not.
+    pub fn new(days: impl IntoIterator<Item = u8>) -> Result<Weekdays, NoWeekday> {
+        let mut set = 0;
+        for day in days {
+            set |= 1u8.checked_shl(day.into()).ok_or(NoWeekday)?;
+        }
+        Weekdays::try_from(set)
+    }
+
+    /// The one on which a date falls.
+    #[must_use]
+    pub fn of(date: LocalDate) -> Weekdays {
+        Weekdays(1 << date.weekday())
+    }
+
+    /// Whether the day is one of them.
+    #[must_use]
+    pub const fn contains(self, day: u8) -> bool {
+        day < 7 && self.0 & (1 << day) != 0
+    }
+
+    /// The days, in order.
+    pub fn iter(self) -> impl Iterator<Item = u8> {
+        (0..7).filter(move |day| self.contains(*day))
+    }
+}
+
+impl TryFrom<u8> for Weekdays {
+    type Error = NoWeekday;
+
+    fn try_from(set: u8) -> Result<Weekdays, NoWeekday> {
+        if set == 0 || set > Weekdays::ALL.0 {
+            Err(NoWeekday)
+        } else {
+            Ok(Weekdays(set))
+        }
+    }
+}
+
+impl From<Weekdays> for u8 {
+    fn from(days: Weekdays) -> u8 {
+        days.0
+    }
+}
+
+/// When something repeats, as a series is stored with it: where it ends is a date, whatever way that was said.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recurrence {
+    /// Days or weeks.
+    pub frequency: Frequency,
+    /// How many of them from one time to the next.
+    pub interval: u8,
+    /// On these only.
+    pub weekdays: Weekdays,
+    /// The local date of the last time.
+    pub until: LocalDate,
+}
+
+/// The RRULE. Its `UNTIL` is a local date, as in the calendars of people.
+impl fmt::Display for Recurrence {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self.frequency {
+            Frequency::Daily => "FREQ=DAILY",
+            Frequency::Weekly => "FREQ=WEEKLY",
+        })?;
+        if self.interval != 1 {
+            write!(f, ";INTERVAL={}", self.interval)?;
+        }
+        if self.frequency == Frequency::Weekly || self.weekdays != Weekdays::ALL {
+            let names = self.weekdays.iter().map(|day| DAY_NAMES[usize::from(day)]);
+            write!(f, ";BYDAY={}", names.collect::<Vec<_>>().join(","))?;
+        }
+        let (year, month, day) = (self.until.year(), self.until.month(), self.until.day());
+        write!(f, ";UNTIL={year:04}{month:02}{day:02}")
+    }
+}
+
+#[cfg(test)]
+#[expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_rule_is_shown_as_icalendar_writes_it() {
+        let rule = |frequency, interval, days: &[u8]| Recurrence {
+            frequency,
+            interval,
+            weekdays: Weekdays::new(days.iter().copied()).unwrap(),
+            until: "2026-03-31".parse().unwrap(),
+        };
+        for (rule, text) in [
+            (
+                rule(Frequency::Daily, 1, &[0, 1, 2, 3, 4, 5, 6]),
+                "FREQ=DAILY;UNTIL=20260331",
+            ),
+            (
+                rule(Frequency::Daily, 3, &[4, 0]),
+                "FREQ=DAILY;INTERVAL=3;BYDAY=MO,FR;UNTIL=20260331",
+            ),
+            (
+                rule(Frequency::Weekly, 1, &[3]),
+                "FREQ=WEEKLY;BYDAY=TH;UNTIL=20260331",
+            ),
+        ] {
+            assert_eq!(rule.to_string(), text);
+        }
+    }
+
+    #[test]
+    fn there_is_always_a_weekday() {
+        for days in [&[][..], &[7], &[0, 200]] {
+            assert_eq!(Weekdays::new(days.iter().copied()), Err(NoWeekday));
+        }
+        assert_eq!(Weekdays::new(0..7), Ok(Weekdays::ALL));
+    }
+}

@@ -1,0 +1,206 @@
+//! A sheet: the bookings of one desk or one user on a day, in order of time, none overlapping another.
+//!
+//! ```text
+//! 0       version, 3
+//! then    lines of one length: start 6, end 6 (milliseconds, big-endian), and what the kind of line adds
+//! ```
+//!
+//! Lines are found by bisection and put in between the others, so a full day costs hardly more than an empty one.
+
+use crate::{
+    codec::DecodeError,
+    instant::{Instant, Interval},
+};
+use std::marker::PhantomData;
+
+/// One that [`codec`](crate::codec) does not use.
+const VERSION: u8 = 3;
+/// Enough for [`Instant::MAX`].
+const INSTANT_BYTES: usize = 6;
+
+/// What stands on a sheet.
+pub trait Line: Copy + Eq {
+    /// How many numbers it has beside its interval.
+    const NUMBERS: usize;
+
+    /// From when to when.
+    fn interval(&self) -> Interval;
+
+    /// Those numbers.
+    fn numbers(&self) -> impl IntoIterator<Item = u64>;
+
+    /// The line of an interval and its numbers, which are asked for by their places.
+    fn from_parts(interval: Interval, number: impl Fn(usize) -> u64) -> Self;
+}
+
+/// A sheet, as the bytes that are stored.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sheet<L> {
+    bytes: Vec<u8>,
+    lines: PhantomData<L>,
+}
+
+impl<L> Default for Sheet<L> {
+    fn default() -> Self {
+        Sheet {
+            bytes: vec![VERSION],
+            lines: PhantomData,
+        }
+    }
+}
+
+impl<L: Line> Sheet<L> {
+    const LINE_BYTES: usize = 2 * INSTANT_BYTES + 8 * L::NUMBERS;
+
+    /// Takes stored bytes. A line is looked at when it is read.
+    ///
+    /// # Errors
+    /// They aren't whole lines of a known version.
+    pub fn decode(bytes: Vec<u8>) -> Result<Self, DecodeError> {
+        match *bytes.as_slice() {
+            [] => Err(DecodeError::Empty),
+            [VERSION, ref lines @ ..] => match lines.len() % Self::LINE_BYTES {
+                0 => Ok(Sheet {
+                    bytes,
+                    lines: PhantomData,
+                }),
+                rest => Err(DecodeError::LeftOver(rest)),
+            },
+            [version, ..] => Err(DecodeError::UnknownVersion(version)),
+        }
+    }
+
+    /// All lines, in order.
+    ///
+    /// # Panics
+    /// One ends before it starts: the state is damaged.
+    pub fn lines(&self) -> impl Iterator<Item = L> {
+        (0..self.len()).map(|place| self.line(place))
+    }
+
+    /// The lines that overlap an interval, in order.
+    pub(crate) fn overlapping(&self, interval: Interval) -> impl Iterator<Item = L> {
+        let later = self.ended_by(interval.starts())..self.len();
+        let later = later.map(|place| self.line(place));
+        later.take_while(move |line| line.interval().overlaps(interval))
+    }
+
+    /// Enters a line. `false`, and nothing changes, where another overlaps it.
+    #[must_use]
+    pub(crate) fn insert(&mut self, line: L) -> bool {
+        let interval = line.interval();
+        if self.overlapping(interval).next().is_some() {
+            return false;
+        }
+        let at = Self::offset(self.ended_by(interval.starts()));
+        self.bytes.reserve_exact(Self::LINE_BYTES);
+        for instant in [interval.starts(), interval.ends()] {
+            self.bytes
+                .extend(&instant.as_ms().to_be_bytes()[8 - INSTANT_BYTES..]);
+        }
+        for number in line.numbers() {
+            self.bytes.extend(number.to_be_bytes());
+        }
+        self.bytes[at..].rotate_right(Self::LINE_BYTES);
+        true
+    }
+
+    /// Takes a line off. `false` where it isn't there.
+    #[must_use]
+    pub(crate) fn remove(&mut self, line: L) -> bool {
+        let place = self.ended_by(line.interval().starts());
+        let is_there = place < self.len() && self.line(place) == line;
+        if is_there {
+            self.bytes
+                .drain(Self::offset(place)..Self::offset(place + 1));
+        }
+        is_there
+    }
+
+    /// What is stored of it; of an empty one, nothing.
+    pub(crate) fn into_bytes(self) -> Option<Vec<u8>> {
+        (self.len() > 0).then_some(self.bytes)
+    }
+
+    fn len(&self) -> usize {
+        (self.bytes.len() - 1) / Self::LINE_BYTES
+    }
+
+    fn offset(place: usize) -> usize {
+        1 + place * Self::LINE_BYTES
+    }
+
+    fn line(&self, place: usize) -> L {
+        let (interval, numbers) = self.bytes[Self::offset(place)..].split_at(2 * INSTANT_BYTES);
+        let instant = |at: usize| Instant::from_ms(number(&interval[at..at + INSTANT_BYTES]));
+        let interval = Interval::new(instant(0), instant(INSTANT_BYTES));
+        let interval = interval.expect("what stands on a sheet ends after it starts");
+        L::from_parts(interval, |place| number(&numbers[8 * place..][..8]))
+    }
+
+    /// How many lines have ended by a moment.
+    fn ended_by(&self, moment: Instant) -> usize {
+        let (mut low, mut high) = (0, self.len());
+        while low < high {
+            let middle = low.midpoint(high);
+            if self.line(middle).interval().ends() <= moment {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        low
+    }
+}
+
+#[inline]
+fn number(bytes: &[u8]) -> u64 {
+    let mut whole = [0; 8];
+    whole[8 - bytes.len()..].copy_from_slice(bytes);
+    u64::from_be_bytes(whole)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ids::BookingId;
+    use crate::keys::desk_sheet::Taken;
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn a_sheet_does_what_a_list_would(
+            steps in prop::collection::vec((0..20_u64, 1..4_u64, 0..2_u64, any::<bool>()), 0..200),
+        ) {
+            let (mut sheet, mut list) = (Sheet::default(), Vec::<Taken>::new());
+            for (before, length, id, enters) in steps {
+                let ends = Instant::MAX.minus_ms(before);
+                let interval = Interval::new(ends.minus_ms(length), ends).expect("it has a length");
+                let line = Taken { interval, booking: BookingId::from_number(u64::MAX - id) };
+                let mut in_the_way = list.clone();
+                in_the_way.retain(|other| other.interval.overlaps(interval));
+                prop_assert_eq!(&Vec::from_iter(sheet.overlapping(interval)), &in_the_way);
+                if enters {
+                    prop_assert_eq!(sheet.insert(line), in_the_way.is_empty());
+                    list.extend(in_the_way.is_empty().then_some(line));
+                    list.sort_by_key(|line| line.interval);
+                } else {
+                    prop_assert_eq!(sheet.remove(line), list.contains(&line));
+                    list.retain(|other| *other != line);
+                }
+                let stored = sheet.into_bytes();
+                prop_assert_eq!(stored.is_none(), list.is_empty());
+                sheet = stored.map_or(Ok(Sheet::default()), Sheet::decode)?;
+                prop_assert_eq!(&Vec::from_iter(sheet.lines()), &list);
+            }
+        }
+    }
+
+    #[test]
+    fn only_whole_lines_of_this_version_are_a_sheet() {
+        let decode = Sheet::<Taken>::decode;
+        assert_eq!(decode(vec![]), Err(DecodeError::Empty));
+        assert_eq!(decode(vec![1]), Err(DecodeError::UnknownVersion(1)));
+        assert_eq!(decode(vec![VERSION; 23]), Err(DecodeError::LeftOver(2)));
+    }
+}

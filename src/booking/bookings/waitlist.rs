@@ -1,0 +1,178 @@
+//! The waiting list: who wants a desk that is not free, and gets it when it is.
+//!
+//! First come, first served, in the order of the log. Whoever wants one desk, any desk of a zone, or any of a hall, waits
+//! until one is free and all rules let them have it; the entry that frees it gives it to them. Or it holds it for them, and
+//! gives it to the next if they do not confirm it in time.
+
+use crate::{
+    command::Placement,
+    ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
+    instant::{Instant, Interval, MINUTE_MS},
+    reply::Refusal,
+    spaces::layout::{Desk, MAX_FEATURES, MAX_ZONES},
+    text::Slug,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The most entries of one user on all waiting lists.
+pub const MAX_WAITS_PER_USER: usize = 20;
+/// The most entries on the waiting list of a space.
+pub const MAX_WAITS_PER_SPACE: usize = 1_000;
+/// The most entries that one [`Command::ReplaceWaits`](crate::Command::ReplaceWaits) places anew.
+pub const MAX_REPLACED: usize = 16;
+/// How long a desk is held for somebody who has to confirm it, in milliseconds; until the interval starts at the most.
+pub const HOLD_MS: u64 = 15 * MINUTE_MS;
+
+/// Somebody who waits.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Wait {
+    /// Assigned when it was made; the list is in this order.
+    pub id: WaitId,
+    /// Who.
+    pub user: UserId,
+    /// Where.
+    pub space: SpaceId,
+    /// What.
+    pub wanted: Wanted,
+    /// What the proposer found out about the interval.
+    pub placements: ZonePlacements,
+    /// Whether the desk is only held until it is confirmed.
+    pub hold: bool,
+    /// When it was made.
+    pub created_at: Instant,
+    /// What is held now, if something is.
+    pub held: Option<Held>,
+}
+
+/// A desk that is held for somebody.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Held {
+    /// By this booking.
+    pub booking: BookingId,
+    /// Until then it has to be confirmed.
+    pub until: Instant,
+}
+
+/// Which desks would do: those of a hall that meet all that is given.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Wanted {
+    /// In which hall.
+    pub hall: HallId,
+    /// Only in this zone.
+    pub zone: Option<ZoneId>,
+    /// Only this one.
+    pub desk: Option<DeskId>,
+    /// Only those that have all of these; at most [`MAX_FEATURES`].
+    pub features: BTreeSet<Slug>,
+}
+
+impl Wanted {
+    /// Whether a desk would do, switched on or not.
+    #[must_use]
+    pub fn takes(&self, desk: &Desk) -> bool {
+        desk.hall == self.hall
+            && self.desk.is_none_or(|only| only == desk.id)
+            && self.zone.is_none_or(|only| Some(only) == desk.zone)
+            && self
+                .features
+                .iter()
+                .all(|wanted| desk.features.contains(wanted))
+    }
+
+    /// Whether the two are for the same desk, zone or hall. Other features do not make it another one, or who names them one by
+    /// one would stand on the list as often.
+    #[must_use]
+    pub fn is_for_the_same(&self, other: &Wanted) -> bool {
+        match (self.desk, other.desk) {
+            (None, None) => (self.hall, self.zone) == (other.hall, other.zone),
+            (one, another) => one == another,
+        }
+    }
+
+    /// Whether the two may want the same desk; `zone_of` says where a desk stands.
+    #[must_use]
+    pub fn competes(&self, other: &Wanted, zone_of: impl Fn(DeskId) -> Option<ZoneId>) -> bool {
+        if self.hall != other.hall {
+            return false;
+        }
+        if let (Some(one), Some(another)) = (self.desk, other.desk) {
+            return one == another;
+        }
+        let zone = |wanted: &Wanted| wanted.zone.or_else(|| wanted.desk.and_then(&zone_of));
+        match (zone(self), zone(other)) {
+            (Some(one), Some(another)) => one == another,
+            // A desk without a zone is in no zone that somebody waits for.
+            _ => {
+                let outside = |wanted: &Wanted| wanted.desk.is_some() && zone(wanted).is_none();
+                !(outside(self) && other.zone.is_some() || outside(other) && self.zone.is_some())
+            }
+        }
+    }
+}
+
+/// One interval, placed for desks under the space's own rules, and for those of each zone with rules of its own.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ZonePlacements {
+    /// For desks that are in no zone below.
+    pub space: Placement,
+    /// For those that are, in order of zone, each once.
+    pub zones: Vec<(ZoneId, Placement)>,
+}
+
+impl ZonePlacements {
+    /// The interval.
+    #[must_use]
+    pub fn interval(&self) -> Interval {
+        self.space.interval
+    }
+
+    /// By which schedule.
+    #[must_use]
+    pub fn revision(&self) -> u32 {
+        self.space.schedule_revision
+    }
+
+    /// For desks of a zone.
+    #[must_use]
+    pub fn of(&self, zone: Option<ZoneId>) -> &Placement {
+        let found = zone.and_then(|zone| {
+            let at = self.zones.binary_search_by_key(&zone, |(zone, _)| *zone);
+            at.ok()
+        });
+        found.map_or(&self.space, |at| &self.zones[at].1)
+    }
+
+    /// All of them.
+    pub fn all(&self) -> impl Iterator<Item = &Placement> {
+        let zones = self.zones.iter().map(|(_, placement)| placement);
+        std::iter::once(&self.space).chain(zones)
+    }
+
+    /// Whether they are about one interval in one space by one schedule; no honest proposer makes others.
+    ///
+    /// # Errors
+    /// They contradict each other.
+    pub fn check(&self) -> Result<(), Refusal> {
+        let first = &self.space;
+        let agree = self.all().all(|placement| {
+            (
+                placement.space,
+                placement.schedule_revision,
+                placement.interval,
+            ) == (first.space, first.schedule_revision, first.interval)
+        });
+        let in_order = self.zones.windows(2).all(|pair| pair[0].0 < pair[1].0);
+        if agree && in_order && self.zones.len() <= MAX_ZONES {
+            Ok(())
+        } else {
+            Err(Refusal::BadCommand)
+        }
+    }
+}
+
+/// Whether what is wanted is within bounds.
+#[must_use]
+pub fn is_within_bounds(wanted: &Wanted) -> bool {
+    wanted.features.len() <= MAX_FEATURES
+}

@@ -1,0 +1,444 @@
+//! The ledger: everything that was ever done, in log order, each record chained to the one before.
+//!
+//! One list serves three readers. Those who look at a space follow its events; administrators read who did what when;
+//! messages (mail, webhooks) are worked off it by a cursor, so that none is forgotten and none made up. Nothing is ever
+//! removed, and records name people by id only, so that erasing an account leaves the ledger whole.
+//!
+//! Each record carries the hash of itself and of the hash before it. Who knows one hash can tell whether anything up to
+//! there was altered or left out: see [`Event::chained`].
+
+mod walk;
+
+use crate::{
+    accounts::identity::Identity,
+    bookings::waitlist::Wanted,
+    codec,
+    command::Actor,
+    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
+    instant::{Instant, Interval},
+    named::named,
+    webhooks::{WebhookDeed, WebhookEvent},
+};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+pub use walk::{Break, PairWalk, Walked};
+
+/// Something that was done.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Event {
+    /// The log index that brought it about.
+    pub index: u64,
+    /// Its place among the events of that index.
+    pub ordinal: u16,
+    /// When, in replicated time.
+    pub at: Instant,
+    /// Who.
+    pub actor: Actor,
+    /// Where; `None` for what is not about one space, such as an account.
+    pub space: Option<SpaceId>,
+    /// What.
+    pub kind: EventKind,
+}
+
+/// An event and its place in the chain.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Record {
+    /// What was done.
+    pub event: Event,
+    /// [`Event::chained`] over the record before.
+    pub chain: ChainHash,
+}
+
+/// What vouches for all records up to one: 256 bits of BLAKE3.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChainHash([u8; 32]);
+
+impl ChainHash {
+    /// Before the first record.
+    pub const START: ChainHash = ChainHash([0; 32]);
+
+    /// The hash with these bytes.
+    #[must_use]
+    pub const fn from_bytes(bytes: [u8; 32]) -> ChainHash {
+        ChainHash(bytes)
+    }
+
+    /// The bytes of the hash.
+    #[must_use]
+    pub const fn as_bytes(&self) -> &[u8; 32] {
+        &self.0
+    }
+}
+
+/// In hexadecimal.
+impl fmt::Display for ChainHash {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.iter().try_for_each(|byte| write!(f, "{byte:02x}"))
+    }
+}
+
+impl fmt::Debug for ChainHash {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
+impl Event {
+    /// The hash of this event behind `before`, the hash of the one before: BLAKE3, with a context of its own, over those
+    /// 32 bytes and the event's stored bytes.
+    #[must_use]
+    pub fn chained(&self, before: ChainHash) -> ChainHash {
+        let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 chain of the ledger");
+        hasher.update(before.as_bytes());
+        hasher.update(&codec::encode(self));
+        ChainHash(*hasher.finalize().as_bytes())
+    }
+}
+
+/// Where the ledger ends, and what else every entry may need to know.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Head {
+    /// How much of everything there is.
+    pub totals: Totals,
+    /// How many records the ledger has.
+    pub records: u64,
+    /// The hash of the newest one.
+    pub chain: ChainHash,
+    /// When the first timer is due; `None` if there is none.
+    pub next_due: Option<Instant>,
+}
+
+impl Default for Head {
+    fn default() -> Head {
+        Head {
+            totals: Totals::default(),
+            records: 0,
+            chain: ChainHash::START,
+            next_due: None,
+        }
+    }
+}
+
+/// Why somebody waited in vain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EndOfWait {
+    /// The interval has started.
+    Started,
+    /// The schedule changed, and by the new one the interval has no place.
+    NoPlace,
+}
+
+impl EndOfWait {
+    /// What it is called, in snake case: stable, for the wire.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            EndOfWait::Started => "started",
+            EndOfWait::NoPlace => "no_place",
+        }
+    }
+}
+
+/// What was done. Says nothing about people but their ids.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EventKind {
+    /// A desk was taken.
+    Booked {
+        /// The booking.
+        booking: BookingId,
+        /// The desk it holds now.
+        desk: DeskId,
+        /// For when.
+        interval: Interval,
+    },
+    /// A booking changed its desk or its time within the space.
+    Moved {
+        /// The booking.
+        booking: BookingId,
+        /// The desk it held.
+        from_desk: DeskId,
+        /// For when it held that.
+        from: Interval,
+        /// The desk it holds now.
+        to_desk: DeskId,
+        /// For when it holds that.
+        to: Interval,
+    },
+    /// A desk became free again.
+    Cancelled {
+        /// The booking.
+        booking: BookingId,
+        /// The desk it held.
+        desk: DeskId,
+        /// For when.
+        interval: Interval,
+    },
+    /// Many bookings came at once; look at the whole availability again.
+    Imported {
+        /// How many.
+        bookings: u32,
+    },
+    /// A desk was made, changed, switched on or off.
+    DeskChanged {
+        /// Which.
+        desk: DeskId,
+    },
+    /// A hall was made or changed.
+    HallChanged {
+        /// Which.
+        hall: HallId,
+    },
+    /// The space itself was made or changed: name, hours, rules, open or not.
+    SpaceChanged,
+    /// Desks cannot be booked for a while.
+    Blocked {
+        /// By which block.
+        block: BlockId,
+        /// Which desks.
+        desks: Vec<DeskId>,
+        /// For when.
+        interval: Interval,
+    },
+    /// A block is gone.
+    Unblocked {
+        /// Which.
+        block: BlockId,
+        /// Whose desks those were.
+        desks: Vec<DeskId>,
+        /// For when.
+        interval: Interval,
+    },
+    /// A user's calendar feed was opened to a new token.
+    FeedOpened {
+        /// Whose.
+        user: UserId,
+    },
+    /// A user's calendar feed was closed.
+    FeedClosed {
+        /// Whose.
+        user: UserId,
+    },
+    /// Something about accounts, settings or invitations. Belongs to no space.
+    Identity(Identity),
+    /// Somebody came.
+    CheckedIn {
+        /// To which booking.
+        booking: BookingId,
+        /// Its desk.
+        desk: DeskId,
+        /// For when.
+        interval: Interval,
+    },
+    /// A desk became free again because nobody came.
+    NoShow {
+        /// The booking.
+        booking: BookingId,
+        /// The desk it held.
+        desk: DeskId,
+        /// For when.
+        interval: Interval,
+    },
+    /// Somebody waits for a desk.
+    WaitJoined {
+        /// The entry of the waiting list.
+        wait: WaitId,
+        /// Who.
+        user: UserId,
+        /// For when.
+        interval: Interval,
+        /// For what.
+        wanted: Wanted,
+    },
+    /// Somebody waits no longer: by their own wish, or because they can book no more, or gave back what was held.
+    WaitLeft {
+        /// The entry.
+        wait: WaitId,
+        /// Who.
+        user: UserId,
+    },
+    /// Somebody waited in vain.
+    WaitEnded {
+        /// The entry.
+        wait: WaitId,
+        /// Who.
+        user: UserId,
+        /// Why.
+        why: EndOfWait,
+    },
+    /// Somebody got what they waited for; the booking is told of just before.
+    Promoted {
+        /// The entry.
+        wait: WaitId,
+        /// The booking.
+        booking: BookingId,
+        /// Who.
+        user: UserId,
+    },
+    /// Something is held for somebody who waited; the booking is told of just before.
+    HeldFor {
+        /// The entry.
+        wait: WaitId,
+        /// The booking.
+        booking: BookingId,
+        /// Who.
+        user: UserId,
+        /// Until then it has to be confirmed.
+        until: Instant,
+    },
+    /// Somebody took what was held.
+    HoldConfirmed {
+        /// The entry.
+        wait: WaitId,
+        /// The booking.
+        booking: BookingId,
+        /// Who.
+        user: UserId,
+    },
+    /// Nobody took what was held; that the booking is cancelled is told of just after.
+    HoldExpired {
+        /// The entry.
+        wait: WaitId,
+        /// The booking.
+        booking: BookingId,
+        /// Who.
+        user: UserId,
+    },
+    /// Something about a webhook. Belongs to no space.
+    Webhook(WebhookEvent),
+    /// A booking starts soon: it is time to remind its user.
+    ReminderDue {
+        /// The booking.
+        booking: BookingId,
+        /// Its desk.
+        desk: DeskId,
+        /// For when.
+        interval: Interval,
+    },
+}
+
+named! { EventKind:
+    EventKind::Booked { .. } => "booked",
+    EventKind::Moved { .. } => "moved",
+    EventKind::Cancelled { .. } => "cancelled",
+    EventKind::Imported { .. } => "imported",
+    EventKind::DeskChanged { .. } => "desk_changed",
+    EventKind::HallChanged { .. } => "hall_changed",
+    EventKind::SpaceChanged => "space_changed",
+    EventKind::Blocked { .. } => "blocked",
+    EventKind::Unblocked { .. } => "unblocked",
+    EventKind::FeedOpened { .. } => "feed_opened",
+    EventKind::FeedClosed { .. } => "feed_closed",
+    EventKind::CheckedIn { .. } => "checked_in",
+    EventKind::NoShow { .. } => "no_show",
+    EventKind::WaitJoined { .. } => "wait_joined",
+    EventKind::WaitLeft { .. } => "wait_left",
+    EventKind::WaitEnded { .. } => "wait_ended",
+    EventKind::Promoted { .. } => "promoted",
+    EventKind::HeldFor { .. } => "held",
+    EventKind::HoldConfirmed { .. } => "hold_confirmed",
+    EventKind::HoldExpired { .. } => "hold_expired",
+    EventKind::ReminderDue { .. } => "reminder_due",
+    ;
+    EventKind::Identity(what) => what.name(),
+    EventKind::Webhook(it) => it.what.name(),
+}
+
+impl EventKind {
+    /// Whether anything is called so.
+    #[must_use]
+    pub fn is_name(name: &str) -> bool {
+        Self::names().any(|known| known == name)
+    }
+
+    /// Everything that a record can be called.
+    pub fn names() -> impl Iterator<Item = &'static str> {
+        let held = Identity::NAMES.iter().chain(WebhookDeed::NAMES);
+        Self::NAMES.iter().chain(held).copied()
+    }
+
+    /// Whether it concerns one person alone, and changes nothing for anybody else who looks at the space.
+    #[must_use]
+    pub fn is_personal(&self) -> bool {
+        matches!(self, EventKind::ReminderDue { .. })
+    }
+
+    /// The account that it is about, if it names one. Whose a booking is, the booking says: see [`Self::booking`].
+    #[must_use]
+    pub fn account(&self) -> Option<UserId> {
+        match self {
+            EventKind::FeedOpened { user }
+            | EventKind::FeedClosed { user }
+            | EventKind::WaitJoined { user, .. }
+            | EventKind::WaitLeft { user, .. }
+            | EventKind::WaitEnded { user, .. }
+            | EventKind::Promoted { user, .. }
+            | EventKind::HeldFor { user, .. }
+            | EventKind::HoldConfirmed { user, .. }
+            | EventKind::HoldExpired { user, .. } => Some(*user),
+            EventKind::Identity(what) => what.user(),
+            EventKind::Booked { .. }
+            | EventKind::Moved { .. }
+            | EventKind::Cancelled { .. }
+            | EventKind::CheckedIn { .. }
+            | EventKind::NoShow { .. }
+            | EventKind::Imported { .. }
+            | EventKind::DeskChanged { .. }
+            | EventKind::HallChanged { .. }
+            | EventKind::SpaceChanged
+            | EventKind::Blocked { .. }
+            | EventKind::Unblocked { .. }
+            | EventKind::Webhook(_)
+            | EventKind::ReminderDue { .. } => None,
+        }
+    }
+
+    /// The booking that it is about, if it is about one.
+    #[must_use]
+    pub fn booking(&self) -> Option<BookingId> {
+        match self {
+            EventKind::Booked { booking, .. }
+            | EventKind::Moved { booking, .. }
+            | EventKind::Cancelled { booking, .. }
+            | EventKind::CheckedIn { booking, .. }
+            | EventKind::NoShow { booking, .. }
+            | EventKind::Promoted { booking, .. }
+            | EventKind::HeldFor { booking, .. }
+            | EventKind::HoldConfirmed { booking, .. }
+            | EventKind::HoldExpired { booking, .. }
+            | EventKind::ReminderDue { booking, .. } => Some(*booking),
+            EventKind::WaitJoined { .. }
+            | EventKind::WaitLeft { .. }
+            | EventKind::WaitEnded { .. }
+            | EventKind::Imported { .. }
+            | EventKind::DeskChanged { .. }
+            | EventKind::HallChanged { .. }
+            | EventKind::SpaceChanged
+            | EventKind::Blocked { .. }
+            | EventKind::Unblocked { .. }
+            | EventKind::FeedOpened { .. }
+            | EventKind::FeedClosed { .. }
+            | EventKind::Identity(_)
+            | EventKind::Webhook(_) => None,
+        }
+    }
+}
+
+/// How much of everything there is, kept up to date by apply so that metrics needn't count.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Totals {
+    /// Accounts that aren't erased.
+    pub users: u64,
+    /// Sessions that are open, or expired and not yet swept away.
+    pub sessions: u64,
+    /// Spaces.
+    pub spaces: u64,
+    /// Halls.
+    pub halls: u64,
+    /// Desks, the inactive ones included.
+    pub desks: u64,
+    /// Bookings that aren't cancelled, the past ones included.
+    pub bookings: u64,
+    /// Bookings that are cancelled.
+    pub bookings_cancelled: u64,
+}

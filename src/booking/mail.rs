@@ -1,0 +1,382 @@
+//! Messages to people: what of the ledger concerns somebody, and how far it has been worked off.
+//!
+//! There is no list of messages that wait. The ledger is that list: a cursor says up to where it has been worked off, and
+//! [`demand`] says of each record behind it who must be told of it. So a booking writes nothing for its message, none can be
+//! forgotten, and none can be made up. Only what could not be handed over is written down, as a [`StuckLetter`], so that the
+//! cursor can go on without it.
+//!
+//! A letter is named by the record that demands it: the same [`LetterId`] on every node, at every try.
+
+use crate::{
+    accounts::account::User,
+    bookings::booking::Booking,
+    command::Command,
+    ids::{BookingId, LetterId, UserId, WaitId},
+    instant::{HOUR_MS, Instant},
+    keys,
+    ledger::{Event, EventKind},
+    settings::Language,
+    store::Store,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The most letters that can be reported stuck at once.
+pub const MAX_REPORTED: usize = 64;
+/// The most stuck letters that are tried again; more are given up at once.
+pub const MAX_WAITING_LETTERS: u16 = 256;
+/// The most letters that were given up and are kept; more push out the oldest.
+pub const MAX_DEAD_LETTERS: u16 = 256;
+/// How often a letter is tried before it is given up.
+pub const MAX_ATTEMPTS: u16 = 10;
+/// The longest time between two tries, in milliseconds.
+pub const MAX_RETRY_MS: u64 = 12 * HOUR_MS;
+/// Of what is longer ago nobody is told any more, in milliseconds: mail that is switched on late must not tell old stories.
+pub const MAX_AGE_MS: u64 = 48 * HOUR_MS;
+
+/// The least minutes before a booking's start to be reminded of it.
+pub const MIN_REMINDER_MINUTES: u16 = 5;
+/// The most: a week.
+pub const MAX_REMINDER_MINUTES: u16 = 10_080;
+
+/// The most records of an entry that are looked at for bookings of a series: more than one has.
+const MAX_LOOKED_AT: usize = 2_048;
+
+/// What a letter is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Topic {
+    /// A desk was booked.
+    Booked,
+    /// A booking has another desk or another time.
+    Changed,
+    /// A booking was cancelled, by whomever.
+    Cancelled,
+    /// A desk was given away because nobody came.
+    NoShow,
+    /// Who waited has got a desk.
+    Promoted,
+    /// A desk is held for who waited, until it is taken.
+    Held,
+    /// What was held was not taken in time.
+    HoldExpired,
+    /// A booking starts soon.
+    Reminder,
+    /// Who waited has waited in vain.
+    WaitEnded,
+}
+
+impl Topic {
+    /// All of them.
+    pub const ALL: [Topic; 9] = [
+        Topic::Booked,
+        Topic::Changed,
+        Topic::Cancelled,
+        Topic::NoShow,
+        Topic::Promoted,
+        Topic::Held,
+        Topic::HoldExpired,
+        Topic::Reminder,
+        Topic::WaitEnded,
+    ];
+
+    /// Its name, in snake case.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Topic::Booked => "booked",
+            Topic::Changed => "changed",
+            Topic::Cancelled => "cancelled",
+            Topic::NoShow => "no_show",
+            Topic::Promoted => "promoted",
+            Topic::Held => "held",
+            Topic::HoldExpired => "hold_expired",
+            Topic::Reminder => "reminder",
+            Topic::WaitEnded => "wait_ended",
+        }
+    }
+}
+
+/// What a user wants to be told, and how. Nothing is stored for who never said.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Preferences {
+    /// In which language; `None` leaves it to the cluster.
+    pub language: Option<Language>,
+    /// What not to write about.
+    pub silent: BTreeSet<Topic>,
+    /// How many minutes before a booking starts to be reminded of it; `None`: not at all.
+    pub reminder_minutes: Option<u16>,
+}
+
+impl Preferences {
+    /// Whether they are within bounds.
+    pub(crate) fn are_sound(&self) -> bool {
+        let bounds = MIN_REMINDER_MINUTES..=MAX_REMINDER_MINUTES;
+        self.reminder_minutes.is_none_or(|it| bounds.contains(&it))
+    }
+}
+
+/// What a letter is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// A booking.
+    Booking(BookingId),
+    /// An entry of a waiting list that is there no more.
+    Wait(WaitId),
+}
+
+/// Somebody must be told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Demand {
+    /// The letter's name.
+    pub letter: LetterId,
+    /// What it is about.
+    pub topic: Topic,
+    /// Who.
+    pub user: UserId,
+    /// Of what.
+    pub subject: Subject,
+    /// How many more of the same series the same was done to, in the same entry.
+    pub others: usize,
+}
+
+/// How far the mail has worked off the ledger, and how many letters are stuck.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MailOutbox {
+    /// The first record that nobody has looked at yet has this number or a higher one: a number as of [`LetterId`].
+    pub cursor: u64,
+    /// Letters that are tried again.
+    pub waiting: u16,
+    /// Letters that were given up.
+    pub dead: u16,
+}
+
+/// A letter that could not be handed over.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StuckLetter {
+    /// Which.
+    pub letter: LetterId,
+    /// How often it was tried.
+    pub attempts: u16,
+    /// When it was tried last.
+    pub tried_at: Instant,
+    /// When it is tried again; `None` if it was given up.
+    pub retry_at: Option<Instant>,
+    /// What was wrong.
+    pub trouble: Trouble,
+}
+
+/// Why a letter could not be handed over. Nothing that a mail server said in words: it may name people.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Trouble {
+    /// The mail server does not take it now.
+    Postponed {
+        /// Its code, 400 to 499.
+        code: u16,
+    },
+    /// The mail server does not take it.
+    Refused {
+        /// Its code, 500 to 599.
+        code: u16,
+    },
+    /// It cannot be put into the form of a mail: the address is of no use.
+    Malformed,
+}
+
+impl Trouble {
+    /// Whether trying again is of no use.
+    #[must_use]
+    pub fn is_final(self) -> bool {
+        matches!(self, Trouble::Refused { .. } | Trouble::Malformed)
+    }
+}
+
+/// What became of a try.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Tried {
+    /// Of which letter.
+    pub letter: LetterId,
+    /// What was wrong; `None` if it was handed over, or is demanded no more.
+    pub trouble: Option<Trouble>,
+    /// After how long to try again, in milliseconds.
+    pub retry_in_ms: u64,
+}
+
+/// What is asked about messages.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MessagesCommand {
+    /// Moves the mail's cursor on. If it isn't where the asker believes, nothing happens and the answer says where it is.
+    /// System only.
+    AdvanceMail {
+        /// Where the asker believes it to be.
+        from: u64,
+        /// Where it is to be.
+        to: u64,
+        /// The letters between the two that could not be handed over, at most [`MAX_REPORTED`].
+        stuck: Vec<Tried>,
+    },
+    /// Says what became of stuck letters that were tried again. System only.
+    SettleLetters {
+        /// At most [`MAX_REPORTED`]; letters that aren't stuck any more are passed over.
+        letters: Vec<Tried>,
+    },
+    /// Has a stuck letter tried at once, as if for the first time. Operator and admins.
+    RetryLetter {
+        /// Which.
+        letter: LetterId,
+    },
+    /// Gives a stuck letter up for good. Operator and admins.
+    DropLetter {
+        /// Which.
+        letter: LetterId,
+    },
+    /// Says what a user wants to be told. The user or an admin.
+    SetPreferences {
+        /// Who.
+        user: UserId,
+        /// What, and how.
+        preferences: Preferences,
+    },
+}
+
+impl From<MessagesCommand> for Command {
+    fn from(command: MessagesCommand) -> Command {
+        Command::Messages(command)
+    }
+}
+
+/// The letter that an event demands, if it does, as the state has it: to an active user who wants it, about something that is
+/// not long ago.
+#[must_use]
+pub fn demand(store: &dyn Store, event: &Event, now: Instant) -> Option<Demand> {
+    if event.at.plus_ms(MAX_AGE_MS) < now {
+        return None;
+    }
+    demand_of_any_age(store, event, now)
+}
+
+/// As [`demand`], for a letter that is tried again, however long ago it was first.
+#[must_use]
+pub fn demand_of_any_age(store: &dyn Store, event: &Event, now: Instant) -> Option<Demand> {
+    let (topic, subject) = subject(&event.kind)?;
+    let (user, others) = match subject {
+        Subject::Booking(booking) => of_booking(store, event, topic, booking, now)?,
+        Subject::Wait(_) => match event.kind {
+            EventKind::WaitEnded { user, .. } => (user, 0),
+            _ => return None,
+        },
+    };
+    keys::user::get(store, user)
+        .filter(User::is_active)?
+        .email?;
+    let preferences = keys::preferences::get(store, user);
+    (!preferences.silent.contains(&topic)).then_some(Demand {
+        letter: LetterId::assigned(event.index, event.ordinal),
+        topic,
+        user,
+        subject,
+        others,
+    })
+}
+
+/// Whose a booking is, and how many more of its series the same was done to, if its user is to be told.
+fn of_booking(
+    store: &dyn Store,
+    event: &Event,
+    topic: Topic,
+    booking: BookingId,
+    now: Instant,
+) -> Option<(UserId, usize)> {
+    let held = keys::booking::get(store, booking)?;
+    // A booking that moves to another space is cancelled in one and booked in the other; its user is told once.
+    if topic == Topic::Cancelled && held.cancelled_at.is_none() {
+        return None;
+    }
+    // Nobody is reminded of what is over, given up or moved by the time that the letter would go.
+    if let EventKind::ReminderDue { interval, .. } = event.kind {
+        let is_still = held.cancelled_at.is_none() && held.interval == interval;
+        return (is_still && interval.starts() > now).then_some((held.user, 0));
+    }
+    // Nobody is asked to take in time what is held no more, or once more: another letter says until when.
+    if let EventKind::HeldFor { until, .. } = event.kind
+        && (until <= now || held.hold.is_none_or(|hold| hold.until != until))
+    {
+        return None;
+    }
+    if is_told_beside(store, event, topic, booking) {
+        return None;
+    }
+    Some((held.user, others_of_series(store, event, topic, &held)?))
+}
+
+/// How many more bookings of the same series the same entry did the same to; `None` if another of them speaks for all.
+fn others_of_series(
+    store: &dyn Store,
+    event: &Event,
+    topic: Topic,
+    held: &Booking,
+) -> Option<usize> {
+    let Some(series) = held.series else {
+        return Some(0);
+    };
+    let records = keys::ledger::from(store, (event.index, 0), MAX_LOOKED_AT);
+    let of_entry = records
+        .iter()
+        .map(|record| &record.event)
+        .take_while(|other| other.index == event.index);
+    let mut of_series = of_entry.filter(|other| {
+        let subject = subject(&other.kind).filter(|(said, _)| *said == topic);
+        let booking = subject.and_then(|(_, about)| match about {
+            Subject::Booking(booking) => keys::booking::get(store, booking),
+            Subject::Wait(_) => None,
+        });
+        booking.is_some_and(|booking| booking.series == Some(series))
+    });
+    let speaker = of_series.next()?;
+    (speaker.ordinal == event.ordinal).then(|| of_series.count())
+}
+
+/// Whether the record beside this one tells the same user the same, and more: a booking that came from the waiting list, and
+/// one that ends because it was only held, and one that was held until it was moved.
+fn is_told_beside(store: &dyn Store, event: &Event, topic: Topic, booking: BookingId) -> bool {
+    let beside = match topic {
+        Topic::Booked => event.ordinal.checked_add(1),
+        Topic::Cancelled => event.ordinal.checked_sub(1),
+        _ => None,
+    };
+    let Some(ordinal) = beside else {
+        return false;
+    };
+    let records = keys::ledger::from(store, (event.index, ordinal), 1);
+    let beside = records.first().map(|record| &record.event);
+    let beside = beside.filter(|it| (it.index, it.ordinal) == (event.index, ordinal));
+    let told = beside.and_then(|beside| subject(&beside.kind));
+    told.is_some_and(|(other, of)| {
+        let tells = matches!(
+            (topic, other),
+            (
+                Topic::Booked,
+                Topic::Promoted | Topic::Held | Topic::Changed
+            ) | (Topic::Cancelled, Topic::HoldExpired)
+        );
+        of == Subject::Booking(booking) && tells
+    })
+}
+
+/// What an event is about, if somebody is written about it.
+#[must_use]
+pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
+    let of = |topic, booking: &BookingId| Some((topic, Subject::Booking(*booking)));
+    match kind {
+        EventKind::Booked { booking, .. } => of(Topic::Booked, booking),
+        EventKind::Moved { booking, .. } => of(Topic::Changed, booking),
+        EventKind::Cancelled { booking, .. } => of(Topic::Cancelled, booking),
+        EventKind::NoShow { booking, .. } => of(Topic::NoShow, booking),
+        EventKind::Promoted { booking, .. } => of(Topic::Promoted, booking),
+        EventKind::HeldFor { booking, .. } => of(Topic::Held, booking),
+        EventKind::HoldConfirmed { booking, .. } => of(Topic::Booked, booking),
+        EventKind::HoldExpired { booking, .. } => of(Topic::HoldExpired, booking),
+        EventKind::ReminderDue { booking, .. } => of(Topic::Reminder, booking),
+        EventKind::WaitEnded { wait, .. } => Some((Topic::WaitEnded, Subject::Wait(*wait))),
+        _ => None,
+    }
+}

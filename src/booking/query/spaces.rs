@@ -1,0 +1,281 @@
+//! Spaces with their halls, zones and desks, and when a desk can be had.
+
+use super::{Page, page};
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+use super::{Blocked, Taken};
+use crate::{
+    bookings::desk_code::DeskCode,
+    ids::{BlockId, DeskId, HallId, SpaceId, ZoneId},
+    instant::{Instant, Interval, MINUTE_MS},
+    keys,
+    spaces::{
+        block::Block,
+        layout::{Desk, Hall, Space, ZoneRules},
+    },
+    store::Store,
+    text::Slug,
+};
+/// A space.
+#[must_use]
+pub fn space(store: &dyn Store, id: SpaceId) -> Option<Space> {
+    keys::space::get(store, id)
+}
+
+/// The space that a path names, by id or by slug.
+#[must_use]
+pub fn space_by_id_or_slug(store: &dyn Store, name: &str) -> Option<Space> {
+    space(store, space_id(store, name)?)
+}
+
+/// The id that `name` is, whether a space has it or not, or that of the space whose slug it is.
+#[must_use]
+pub fn space_id(store: &dyn Store, name: &str) -> Option<SpaceId> {
+    let by_slug = || keys::space_by_slug::get(store, &name.parse::<Slug>().ok()?);
+    name.parse().ok().or_else(by_slug)
+}
+
+/// Spaces, oldest first; `after` is the last one of the page before.
+#[must_use]
+pub fn spaces(store: &dyn Store, after: Option<SpaceId>, limit: usize) -> Page<Space, SpaceId> {
+    page(
+        limit,
+        |limit| keys::space::list(store, after, limit),
+        |space| space.id,
+    )
+}
+
+/// The own rules of a desk's zone, if it has some.
+#[must_use]
+pub fn zone_rules(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
+    keys::zone_rules::of_desk(store, desk)
+}
+
+/// The own rules of all zones of a space that have some.
+#[must_use]
+pub fn zone_rules_of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<ZoneId, ZoneRules> {
+    keys::zone_rules::of_space(store, space)
+}
+
+/// A hall.
+#[must_use]
+pub fn hall(store: &dyn Store, id: HallId) -> Option<Hall> {
+    keys::hall::get(store, keys::hall_by_id::get(store, id)?, id)
+}
+
+/// The halls of a space, oldest first.
+#[must_use]
+pub fn halls(store: &dyn Store, space: SpaceId) -> Vec<Hall> {
+    keys::hall::of_space(store, space)
+}
+
+/// A desk.
+#[must_use]
+pub fn desk(store: &dyn Store, id: DeskId) -> Option<Desk> {
+    keys::desk::get(store, id)
+}
+
+/// What the QR code of a desk says; `None` before anybody has ever signed in.
+#[must_use]
+pub fn desk_code(store: &dyn Store, desk: DeskId) -> Option<DeskCode> {
+    Some(DeskCode::of(&keys::check_in_secret::get(store)?, desk))
+}
+
+/// The desks of a space, hall by hall, the inactive ones included.
+#[must_use]
+pub fn desks_of_space(store: &dyn Store, space: SpaceId) -> Vec<Desk> {
+    let desks = keys::desk_of_space::of_space(store, space);
+    desks.into_iter().filter_map(|id| desk(store, id)).collect()
+}
+
+/// How many desks a space has, the inactive ones included.
+#[must_use]
+pub fn number_of_desks(store: &dyn Store, space: SpaceId) -> usize {
+    keys::desk_of_space::of_space(store, space).len()
+}
+
+/// The desks of a hall, the inactive ones included.
+#[must_use]
+pub fn desks_of_hall(store: &dyn Store, hall: &Hall) -> Vec<Desk> {
+    let desks = keys::desk_of_space::of_hall(store, hall.space, hall.id);
+    desks.into_iter().filter_map(|id| desk(store, id)).collect()
+}
+
+/// Which desks of a space are taken within a span of time, and when: in order of desk, then of
+/// start, each booking once and whole. Costs one scan for each UTC day that the span touches.
+#[must_use]
+pub fn occupied(store: &dyn Store, space: SpaceId, span: Interval) -> BTreeMap<DeskId, Vec<Taken>> {
+    occupied_among(store, space, &keys::desk_sheet::ALL_DESKS, span)
+}
+
+/// As [`occupied`], of the desks in a range of ids. Desks that were made together, as those of a hall mostly are, have ids that
+/// lie together.
+#[must_use]
+pub fn occupied_among(
+    store: &dyn Store,
+    space: SpaceId,
+    desks: &RangeInclusive<DeskId>,
+    span: Interval,
+) -> BTreeMap<DeskId, Vec<Taken>> {
+    let mut occupied: BTreeMap<DeskId, Vec<Taken>> = BTreeMap::new();
+    for day in span.days() {
+        for (desk, sheet) in keys::desk_sheet::of_desks(store, space, day, desks) {
+            occupied
+                .entry(desk)
+                .or_default()
+                .extend(sheet.overlapping(span));
+        }
+    }
+    occupied.retain(|_, row| {
+        // What lasts over midnight stands on the sheets of both days.
+        row.dedup();
+        !row.is_empty()
+    });
+    occupied
+}
+
+/// The log index at which something last changed from which one works out what is free in a space `around` some time, or a
+/// later one; `None` where nobody keeps track.
+#[must_use]
+pub fn free_desks_changed_at(
+    store: &dyn Store,
+    space: SpaceId,
+    around: Option<Interval>,
+) -> Option<u64> {
+    let days = around.into_iter().flat_map(Interval::days);
+    let sheets = days.map(|day| store.changed_at(&keys::desk_sheet::day_prefix(space, day)));
+    sheets.fold(layouts_changed_at(store), |latest, changed| {
+        Some(latest?.max(changed?))
+    })
+}
+
+/// The log index at which something of any space last changed but its bookings, or a later one; `None` where nobody keeps
+/// track.
+#[must_use]
+pub fn layouts_changed_at(store: &dyn Store) -> Option<u64> {
+    store.changed_at(keys::LAYOUT_MARK)
+}
+
+/// When a desk is taken within a span of time, in order.
+#[must_use]
+pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Taken> {
+    let mut row: Vec<Taken> = Vec::new();
+    for day in span.days() {
+        let sheet = keys::desk_sheet::get(store, desk.space, day, desk.id);
+        for taken in sheet.overlapping(span) {
+            if row.last() != Some(&taken) {
+                row.push(taken);
+            }
+        }
+    }
+    row
+}
+
+/// Which desks of a space are blocked, and when, in order of start; blocks that have ended may be among them.
+#[must_use]
+pub fn blocked(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Vec<Blocked>> {
+    keys::block_sheet::of_space(store, space)
+}
+
+/// A block of a space.
+#[must_use]
+pub fn block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option<Block> {
+    keys::block::get(store, space, id)
+}
+
+/// The blocks of a space, oldest first, those included that ended not long ago; `after` is the last one of the page
+/// before.
+#[must_use]
+pub fn blocks(
+    store: &dyn Store,
+    space: SpaceId,
+    after: Option<BlockId>,
+    limit: usize,
+) -> Page<Block, BlockId> {
+    page(
+        limit,
+        |limit| keys::block::of_space(store, space, after, limit),
+        |block| block.id,
+    )
+}
+
+/// The blocks of a space that have not ended, those that end first first; `after` is the last one of the page before.
+#[must_use]
+pub fn blocks_by_end(
+    store: &dyn Store,
+    space: SpaceId,
+    after: Option<BlockCursor>,
+    limit: usize,
+    now: Instant,
+) -> Page<Block, BlockCursor> {
+    let after = after.unwrap_or((now, BlockId::from_number(u64::MAX)));
+    let block = |id| {
+        keys::block::get(store, space, id).expect("the order of ends names blocks that are there")
+    };
+    page(
+        limit,
+        |limit| {
+            let ids = keys::block_by_end::ending_after(store, space, after, limit);
+            ids.into_iter().map(block).collect()
+        },
+        |block| (block.interval.ends(), block.id),
+    )
+}
+
+/// What is around a desk, as the same state has it. A hall has hundreds of desks, so whoever asks often keeps these.
+#[derive(Clone, Copy, Debug)]
+pub struct Surroundings<'a> {
+    /// Its space.
+    pub space: &'a Space,
+    /// As [`zone_rules_of_space`] gives them.
+    pub zone_rules: &'a BTreeMap<ZoneId, ZoneRules>,
+    /// All of its hall.
+    pub desks: &'a [Desk],
+}
+
+/// Desks of the same hall that are active, open at the same times, not blocked, and free in the interval with their buffers around it:
+/// the nearest first. Sheets are read only as far as desks are taken from it.
+pub fn alternatives<'a>(
+    store: &'a dyn Store,
+    desk: &Desk,
+    surroundings: Surroundings<'a>,
+    interval: Interval,
+) -> impl Iterator<Item = &'a Desk> + use<'a> {
+    let Surroundings {
+        space,
+        zone_rules,
+        desks,
+    } = surroundings;
+    let own = move |desk: &Desk| desk.zone.and_then(|zone| zone_rules.get(&zone));
+    let hours = |desk: &Desk| {
+        let own = own(desk).filter(|own| own.has_hours());
+        own.map(|own| (&own.opening_hours, &own.closures))
+    };
+    let buffer_minutes = move |desk: &Desk| {
+        own(desk)
+            .and_then(|own| own.buffer_minutes)
+            .unwrap_or(space.details.rules.buffer_minutes)
+    };
+    let is_free = move |other: &&Desk| {
+        let blocks = keys::block_sheet::get(store, other.space, other.id);
+        let around = interval.widened(u64::from(buffer_minutes(other)) * MINUTE_MS);
+        blocks
+            .iter()
+            .all(|blocked| !blocked.interval.overlaps(interval))
+            && desk_occupied(store, other, around).is_empty()
+    };
+    let mut near = Vec::from_iter(desks);
+    near.retain(|other| other.active && other.id != desk.id && hours(other) == hours(desk));
+    near.sort_by_cached_key(|other| (distance_squared(desk, other), other.id));
+    near.into_iter().filter(is_free)
+}
+
+fn distance_squared(a: &Desk, b: &Desk) -> u64 {
+    let dx = u64::from(a.at.x.abs_diff(b.at.x));
+    let dy = u64::from(a.at.y.abs_diff(b.at.y));
+    dx * dx + dy * dy
+}
+
+/// A place in the order of blocks by their end.
+pub type BlockCursor = (Instant, BlockId);

@@ -1,0 +1,102 @@
+//! What was read need not be read again while nothing is written.
+//!
+//! Whoever looks for a desk in twenty zones is judged twenty times, and each time the rules ask for the same sheets of the same
+//! user. They need not know of each other: behind a [`Reader`] each key is read from the store once. It also tells how much was
+//! read, which is what looks for those who wait are bounded by.
+
+use crate::store::{Order, Pair, Store};
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+
+/// A scan as it was asked for: from, to, whether it descends, limit.
+type Scan = (Vec<u8>, Vec<u8>, bool, usize);
+
+/// What was read. To be forgotten when something is written.
+#[derive(Default)]
+pub(crate) struct Memo {
+    values: RefCell<BTreeMap<Vec<u8>, Option<Vec<u8>>>>,
+    scans: RefCell<BTreeMap<Scan, Vec<Pair>>>,
+    keys: Cell<usize>,
+}
+
+impl Memo {
+    /// A store that is read through this memo.
+    pub(crate) fn reader<'a>(&'a self, under: &'a dyn Store) -> Reader<'a> {
+        Reader { memo: self, under }
+    }
+
+    /// How many keys were read from the store itself.
+    pub(crate) fn keys(&self) -> usize {
+        self.keys.get()
+    }
+
+    fn count(&self, keys: usize) {
+        self.keys.set(self.keys.get() + keys);
+    }
+}
+
+/// See [`Memo::reader`].
+pub(crate) struct Reader<'a> {
+    memo: &'a Memo,
+    under: &'a dyn Store,
+}
+
+impl Store for Reader<'_> {
+    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+        if let Some(known) = self.memo.values.borrow().get(key) {
+            return known.clone();
+        }
+        let value = self.under.get(key);
+        self.memo.count(1);
+        let mut values = self.memo.values.borrow_mut();
+        values.insert(key.to_vec(), value.clone());
+        value
+    }
+
+    fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
+        let scan = (
+            from.to_vec(),
+            to.to_vec(),
+            order == Order::Descending,
+            limit,
+        );
+        if let Some(known) = self.memo.scans.borrow().get(&scan) {
+            return known.clone();
+        }
+        let pairs = self.under.scan(from, to, order, limit);
+        self.memo.count(1 + pairs.len());
+        let mut scans = self.memo.scans.borrow_mut();
+        scans.insert(scan, pairs.clone());
+        pairs
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::{MemoryStore, StoreMut};
+
+    #[test]
+    fn a_key_is_read_once_and_counted_once() {
+        let mut store = MemoryStore::new();
+        for key in 0..3 {
+            store.put(&[key], vec![key]);
+        }
+        let memo = Memo::default();
+        for _ in 0..2 {
+            let reader = memo.reader(&store);
+            assert_eq!(reader.get(&[1]), Some(vec![1]));
+            assert_eq!(reader.get(&[9]), None);
+            let all = reader.scan(&[0], &[], Order::Ascending, 9);
+            assert_eq!(all, store.scan(&[0], &[], Order::Ascending, 9));
+            assert_eq!(memo.keys(), 2 + 4);
+        }
+        let reader = memo.reader(&store);
+        assert_eq!(
+            reader.scan(&[0], &[], Order::Descending, 1),
+            [(vec![2], vec![2])]
+        );
+        assert_eq!(reader.scan(&[0], &[], Order::Ascending, 1).len(), 1);
+        assert_eq!(memo.keys(), 2 + 4 + 2 + 2);
+    }
+}

@@ -1,0 +1,109 @@
+//! A store on trial: reads see what was written to it, the store under it does not.
+//!
+//! Whether several bookings can be made together depends on each other: one desk for two seats, a quota that the first few
+//! use up. So they are judged one after the other by the very rules that judge a single one, each over a draft in which those
+//! before it stand; then the draft is thrown away, and only if all of them passed are they written. The rules need not know
+//! that there is such a thing as a group, and a refused one has touched nothing.
+
+use crate::store::{Order, Pair, Store, StoreMut};
+use std::collections::BTreeMap;
+use std::ops::Bound;
+
+/// Writes over a store that are seen here only.
+pub(crate) struct Draft<'a> {
+    under: &'a dyn Store,
+    /// What was written by key; `None` is removed.
+    written: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
+}
+
+impl<'a> Draft<'a> {
+    /// A draft in which everything is as it is under it.
+    pub(crate) fn over(under: &'a dyn Store) -> Draft<'a> {
+        Draft {
+            under,
+            written: BTreeMap::new(),
+        }
+    }
+}
+
+impl Store for Draft<'_> {
+    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+        match self.written.get(key) {
+            Some(written) => written.clone(),
+            None => self.under.get(key),
+        }
+    }
+
+    fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
+        if !to.is_empty() && to <= from {
+            return Vec::new();
+        }
+        let end = if to.is_empty() {
+            Bound::Unbounded
+        } else {
+            Bound::Excluded(to)
+        };
+        let range = (Bound::Included(from), end);
+        let written: Vec<_> = self.written.range::<[u8], _>(range).collect();
+        // At most so many of the pairs under it are removed here, so that the first `limit` are among these.
+        let enough = limit.saturating_add(written.len());
+        let under = self.under.scan(from, to, order, enough);
+        let mut pairs: BTreeMap<Vec<u8>, Vec<u8>> = under.into_iter().collect();
+        for (key, value) in written {
+            match value {
+                Some(value) => pairs.insert(key.clone(), value.clone()),
+                None => pairs.remove(key),
+            };
+        }
+        match order {
+            Order::Ascending => pairs.into_iter().take(limit).collect(),
+            Order::Descending => pairs.into_iter().rev().take(limit).collect(),
+        }
+    }
+}
+
+impl StoreMut for Draft<'_> {
+    fn put(&mut self, key: &[u8], value: Vec<u8>) {
+        self.written.insert(key.to_vec(), Some(value));
+    }
+
+    fn delete(&mut self, key: &[u8]) {
+        self.written.insert(key.to_vec(), None);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::MemoryStore;
+    use proptest::prelude::*;
+
+    proptest! {
+        /// A draft reads as the store would if the writes had gone there, and that store stays as it was.
+        #[test]
+        fn a_draft_reads_as_if_it_were_written(
+            below in prop::collection::btree_map(0u8..24, any::<u8>(), 0..16),
+            writes in prop::collection::vec((0u8..24, prop::option::of(any::<u8>())), 0..16),
+            (from, to) in (0u8..26, 0u8..26), limit in 0usize..12, descending: bool,
+        ) {
+            let mut store = MemoryStore::new();
+            below.iter().for_each(|(key, value)| store.put(&[*key], vec![*value]));
+            let mut expected = store.clone();
+            let untouched = store.clone();
+            let mut draft = Draft::over(&store);
+            for (key, value) in &writes {
+                match value {
+                    Some(value) => { draft.put(&[*key], vec![*value]); expected.put(&[*key], vec![*value]); }
+                    None => { draft.delete(&[*key]); expected.delete(&[*key]); }
+                }
+            }
+            let order = if descending { Order::Descending } else { Order::Ascending };
+            let end: &[u8] = if to == 25 { &[] } else { &[to] };
+            prop_assert_eq!(draft.scan(&[from], end, order, limit), expected.scan(&[from], end, order, limit));
+            for key in 0..24 {
+                prop_assert_eq!(draft.get(&[key]), expected.get(&[key]));
+            }
+            prop_assert_eq!(&store, &untouched);
+        }
+    }
+}

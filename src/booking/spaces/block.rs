@@ -1,0 +1,77 @@
+//! Desks that cannot be booked for a while, and why.
+
+use crate::{
+    ids::{BlockId, BookingId, DeskId, SpaceId},
+    instant::{DAY_MS, Instant, Interval},
+    reply::Invalid,
+    text::Reason,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The most desks of one block.
+pub const MAX_DESKS_PER_BLOCK: usize = 64;
+/// The most that desks times UTC days of one block can be: what bounds the sheets that are looked through for bookings in
+/// the way.
+pub const MAX_BLOCKED_DESK_DAYS: u64 = 2_048;
+/// The most blocks of one desk that haven't ended.
+pub const MAX_BLOCKS_PER_DESK: usize = 32;
+/// The most bookings in the way of a block that are named, or cancelled, at once.
+pub const MAX_IN_THE_WAY: usize = 100;
+
+/// Desks of one space that cannot be booked for an interval.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Block {
+    /// Assigned when it was made.
+    pub id: BlockId,
+    /// Where.
+    pub space: SpaceId,
+    /// Which desks, in order, each once.
+    pub desks: Vec<DeskId>,
+    /// From when to when.
+    pub interval: Interval,
+    /// What those are told who want such a desk.
+    pub reason: Option<Reason>,
+    /// When it was made.
+    pub created_at: Instant,
+}
+
+/// A block to be made.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BlockDraft {
+    /// Which desks, at most [`MAX_DESKS_PER_BLOCK`].
+    pub desks: BTreeSet<DeskId>,
+    /// From when to when. What has passed of it when it is decided is left out.
+    pub interval: Interval,
+    /// What those are told who want such a desk.
+    pub reason: Option<Reason>,
+}
+
+/// A booking that stands where a desk is to be blocked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct InTheWay {
+    /// From when to when it has the desk.
+    pub interval: Interval,
+    /// Of which desk.
+    pub desk: DeskId,
+    /// Which.
+    pub booking: BookingId,
+}
+
+impl BlockDraft {
+    /// Checks the bounds that the fields' types don't.
+    ///
+    /// # Errors
+    /// The first field out of bounds.
+    pub fn validate(&self) -> Result<(), Invalid> {
+        if !(1..=MAX_DESKS_PER_BLOCK).contains(&self.desks.len()) {
+            return Err(Invalid::BlockDesks);
+        }
+        // An interval touches at most one day more than it has begun.
+        let days = self.interval.length_ms().div_ceil(DAY_MS) + 1;
+        if days * self.desks.len() as u64 > MAX_BLOCKED_DESK_DAYS {
+            return Err(Invalid::BlockLength);
+        }
+        Ok(())
+    }
+}

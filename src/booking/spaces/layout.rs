@@ -1,0 +1,376 @@
+//! Spaces, halls, zones and desks: what there is to book, when, and under which rules.
+//!
+//! A change of a space, or of a zone's rules, raises its `schedule_revision`. The proposer names the revision by which
+//! it placed an interval on the grid; a booking placed by an older one is refused and placed
+//! anew. Desks are never deleted, only switched off, because bookings refer to them for ever.
+
+pub use super::rules::{
+    CheckIn, DEFAULT_DAYS_AHEAD, MAX_BUFFER_MINUTES, MAX_CLOSURES, MAX_DAYS_AHEAD,
+    MAX_NOTICE_MINUTES, Rules, ZoneRules,
+};
+use super::{
+    calendar::{Closure, OpeningHours},
+    rules::check_closures,
+};
+use crate::text::{Label, Name, Slug, TimeZoneName};
+use crate::{
+    ids::{DeskId, HallId, SpaceId, ZoneId},
+    instant::Instant,
+    reply::Invalid,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The slot length unless set, in minutes.
+pub const DEFAULT_SLOT_MINUTES: u16 = 60;
+/// The shortest slot, in minutes.
+pub const MIN_SLOT_MINUTES: u16 = 15;
+/// The longest slot, in minutes.
+pub const MAX_SLOT_MINUTES: u16 = 1440;
+/// The largest width or height of a floor plan, in plan units.
+pub const MAX_PLAN_SIDE: u16 = 10_000;
+/// The most walls on a plan.
+pub const MAX_WALLS: usize = 160;
+/// The most labels on a plan.
+pub const MAX_PLAN_LABELS: usize = 30;
+/// The most zones in a hall.
+pub const MAX_ZONES: usize = 20;
+/// The most bytes that a hall's name, the labels of its plan and the names of its zones take together, so that the hall
+/// fits one value of the store. All of them at full length and two bytes a character just fit.
+pub const MAX_HALL_TEXT_BYTES: usize = 3_960;
+/// The most halls in a space.
+pub const MAX_HALLS_PER_SPACE: usize = 64;
+/// The most desks in a hall.
+pub const MAX_DESKS_PER_HALL: usize = 500;
+/// The most features of a desk.
+pub const MAX_FEATURES: usize = 12;
+
+/// One coworking, as the state holds it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Space {
+    /// Assigned when it was made.
+    pub id: SpaceId,
+    /// What an admin set.
+    pub details: SpaceDetails,
+    /// Raised by every change of `details`, of a zone's rules, and of which rules a desk is under, from 1: by all that a
+    /// placement rests on.
+    pub schedule_revision: u32,
+    /// When it was made.
+    pub created_at: Instant,
+}
+
+/// What an admin sets about a space.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SpaceDetails {
+    /// Unique among spaces.
+    pub slug: Slug,
+    /// What people call it.
+    pub name: Name,
+    /// In which its opening hours and closures are meant.
+    pub time_zone: TimeZoneName,
+    /// By weekday, in local time.
+    pub opening_hours: OpeningHours,
+    /// Dates without opening, in order, each once.
+    pub closures: Vec<Closure>,
+    /// Length of a slot, [`MIN_SLOT_MINUTES`] to [`MAX_SLOT_MINUTES`].
+    pub slot_minutes: u16,
+    /// Limits of booking.
+    pub rules: Rules,
+    /// Whether it takes bookings at all.
+    pub open: bool,
+}
+
+impl Space {
+    /// The space as desks of a zone with these rules have it: other limits, other hours.
+    #[must_use]
+    pub fn for_zone(mut self, zone: Option<&ZoneRules>) -> Space {
+        if let Some(zone) = zone {
+            let details = &mut self.details;
+            details.rules = zone.limits(details.rules);
+            if let Some(hours) = &zone.opening_hours {
+                details.opening_hours.clone_from(hours);
+            }
+            if let Some(closures) = &zone.closures {
+                details.closures.clone_from(closures);
+            }
+        }
+        self
+    }
+}
+
+impl SpaceDetails {
+    /// Checks the bounds that the fields' types don't.
+    ///
+    /// # Errors
+    /// The first field out of bounds.
+    pub fn validate(&self) -> Result<(), Invalid> {
+        check(
+            (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES).contains(&self.slot_minutes),
+            Invalid::SlotMinutes,
+        )?;
+        check_closures(&self.closures)?;
+        self.rules.validate()
+    }
+}
+
+/// A room or floor of a space, as the state holds it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Hall {
+    /// Assigned when it was made.
+    pub id: HallId,
+    /// Where it is.
+    pub space: SpaceId,
+    /// What people call it.
+    pub name: Name,
+    /// The floor plan.
+    pub plan: Plan,
+    /// Its named parts.
+    pub zones: Vec<Zone>,
+    /// Counts changes of this record and of its desks, from 1.
+    pub version: u32,
+}
+
+/// A floor plan. Coordinates are plan units from the upper left corner.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Plan {
+    /// 1 to [`MAX_PLAN_SIDE`].
+    pub width: u16,
+    /// 1 to [`MAX_PLAN_SIDE`].
+    pub height: u16,
+    /// At most [`MAX_WALLS`].
+    pub walls: Vec<Wall>,
+    /// At most [`MAX_PLAN_LABELS`].
+    pub labels: Vec<PlanLabel>,
+}
+
+/// A straight wall from one point to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Wall {
+    /// Where it begins.
+    pub from: Point,
+    /// Where it ends.
+    pub to: Point,
+}
+
+/// A point of a plan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Point {
+    /// Plan units from the left.
+    pub x: u16,
+    /// Plan units from the top.
+    pub y: u16,
+}
+
+/// A word on the plan, such as "kitchen".
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlanLabel {
+    /// Where it stands.
+    pub at: Point,
+    /// The word.
+    pub text: Label,
+}
+
+/// A named part of a hall.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Zone {
+    /// Assigned when it was made.
+    pub id: ZoneId,
+    /// What people call it.
+    pub name: Name,
+    /// What it is for (`quiet`, `window`, `team`).
+    pub kind: Slug,
+}
+
+/// What an admin sets about a hall.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HallDraft {
+    /// What people call it.
+    pub name: Name,
+    /// The floor plan.
+    pub plan: Plan,
+    /// All its zones; a zone that is left out is removed, which only an empty one can be.
+    pub zones: Vec<ZoneDraft>,
+}
+
+/// What an admin sets about a zone.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ZoneDraft {
+    /// The zone to change; `None` makes one.
+    pub id: Option<ZoneId>,
+    /// Unique in the hall.
+    pub name: Name,
+    /// What it is for (`quiet`, `window`, `team`).
+    pub kind: Slug,
+    /// Its own rules.
+    pub rules: ZoneRules,
+}
+
+impl HallDraft {
+    /// Checks the bounds that the fields' types don't.
+    ///
+    /// # Errors
+    /// The first field out of bounds.
+    pub fn validate(&self) -> Result<(), Invalid> {
+        let plan = &self.plan;
+        let sides = 1..=MAX_PLAN_SIDE;
+        check(
+            sides.contains(&plan.width) && sides.contains(&plan.height),
+            Invalid::PlanSize,
+        )?;
+        check(plan.walls.len() <= MAX_WALLS, Invalid::Walls)?;
+        check(
+            plan.walls
+                .iter()
+                .all(|w| plan.holds(w.from) && plan.holds(w.to)),
+            Invalid::Walls,
+        )?;
+        check(plan.labels.len() <= MAX_PLAN_LABELS, Invalid::PlanLabels)?;
+        check(
+            plan.labels.iter().all(|label| plan.holds(label.at)),
+            Invalid::PlanLabels,
+        )?;
+        check(self.zones.len() <= MAX_ZONES, Invalid::Zones)?;
+        let names: BTreeSet<_> = self.zones.iter().map(|zone| &zone.name).collect();
+        check(names.len() == self.zones.len(), Invalid::Zones)?;
+        check(self.text_bytes() <= MAX_HALL_TEXT_BYTES, Invalid::HallText)?;
+        self.zones.iter().try_for_each(|zone| zone.rules.validate())
+    }
+
+    fn text_bytes(&self) -> usize {
+        let labels = self.plan.labels.iter().map(|label| label.text.as_str());
+        let zones = self.zones.iter().map(|zone| zone.name.as_str());
+        self.name.as_str().len() + labels.chain(zones).map(str::len).sum::<usize>()
+    }
+}
+
+impl Plan {
+    /// Whether the point lies on the plan, its edges included.
+    #[must_use]
+    pub fn holds(&self, point: Point) -> bool {
+        point.x <= self.width && point.y <= self.height
+    }
+}
+
+/// A bookable place, as the state holds it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Desk {
+    /// Assigned when it was made.
+    pub id: DeskId,
+    /// Where it is.
+    pub space: SpaceId,
+    /// In which hall.
+    pub hall: HallId,
+    /// In which zone, if any.
+    pub zone: Option<ZoneId>,
+    /// What stands on it; unique in its hall.
+    pub label: Label,
+    /// Where its middle is on the hall's plan.
+    pub at: Point,
+    /// Degrees clockwise, 0 to 359.
+    pub rotation_degrees: u16,
+    /// What it has (`monitor`, `standing`, `window`), in order, each once.
+    pub features: Vec<Slug>,
+    /// Whether it can be booked.
+    pub active: bool,
+    /// Counts changes of this record, from 1.
+    pub version: u32,
+}
+
+/// What an admin sets about a desk.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeskDraft {
+    /// The desk to change; `None` makes one.
+    pub id: Option<DeskId>,
+    /// In which zone of the hall, if any.
+    pub zone: Option<ZoneId>,
+    /// Unique in the hall.
+    pub label: Label,
+    /// Where its middle is on the hall's plan.
+    pub at: Point,
+    /// Degrees clockwise, 0 to 359.
+    pub rotation_degrees: u16,
+    /// What it has; at most [`MAX_FEATURES`].
+    pub features: BTreeSet<Slug>,
+    /// Whether it can be booked.
+    pub active: bool,
+}
+
+impl DeskDraft {
+    /// Checks the bounds that the fields' types don't.
+    ///
+    /// # Errors
+    /// The first field out of bounds.
+    pub fn validate(&self, plan: &Plan) -> Result<(), Invalid> {
+        check(plan.holds(self.at), Invalid::DeskPosition)?;
+        check(self.rotation_degrees < 360, Invalid::DeskRotation)?;
+        check(self.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)
+    }
+}
+
+/// What an admin sets about a hall with all that is in it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FloorDraft {
+    /// The hall itself.
+    pub hall: HallDraft,
+    /// Desks to make or change, at most [`MAX_DESKS_PER_HALL`]; those that are left out stay as they are.
+    pub desks: Vec<FloorDesk>,
+}
+
+/// A desk of a floor, as [`DeskDraft`]: but its zone may be as new as itself.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FloorDesk {
+    /// The desk to change; `None` makes one.
+    pub id: Option<DeskId>,
+    /// In which of the draft's zones, counted from 0, if in any.
+    pub zone: Option<u8>,
+    /// Unique in the hall.
+    pub label: Label,
+    /// Where its middle is on the hall's plan.
+    pub at: Point,
+    /// Degrees clockwise, 0 to 359.
+    pub rotation_degrees: u16,
+    /// What it has; at most [`MAX_FEATURES`].
+    pub features: BTreeSet<Slug>,
+    /// Whether it can be booked.
+    pub active: bool,
+}
+
+impl FloorDraft {
+    /// Checks the bounds that the fields' types don't.
+    ///
+    /// # Errors
+    /// The first field out of bounds.
+    pub fn validate(&self) -> Result<(), Invalid> {
+        self.hall.validate()?;
+        check(self.desks.len() <= MAX_DESKS_PER_HALL, Invalid::FloorDesks)?;
+        let mut ids = BTreeSet::new();
+        let mut named = self.desks.iter().filter_map(|desk| desk.id);
+        check(named.all(|id| ids.insert(id)), Invalid::FloorDesks)?;
+        let zones = self.hall.zones.len();
+        for desk in &self.desks {
+            let in_a_zone = desk.zone.is_none_or(|number| usize::from(number) < zones);
+            check(in_a_zone, Invalid::Zones)?;
+            check(self.hall.plan.holds(desk.at), Invalid::DeskPosition)?;
+            check(desk.rotation_degrees < 360, Invalid::DeskRotation)?;
+            check(desk.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)?;
+        }
+        Ok(())
+    }
+}
+
+impl Desk {
+    /// Whether putting the draft would change nothing.
+    #[must_use]
+    pub fn is_as_drafted(&self, draft: &DeskDraft) -> bool {
+        self.zone == draft.zone
+            && self.label == draft.label
+            && self.at == draft.at
+            && self.rotation_degrees == draft.rotation_degrees
+            && self.features.iter().eq(draft.features.iter())
+            && self.active == draft.active
+    }
+}
+
+fn check(holds: bool, otherwise: Invalid) -> Result<(), Invalid> {
+    if holds { Ok(()) } else { Err(otherwise) }
+}

@@ -1,0 +1,6 @@
+//! Domain types of spaces: halls, desks, opening hours and blocks.
+
+pub mod block;
+pub mod calendar;
+pub mod layout;
+pub mod rules;

@@ -1,0 +1,216 @@
+//! The limits of booking that an administrator sets: for a space, and for zones that differ from it.
+
+use super::calendar::{Closure, OpeningHours};
+use crate::{
+    instant::{Interval, MINUTE_MS},
+    reply::Invalid,
+};
+use serde::{Deserialize, Serialize};
+
+/// How far ahead one may book unless set, in days.
+pub const DEFAULT_DAYS_AHEAD: u16 = 30;
+/// The most that `days_ahead` can be, in days.
+pub const MAX_DAYS_AHEAD: u16 = 366;
+/// The most that `minimum_notice_minutes` and `cancel_notice_minutes` can be (31 days).
+pub const MAX_NOTICE_MINUTES: u32 = 31 * 1440;
+/// The most that `buffer_minutes` can be (one day): what bounds how many sheets a buffer reaches into.
+pub const MAX_BUFFER_MINUTES: u16 = 1440;
+
+/// The most that the minutes of [`CheckIn`] can be (one day).
+pub const MAX_CHECK_IN_MINUTES: u16 = 1440;
+
+/// The most closures that a space, or a zone, holds.
+pub const MAX_CLOSURES: usize = 50;
+/// The most bytes that the reasons in one record take together, so that it fits one value of the store.
+pub const MAX_REASONS_BYTES: usize = 6_000;
+
+/// The limits of booking (rule 5 of the contract, and what goes with rules 6 and with cancelling).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Rules {
+    /// How long before its start a booking must be made.
+    pub minimum_notice_minutes: u32,
+    /// How many local days ahead of today one may book; 0 is today only.
+    pub days_ahead: u16,
+    /// The most slots in one booking; `None` leaves it at what opening hours allow.
+    pub longest_slots: Option<u16>,
+    /// The most bookings of one user that haven't ended.
+    pub open_bookings_per_user: Option<u16>,
+    /// The most hours of one user in a local week, counted by where they start.
+    pub hours_per_week: Option<u16>,
+    /// The fewest slots in one booking; `None` is one.
+    pub shortest_slots: Option<u16>,
+    /// How long a desk stays empty between the bookings of two users. One user's bookings may touch: nobody else sits
+    /// down in between, and one longer booking would be allowed as well.
+    pub buffer_minutes: u16,
+    /// How long before its start a booking can still be cancelled by its user, or be moved away from where it is.
+    pub cancel_notice_minutes: u32,
+    /// When one checks in; `None`: one need not.
+    pub check_in: Option<CheckIn>,
+}
+
+/// When one checks in to a booking. Who does not come in time loses the desk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckIn {
+    /// How long before its start one can.
+    pub opens_minutes_before: u16,
+    /// How long after its start the desk is free again if nobody came; at its end at the latest.
+    pub release_minutes_after: u16,
+}
+
+impl CheckIn {
+    /// From when until when one checks in to a booking.
+    ///
+    /// # Panics
+    /// `release_minutes_after` is 0, which [`Rules::validate`] refuses.
+    #[must_use]
+    pub fn window(self, booking: Interval) -> Interval {
+        let (before, after) = (self.opens_minutes_before, self.release_minutes_after);
+        let opens = booking.starts().minus_ms(u64::from(before) * MINUTE_MS);
+        let closes = booking.starts().plus_ms(u64::from(after) * MINUTE_MS);
+        let window = Interval::new(opens, closes.min(booking.ends()));
+        window.expect("a desk is released after the start of a booking, which ends after it")
+    }
+}
+
+impl Default for Rules {
+    fn default() -> Rules {
+        Rules {
+            minimum_notice_minutes: 0,
+            days_ahead: DEFAULT_DAYS_AHEAD,
+            longest_slots: None,
+            open_bookings_per_user: None,
+            hours_per_week: None,
+            shortest_slots: None,
+            buffer_minutes: 0,
+            cancel_notice_minutes: 0,
+            check_in: None,
+        }
+    }
+}
+
+impl Rules {
+    /// Checks the bounds that the fields' types don't.
+    ///
+    /// # Errors
+    /// The first field out of bounds.
+    pub fn validate(&self) -> Result<(), Invalid> {
+        let (longest, shortest) = (self.longest_slots, self.shortest_slots);
+        let apart = longest.is_none_or(|longest| shortest.is_none_or(|least| least <= longest));
+        [
+            (
+                self.minimum_notice_minutes <= MAX_NOTICE_MINUTES,
+                Invalid::MinimumNotice,
+            ),
+            (self.days_ahead <= MAX_DAYS_AHEAD, Invalid::DaysAhead),
+            (longest != Some(0), Invalid::LongestSlots),
+            (shortest != Some(0) && apart, Invalid::ShortestSlots),
+            (
+                self.buffer_minutes <= MAX_BUFFER_MINUTES,
+                Invalid::BufferMinutes,
+            ),
+            (
+                self.cancel_notice_minutes <= MAX_NOTICE_MINUTES,
+                Invalid::CancelNotice,
+            ),
+            (
+                self.check_in.is_none_or(|check_in| {
+                    check_in.opens_minutes_before <= MAX_CHECK_IN_MINUTES
+                        && (1..=MAX_CHECK_IN_MINUTES).contains(&check_in.release_minutes_after)
+                }),
+                Invalid::CheckIn,
+            ),
+        ]
+        .into_iter()
+        .try_for_each(|(holds, otherwise)| if holds { Ok(()) } else { Err(otherwise) })
+    }
+}
+
+/// The rules that a zone has instead of its space's: each one that is set takes the place of the space's, whole.
+///
+/// Where the rule's own value may be missing (no limit), `Some(None)` lifts the space's limit.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ZoneRules {
+    /// See [`Rules::minimum_notice_minutes`].
+    pub minimum_notice_minutes: Option<u32>,
+    /// See [`Rules::days_ahead`].
+    pub days_ahead: Option<u16>,
+    /// See [`Rules::longest_slots`].
+    pub longest_slots: Option<Option<u16>>,
+    /// See [`Rules::shortest_slots`].
+    pub shortest_slots: Option<Option<u16>>,
+    /// See [`Rules::open_bookings_per_user`]. A zone that sets it has an account of its own: what is booked there counts
+    /// there, and no longer towards the space's limit.
+    pub open_bookings_per_user: Option<Option<u16>>,
+    /// See [`Rules::hours_per_week`]. An account of its own, as above.
+    pub hours_per_week: Option<Option<u16>>,
+    /// See [`Rules::buffer_minutes`].
+    pub buffer_minutes: Option<u16>,
+    /// See [`Rules::cancel_notice_minutes`].
+    pub cancel_notice_minutes: Option<u32>,
+    /// See [`Rules::check_in`].
+    pub check_in: Option<Option<CheckIn>>,
+    /// When the zone is open, in the space's local time.
+    pub opening_hours: Option<OpeningHours>,
+    /// Dates on which the zone doesn't open: these, not the space's.
+    pub closures: Option<Vec<Closure>>,
+}
+
+impl ZoneRules {
+    /// The limits in the zone, given those of the space.
+    #[must_use]
+    pub fn limits(&self, space: Rules) -> Rules {
+        Rules {
+            minimum_notice_minutes: self
+                .minimum_notice_minutes
+                .unwrap_or(space.minimum_notice_minutes),
+            days_ahead: self.days_ahead.unwrap_or(space.days_ahead),
+            longest_slots: self.longest_slots.unwrap_or(space.longest_slots),
+            open_bookings_per_user: self
+                .open_bookings_per_user
+                .unwrap_or(space.open_bookings_per_user),
+            hours_per_week: self.hours_per_week.unwrap_or(space.hours_per_week),
+            shortest_slots: self.shortest_slots.unwrap_or(space.shortest_slots),
+            buffer_minutes: self.buffer_minutes.unwrap_or(space.buffer_minutes),
+            cancel_notice_minutes: self
+                .cancel_notice_minutes
+                .unwrap_or(space.cancel_notice_minutes),
+            check_in: self.check_in.unwrap_or(space.check_in),
+        }
+    }
+
+    /// Whether the zone opens at other times than its space may.
+    #[must_use]
+    pub fn has_hours(&self) -> bool {
+        self.opening_hours.is_some() || self.closures.is_some()
+    }
+
+    /// Checks the bounds that the fields' types don't.
+    ///
+    /// # Errors
+    /// The first field out of bounds.
+    pub fn validate(&self) -> Result<(), Invalid> {
+        self.limits(Rules::default()).validate()?;
+        match &self.closures {
+            Some(closures) => check_closures(closures),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Closures come in order of date, each date once, and not without number.
+///
+/// # Errors
+/// They don't.
+pub fn check_closures(closures: &[Closure]) -> Result<(), Invalid> {
+    let in_order = closures.windows(2).all(|pair| pair[0].date < pair[1].date);
+    if closures.len() > MAX_CLOSURES || !in_order {
+        return Err(Invalid::Closures);
+    }
+    let reasons = closures
+        .iter()
+        .filter_map(|closure| closure.reason.as_ref());
+    if reasons.map(|reason| reason.as_str().len()).sum::<usize>() > MAX_REASONS_BYTES {
+        return Err(Invalid::ClosureReasons);
+    }
+    Ok(())
+}

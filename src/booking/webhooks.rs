@@ -1,0 +1,531 @@
+//! Webhooks: programs of others that are told what the ledger says.
+//!
+//! A webhook is a cursor over the ledger with an address. What it is to be told is a function of its record and the
+//! ledger's ([`Webhook::wants`]), so a booking writes nothing for it, nothing can be forgotten and nothing made up. The cursor
+//! moves on only behind what was delivered; a receiver that does not answer holds up its own webhook alone, and after
+//! [`MAX_ATTEMPTS`] tries switches it off, with the cursor where it stands. So nothing is ever skipped but by an
+//! administrator who puts the cursor elsewhere.
+//!
+//! What is delivered is named by its record ([`MessageId`]): the same at every try, from every node, to every webhook.
+//!
+//! The secret that signs is needed in clear, at every delivery, by whichever node leads. No command carries one and no record
+//! holds one: it follows by a keyed hash from a key of the state, the webhook's id and a number that counts rotations.
+
+use crate::{
+    codec,
+    command::Command,
+    ids::{MessageId, SpaceId, UserId, WebhookId},
+    instant::{DAY_MS, HOUR_MS, Instant},
+    ledger::{Event, EventKind},
+    named::named,
+    secret::KeySecret,
+};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use std::str::FromStr;
+
+/// The most webhooks of a cluster.
+pub const MAX_WEBHOOKS: usize = 32;
+/// How often what is next is tried before the webhook is switched off.
+pub const MAX_ATTEMPTS: u16 = 12;
+/// The longest time between two tries, in milliseconds.
+pub const MAX_RETRY_MS: u64 = 12 * HOUR_MS;
+/// The longest that an old secret signs beside the new one, in milliseconds.
+pub const MAX_OVERLAP_MS: u64 = 7 * DAY_MS;
+/// The most messages that wait to be delivered once more.
+pub const MAX_AGAIN: usize = 16;
+/// The longest address, in bytes.
+pub const MAX_URL_BYTES: usize = 512;
+
+/// What a webhook can be told of. New ones go to the end: their places are stored.
+const KINDS: [&str; 19] = [
+    "booked",
+    "moved",
+    "cancelled",
+    "imported",
+    "desk_changed",
+    "hall_changed",
+    "space_changed",
+    "blocked",
+    "unblocked",
+    "checked_in",
+    "no_show",
+    "wait_joined",
+    "wait_left",
+    "wait_ended",
+    "promoted",
+    "held",
+    "hold_confirmed",
+    "hold_expired",
+    "reminder_due",
+];
+
+/// Kinds of events, at least one of those that a webhook can be told of.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "u32", into = "u32")]
+pub struct Kinds(u32);
+
+/// Not kinds of events that a webhook can be told of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("not kinds of events that a webhook can be told of")]
+pub struct KindsError;
+
+impl Kinds {
+    /// The names of all there are.
+    pub const NAMES: &'static [&'static str] = &KINDS;
+
+    /// The kinds of these names.
+    ///
+    /// # Errors
+    /// There is none, or one is not the name of a kind that a webhook can be told of.
+    pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Kinds, KindsError> {
+        let bits = names.into_iter().try_fold(0, |bits, name| {
+            let place = KINDS.iter().position(|known| *known == name);
+            place.map(|place| bits | 1 << place).ok_or(KindsError)
+        });
+        Kinds::try_from(bits?)
+    }
+
+    /// Their names, in a fixed order.
+    pub fn names(self) -> impl Iterator<Item = &'static str> {
+        KINDS
+            .into_iter()
+            .enumerate()
+            .filter(move |(place, _)| self.0 & 1 << place != 0)
+            .map(|(_, name)| name)
+    }
+
+    /// Whether the kind of this name is among them.
+    #[must_use]
+    pub fn contains(self, name: &str) -> bool {
+        self.names().any(|own| own == name)
+    }
+}
+
+impl TryFrom<u32> for Kinds {
+    type Error = KindsError;
+
+    fn try_from(bits: u32) -> Result<Kinds, KindsError> {
+        if bits == 0 || bits >= 1 << KINDS.len() {
+            return Err(KindsError);
+        }
+        Ok(Kinds(bits))
+    }
+}
+
+impl From<Kinds> for u32 {
+    fn from(kinds: Kinds) -> u32 {
+        kinds.0
+    }
+}
+
+impl fmt::Debug for Kinds {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(self.names()).finish()
+    }
+}
+
+/// Where a webhook delivers to: an absolute `http` or `https` URL in ASCII, with a host, without credentials or a fragment. It
+/// may hold what only its owner should know, so it shows itself in no log line.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct WebhookUrl(String);
+
+/// The text is no such address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "must be an absolute http or https URL of at most {MAX_URL_BYTES} bytes, without credentials or a fragment"
+)]
+pub struct WebhookUrlError;
+
+impl WebhookUrl {
+    /// The URL itself.
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+}
+
+impl FromStr for WebhookUrl {
+    type Err = WebhookUrlError;
+
+    fn from_str(text: &str) -> Result<WebhookUrl, WebhookUrlError> {
+        let rest = text
+            .strip_prefix("https://")
+            .or_else(|| text.strip_prefix("http://"));
+        let authority = rest.and_then(|rest| rest.split(['/', '?', '\\']).next());
+        let has_host =
+            authority.is_some_and(|it| !it.is_empty() && !it.starts_with(':') && !it.contains('@'));
+        let is_plain = text.bytes().all(|byte| byte.is_ascii_graphic()) && !text.contains('#');
+        if text.len() <= MAX_URL_BYTES && is_plain && has_host {
+            Ok(WebhookUrl(text.to_owned()))
+        } else {
+            Err(WebhookUrlError)
+        }
+    }
+}
+
+impl TryFrom<String> for WebhookUrl {
+    type Error = WebhookUrlError;
+
+    fn try_from(text: String) -> Result<WebhookUrl, WebhookUrlError> {
+        text.parse()
+    }
+}
+
+impl From<WebhookUrl> for String {
+    fn from(url: WebhookUrl) -> String {
+        url.0
+    }
+}
+
+impl fmt::Debug for WebhookUrl {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("WebhookUrl(…)")
+    }
+}
+
+/// What signs deliveries: 256 bits, known to the cluster and to the receiver.
+#[derive(Clone, PartialEq, Eq)]
+pub struct SigningSecret([u8; 32]);
+
+impl SigningSecret {
+    /// The secret of a webhook after so many rotations, under a key of the state.
+    #[must_use]
+    pub fn of(key: &KeySecret, webhook: WebhookId, generation: u16) -> SigningSecret {
+        let mut hasher = blake3::Hasher::new_keyed(key.expose());
+        hasher.update(&codec::encode(&(webhook, generation)));
+        SigningSecret(*hasher.finalize().as_bytes())
+    }
+
+    /// The bytes, for the signer.
+    #[must_use]
+    pub const fn expose(&self) -> &[u8; 32] {
+        &self.0
+    }
+}
+
+impl fmt::Debug for SigningSecret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("SigningSecret(…)")
+    }
+}
+
+/// The key that secrets follow from, given the first that signs access tokens.
+pub(crate) fn key_from(signing: &KeySecret) -> KeySecret {
+    KeySecret::new(blake3::derive_key(
+        "mesto 2026 secrets of webhooks",
+        signing.expose(),
+    ))
+}
+
+/// Whether a webhook delivers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum State {
+    /// It does.
+    Active,
+    /// An administrator has switched it off.
+    Paused,
+    /// It switched itself off, because its receiver took nothing for too long or said that it is gone for good.
+    Disabled,
+}
+
+/// A webhook.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Webhook {
+    /// Assigned when it was made.
+    pub id: WebhookId,
+    /// Of which space; `None` for all of them.
+    pub space: Option<SpaceId>,
+    /// Where to.
+    pub url: WebhookUrl,
+    /// What of; `None` for everything, kinds to come included.
+    pub kinds: Option<Kinds>,
+    /// Whether it delivers.
+    pub state: State,
+    /// Which of its secrets signs, from 1.
+    pub generation: u16,
+    /// Until when the secret before that signs too.
+    pub old_secret_until: Option<Instant>,
+    /// The first record of the ledger that it has not passed has this number or a higher one, as of [`MessageId`].
+    pub cursor: u64,
+    /// What is to be delivered once more, before anything else.
+    pub again: Vec<MessageId>,
+    /// How many messages were delivered.
+    pub delivered: u64,
+    /// When the last was delivered.
+    pub delivered_at: Option<Instant>,
+    /// What is wrong, since something last went well.
+    pub failing: Option<Failing>,
+    /// Which administrator made it; `None` for the operator.
+    pub created_by: Option<UserId>,
+    /// When it was made.
+    pub created_at: Instant,
+    /// Counts what administrators change, from 1.
+    pub version: u32,
+}
+
+/// Tries that went wrong, one after the other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Failing {
+    /// How many.
+    pub attempts: u16,
+    /// When the last was.
+    pub tried_at: Instant,
+    /// When the next is; `None` if there is none.
+    pub retry_at: Option<Instant>,
+    /// What was wrong.
+    pub trouble: Trouble,
+}
+
+/// Why something was not delivered. Nothing of what a receiver said but its status.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Trouble {
+    /// The receiver answered, but not that it took it.
+    Answered {
+        /// The status, which is none of 200 to 299.
+        status: u16,
+    },
+    /// The host has no address.
+    Unresolved,
+    /// The host has no address that may be called, or the scheme may not be used.
+    Forbidden,
+    /// Nobody takes connections there, or who does hangs up.
+    Unreachable,
+    /// No TLS comes about, or the certificate is not to be trusted.
+    Tls,
+    /// It took too long.
+    TimedOut,
+}
+
+impl Trouble {
+    /// Whether the receiver said that it will never take anything again (`410 Gone`).
+    #[must_use]
+    pub fn is_final(self) -> bool {
+        self == Trouble::Answered { status: 410 }
+    }
+}
+
+/// What the ledger says about webhooks. Belongs to no space.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WebhookEvent {
+    /// Which.
+    pub webhook: WebhookId,
+    /// What was done.
+    pub what: WebhookDeed,
+}
+
+/// What was done to a webhook.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WebhookDeed {
+    /// It was made.
+    Made,
+    /// It was changed, switched on or off.
+    Changed,
+    /// It was removed.
+    Removed,
+    /// It has a new secret.
+    SecretRotated,
+    /// Somebody wants to see whether it works: this record is delivered to it.
+    Pinged,
+    /// Something is delivered once more.
+    Replayed,
+    /// It switched itself off.
+    Disabled,
+}
+
+named! { WebhookDeed:
+    WebhookDeed::Made => "webhook_made",
+    WebhookDeed::Changed => "webhook_changed",
+    WebhookDeed::Removed => "webhook_removed",
+    WebhookDeed::SecretRotated => "webhook_secret_rotated",
+    WebhookDeed::Pinged => "ping",
+    WebhookDeed::Replayed => "webhook_replayed",
+    WebhookDeed::Disabled => "webhook_disabled",
+}
+
+/// What is asked about webhooks. Operator and admins, but for the last.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WebhookCommand {
+    /// Makes one, which is told of what comes after.
+    Create {
+        /// Of which space; `None` for all of them.
+        space: Option<SpaceId>,
+        /// Where to.
+        url: WebhookUrl,
+        /// What of; `None` for everything.
+        kinds: Option<Kinds>,
+    },
+    /// Changes one; what is `None` stays.
+    Change {
+        /// Which.
+        webhook: WebhookId,
+        /// Where to.
+        url: Option<WebhookUrl>,
+        /// What of.
+        kinds: Option<Option<Kinds>>,
+        /// Whether it delivers. Switched on, it goes on where it stopped, at once.
+        enabled: Option<bool>,
+        /// Refused if its version is another by now.
+        expected_version: Option<u32>,
+    },
+    /// Removes one.
+    Delete {
+        /// Which.
+        webhook: WebhookId,
+    },
+    /// Gives one a new secret.
+    RotateSecret {
+        /// Which.
+        webhook: WebhookId,
+        /// How long the old secret signs too, at most [`MAX_OVERLAP_MS`].
+        overlap_ms: u64,
+    },
+    /// Has one deliver something that means nothing, in its turn.
+    Ping {
+        /// Which; it must be active.
+        webhook: WebhookId,
+    },
+    /// Has one go on from an index of the ledger, back or ahead, but not beyond this entry.
+    ReplayFrom {
+        /// Which.
+        webhook: WebhookId,
+        /// The log index.
+        index: u64,
+    },
+    /// Has one deliver something once more, before anything else.
+    ReplayOne {
+        /// Which.
+        webhook: WebhookId,
+        /// What: a record that it is told of.
+        message: MessageId,
+    },
+    /// Says how far one has come. Where its cursor isn't where the asker believes, nothing happens, and the answer says where it
+    /// is. System only.
+    Advance {
+        /// Which.
+        webhook: WebhookId,
+        /// What came of it.
+        progress: Progress,
+    },
+}
+
+/// How far a webhook has come.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Progress {
+    /// The version of the webhook that was told: another may want other messages.
+    pub version: u32,
+    /// Where the asker believes the cursor to be.
+    pub from: u64,
+    /// Where it is to be.
+    pub to: u64,
+    /// What was delivered once more, or cannot be, at most [`MAX_AGAIN`].
+    pub again: Vec<MessageId>,
+    /// How many messages were delivered.
+    pub delivered: u16,
+    /// Why the next one was not, if it was tried, and after how long to try it again, in milliseconds.
+    pub failed: Option<(Trouble, u64)>,
+}
+
+impl From<WebhookCommand> for Command {
+    fn from(command: WebhookCommand) -> Command {
+        Command::Webhook(command)
+    }
+}
+
+impl Webhook {
+    /// Whether it is to be told of this.
+    #[must_use]
+    pub fn wants(&self, event: &Event) -> bool {
+        if let EventKind::Webhook(it) = event.kind {
+            return it.webhook == self.id && it.what == WebhookDeed::Pinged;
+        }
+        let Some(space) = event.space else {
+            return false;
+        };
+        let name = event.kind.name();
+        KINDS.contains(&name)
+            && self.space.is_none_or(|own| own == space)
+            && self.kinds.is_none_or(|kinds| kinds.contains(name))
+    }
+
+    /// Which of its secrets sign now, the newest first.
+    pub fn generations(&self, now: Instant) -> impl Iterator<Item = u16> {
+        let old = self.old_secret_until.is_some_and(|until| until > now);
+        let old = old.then(|| self.generation - 1);
+        std::iter::once(self.generation).chain(old)
+    }
+
+    /// Whether something may be delivered now, if there is something.
+    #[must_use]
+    pub fn is_ready(&self, now: Instant) -> bool {
+        let waits = self.failing.and_then(|failing| failing.retry_at);
+        self.state == State::Active && waits.is_none_or(|until| until <= now)
+    }
+}
+
+#[cfg(test)]
+#[expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_secret_is_its_webhooks_and_its_generations_alone_and_shows_itself_to_nobody() {
+        let key = key_from(&KeySecret::new([7; 32]));
+        let hook = WebhookId::assigned(5, 1);
+        let secret = SigningSecret::of(&key, hook, 1);
+        assert_eq!(secret, SigningSecret::of(&key, hook, 1));
+        let other_key = key_from(&KeySecret::new([8; 32]));
+        for other in [
+            SigningSecret::of(&key, WebhookId::assigned(5, 2), 1),
+            SigningSecret::of(&key, hook, 2),
+            SigningSecret::of(&other_key, hook, 1),
+        ] {
+            assert_ne!(secret, other);
+        }
+        let url: WebhookUrl = "https://example.com/in?token=s3cret".parse().unwrap();
+        assert_eq!(
+            format!("{secret:?} {url:?}"),
+            "SigningSecret(…) WebhookUrl(…)"
+        );
+    }
+
+    #[test]
+    fn an_address_is_a_plain_absolute_url() {
+        for good in [
+            "https://example.com",
+            "http://127.0.0.1:8080/in",
+            "https://[2001:db8::1]/a?b=c@d",
+        ] {
+            assert_eq!(good.parse::<WebhookUrl>().unwrap().as_str(), good);
+        }
+        let long = format!("https://example.com/{}", "a".repeat(MAX_URL_BYTES));
+        for bad in [
+            "",
+            "example.com",
+            "ftp://example.com",
+            "https://",
+            "https:///path",
+            "https://:80/",
+            "https://user:pass@example.com/",
+            "https://example.com/#part",
+            "https://exa mple.com/",
+            "https://пример.рф/",
+            &long,
+        ] {
+            assert_eq!(bad.parse::<WebhookUrl>(), Err(WebhookUrlError), "{bad}");
+        }
+    }
+
+    #[test]
+    fn kinds_are_named_and_there_is_at_least_one() {
+        let kinds = Kinds::named(["moved", "booked", "booked"]).unwrap();
+        assert_eq!(kinds.names().collect::<Vec<_>>(), ["booked", "moved"]);
+        assert!(kinds.contains("moved") && !kinds.contains("cancelled"));
+        assert_eq!(Kinds::named(["registered"]), Err(KindsError));
+        assert_eq!(Kinds::named([]), Err(KindsError));
+        let all = Kinds::named(Kinds::NAMES.iter().copied()).unwrap();
+        assert_eq!(all.names().count(), KINDS.len());
+        assert_eq!(Kinds::try_from(1 << KINDS.len()), Err(KindsError));
+    }
+}

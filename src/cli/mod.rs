@@ -1,0 +1,268 @@
+//! The `mesto` command: what operators type.
+//!
+//! `serve` is a node. `verify` reads the directory of a stopped node; `restore` and `recover` fill
+//! empty ones. Every other command is a client that speaks the public HTTP API to a running cluster,
+//! authenticated by the operator token, so it can do nothing that the API does not offer, and works
+//! from any machine that has the token.
+//!
+//! Results go to standard output, everything else to standard error. Exit codes: 0 done, 1 failed,
+//! 2 wrong usage.
+
+mod admin;
+mod backup;
+mod client;
+mod cluster;
+pub mod demo;
+#[cfg(test)]
+pub(crate) mod fake;
+pub mod load;
+mod output;
+mod restore;
+mod serve;
+mod status;
+#[cfg(test)]
+mod tests;
+mod upgrade;
+mod verify;
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::LazyLock;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use clap::{Args, Parser, Subcommand};
+
+pub(crate) use admin::role_path;
+pub use client::{Answer, Client, ClientError, Method};
+pub use output::say;
+
+use mesto_service::replica::{FORMATS, VERSION};
+
+use crate::{
+    COMMIT,
+    config::{Address, Config, OPERATOR_TOKEN_VARIABLE, Secret},
+};
+
+/// How long a client command tries, unless told otherwise.
+const DEFAULT_TIMEOUT_S: u64 = 15;
+
+/// What `--version` prints behind the name.
+static BUILD: LazyLock<String> = LazyLock::new(|| {
+    let [lowest, highest] = FORMATS;
+    format!("{VERSION} (commit {COMMIT}, formats {lowest} to {highest})")
+});
+
+/// The command line, parsed.
+#[derive(Debug, Parser)]
+#[command(
+    name = "mesto",
+    version = BUILD.as_str(),
+    about = "Books desks in coworking spaces on a replicated cluster",
+    long_about = "Books desks in coworking spaces on a replicated cluster: three or more equal nodes \
+                  that agree on every booking, so that a desk is never booked twice, and that keep \
+                  serving while one of them is down.",
+    after_help = "A cluster on this machine:  scripts/cluster up\n\
+                  A node by hand:             mesto serve --config cluster.toml --node 1\n\
+                  The first time:             mesto cluster secrets; (start the nodes); mesto cluster init\n\
+                  \n\
+                  From the environment:\n  \
+                  MESTO_CONFIG          the configuration, where --config is left out\n  \
+                  MESTO_NODE            the number of the node, where --node of `serve` is left out\n  \
+                  MESTO_DATA_DIR        the data directory of that node, instead of the configuration's\n  \
+                  MESTO_CLUSTER_SECRET  the secret of the nodes, instead of its file\n  \
+                  MESTO_OPERATOR_TOKEN  the token of operators' commands, instead of its file\n  \
+                  MESTO_SMTP_PASSWORD   the password for the mail server, if it asks for one"
+)]
+pub struct CommandLine {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    /// Run one node until Ctrl-C or SIGTERM
+    ///
+    /// On either signal the node hands leadership over, finishes the requests in flight, and stops.
+    /// On SIGHUP it reloads log.level and the operator token.
+    Serve(serve::ServeArgs),
+    /// See and change the cluster
+    #[command(subcommand)]
+    Cluster(cluster::ClusterCommand),
+    /// Manage accounts
+    #[command(subcommand)]
+    Admin(admin::AdminCommand),
+    /// Fill an example space and example accounts; doing it twice changes nothing
+    ///
+    /// Creates the space `nevsky` with two halls and 44 desks, and the accounts admin@example.com
+    /// and member@example.com with well-known passwords. Never do this in a cluster that others can
+    /// reach. A cluster that has any other account or space is refused.
+    Demo(DemoArgs),
+    /// Fetch a backup of a running cluster into a file or a stream
+    ///
+    /// The whole state at one log index, with everything that was acknowledged before; the cluster
+    /// serves on meanwhile. The file is checked before it gets its name, and is readable by its
+    /// owner only: it holds the keys that sign access tokens. A stream is checked as it is written;
+    /// discard it if the exit code is not 0.
+    Backup(backup::BackupArgs),
+    /// Found a new cluster on a backup
+    ///
+    /// Fills the empty data directories of stopped nodes, and refuses any that is not empty. The new
+    /// cluster has an id of its own, so the old one, if any of it lives, has nothing to do with it.
+    Restore(restore::RestoreArgs),
+    /// Found a new cluster on what one node has, when the majority is lost for good
+    ///
+    /// Reads the data directory of a stopped node, leaves it as it is, and fills the empty directory
+    /// of the new cluster's first node. What the lost nodes acknowledged and this one never got is
+    /// gone; without --yes-i-accept-data-loss only what would come of it is told.
+    Recover(restore::RecoverArgs),
+    /// Check the data directory of a stopped node, or a backup
+    ///
+    /// Reads every record of the log and of the state, and compares checksums and the state's digest.
+    /// It changes nothing of what is there, but works on a copy beside it (DIR/verify.aside, removed
+    /// afterwards), so it needs as much free space as the data takes. Exit code 1 where something is
+    /// wrong.
+    Verify(verify::VerifyArgs),
+    /// Drive a running cluster with load and report latencies
+    ///
+    /// Open loop by default: requests start on a schedule, whatever the answers do, and latency is
+    /// measured from the moment a request should have started. It makes a space and accounts of its
+    /// own, which stay, with their bookings, and are used again by the next run.
+    Load(Box<crate::cli::load::LoadArgs>),
+}
+
+/// How a client command finds the cluster.
+#[derive(Clone, Debug, Args)]
+pub struct ClusterArgs {
+    /// The configuration that names the nodes and the operator token
+    #[arg(
+        long,
+        value_name = "FILE",
+        env = "MESTO_CONFIG",
+        default_value = "cluster.toml"
+    )]
+    pub config: PathBuf,
+    /// Ask this node instead of those in the configuration; may be given several times
+    #[arg(long, value_name = "HOST:PORT")]
+    pub server: Vec<Address>,
+    /// How long to try before giving up
+    #[arg(long, value_name = "SECONDS", default_value_t = DEFAULT_TIMEOUT_S, value_parser = clap::value_parser!(u64).range(1..=3_600))]
+    pub timeout_s: u64,
+}
+
+impl ClusterArgs {
+    /// Reads the configuration.
+    pub fn load_config(&self) -> anyhow::Result<Config> {
+        Ok(Config::load(&self.config)?)
+    }
+
+    /// Where the nodes are: those given by hand, or else those of the configuration.
+    pub fn addresses(&self) -> anyhow::Result<Vec<Address>> {
+        if self.server.is_empty() {
+            Ok(self
+                .load_config()?
+                .nodes
+                .into_iter()
+                .map(|node| node.http)
+                .collect())
+        } else {
+            Ok(self.server.clone())
+        }
+    }
+
+    /// The operator token: from the environment, so that no configuration is needed on a machine
+    /// that is none of the nodes, or from the file that the configuration names.
+    pub fn operator_token(&self) -> anyhow::Result<Secret> {
+        let token = match Secret::from_environment(OPERATOR_TOKEN_VARIABLE)? {
+            Some(token) => token,
+            None => self
+                .load_config()?
+                .operator_token()
+                .context("operators' commands need the operator token")?,
+        };
+        Ok(token)
+    }
+
+    /// A client that presents the operator token.
+    pub fn client(&self) -> anyhow::Result<Client> {
+        let client = Client::new(self.addresses()?, Duration::from_secs(self.timeout_s))?;
+        Ok(client.with_token(self.operator_token()?.expose()))
+    }
+}
+
+#[derive(Debug, Args)]
+struct DemoArgs {
+    /// Fill the example even into a cluster that has other accounts or spaces
+    #[arg(long)]
+    force: bool,
+    /// Succeed without doing anything if the cluster has other accounts or spaces
+    #[arg(long, conflicts_with = "force")]
+    if_unused: bool,
+    #[command(flatten)]
+    cluster: ClusterArgs,
+}
+
+/// Parses the arguments of the process, does what they say, and answers the exit code.
+pub fn run() -> ExitCode {
+    hush_caught_panics();
+    let line = CommandLine::parse();
+    match execute(line.command) {
+        Ok(code) => code,
+        Err(error) => {
+            output::complain(&format!("error: {}", output::chain(&error)));
+            ExitCode::FAILURE
+        }
+    }
+}
+
+/// A panic over damaged files becomes an error, which tells of it in words; the panic itself is not worth a backtrace.
+fn hush_caught_panics() {
+    let usual = std::panic::take_hook();
+    std::panic::set_hook(Box::new(move |panic| {
+        if !mesto_storage::panic_is_caught() {
+            usual(panic);
+        }
+    }));
+}
+
+fn execute(command: Command) -> anyhow::Result<ExitCode> {
+    match command {
+        Command::Serve(args) => serve::run(&args),
+        Command::Verify(args) => verify::run(&args),
+        Command::Backup(args) => client_runtime()?.block_on(Box::pin(backup::run(&args))),
+        Command::Restore(args) => client_runtime()?.block_on(Box::pin(restore::restore(&args))),
+        Command::Recover(args) => client_runtime()?.block_on(Box::pin(restore::recover(&args))),
+        Command::Cluster(command) => client_runtime()?.block_on(Box::pin(cluster::run(command))),
+        Command::Admin(command) => client_runtime()?.block_on(Box::pin(admin::run(command))),
+        Command::Demo(args) => client_runtime()?.block_on(Box::pin(demo(&args))),
+        Command::Load(args) => crate::cli::load::run(&args),
+    }
+}
+
+async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
+    let client = args.cluster.client()?;
+    if !args.force
+        && let Some(found) = crate::cli::demo::other_data(&client).await?
+    {
+        let refusal =
+            format!("the cluster is in use (it has {found}), so the example was not added");
+        anyhow::ensure!(
+            args.if_unused,
+            "{refusal}. Its administrator has a published password; --force adds it anyway"
+        );
+        output::complain(&refusal);
+        return Ok(ExitCode::SUCCESS);
+    }
+    for line in crate::cli::demo::fill(&client).await? {
+        say(&line);
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// One thread is enough for a command that waits for a few answers.
+fn client_runtime() -> anyhow::Result<tokio::runtime::Runtime> {
+    tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .context("cannot start the runtime")
+}

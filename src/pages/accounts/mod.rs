@@ -1,0 +1,7 @@
+//! Account pages: sign-in, profile, security and notifications.
+
+pub(crate) mod email_links;
+pub(crate) mod notifications;
+pub(crate) mod profile;
+pub(crate) mod security;
+pub(crate) mod sign_in;

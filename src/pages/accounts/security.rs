@@ -1,0 +1,335 @@
+//! What guards an account beyond its password: a second factor, and tokens for programs.
+//!
+//! Secrets (the factor's key, the codes to recover with, a token) are shown in the answer to the form that made them, this
+//! once; no address and no other page ever holds one. Only the key is shown again, to who confirms it with a wrong code.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, PreEscaped, html};
+use mesto_api::{
+    accounts::wire::credentials::{NewTokenBody, ScopeBody, TotpBody},
+    bookings::wire::check_in::qr_svg,
+    problem::{Code, Problem},
+};
+use mesto_booking::{accounts::token::ApiToken, text::TimeZoneName};
+use mesto_service::{
+    Failure,
+    accounts::{second_factor::NewFactor, sessions::Secret},
+};
+
+use super::sign_in::{Input, alert};
+use crate::{
+    Shown, Stop, read,
+    shared::{
+        dates,
+        form::Form,
+        layout::{Page, Place, go},
+        session::Guest,
+    },
+    write,
+};
+
+/// The scopes that a member's token may have, by their names in forms and messages.
+const SCOPES: [(&str, ScopeBody); 2] = [("read", ScopeBody::Read), ("book", ScopeBody::Book)];
+
+/// What the page says of the form that was just sent.
+#[derive(Default)]
+struct Told<'a> {
+    factor_problem: Option<&'a Problem>,
+    token_problem: Option<&'a Problem>,
+    /// The form that asked for a token in vain, so that what was sent stands there still.
+    refused: Option<&'a Form>,
+    factor: Option<&'a NewFactor>,
+    recovery: Option<&'a [Secret]>,
+    token: Option<&'a Secret>,
+}
+
+/// The page.
+pub(crate) async fn show(guest: Guest, RawQuery(_): RawQuery) -> Shown {
+    page(&guest, Told::default()).await
+}
+
+async fn page(guest: &Guest, told: Told<'_>) -> Shown {
+    let caller = guest.member()?.caller;
+    let service = guest.service();
+    let factor = read(|consistency| service.second_factor(&caller, consistency)).await?;
+    let tokens = read(|consistency| service.api_tokens(&caller, consistency)).await?;
+    let reader = &guest.reader;
+    let problem = told.factor_problem.or(told.token_problem);
+    let status = problem.map(|problem| problem.code().status());
+    let main = html! {
+        div.page-head {
+            h1 { (reader.say("security")) }
+            a.button.small href="/profile" { (reader.say("nav-profile")) }
+        }
+        div.cards {
+            (factor_card(guest, &TotpBody::show(factor.seen.value.as_ref()), &told))
+            (tokens_card(guest, &tokens.seen.value, &told))
+        }
+    };
+    let secret = told.factor.is_some() || told.recovery.is_some() || told.token.is_some();
+    let page = Page::new(reader.say("security"), Place::Profile, main).once(secret);
+    let page = page.seen(factor.seen.index, factor.stale);
+    Ok(page.status(status.unwrap_or_default()).show(guest))
+}
+
+fn factor_card(guest: &Guest, factor: &TotpBody, told: &Told<'_>) -> Markup {
+    let reader = &guest.reader;
+    html! {
+        section.card {
+            h2 { (reader.say("factor")) }
+            (alert(guest, told.factor_problem))
+            @if let Some(codes) = told.recovery {
+                div.banner.done role="status" {
+                    strong { (reader.say("factor-on-now")) }
+                    p { (reader.say("factor-recovery")) }
+                    ul.codes { @for code in codes { li { code { (code.reveal()) } } } }
+                }
+            }
+            @if factor.enabled {
+                p { (reader.say_with("factor-on", &[("count", factor.recovery_codes_left.into())])) }
+                form method="post" action="/profile/factor/remove" { (guest.hidden()) button.quiet { (reader.say("factor-remove")) } }
+            } @else {
+                p { (reader.say("factor-why")) }
+                @if let Some(new) = told.factor {
+                    p { (reader.say("factor-secret")) }
+                    div.factor-key {
+                        div.qr role="img" aria-label=(reader.say("factor-qr")) { (PreEscaped(qr_svg(new.uri.reveal()))) }
+                        div {
+                            p { code.secret { (in_fours(new.secret.reveal())) } }
+                            p { a href=(new.uri.reveal()) { (reader.say("factor-open-app")) } }
+                        }
+                    }
+                }
+                @if told.factor.is_some() || factor.pending {
+                    form.stack method="post" action="/profile/factor/confirm" {
+                        (guest.hidden())
+                        (code_input(guest).show(guest, told.factor_problem))
+                        button.main { (reader.say("factor-confirm")) }
+                    }
+                }
+                form method="post" action="/profile/factor" { (guest.hidden())
+                    button { (reader.say(if told.factor.is_some() { "factor-anew" } else { "factor-set-up" })) } }
+            }
+        }
+    }
+}
+
+/// A key as people type it off: in groups of four. Apps leave the spaces out.
+fn in_fours(key: &str) -> String {
+    let mut said = String::with_capacity(key.len() * 5 / 4);
+    for (at, letter) in key.chars().enumerate() {
+        if at > 0 && at % 4 == 0 {
+            said.push(' ');
+        }
+        said.push(letter);
+    }
+    said
+}
+
+fn code_input(guest: &Guest) -> Input<'static> {
+    Input {
+        name: "code",
+        label: guest.reader.say("code"),
+        kind: "text",
+        complete: "one-time-code",
+        value: String::new(),
+        hint: None,
+        required: true,
+    }
+}
+
+fn tokens_card(guest: &Guest, tokens: &[ApiToken], told: &Told<'_>) -> Markup {
+    let reader = &guest.reader;
+    let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
+    let name = Input {
+        name: "name",
+        label: reader.say("token-name"),
+        kind: "text",
+        complete: "off",
+        value: told
+            .refused
+            .map_or_else(String::new, |form| form.text("name")),
+        hint: None,
+        required: true,
+    };
+    let is_ticked = |scope: &str| {
+        let sent = told.refused.map(|form| form.all("scope"));
+        sent.is_none_or(|sent| sent.iter().any(|own| own == scope))
+    };
+    html! {
+        section.card {
+            h2 { (reader.say("tokens")) }
+            p { (reader.say("tokens-why")) }
+            (alert(guest, told.token_problem))
+            @if let Some(token) = told.token {
+                div.banner.done role="status" {
+                    label.field { span { (reader.say("token-new")) } input type="text" readonly value=(token.reveal()); }
+                    p { (reader.say("token-once")) }
+                }
+            }
+            ul.sessions {
+                @for token in tokens {
+                    li {
+                        strong { (token.name) " …" (token.last_four.as_str()) }
+                        span.fine { (reader.say_with("token-until", &[("date", reader.short_date(dates::local_date(token.expires_at, &utc)).into())])) }
+                        form method="post" action={ "/profile/tokens/" (token.id) "/revoke" } {
+                            (guest.hidden())
+                            button.quiet.small aria-label={ (reader.say("token-revoke")) " " (token.name) } { (reader.say("token-revoke")) }
+                        }
+                    }
+                }
+            }
+            form.stack method="post" action="/profile/tokens" {
+                (guest.hidden())
+                (name.show(guest, told.token_problem))
+                fieldset { legend { (reader.say("token-scopes")) }
+                    @for (scope, _) in SCOPES {
+                        label.check { input type="checkbox" name="scope" value=(scope) checked[is_ticked(scope)]; span { (reader.say(&format!("scope-{scope}"))) } }
+                    }
+                }
+                button { (reader.say("token-make")) }
+            }
+        }
+    }
+}
+
+/// Sets a second factor up, and shows its secret.
+pub(crate) async fn set_up(guest: Guest, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let keyed = form.write();
+    let ask = || {
+        let service = guest.service();
+        service.set_up_second_factor(&caller, &keyed)
+    };
+    match write(ask).await.0 {
+        Ok(seen) => {
+            let told = Told {
+                factor: Some(&seen.value),
+                ..Told::default()
+            };
+            page(&guest, told).await
+        }
+        Err(failure) => factor_failed(&guest, &form, failure, None).await,
+    }
+}
+
+/// Turns it on, and shows the codes to recover with.
+pub(crate) async fn confirm(guest: Guest, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let (keyed, code) = (form.write(), form.text("code"));
+    let code = code.trim();
+    let ask = || {
+        let service = guest.service();
+        service.confirm_second_factor(&caller, &keyed, code)
+    };
+    match write(ask).await.0 {
+        Ok(seen) => {
+            let told = Told {
+                recovery: Some(&seen.value),
+                ..Told::default()
+            };
+            page(&guest, told).await
+        }
+        Err(failure) => {
+            // Who has mistyped the code, or the key before it, still has the key before them. Where it cannot be told any more, it
+            // is set up anew.
+            let shown = guest.service().unconfirmed_second_factor(&caller).await;
+            let shown = shown.ok().flatten();
+            factor_failed(&guest, &form, failure, shown.as_ref()).await
+        }
+    }
+}
+
+/// Turns it off.
+pub(crate) async fn remove(guest: Guest, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let keyed = form.write();
+    let ask = || {
+        let service = guest.service();
+        service.remove_second_factor(&caller, &keyed)
+    };
+    match write(ask).await.0 {
+        Ok(_) => Ok(go("/profile/security", Vec::new())),
+        Err(failure) => factor_failed(&guest, &form, failure, None).await,
+    }
+}
+
+async fn factor_failed(
+    guest: &Guest,
+    form: &Form,
+    failure: Failure,
+    factor: Option<&NewFactor>,
+) -> Shown {
+    let problem = Problem::from(failure.clone());
+    if problem.code().retryable() && problem.code() != Code::TooManyAttempts {
+        return Err(Stop::of_form(failure, guest, form));
+    }
+    let told = Told {
+        factor_problem: Some(&problem),
+        factor,
+        ..Told::default()
+    };
+    page(guest, told).await
+}
+
+/// Makes a token for a program, and shows it.
+pub(crate) async fn make_token(guest: Guest, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let scopes = form.all("scope").iter();
+    let scopes = scopes.filter_map(|name| {
+        let mut known = SCOPES.iter().filter(|(own, _)| own == name);
+        known.next().map(|(_, scope)| *scope)
+    });
+    let wanted = NewTokenBody {
+        name: form.text("name"),
+        scopes: scopes.collect(),
+        expires_in_days: None,
+    };
+    let made = match wanted.parse() {
+        Ok(wanted) => {
+            let keyed = form.write();
+            let ask = || {
+                let service = guest.service();
+                service.create_api_token(&caller, &keyed, wanted.clone())
+            };
+            write(ask).await.0
+        }
+        Err(failure) => Err(failure),
+    };
+    match made {
+        Ok(seen) => {
+            let told = Told {
+                token: Some(&seen.value.1),
+                ..Told::default()
+            };
+            page(&guest, told).await
+        }
+        Err(failure) => {
+            let problem = Problem::from(failure.clone());
+            if problem.code().retryable() {
+                return Err(Stop::of_form(failure, &guest, &form));
+            }
+            let told = Told {
+                token_problem: Some(&problem),
+                refused: Some(&form),
+                ..Told::default()
+            };
+            page(&guest, told).await
+        }
+    }
+}
+
+/// Makes a token worthless.
+pub(crate) async fn revoke_token(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let id = id.parse().map_err(|_| Failure::NotFound("token"))?;
+    let keyed = form.write();
+    let ask = || {
+        let service = guest.service();
+        service.delete_api_token(&caller, &keyed, id)
+    };
+    match write(ask).await.0 {
+        Ok(_) => Ok(go("/profile/security", Vec::new())),
+        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+    }
+}

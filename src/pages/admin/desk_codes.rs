@@ -1,0 +1,71 @@
+//! The check-in codes of a hall's desks, to be printed, cut out and put there.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, PreEscaped, html};
+use mesto_api::bookings::wire::check_in::{DeskCodeBody, qr_svg};
+use mesto_booking::spaces::layout::Desk;
+use mesto_service::Consistency;
+
+use super::{Manager, Section, page};
+use crate::{Shown, read, shared::session::Guest};
+
+/// The sheet of one hall; of the first, if the address names none.
+pub(crate) async fn show(
+    manager: Manager,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let Manager { guest, admin, .. } = &manager;
+    let service = guest.service();
+    let read = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
+    let whole = &read.seen.value;
+    let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
+    let wanted = pairs.find(|(name, _)| name == "hall").map(|(_, id)| id);
+    let is_wanted = |id: String| wanted.as_deref() == Some(id.as_str());
+    let named = whole
+        .halls
+        .iter()
+        .find(|(hall, _)| is_wanted(hall.id.to_string()));
+    // A space that is new has no hall yet, and so no codes.
+    let hall = named.or(whole.halls.first());
+    let desks = hall.map_or(&[][..], |(_, desks)| desks);
+    // The state that was just read is this node's own, so the codes of its desks are there too.
+    let local = Consistency::LOCAL;
+    let mut sheet = Vec::with_capacity(desks.len());
+    for desk in desks.iter().filter(|desk| desk.active) {
+        let (desk, code) = service.desk_code(admin, local, desk.id).await?.value;
+        let path = DeskCodeBody::show(&desk, code).path;
+        sheet.push((desk, qr_svg(&format!("{}{path}", guest.origin()))));
+    }
+    let (reader, details) = (&guest.reader, &whole.space.details);
+    let title = reader.say("codes");
+    let main = html! {
+        div.page-head {
+            h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } }
+            nav.tabs aria-label=(reader.say("halls")) {
+                @for (other, _) in &whole.halls {
+                    a href={ "/admin/spaces/" (details.slug) "/codes?hall=" (other.id) } aria-current=[(hall.is_some_and(|(hall, _)| hall.id == other.id)).then_some("true")] { (other.name) }
+                }
+            }
+        }
+        p.hint { (reader.say("codes-why")) }
+        @if sheet.is_empty() { p.lead { (reader.say("none-there")) } }
+        ul.codes-sheet { @for (desk, picture) in &sheet { (card(guest, desk, picture)) } }
+    };
+    Ok(page(guest, Section::Spaces, title, &main)
+        .seen(read.seen.index, read.stale)
+        .show(guest))
+}
+
+fn card(guest: &Guest, desk: &Desk, picture: &str) -> Markup {
+    let label = guest
+        .reader
+        .say_with("codes-of", &[("desk", desk.label.to_string().into())]);
+    html! {
+        li {
+            div role="img" aria-label=(label) { (PreEscaped(picture)) }
+            strong { (desk.label) }
+            span { (guest.reader.say("codes-scan")) }
+        }
+    }
+}

@@ -1,0 +1,489 @@
+//! Taking a desk, or taking another one instead: the last question before it, and what becomes of it.
+
+use axum::{
+    body::Body,
+    extract::{Path, RawQuery},
+    http::{Response, StatusCode},
+};
+use maud::{Markup, html};
+use mesto_api::{
+    bookings::wire::booking::{BookingChange, BookingRequest},
+    problem::{Code, Problem},
+    wire::parse_instant,
+};
+use mesto_booking::{
+    Instant, Interval,
+    bookings::{booking::Booking, judge::Verdict},
+    ids::{BookingId, DeskId},
+    spaces::layout::{Desk, Hall, Space},
+    text::Slug,
+};
+use mesto_service::{
+    Failure,
+    bookings::dry_run::Checking,
+    spaces::{
+        day::{Day, Which},
+        schedule::Slot,
+    },
+};
+
+use super::waitlist;
+use crate::{
+    Shown, Stop, read,
+    shared::{
+        dates,
+        errors::{explained, title},
+        form::Form,
+        layout::{Page, Place, go, icon},
+        links,
+        session::Guest,
+    },
+    spaces::{
+        Ask, Chosen, DeskState, Drawing, Shape, Spot, another_desk, booking_id, draw, features,
+    },
+    write,
+};
+
+/// A desk and a time that somebody is about to take.
+struct Wish {
+    desk: DeskId,
+    from: Instant,
+    to: Instant,
+    /// The slots that were picked on the timeline, by their starts; then `to` is known once the day is.
+    picked: Vec<Instant>,
+    moving: Option<BookingId>,
+}
+
+/// What is wrong with a choice on the timeline, as a message.
+struct BadChoice(&'static str);
+
+impl Wish {
+    /// Out of an address: a desk with both ends, or cells of the timeline.
+    fn parse(query: &str) -> Result<Self, BadChoice> {
+        let (mut desk, mut from, mut to, mut moving) = (None, None, None, None);
+        let mut cells: Vec<(DeskId, Instant)> = Vec::new();
+        for (name, value) in form_urlencoded::parse(query.as_bytes()).take(256) {
+            match &*name {
+                "desk" => desk = value.parse().ok(),
+                "starts_at" => from = parse_instant(&value).ok(),
+                "ends_at" => to = parse_instant(&value).ok(),
+                "moving" => moving = value.parse().ok(),
+                "c" => cells.extend(
+                    value
+                        .split_once('.')
+                        .and_then(|(desk, at)| Some((desk.parse().ok()?, parse_instant(at).ok()?))),
+                ),
+                _ => {}
+            }
+        }
+        if let (Some(desk), Some(from), Some(to)) = (desk, from, to) {
+            return Ok(Self {
+                desk,
+                from,
+                to,
+                picked: Vec::new(),
+                moving,
+            });
+        }
+        cells.sort();
+        let Some((desk, from)) = cells.first().copied() else {
+            return Err(BadChoice("picked-none"));
+        };
+        if cells.iter().any(|(other, _)| *other != desk) {
+            return Err(BadChoice("picked-two-desks"));
+        }
+        Ok(Self {
+            desk,
+            from,
+            to: from,
+            picked: cells.into_iter().map(|(_, starts)| starts).collect(),
+            moving,
+        })
+    }
+
+    /// As addresses and forms name it: desk, start, end.
+    fn named(&self) -> (String, String, String) {
+        let [from, to] = [self.from, self.to].map(links::instant);
+        (self.desk.to_string(), from, to)
+    }
+
+    /// Ends a choice of slots where the last of them does, if each begins where the one before ends. Zones with hours of their own
+    /// have slots of their own, so others may begin in between.
+    fn complete(&mut self, day: &Day) -> Result<(), BadChoice> {
+        for starts in &self.picked {
+            let begins = |slot: &&Slot| slot.interval.starts() == *starts;
+            let slot = day.slots.iter().find(begins);
+            let next = slot.filter(|_| *starts == self.to);
+            self.to = next.ok_or(BadChoice("picked-gap"))?.interval.ends();
+        }
+        Ok(())
+    }
+}
+
+/// The page that asks once more before a desk is taken.
+pub(crate) async fn confirm(
+    guest: Guest,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let caller = guest.member()?.caller;
+    let query = query.unwrap_or_default();
+    let mut wish = match Wish::parse(&query) {
+        Ok(wish) => wish,
+        Err(bad) => return Ok(bad_choice(&guest, &space, &query, &bad)),
+    };
+    let service = guest.service();
+    let whole = read(|consistency| service.space(consistency, &space)).await?;
+    let zone = whole.seen.value.space.details.time_zone.clone();
+    let date = dates::local_date(wish.from, &zone);
+    let read = read(|consistency| {
+        let which = Which::On(date);
+        service.day(Some(&caller), consistency, &space, which, wish.moving)
+    })
+    .await?;
+    let day = &read.seen.value;
+    if let Err(bad) = wish.complete(day) {
+        return Ok(bad_choice(&guest, &space, &query, &bad));
+    }
+    let found = day.desks.iter().find(|(desk, _)| desk.id == wish.desk);
+    let (desk, _) = found.ok_or(Failure::NotFound("desk"))?;
+    let hall = day.halls.iter().find(|hall| hall.id == desk.hall);
+    let hall = hall.ok_or(Failure::NotFound("hall"))?;
+    let objection = objection(&guest, &wish).await;
+    let moving = match wish.moving {
+        None => None,
+        Some(booking) => {
+            let moving = service.booking(&caller, Default::default(), booking);
+            Some(moving.await?.value.details.booking)
+        }
+    };
+    let main = confirm_main(
+        &guest,
+        day,
+        (hall, desk),
+        &wish,
+        (objection.as_ref(), moving.as_ref()),
+    );
+    let page = Page::new(guest.reader.say("confirm-title"), Place::Find, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+}
+
+/// What the rules would say, so that nobody is asked to confirm what will be refused.
+async fn objection(guest: &Guest, wish: &Wish) -> Option<Problem> {
+    let caller = guest.caller()?;
+    let asked = Checking {
+        user: None,
+        moving: wish.moving,
+        desk: Some(wish.desk),
+        spans: vec![(wish.from, Some(wish.to))],
+    };
+    let local = mesto_service::Consistency::LOCAL;
+    let checked = match guest.service().check(caller, local, &asked).await {
+        Ok(checked) => checked.value,
+        Err(failure @ (Failure::Refused(_) | Failure::Fields(_))) => return Some(failure.into()),
+        // Whether it goes is then seen when it is tried.
+        Err(_) => return None,
+    };
+    let findings = checked
+        .intervals
+        .into_iter()
+        .flat_map(|(_, findings)| findings);
+    let broken = findings.filter_map(|finding| match finding.verdict {
+        Verdict::Broken(refusal) => Some(Failure::refused(refusal, 0).into()),
+        Verdict::Kept | Verdict::Open => None,
+    });
+    broken.into_iter().next()
+}
+
+fn bad_choice(guest: &Guest, space: &str, query: &str, bad: &BadChoice) -> Response<Body> {
+    let reader = &guest.reader;
+    let timeline = Ask {
+        shape: Shape::Timeline,
+        ..Ask::parse(query)
+    };
+    let main = html! {
+        section.narrow {
+            h1 { (reader.say("picked-title")) }
+            p.lead { (reader.say(bad.0)) }
+            a.button.main href=(timeline.link(&format!("/spaces/{space}"))) { (reader.say("back")) }
+        }
+    };
+    Page::new(reader.say("picked-title"), Place::Find, main)
+        .status(StatusCode::UNPROCESSABLE_ENTITY)
+        .show(guest)
+}
+
+/// Some desks on a picture of their hall.
+pub(crate) fn picture(
+    guest: &Guest,
+    day: &Day,
+    hall: &Hall,
+    shown: &[DeskId],
+    time: Chosen,
+) -> Markup {
+    let here = day.desks.iter().filter(|(desk, _)| desk.hall == hall.id);
+    let spots = here.map(|(one, cells)| Spot {
+        desk: one,
+        state: if shown.contains(&one.id) {
+            DeskState::Free
+        } else {
+            match time.state(day, cells) {
+                DeskState::Free | DeskState::Partly => DeskState::Free,
+                other => other,
+            }
+        },
+        cells: String::new(),
+        link: None,
+        when: None,
+        said: String::new(),
+        times: String::new(),
+        dim: !shown.contains(&one.id),
+        selected: shown.contains(&one.id),
+    });
+    let drawing = Drawing {
+        hall,
+        spots: spots.collect(),
+        label: guest.reader.say("picture-label"),
+        live: false,
+    };
+    html! { div.plan.picture { (draw(&drawing)) } }
+}
+
+fn confirm_main(
+    guest: &Guest,
+    day: &Day,
+    (hall, desk): (&Hall, &Desk),
+    wish: &Wish,
+    (objection, moving): (Option<&Problem>, Option<&Booking>),
+) -> Markup {
+    let reader = &guest.reader;
+    let question = match moving {
+        None => reader.say("confirm-title"),
+        Some(booking) => {
+            let caller = guest.caller().map(|caller| caller.user);
+            reader.say_of("confirm-move-title", caller != Some(booking.user))
+        }
+    };
+    let zone = &day.space.details.time_zone;
+    let span = Interval::new(wish.from, wish.to).map(|span| guest.span(span, zone));
+    let (action, verb) = match wish.moving {
+        Some(booking) => (format!("/bookings/{booking}/move"), "move-confirm"),
+        None => ("/bookings".to_owned(), "book-confirm"),
+    };
+    let time = Chosen {
+        from: wish.from,
+        to: wish.to,
+    };
+    html! {
+        div.confirm {
+            section.ticket {
+                p.eyebrow { (question) }
+                h1 { (desk.label) }
+                dl.facts {
+                    dt { (reader.say("when")) }
+                    dd { strong { (reader.near_date(day.date, day.today)) ", " (span.unwrap_or_default()) } }
+                    @if let Some(moving) = moving {
+                        dt { (reader.say("instead-of")) }
+                        dd { (reader.near_date(dates::local_date(moving.interval.starts(), zone), day.today)) ", " (guest.span(moving.interval, zone)) }
+                    }
+                    dt { (reader.say("where")) }
+                    dd { (day.space.details.name) ", " (hall.name)
+                        @if let Some(name) = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone) { ", " (name.name) } }
+                    @if !desk.features.is_empty() {
+                        dt { (reader.say("has")) }
+                        dd { (features(guest, &desk.features).join(", ")) }
+                    }
+                }
+                @if let Some(problem) = objection {
+                    div.alert role="alert" {
+                        strong { (title(reader, problem)) }
+                        p { (explained(reader, problem)) }
+                        @if let Some(own) = own_booking(problem) { p { a href={ "/bookings/" (own) } { (reader.say("see-that-booking")) } } }
+                    }
+                } @else {
+                    form method="post" action=(action) data-send {
+                        (guest.hidden())
+                        input type="hidden" name="desk" value=(desk.id);
+                        input type="hidden" name="starts_at" value=(links::instant(wish.from));
+                        input type="hidden" name="ends_at" value=(links::instant(wish.to));
+                        @if let Some(moving) = moving { input type="hidden" name="version" value=(moving.version); }
+                        button.main autofocus { (icon("check")) span { (reader.say(verb)) } }
+                    }
+                }
+                p.links {
+                    @if wish.moving.is_none() && objection.is_none() { a href=(again_link(day, wish)) { (reader.say("series-title")) } }
+                    @if let (None, Some(problem)) = (wish.moving, objection) { (wait_way(guest, &day.space.details.slug, problem, &wish.named())) }
+                    a href=(another_desk(&day.space, time, Some(hall.id), wish.moving)) { (reader.say("another-desk")) }
+                }
+            }
+            (picture(guest, day, hall, &[desk.id], time))
+        }
+    }
+}
+
+/// The visitor's own booking that is in the way.
+fn own_booking(problem: &Problem) -> Option<&str> {
+    problem
+        .member("booking")
+        .and_then(serde_json::Value::as_str)
+}
+
+/// The address of the page that books it again and again.
+fn again_link(day: &Day, wish: &Wish) -> String {
+    let (desk, from, to) = wish.named();
+    let path = format!("/spaces/{}/again", day.space.details.slug);
+    links::with_query(
+        &path,
+        [("desk", desk), ("starts_at", from), ("ends_at", to)],
+    )
+}
+
+/// The way to the waiting list, where waiting may help.
+fn wait_way(
+    guest: &Guest,
+    slug: &Slug,
+    problem: &Problem,
+    (desk, from, to): &(String, String, String),
+) -> Markup {
+    // Nobody waits for what they have themselves.
+    let has_it = own_booking(problem).is_some();
+    let helps = !has_it
+        && matches!(
+            problem.code(),
+            Code::SlotTaken | Code::BufferRequired | Code::DeskBlocked
+        );
+    html! {
+        @if helps { a.button href=(waitlist::wait_link(slug, desk, from, to)) { (icon("clock")) (guest.reader.say("wait-title")) } }
+    }
+}
+
+/// Takes a desk.
+pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let request = BookingRequest {
+        desk: form.text("desk"),
+        starts_at: form.text("starts_at"),
+        ends_at: form.optional("ends_at"),
+        user: None,
+    };
+    let wanted = request.parse()?;
+    let keyed = form.write();
+    let ask = || guest.service().book(&caller, &keyed, wanted);
+    let (booked, waited) = write(ask).await;
+    match booked {
+        Ok(seen) => Ok(done(seen.value.details.booking.id, "booked", waited)),
+        Err(failure) => not_had(&guest, &form, failure, &wanted_of(&request), None).await,
+    }
+}
+
+/// Moves a booking.
+pub(crate) async fn change(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let id = booking_id(&id)?;
+    let request = BookingRequest {
+        desk: form.text("desk"),
+        starts_at: form.text("starts_at"),
+        ends_at: form.optional("ends_at"),
+        user: None,
+    };
+    let change = BookingChange {
+        desk: Some(request.desk.clone()),
+        starts_at: Some(request.starts_at.clone()),
+        ends_at: request.ends_at.clone(),
+    };
+    let wanted = change.parse(id, form.text("version").parse().ok())?;
+    let keyed = form.write();
+    let ask = || guest.service().move_booking(&caller, &keyed, wanted);
+    let (moved, waited) = write(ask).await;
+    match moved {
+        Ok(_) => Ok(done(id, "moved", waited)),
+        Err(failure) => not_had(&guest, &form, failure, &wanted_of(&request), Some(id)).await,
+    }
+}
+
+pub(super) fn done(id: BookingId, what: &str, waited: bool) -> Response<Body> {
+    let waited = if waited { "&waited=1" } else { "" };
+    go(&format!("/bookings/{id}?done={what}{waited}"), Vec::new())
+}
+
+fn wanted_of(request: &BookingRequest) -> (String, String, String) {
+    let ends_at = request.ends_at.clone().unwrap_or_default();
+    (request.desk.clone(), request.starts_at.clone(), ends_at)
+}
+
+/// The desk could not be had: says why, which others are nearest, and that one can wait for it. Who wanted to wait though a
+/// desk is free is offered that. `moving` is the booking that was to be moved there.
+pub(crate) async fn not_had(
+    guest: &Guest,
+    form: &Form,
+    failure: Failure,
+    wanted: &(String, String, String),
+    moving: Option<BookingId>,
+) -> Shown {
+    let (desk, from, to) = wanted;
+    let Failure::Refused(refused) = &failure else {
+        return Err(Stop::of_form(failure, guest, form));
+    };
+    let (alternatives, index) = (refused.alternatives.clone(), refused.index);
+    let problem = Problem::from(failure);
+    let reader = &guest.reader;
+    let free = problem.member("desk").and_then(serde_json::Value::as_str);
+    let place = place_of(guest, free.unwrap_or(desk)).await;
+    let stay = own_booking(&problem);
+    let time = parse_instant(from).ok().zip(parse_instant(to).ok());
+    let time = time.map(|(from, to)| Chosen { from, to });
+    let others = place.as_ref().zip(time).map_or_else(
+        || "/find".to_owned(),
+        |((desk, space), time)| another_desk(space, time, Some(desk.hall), moving),
+    );
+    let main = html! {
+        section.conflict {
+            p.eyebrow { @if let Some((desk, _)) = &place { (desk.label) } }
+            h1 { (title(reader, &problem)) }
+            p.lead { (explained(reader, &problem)) }
+            @if let Some(free) = free {
+                form method="post" action="/bookings" data-send {
+                    (guest.hidden())
+                    input type="hidden" name="desk" value=(free);
+                    input type="hidden" name="starts_at" value=(from);
+                    input type="hidden" name="ends_at" value=(to);
+                    button.main { (icon("check")) span { (reader.say("book")) @if let Some((desk, _)) = &place { " " (desk.label) } } }
+                }
+            }
+            @if !alternatives.is_empty() {
+                h2 { (reader.say("alternatives")) }
+                ul.alternatives {
+                    @for (desk, label) in &alternatives {
+                        li {
+                            form method="post" action=(form.path()) data-send {
+                                (guest.hidden())
+                                input type="hidden" name="desk" value=(desk);
+                                input type="hidden" name="starts_at" value=(from);
+                                input type="hidden" name="ends_at" value=(to);
+                                @if let Some(version) = form.optional("version") { input type="hidden" name="version" value=(version); }
+                                button { (icon("check")) span { (reader.say_with("book-instead", &[("desk", label.clone().into())])) } }
+                            }
+                        }
+                    }
+                }
+            }
+            div.actions {
+                @if let Some(stay) = stay { a.button.main href={ "/bookings/" (stay) } { (reader.say("see-that-booking")) } }
+                @if problem.code() == Code::VersionMismatch { a.button.main href="/bookings" { (reader.say("nav-bookings")) } }
+                @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (reader.say("waitlist")) } }
+                @if let (Some((_, space)), None) = (&place, moving) { (wait_way(guest, &space.details.slug, &problem, wanted)) }
+                a.button href=(others) { (reader.say("another-desk")) }
+            }
+        }
+    };
+    let page = Page::new(title(reader, &problem), Place::Find, main);
+    let page = page.status(problem.code().status()).seen(index, false);
+    Ok(page.show(guest))
+}
+
+/// A desk and its space, if they can be told.
+async fn place_of(guest: &Guest, desk: &str) -> Option<(Desk, Space)> {
+    let desk: DeskId = desk.parse().ok()?;
+    let place = guest.service().placed_desk(desk);
+    place.await.ok().flatten()
+}

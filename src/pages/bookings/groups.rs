@@ -1,0 +1,458 @@
+//! Several desks in one answer: desks near each other are suggested, or picked; then it is said who sits where.
+
+use std::collections::BTreeSet;
+
+use axum::{
+    body::Body,
+    extract::{Path, RawQuery},
+    http::{Response, StatusCode},
+};
+use maud::{Markup, html};
+use mesto_api::{
+    bookings::wire::{
+        group::{GroupRequest, SeatRequest},
+        suggestion::SuggestRequest,
+    },
+    problem::{Code, Problem},
+};
+use mesto_booking::{
+    Instant,
+    bookings::{booking::BookingStatus, group_and_series::MAX_SEATS},
+    ids::{DeskId, GroupId},
+    spaces::layout::Desk,
+};
+use mesto_service::{
+    Failure,
+    bookings::{groups::ShownGroup, my_bookings::Placed, suggestions::Suggestion},
+};
+
+use super::{picture, status_word};
+use crate::{
+    Shown, Stop,
+    accounts::sign_in::alert,
+    read,
+    shared::{
+        dates, errors,
+        form::Form,
+        layout::{Page, Place, go, icon},
+        links,
+        session::Guest,
+    },
+    spaces::{Ask, DeskState, View, When, when},
+    write,
+};
+
+/// How many seats are looked for if nobody says.
+const SEATS_OFFERED: usize = 2;
+
+/// A seat as the form has it.
+#[derive(Default)]
+struct SeatLine {
+    desk: DeskLine,
+    email: String,
+    wrong: Option<String>,
+    /// Others that are free instead, by id and label.
+    others: Vec<(String, String)>,
+}
+
+/// A desk by id and label.
+type DeskLine = (String, String);
+
+/// The page: what is suggested, or who sits where once desks are picked.
+pub(crate) async fn show(
+    guest: Guest,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let caller = guest.member()?.caller;
+    let query = query.unwrap_or_default();
+    let when = when(&guest, &space, &query).await?;
+    let (seats, picked) = asked(&query);
+    let desks = when.day.desks.iter().map(|(desk, _)| desk);
+    let lines: Vec<SeatLine> = desks
+        .filter(|desk| picked.contains(&desk.id))
+        .take(MAX_SEATS)
+        .map(|desk| SeatLine {
+            desk: line(desk),
+            ..SeatLine::default()
+        })
+        .collect();
+    if !lines.is_empty() {
+        return Ok(seats_page(&guest, &when, &lines, None));
+    }
+    let request = SuggestRequest {
+        space: when.day.space.details.slug.to_string(),
+        starts_at: links::instant(when.time.from),
+        ends_at: Some(links::instant(when.time.to)),
+        seats,
+        hall: when.ask.hall.clone(),
+        zone: when.ask.zone.clone(),
+        features: when.ask.features.clone(),
+    };
+    let wanted = request.parse()?;
+    let suggested = read(|consistency| guest.service().suggest(&caller, consistency, &wanted));
+    let suggested = suggested.await?.seen.value;
+    let main = suggestions(&guest, &when, seats, &suggested.suggestions);
+    let page = Page::new(guest.reader.say("together"), Place::Find, main);
+    Ok(page.seen(when.index, when.stale).show(&guest))
+}
+
+fn line(desk: &Desk) -> DeskLine {
+    (desk.id.to_string(), desk.label.to_string())
+}
+
+/// How many seats an address asks for, and which desks it has picked.
+fn asked(query: &str) -> (usize, BTreeSet<DeskId>) {
+    let (mut seats, mut picked) = (SEATS_OFFERED, BTreeSet::new());
+    for (name, value) in form_urlencoded::parse(query.as_bytes()).take(256) {
+        match &*name {
+            "seats" => seats = value.parse().unwrap_or(SEATS_OFFERED).clamp(1, MAX_SEATS),
+            "desk" => picked.extend(value.parse::<DeskId>()),
+            _ => {}
+        }
+    }
+    (seats, picked)
+}
+
+fn path(when: &When) -> String {
+    format!("/spaces/{}/together", when.day.space.details.slug)
+}
+
+/// The address of the page that says who sits at these desks.
+fn taken_link<'a>(when: &When, desks: impl Iterator<Item = &'a Desk>) -> String {
+    let mut pairs = vec![
+        ("starts_at", links::instant(when.time.from)),
+        ("ends_at", links::instant(when.time.to)),
+    ];
+    pairs.extend(desks.map(|desk| ("desk", desk.id.to_string())));
+    links::with_query(&path(when), pairs)
+}
+
+fn suggestions(guest: &Guest, when: &When, seats: usize, found: &[Suggestion]) -> Markup {
+    let (reader, day) = (&guest.reader, &when.day);
+    let count = |seats: usize| [("count", seats.into())];
+    html! {
+        div.find-head { h1 { (reader.say("together")) " " small { (day.space.details.name) } }
+            strong { (reader.near_date(day.date, day.today)) ", " (when.time.span(reader, day)) } }
+        (wanted_form(guest, when, seats))
+        @if found.is_empty() {
+            section.empty { p.lead { (reader.say_with("together-none", &count(seats))) } }
+        } @else {
+            h2 { (reader.say("together-near")) }
+            ol.bookings {
+                @for suggestion in found {
+                    @let labels: Vec<&str> = suggestion.desks.iter().map(|desk| desk.label.as_str()).collect();
+                    @let labels = labels.join(", ");
+                    li.booking {
+                        div.booking-what { h3 { (labels) } p { (suggestion.hall) } }
+                        div.booking-do {
+                            a.button href=(taken_link(when, suggestion.desks.iter())) aria-label={ (reader.say("together-take")) ": " (labels) } {
+                                (icon("check")) (reader.say("together-take")) }
+                        }
+                    }
+                }
+            }
+        }
+        (pick_form(guest, when))
+    }
+}
+
+fn wanted_form(guest: &Guest, when: &When, seats: usize) -> Markup {
+    let (reader, day, ask) = (&guest.reader, &when.day, &when.ask);
+    let view = View {
+        guest,
+        day,
+        ask,
+        chosen: Some(when.time),
+        moving: None,
+    };
+    html! {
+        form.filter method="get" action=(path(when)) {
+            label.field { span { (reader.say("date")) }
+                input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
+            (view.times())
+            label.field.time { span { (reader.say("together-seats")) }
+                input type="number" name="seats" value=(seats) min="1" max=(MAX_SEATS) required; }
+            @for (name, value) in [("hall", &ask.hall), ("zone", &ask.zone)] {
+                @if let Some(value) = value { input type="hidden" name=(name) value=(value); }
+            }
+            @for feature in &ask.features { input type="hidden" name="feature" value=(feature); }
+            button { (reader.say("show")) }
+        }
+    }
+}
+
+/// Every free desk, to pick by hand.
+fn pick_form(guest: &Guest, when: &When) -> Markup {
+    let day = &when.day;
+    let is_free = |cells: &[_]| when.time.state(day, cells) == DeskState::Free;
+    let free = day.desks.iter().filter(|(_, cells)| is_free(cells));
+    let free: Vec<&Desk> = free.map(|(desk, _)| desk).collect();
+    html! {
+        @if !free.is_empty() {
+            details.card { summary { (guest.reader.say("together-pick")) }
+                form.stack method="get" action=(path(when)) {
+                    input type="hidden" name="starts_at" value=(links::instant(when.time.from));
+                    input type="hidden" name="ends_at" value=(links::instant(when.time.to));
+                    @for hall in &day.halls {
+                        fieldset.chips { legend { (hall.name) }
+                            @for desk in free.iter().filter(|desk| desk.hall == hall.id) {
+                                label.chip { input type="checkbox" name="desk" value=(desk.id); span { (desk.label) } }
+                            }
+                        }
+                    }
+                    button { (guest.reader.say("go-on")) }
+                }
+            }
+        }
+    }
+}
+
+fn seats_page(
+    guest: &Guest,
+    when: &When,
+    seats: &[SeatLine],
+    problem: Option<&Problem>,
+) -> Response<Body> {
+    let (reader, day) = (&guest.reader, &when.day);
+    let ids: Vec<DeskId> = seats
+        .iter()
+        .filter_map(|seat| seat.desk.0.parse().ok())
+        .collect();
+    let first = day
+        .desks
+        .iter()
+        .find(|(desk, _)| ids.first() == Some(&desk.id));
+    let hall = first.and_then(|(desk, _)| day.halls.iter().find(|hall| hall.id == desk.hall));
+    let count = [("count", seats.len().into())];
+    let others = Ask::at(when.time, &day.space.details.time_zone).link(&path(when));
+    let main = html! {
+        div.confirm {
+            section.card {
+                p.eyebrow { (day.space.details.name) " · " (reader.near_date(day.date, day.today)) ", " (when.time.span(reader, day)) }
+                h1 { (reader.say("together-who")) }
+                (alert(guest, problem))
+                p { (reader.say("together-who-why")) }
+                form.stack method="post" action="/groups" data-send {
+                    (guest.hidden())
+                    input type="hidden" name="space" value=(day.space.details.slug);
+                    input type="hidden" name="starts_at" value=(links::instant(when.time.from));
+                    input type="hidden" name="ends_at" value=(links::instant(when.time.to));
+                    @for (number, seat) in seats.iter().enumerate() { (seat_line(guest, number, seat)) }
+                    button.main { (icon("check")) (reader.say_with("together-book", &count)) }
+                }
+                p { a href={ (others) "&seats=" (seats.len()) } { (reader.say("another-desk")) } }
+            }
+            @if let Some(hall) = hall { (picture(guest, day, hall, &ids, when.time)) }
+        }
+    };
+    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
+    Page::new(reader.say("together"), Place::Find, main)
+        .status(status)
+        .seen(when.index, when.stale)
+        .show(guest)
+}
+
+fn seat_line(guest: &Guest, number: usize, seat: &SeatLine) -> Markup {
+    let reader = &guest.reader;
+    let (id, label) = &seat.desk;
+    let wrong_id = format!("seat-{number}");
+    html! {
+        div.seat {
+            @if seat.others.is_empty() {
+                input type="hidden" name="desk" value=(id);
+                strong { (label) }
+            } @else {
+                select name="desk" aria-label=(reader.say_with("together-instead", &[("desk", label.clone().into())])) {
+                    option value=(id) selected { (label) }
+                    @for (id, label) in &seat.others { option value=(id) { (label) } }
+                }
+            }
+            label.field { span.vh { (reader.say_with("together-email", &[("desk", label.clone().into())])) }
+                input type="email" name="email" value=(seat.email) autocomplete="off" placeholder=(reader.say("together-self"))
+                    aria-invalid=[seat.wrong.is_some().then_some("true")] aria-describedby=[seat.wrong.is_some().then_some(wrong_id.as_str())]; }
+            @if let Some(wrong) = &seat.wrong { p.wrong id=(wrong_id) { (wrong) } }
+        }
+    }
+}
+
+/// Books all of them, or none.
+pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let request = GroupRequest {
+        starts_at: form.text("starts_at"),
+        ends_at: form.optional("ends_at"),
+        seats: seats_of(&form),
+    };
+    let keyed = form.write();
+    let booked = match request.parse() {
+        Ok(wanted) => {
+            let ask = || {
+                let service = guest.service();
+                service.book_group(&caller, &keyed, &wanted)
+            };
+            write(ask).await.0
+        }
+        Err(failure) => Err(failure),
+    };
+    match booked {
+        Ok(seen) => Ok(go(
+            &format!("/groups/{}?done=booked", seen.value.group.id),
+            Vec::new(),
+        )),
+        Err(failure) => not_all(&guest, &form, &request, failure).await,
+    }
+}
+
+fn seats_of(form: &Form) -> Vec<SeatRequest> {
+    let emails = form.all("email");
+    let desks = form.all("desk").iter().enumerate();
+    let seat = |(number, desk): (usize, &String)| {
+        let email = emails.get(number).map(|email| email.trim());
+        SeatRequest {
+            desk: desk.clone(),
+            email: email.filter(|email| !email.is_empty()).map(str::to_owned),
+        }
+    };
+    desks.map(seat).collect()
+}
+
+/// The form again, with what stands in the way beside each seat.
+async fn not_all(guest: &Guest, form: &Form, request: &GroupRequest, failure: Failure) -> Shown {
+    let parts = match &failure {
+        Failure::Refused(refused) => refused.parts.clone(),
+        Failure::Fields(_) => Vec::new(),
+        _ => return Err(Stop::of_form(failure, guest, form)),
+    };
+    let problem = Problem::from(failure);
+    if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
+        return Err(problem.into());
+    }
+    let pairs = [
+        ("starts_at", request.starts_at.clone()),
+        ("ends_at", request.ends_at.clone().unwrap_or_default()),
+    ];
+    let query = links::with_query("", pairs);
+    let when = when(guest, &form.text("space"), query.trim_start_matches('?')).await?;
+    let label = |id: &str| {
+        let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
+        let desk = desks.find(|desk| desk.id.to_string() == id);
+        desk.map(|desk| desk.label.to_string()).unwrap_or_default()
+    };
+    let lines = request.seats.iter().enumerate().map(|(number, seat)| {
+        let at = format!("/seats/{number}/");
+        let mut errors = problem.errors().iter();
+        let error = errors.find(|error| error.pointer.starts_with(&at));
+        let part = parts.iter().find(|part| usize::from(part.number) == number);
+        SeatLine {
+            desk: (seat.desk.clone(), label(&seat.desk)),
+            email: seat.email.clone().unwrap_or_default(),
+            wrong: part
+                .map(|part| errors::of_part(&guest.reader, part))
+                .or_else(|| error.map(|_| guest.reader.say("field-email-malformed"))),
+            others: part
+                .map(|part| part.alternatives.clone())
+                .unwrap_or_default(),
+        }
+    });
+    let lines: Vec<SeatLine> = lines.collect();
+    Ok(seats_page(guest, &when, &lines, Some(&problem)))
+}
+
+/// A group that the visitor made.
+pub(crate) async fn group(
+    guest: Guest,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let caller = guest.member()?.caller;
+    let id = group_id(&id)?;
+    let service = guest.service();
+    let read = read(|consistency| service.group(&caller, consistency, id)).await?;
+    let ShownGroup {
+        group, bookings, ..
+    } = read.seen.value;
+    let placed = service.with_places(bookings).await?;
+    let people = service.named_in_group(&caller, &group)?;
+    let whose = |placed: &Placed| {
+        let user = placed.shown.details.booking.user;
+        if user == caller.user {
+            return guest.reader.say("seat-own");
+        }
+        let named = people.get(&user).map(|email| email.as_str().to_owned());
+        named.unwrap_or_else(|| guest.reader.say("seat-others"))
+    };
+    let now = Instant::from_ms(service.now_ms());
+    let reader = &guest.reader;
+    let note = query
+        .as_deref()
+        .and_then(|query| query.strip_prefix("done="));
+    let is_open = |placed: &&Placed| is_open(placed, now);
+    let open = placed.iter().filter(is_open).count();
+    // Whoever comes back to this address later is told only what still holds.
+    let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
+    let main = html! {
+        @if let Some(note) = note {
+            div.banner.done role="status" { (icon("check")) strong { (reader.say(&format!("done-group-{note}"))) } }
+        }
+        @if let Some(first) = placed.first() {
+            @let booking = &first.shown.details.booking;
+            @let zone = &first.shown.details.time_zone;
+            @let date = dates::local_date(booking.interval.starts(), zone);
+            p.eyebrow { (first.space.details.name) }
+            h1 { (reader.near_date(date, dates::local_date(now, zone))) ", " (guest.span(booking.interval, zone)) }
+            p.lead { (reader.say_with("group-size", &[("count", placed.len().into())])) }
+        }
+        ol.bookings { @for placed in &placed { (seat_row(&guest, placed, now, &whose(placed), placed.shown.details.booking.user == caller.user)) } }
+        div.actions {
+            @if open > 0 {
+                form method="post" action={ "/groups/" (group.id) "/cancel" } data-send {
+                    (guest.hidden())
+                    button.danger { (reader.say_with("group-cancel", &[("count", open.into())])) }
+                }
+            }
+            a.button href="/bookings" { (reader.say("all-bookings")) }
+        }
+    };
+    let page = Page::new(reader.say("group"), Place::Bookings, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+}
+
+/// Whether a booking is to come.
+pub(crate) fn is_open(placed: &Placed, now: Instant) -> bool {
+    let starts = placed.shown.details.booking.interval.starts();
+    placed.shown.status == BookingStatus::Active && starts > now
+}
+
+fn seat_row(guest: &Guest, placed: &Placed, now: Instant, whose: &str, is_own: bool) -> Markup {
+    let reader = &guest.reader;
+    let booking = &placed.shown.details.booking;
+    html! {
+        li.booking.gone[placed.shown.status == BookingStatus::Cancelled] {
+            div.booking-what {
+                h2 { (placed.desk.label) }
+                p { (placed.hall.name) " · " (whose)
+                    @if !is_open(placed, now) { " · " (status_word(guest, placed, now)) } }
+            }
+            @if is_own { div.booking-do { a.button.small href={ "/bookings/" (booking.id) } { (reader.say("see-that-booking")) } } }
+        }
+    }
+}
+
+/// Cancels what of it can still be given up.
+pub(crate) async fn cancel(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let (id, keyed) = (group_id(&id)?, form.write());
+    let ask = || {
+        let service = guest.service();
+        service.cancel_group(&caller, &keyed, id)
+    };
+    match write(ask).await.0 {
+        Ok(_) => Ok(go(&format!("/groups/{id}?done=cancelled"), Vec::new())),
+        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+    }
+}
+
+fn group_id(text: &str) -> Result<GroupId, Failure> {
+    text.parse().map_err(|_| Failure::NotFound("group"))
+}

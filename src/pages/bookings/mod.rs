@@ -1,0 +1,296 @@
+//! One booking, and what can be done with it.
+
+mod book;
+pub(crate) mod check_in;
+pub(crate) mod groups;
+mod list;
+pub(crate) mod series;
+pub(crate) mod waitlist;
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+
+use self::book::done;
+pub(super) use self::{
+    book::{change, confirm, create, not_had, picture},
+    list::{list, row, tabs, upcoming},
+};
+use mesto_booking::{
+    Instant, accounts::account::User, bookings::booking::BookingStatus, ids::BookingId,
+};
+use mesto_service::{
+    Caller,
+    bookings::my_bookings::Placed,
+    spaces::day::{Day, Which},
+};
+
+use crate::{
+    Shown, Stop, read,
+    shared::{
+        dates,
+        form::Form,
+        layout::{Page, Place, go, icon},
+        links,
+        session::Guest,
+    },
+    spaces::{Chosen, another_desk, booking_id, features},
+    write,
+};
+
+/// One booking.
+pub(super) async fn show(guest: Guest, Path(id): Path<String>, RawQuery(query): RawQuery) -> Shown {
+    let caller = guest.member()?.caller;
+    let id = booking_id(&id)?;
+    let read = read(|consistency| guest.service().placed_booking(&caller, consistency, id)).await?;
+    let placed = &read.seen.value;
+    let booking = &placed.shown.details.booking;
+    let zone = &placed.shown.details.time_zone;
+    let date = dates::local_date(booking.interval.starts(), zone);
+    let slug = placed.space.details.slug.as_str();
+    let local = mesto_service::Consistency::LOCAL;
+    let day = guest
+        .service()
+        .day(Some(&caller), local, slug, Which::On(date), None);
+    let day = day.await?.value;
+    let query = query.unwrap_or_default();
+    let said = |name: &str| {
+        let mut pairs = form_urlencoded::parse(query.as_bytes());
+        pairs
+            .find(|(own, _)| own == name)
+            .map(|(_, value)| value.into_owned())
+    };
+    let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
+    // Whoever comes back to this address later is told only what still holds.
+    let note = said("done").filter(|what| match what.as_str() {
+        "cancelled" => is_cancelled,
+        "booked" | "moved" | "back" | "here" => !is_cancelled,
+        _ => false,
+    });
+    let bonds = bonds(&guest, &caller, placed).await;
+    let main = booking_main(
+        &guest,
+        placed,
+        &day,
+        (note.as_deref(), said("waited").is_some()),
+        (&bonds, guest.service().whose(&caller, booking)?.as_ref()),
+    );
+    let title = guest.reader.say_with(
+        "booking-title",
+        &[("desk", placed.desk.label.to_string().into())],
+    );
+    let page = Page::new(title, Place::Bookings, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+}
+
+/// What a booking belongs to: links to its series, and to its group for whoever made that.
+async fn bonds(guest: &Guest, caller: &Caller, placed: &Placed) -> Markup {
+    let reader = &guest.reader;
+    let booking = &placed.shown.details.booking;
+    let local = mesto_service::Consistency::LOCAL;
+    let group = match booking.group {
+        Some(group) => Some((
+            group,
+            guest.service().group(caller, local, group).await.is_ok(),
+        )),
+        None => None,
+    };
+    html! {
+        @if let Some(series) = booking.series { p { (icon("repeat")) " " a href={ "/series/" (series) } { (reader.say("series")) } } }
+        @match group {
+            Some((group, true)) => p { (icon("people")) " " a href={ "/groups/" (group) } { (reader.say("group")) } },
+            Some((_, false)) => p { (icon("people")) " " (reader.say("group")) },
+            None => {},
+        }
+    }
+}
+
+/// Whether a booking is not of who looks, but of somebody whose bookings they manage.
+pub(super) fn is_anothers(guest: &Guest, placed: &Placed) -> bool {
+    let user = placed.shown.details.booking.user;
+    guest.caller().is_some_and(|caller| caller.user != user)
+}
+
+/// Whose a booking is: name and address, as far as the account has them.
+pub(super) fn whose(user: Option<&User>) -> Markup {
+    let name = user.and_then(|user| user.display_name.as_ref());
+    let email = user.and_then(|user| user.email.as_ref());
+    let email = email.map_or_else(|| "–".to_owned(), ToString::to_string);
+    html! { @if let Some(name) = name { (name) br; } span.fine { (email) } }
+}
+
+fn booking_main(
+    guest: &Guest,
+    placed: &Placed,
+    day: &Day,
+    (note, waited): (Option<&str>, bool),
+    (bonds, holder): (&Markup, Option<&User>),
+) -> Markup {
+    let reader = &guest.reader;
+    let is_anothers = is_anothers(guest, placed);
+    // Who sees to somebody else's booking is not spoken to as if it were theirs.
+    let say = |id: &str| reader.say_of(id, is_anothers);
+    let booking = &placed.shown.details.booking;
+    let zone = &placed.shown.details.time_zone;
+    let status = placed.shown.status;
+    let upcoming = status == BookingStatus::Active && booking.interval.starts() > day.now;
+    let time = Chosen {
+        from: booking.interval.starts(),
+        to: booking.interval.ends(),
+    };
+    html! {
+        @if let Some(note) = note {
+            div.banner.done role="status" {
+                (icon(if note == "cancelled" { "cross" } else { "check" }))
+                div {
+                    strong { (say(&format!("done-{note}"))) }
+                    @if waited { p { (reader.say("done-waited")) } }
+                }
+                @if note == "cancelled" && booking.interval.starts() > day.now {
+                    form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
+                        (guest.hidden())
+                        button.small { (reader.say("undo")) }
+                    }
+                }
+            }
+        }
+        div.confirm {
+            section.ticket {
+                p.eyebrow { (status_word(guest, placed, day.now)) }
+                h1 { (placed.desk.label) }
+                dl.facts {
+                    @if is_anothers { dt { (reader.say("who")) } dd.who { (whose(holder)) } }
+                    dt { (reader.say("when")) }
+                    dd { strong { (reader.near_date(day.date, day.today)) ", " (guest.span(booking.interval, zone)) }
+                        br; (reader.length(booking.interval.length_ms())) }
+                    dt { (reader.say("where")) }
+                    dd { (placed.space.details.name) ", " (placed.hall.name)
+                        @if let Some(name) = placed.zone_name() { ", " (name) } }
+                    @if !placed.desk.features.is_empty() {
+                        dt { (reader.say("has")) }
+                        dd { (features(guest, &placed.desk.features).join(", ")) }
+                    }
+                }
+                @if booking.check_in.is_some_and(|window| window.contains(day.now)) && booking.checked_in_at.is_none() && status == BookingStatus::Active {
+                    form method="post" action={ "/bookings/" (booking.id) "/check-in" } data-send {
+                        (guest.hidden())
+                        button.main { (icon("check")) span { (say("check-in-here")) } }
+                    }
+                }
+                @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
+                @if booking.released_at.is_some() { p.fine { (reader.say("released")) } }
+                @if let Some(notice) = &placed.shown.details.notice { p.alert { (notice) } }
+                (bonds)
+                @if upcoming {
+                    @if let Some(hold) = booking.hold { p { (waitlist::held_until(guest, placed, hold.until)) } }
+                    div.actions { (deeds(guest, placed))
+                        @if let Some(id) = booking.series { (series::cancel_form(guest, id, Some(booking.interval.starts()), &reader.say("series-cancel-from"))) } }
+                }
+                @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (reader.say("admin-bookings")) } } }
+                @else { p { a href="/bookings" { (reader.say("all-bookings")) } } }
+            }
+            (picture(guest, day, &placed.hall, &[placed.desk.id], time))
+        }
+    }
+}
+
+/// What can be done with a booking that is to come: of one that is only held, to take it or to give it back.
+fn deeds(guest: &Guest, placed: &Placed) -> Markup {
+    let reader = &guest.reader;
+    let booking = &placed.shown.details.booking;
+    html! {
+        @if let Some(hold) = booking.hold {
+            (waitlist::confirm_form(guest, hold.wait))
+            (waitlist::leave_form(guest, hold.wait, "wait-give-back"))
+        } @else {
+            a.button.small href={ "/bookings/" (booking.id) "/move" }
+                aria-label={ (reader.say("move")) " " (placed.desk.label) } { (icon("clock")) (reader.say("move")) }
+            (cancel_form(guest, booking.id, booking.version))
+        }
+    }
+}
+
+/// The button that cancels. What it does can be undone as long as nobody else takes the desk, so it does not ask twice.
+fn cancel_form(guest: &Guest, id: BookingId, version: u32) -> Markup {
+    html! {
+        form method="post" action={ "/bookings/" (id) "/cancel" } data-send {
+            (guest.hidden())
+            input type="hidden" name="version" value=(version);
+            button.quiet { (guest.reader.say("cancel")) }
+        }
+    }
+}
+
+pub(super) fn status_word(guest: &Guest, placed: &Placed, now: Instant) -> String {
+    let started = placed.shown.details.booking.interval.starts() <= now;
+    guest.reader.say(match placed.shown.status {
+        BookingStatus::Active if started => "status-now",
+        BookingStatus::Active => "status-active",
+        BookingStatus::Past => "status-past",
+        BookingStatus::Cancelled => "status-cancelled",
+    })
+}
+
+/// Cancels.
+pub(super) async fn cancel(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let id = booking_id(&id)?;
+    let version = form.text("version").parse().ok();
+    let keyed = form.write();
+    let ask = || guest.service().cancel(&caller, &keyed, id, version);
+    match write(ask).await {
+        (Ok(_), waited) => Ok(done(id, "cancelled", waited)),
+        (Err(failure), _) => Err(Stop::of_form(failure, &guest, &form)),
+    }
+}
+
+/// Takes the desk of a cancelled booking again, if it is still to be had.
+pub(super) async fn undo(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = guest.member()?.caller;
+    let id = booking_id(&id)?;
+    let first = guest
+        .service()
+        .booking(&caller, Default::default(), id)
+        .await?;
+    let booking = first.value.details.booking;
+    let wanted = mesto_service::bookings::booking::NewBooking {
+        user: (booking.user != caller.user).then_some(booking.user),
+        desk: booking.desk,
+        starts_at: booking.interval.starts(),
+        ends_at: Some(booking.interval.ends()),
+    };
+    let keyed = form.write();
+    let ask = || guest.service().book(&caller, &keyed, wanted);
+    match write(ask).await {
+        (Ok(seen), waited) => Ok(done(seen.value.details.booking.id, "back", waited)),
+        // What is offered instead would be booked for whoever looks, and not for whose booking it was.
+        (Err(failure), _) if wanted.user.is_some() => Err(Stop::of_form(failure, &guest, &form)),
+        (Err(failure), _) => {
+            let ends = [booking.interval.starts(), booking.interval.ends()].map(links::instant);
+            let [from, to] = ends;
+            let form = form.to("/bookings");
+            not_had(
+                &guest,
+                &form,
+                failure,
+                &(booking.desk.to_string(), from, to),
+                None,
+            )
+            .await
+        }
+    }
+}
+
+/// The way to a new place for a booking: the plan of its day, at its time.
+pub(super) async fn find_new_place(guest: Guest, Path(id): Path<String>) -> Shown {
+    let caller = guest.member()?.caller;
+    let id = booking_id(&id)?;
+    let read = read(|consistency| guest.service().placed_booking(&caller, consistency, id)).await?;
+    let placed = &read.seen.value;
+    let booking = &placed.shown.details.booking;
+    let time = Chosen {
+        from: booking.interval.starts(),
+        to: booking.interval.ends(),
+    };
+    let plan = another_desk(&placed.space, time, Some(booking.hall), Some(id));
+    Ok(go(&plan, Vec::new()))
+}

@@ -1,0 +1,49 @@
+//! What goes over the line smaller than it is: pages and assets, packed with gzip for whoever takes it.
+//!
+//! Assets are packed once, as well as can be; pages as they are made, quickly. A packed answer's length tells a little about
+//! what is in it: who could make a browser ask for many pages that hold words of theirs, and count bytes on the line, would
+//! learn a secret that stands unchanged in each of them. So the token of forms looks different in every page (see
+//! [`super::session`]), and an answer to a form, which is where secrets are shown this once, is not packed.
+
+use axum::{
+    body::{Body, HttpBody},
+    extract::Request,
+    http::{HeaderMap, HeaderValue, Method, Response, header},
+    middleware::Next,
+};
+use flate2::Compression;
+use http_body_util::BodyExt;
+use mesto_api::middleware::compression::{gzip, takes_gzip};
+
+/// What is smaller than this goes in one packet anyway.
+const WORTHWHILE_BYTES: u64 = 1_000;
+
+/// The layer that packs what pages answer.
+pub(crate) async fn pack(request: Request, next: Next) -> Response<Body> {
+    let wanted = request.method() == Method::GET && takes_gzip(request.headers());
+    let response = next.run(request).await;
+    let size = response.body().size_hint().exact().unwrap_or(0);
+    if !wanted || size < WORTHWHILE_BYTES || !is_text(response.headers()) {
+        return response;
+    }
+    let (mut head, body) = response.into_parts();
+    // The body is in memory already: its size was known.
+    let Ok(whole) = body.collect().await else {
+        return Response::from_parts(head, Body::empty());
+    };
+    let whole = whole.to_bytes();
+    let Some(packed) = gzip(&whole, Compression::new(4)) else {
+        return Response::from_parts(head, Body::from(whole));
+    };
+    head.headers.remove(header::CONTENT_LENGTH);
+    head.headers
+        .insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+    Response::from_parts(head, Body::from(packed))
+}
+
+fn is_text(headers: &HeaderMap) -> bool {
+    let kind = headers.get(header::CONTENT_TYPE);
+    let kind = kind.and_then(|kind| kind.to_str().ok()).unwrap_or("");
+    let is_ours = kind.starts_with("text/") || kind.starts_with("application/json");
+    is_ours && !headers.contains_key(header::CONTENT_ENCODING)
+}

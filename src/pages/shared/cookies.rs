@@ -1,0 +1,126 @@
+//! Cookies of the pages, all of one make: for this host only, for no script, not sent along from other sites.
+//!
+//! Where TLS is in front of the nodes, they are `Secure` and carry the `__Host-` prefix, so that no other host of the
+//! domain and no plain connection can put one in place of ours. Whether it is, an operator says: see
+//! [`SecureCookies`].
+
+use axum::http::{HeaderMap, HeaderValue, header};
+use serde::Deserialize;
+
+/// When the cookies of the pages are for TLS only.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum SecureCookies {
+    /// Never: browsers reach the nodes over plain HTTP.
+    #[default]
+    Never,
+    /// Always: a proxy that ends TLS is in front of all nodes.
+    Always,
+    /// Where `X-Forwarded-Proto` says `https`: a proxy is in front of all nodes, and lets nobody else set that header.
+    Forwarded,
+}
+
+const PREFIX: &str = "__Host-";
+/// The longest value that is looked at, in bytes.
+const VALUE_BYTES_MAX: usize = 4 * 1024;
+
+/// The value of a cookie. Where cookies are secure, one without the prefix is none of ours: any host of the domain could have
+/// put it there.
+pub(crate) fn get<'a>(headers: &'a HeaderMap, name: &str, secure: bool) -> Option<&'a str> {
+    let lines = headers.get_all(header::COOKIE).iter();
+    let pairs = lines.filter_map(|line| line.to_str().ok());
+    let mut plain = None;
+    for (key, value) in pairs
+        .flat_map(|line| line.split(';'))
+        .filter_map(|pair| pair.trim().split_once('='))
+    {
+        if value.len() > VALUE_BYTES_MAX {
+            continue;
+        }
+        if key.strip_prefix(PREFIX) == Some(name) {
+            return Some(value);
+        }
+        if key == name && plain.is_none() && !secure {
+            plain = Some(value);
+        }
+    }
+    plain
+}
+
+/// Whether the browser speaks TLS, as far as the operator wants it believed.
+pub(crate) fn is_secure(headers: &HeaderMap, setting: SecureCookies) -> bool {
+    match setting {
+        SecureCookies::Always => true,
+        SecureCookies::Never => false,
+        SecureCookies::Forwarded => headers
+            .get("x-forwarded-proto")
+            .and_then(|value| value.to_str().ok())
+            .is_some_and(|proto| proto.trim().eq_ignore_ascii_case("https")),
+    }
+}
+
+/// A `Set-Cookie` line. The value is ours, so it holds nothing that a cookie may not.
+pub(crate) fn set(name: &str, value: &str, max_age_s: u64, secure: bool) -> HeaderValue {
+    let (prefix, attribute) = if secure {
+        (PREFIX, "; Secure")
+    } else {
+        ("", "")
+    };
+    let line = format!(
+        "{prefix}{name}={value}; Path=/; Max-Age={max_age_s}; HttpOnly; SameSite=Lax{attribute}"
+    );
+    HeaderValue::try_from(line).expect("names and values of our cookies are visible ASCII")
+}
+
+/// The line that makes a browser forget a cookie.
+pub(crate) fn forget(name: &str, secure: bool) -> HeaderValue {
+    set(name, "", 0, secure)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn headers(name: &'static str, value: &str) -> HeaderMap {
+        let mut headers = HeaderMap::new();
+        headers.insert(name, value.parse().expect("a header value"));
+        headers
+    }
+
+    #[test]
+    fn a_cookie_is_found_by_its_whole_name() {
+        let sent = headers("cookie", "xmesto=1; mesto=2;other=3; mesto=4");
+        assert_eq!(get(&sent, "mesto", false), Some("2"));
+        assert_eq!(get(&sent, "mesto", true), None);
+        assert_eq!(get(&sent, "nothing", false), None);
+        let sent = headers("cookie", "mesto=planted; __Host-mesto=ours");
+        assert_eq!(get(&sent, "mesto", false), Some("ours"));
+        assert_eq!(get(&sent, "mesto", true), Some("ours"));
+    }
+
+    #[test]
+    fn no_script_and_no_other_site_gets_a_cookie() {
+        assert_eq!(
+            set("mesto", "x", 60, false),
+            "mesto=x; Path=/; Max-Age=60; HttpOnly; SameSite=Lax"
+        );
+        assert_eq!(
+            set("mesto", "x", 60, true),
+            "__Host-mesto=x; Path=/; Max-Age=60; HttpOnly; SameSite=Lax; Secure"
+        );
+        assert!(
+            forget("mesto", false)
+                .to_str()
+                .is_ok_and(|line| line.contains("Max-Age=0"))
+        );
+    }
+
+    #[test]
+    fn what_a_proxy_says_counts_only_where_it_is_trusted() {
+        let https = headers("x-forwarded-proto", "https");
+        assert!(is_secure(&https, SecureCookies::Forwarded));
+        assert!(!is_secure(&https, SecureCookies::Never));
+        assert!(!is_secure(&HeaderMap::new(), SecureCookies::Forwarded));
+        assert!(is_secure(&HeaderMap::new(), SecureCookies::Always));
+    }
+}

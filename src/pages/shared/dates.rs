@@ -1,0 +1,336 @@
+//! Dates and times as the reader writes them, in the space's zone.
+//!
+//! This is for eyes only: where local time becomes UTC, it does so in `service::schedule`.
+
+use jiff::{
+    Timestamp, ToSpan,
+    civil::{Date, DateTime},
+    tz::{Offset, TimeZone},
+};
+use mesto_booking::{
+    Instant, Interval, instant::MINUTE_MS, spaces::calendar::LocalDate, text::TimeZoneName,
+};
+
+use super::{
+    i18n::{FluentValue, say_if_known},
+    locale::{Language, Reader},
+};
+
+impl Reader {
+    /// A date with its weekday: "Tuesday, 3 March". The year is said where it is not the present one.
+    #[must_use]
+    pub fn date(&self, date: LocalDate) -> String {
+        self.dated("date-long", date)
+    }
+
+    /// A date for where there is little room: "Tue, 3 Mar".
+    #[must_use]
+    pub fn short_date(&self, date: LocalDate) -> String {
+        self.dated("date-short", date)
+    }
+
+    /// A date as people speak of it: today, tomorrow, or its weekday and date.
+    #[must_use]
+    pub fn near_date(&self, date: LocalDate, today: LocalDate) -> String {
+        match days_between(today, date) {
+            Some(0) => self.say("date-today"),
+            Some(1) => self.say("date-tomorrow"),
+            _ => self.date(date),
+        }
+    }
+
+    fn dated(&self, id: &str, date: LocalDate) -> String {
+        let Some(civil) = civil(date) else {
+            return date.to_string();
+        };
+        let weekday = civil.weekday().to_monday_one_offset();
+        let (long, short) = (id == "date-long", "-short");
+        let form = |name: &str, number: i8| {
+            let suffix = if long { "" } else { short };
+            self.say(&format!("{name}-{number}{suffix}"))
+        };
+        let id = if self.american {
+            format!("{id}-american")
+        } else {
+            id.to_owned()
+        };
+        let said = self.say_with(
+            &id,
+            &[
+                ("weekday", form("weekday", weekday).into()),
+                ("day", FluentValue::from(date.day().to_string())),
+                ("month", form("month", civil.month()).into()),
+            ],
+        );
+        match self.this_year {
+            Some(year) if year != date.year() => {
+                let comma = if self.american { "," } else { "" };
+                format!("{said}{comma}\u{a0}{}", date.year())
+            }
+            _ => said,
+        }
+    }
+
+    /// A local time of day.
+    #[must_use]
+    pub fn minute(&self, minute: u16) -> String {
+        let (hour, minute) = (minute / 60, minute % 60);
+        if !self.american {
+            return format!("{hour:02}:{minute:02}");
+        }
+        let (shown, half) = match hour % 24 {
+            0 => (12, "AM"),
+            hour @ 1..=11 => (hour, "AM"),
+            12 => (12, "PM"),
+            hour => (hour - 12, "PM"),
+        };
+        if minute == 0 {
+            format!("{shown}\u{a0}{half}")
+        } else {
+            format!("{shown}:{minute:02}\u{a0}{half}")
+        }
+    }
+
+    /// The local time of day of an instant.
+    #[must_use]
+    pub fn time(&self, at: Instant, zone: &TimeZoneName) -> String {
+        self.minute(local_minute(at, zone))
+    }
+
+    /// From when to when, by the clock, in one piece: no line ends at the dash. In the night in which the clocks change, each with
+    /// its offset from UTC.
+    #[must_use]
+    pub fn span(&self, interval: Interval, zone: &TimeZoneName) -> String {
+        let (from, to) = (interval.starts(), interval.ends());
+        let offsets = [from, to].map(|at| offset(at, zone));
+        if offsets[0] != offsets[1] {
+            let said = |at, offset| format!("{}\u{a0}({offset})", self.time(at, zone));
+            return format!(
+                "{}–\u{2060}{}",
+                said(from, offsets[0]),
+                said(to, offsets[1])
+            );
+        }
+        let to = self.minute(end_minute(to, zone));
+        format!("{}–\u{2060}{to}", self.time(from, zone))
+    }
+
+    /// How long: "2 h", "45 min", "1 h 30 min".
+    #[must_use]
+    pub fn length(&self, length_ms: u64) -> String {
+        let minutes = length_ms / MINUTE_MS;
+        let (hours, minutes) = (minutes / 60, minutes % 60);
+        let (hour, minute) = match self.language {
+            Language::English => ("h", "min"),
+            Language::Russian => ("ч", "мин"),
+        };
+        match (hours, minutes) {
+            (0, minutes) => format!("{minutes}\u{a0}{minute}"),
+            (hours, 0) => format!("{hours}\u{a0}{hour}"),
+            (hours, minutes) => format!("{hours}\u{a0}{hour} {minutes}\u{a0}{minute}"),
+        }
+    }
+}
+
+impl Reader {
+    /// What a time zone is called among people: the city that it is named after, in the reader's language if there is a word.
+    #[must_use]
+    pub fn city(&self, zone: &TimeZoneName) -> String {
+        let name = zone.as_str();
+        let (_, city) = name.rsplit_once('/').unwrap_or(("", name));
+        let known = format!("city-{}", city.to_ascii_lowercase().replace('_', "-"));
+        say_if_known(self.language, &known).unwrap_or_else(|| city.replace('_', "\u{a0}"))
+    }
+}
+
+/// The minute after local midnight of an instant.
+#[must_use]
+pub fn local_minute(at: Instant, zone: &TimeZoneName) -> u16 {
+    let time = local(at, zone).time();
+    u16::from(time.hour().unsigned_abs()) * 60 + u16::from(time.minute().unsigned_abs())
+}
+
+/// The same of an end: a day that ends at midnight ends at 24:00, not at 0:00.
+#[must_use]
+pub fn end_minute(at: Instant, zone: &TimeZoneName) -> u16 {
+    match local_minute(at, zone) {
+        0 => 24 * 60,
+        minute => minute,
+    }
+}
+
+/// The local date of an instant.
+#[must_use]
+pub fn local_date(at: Instant, zone: &TimeZoneName) -> LocalDate {
+    let date = local(at, zone).date();
+    let year = date.year().unsigned_abs();
+    LocalDate::new(year, date.month().unsigned_abs(), date.day().unsigned_abs())
+        .expect("instants lie between 1970 and 9999")
+}
+
+/// The year of an instant, in UTC.
+#[must_use]
+pub fn year(at: Instant) -> u16 {
+    let ms = i64::try_from(at.as_ms()).unwrap_or(i64::MAX);
+    let stamp = Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX);
+    let date = TimeZone::UTC.to_datetime(stamp).date();
+    date.year().unsigned_abs()
+}
+
+/// The date so many days later, or earlier; none beyond the calendar.
+#[must_use]
+pub fn plus_days(date: LocalDate, days: i32) -> Option<LocalDate> {
+    let date = civil(date)?.checked_add(days.days()).ok()?;
+    let year = u16::try_from(date.year()).ok()?;
+    LocalDate::new(year, date.month().unsigned_abs(), date.day().unsigned_abs()).ok()
+}
+
+/// How many days from one date to another.
+#[must_use]
+pub fn days_between(from: LocalDate, to: LocalDate) -> Option<i32> {
+    let span = civil(from)?.until(civil(to)?).ok()?;
+    Some(span.get_days())
+}
+
+fn civil(date: LocalDate) -> Option<Date> {
+    let year = i16::try_from(date.year()).ok()?;
+    let month = i8::try_from(date.month()).ok()?;
+    Date::new(year, month, i8::try_from(date.day()).ok()?).ok()
+}
+
+fn local(at: Instant, zone: &TimeZoneName) -> DateTime {
+    let (stamp, zone) = stamped(at, zone);
+    zone.to_datetime(stamp)
+}
+
+/// The offset from UTC at an instant: `+02`.
+fn offset(at: Instant, zone: &TimeZoneName) -> Offset {
+    let (stamp, zone) = stamped(at, zone);
+    zone.to_offset(stamp)
+}
+
+fn stamped(at: Instant, zone: &TimeZoneName) -> (Timestamp, TimeZone) {
+    let ms = i64::try_from(at.as_ms()).unwrap_or(i64::MAX);
+    let stamp = Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX);
+    (stamp, TimeZone::get(zone.as_str()).unwrap_or(TimeZone::UTC))
+}
+
+#[cfg(test)]
+mod tests {
+    use axum::http::{HeaderMap, Uri};
+
+    use super::*;
+
+    fn reader(language: Language, american: bool) -> Reader {
+        Reader {
+            language,
+            american,
+            ..Reader::of(&HeaderMap::new(), &Uri::from_static("/"))
+        }
+    }
+
+    fn date(text: &str) -> LocalDate {
+        text.parse().expect("a date")
+    }
+
+    #[test]
+    fn dates_are_written_as_the_reader_writes_them() {
+        let (day, today) = (date("2026-03-03"), date("2026-03-02"));
+        let english = reader(Language::English, false);
+        assert_eq!(english.date(day), "Tuesday, 3\u{a0}March");
+        assert_eq!(english.short_date(day), "Tue, 3\u{a0}Mar");
+        assert_eq!(english.near_date(day, today), "Tomorrow");
+        assert_eq!(
+            reader(Language::English, true).date(day),
+            "Tuesday, March\u{a0}3"
+        );
+        let russian = reader(Language::Russian, false);
+        assert_eq!(russian.date(day), "вторник, 3\u{a0}марта");
+        assert_eq!(russian.near_date(today, today), "Сегодня");
+    }
+
+    #[test]
+    fn another_year_is_said() {
+        let day = date("2025-12-19");
+        let said = |language, american, year| {
+            let reader = Reader {
+                this_year: Some(year),
+                ..reader(language, american)
+            };
+            reader.short_date(day)
+        };
+        assert_eq!(said(Language::English, false, 2025), "Fri, 19\u{a0}Dec");
+        assert_eq!(
+            said(Language::English, false, 2026),
+            "Fri, 19\u{a0}Dec\u{a0}2025"
+        );
+        assert_eq!(
+            said(Language::English, true, 2026),
+            "Fri, Dec\u{a0}19,\u{a0}2025"
+        );
+    }
+
+    #[test]
+    fn the_hour_that_comes_twice_is_told_from_its_twin() {
+        let zone: TimeZoneName = "Europe/Berlin".parse().expect("a zone");
+        // 25 October 2026, 00:00 UTC: 02:00 in summer time, for the first time.
+        let from = Instant::from_ms(1_792_886_400_000);
+        let span = |from: Instant| {
+            let span = Interval::new(from, from.plus_ms(60 * MINUTE_MS)).expect("in order");
+            reader(Language::English, false).span(span, &zone)
+        };
+        assert_eq!(span(from), "02:00\u{a0}(+02)–\u{2060}02:00\u{a0}(+01)");
+        assert_eq!(span(from.plus_ms(60 * MINUTE_MS)), "02:00–\u{2060}03:00");
+    }
+
+    #[test]
+    fn times_are_those_of_the_space() {
+        let zone: TimeZoneName = "Europe/Moscow".parse().expect("a zone");
+        let at = |ms| Instant::from_ms(ms);
+        // 2 March 2026, 15:00 and 21:00 UTC.
+        let span = Interval::new(at(1_772_463_600_000), at(1_772_485_200_000)).expect("in order");
+        assert_eq!(
+            reader(Language::Russian, false).span(span, &zone),
+            "18:00–\u{2060}24:00"
+        );
+        assert_eq!(
+            reader(Language::English, true).span(span, &zone),
+            "6\u{a0}PM–\u{2060}12\u{a0}AM"
+        );
+        assert_eq!(local_date(at(1_772_485_200_000), &zone), date("2026-03-03"));
+    }
+
+    #[test]
+    fn the_clock_of_twelve_hours_has_no_zero() {
+        let american = reader(Language::English, true);
+        let shown = [0, 61, 720, 13 * 60 + 30].map(|minute| american.minute(minute));
+        assert_eq!(
+            shown,
+            ["12\u{a0}AM", "1:01\u{a0}AM", "12\u{a0}PM", "1:30\u{a0}PM"]
+        );
+    }
+
+    #[test]
+    fn a_time_zone_is_called_by_its_city() {
+        let city = |language, zone: &str| {
+            let zone = zone.parse().expect("a zone");
+            reader(language, false).city(&zone)
+        };
+        assert_eq!(city(Language::English, "America/New_York"), "New\u{a0}York");
+        assert_eq!(city(Language::Russian, "America/New_York"), "Нью-Йорк");
+        for language in [Language::English, Language::Russian] {
+            assert_eq!(city(language, "America/Argentina/Ushuaia"), "Ushuaia");
+            assert_eq!(city(language, "UTC"), "UTC");
+        }
+    }
+
+    #[test]
+    fn days_are_counted_over_months() {
+        assert_eq!(plus_days(date("2026-02-28"), 1), Some(date("2026-03-01")));
+        assert_eq!(
+            days_between(date("2026-02-28"), date("2026-03-02")),
+            Some(2)
+        );
+        assert_eq!(plus_days(date("1970-01-01"), -1), None);
+    }
+}

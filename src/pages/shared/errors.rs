@@ -1,0 +1,273 @@
+//! Failures as pages: humane, and with the same outcome as the API's problems, since they are made from them.
+//!
+//! Handlers answer with a [`Problem`] like those of the API; the shell asks here for its page where a person asked. What
+//! went wrong is said in the reader's words by its code, whether anything was changed by its outcome. Where asking again
+//! may help, the page does it by itself: a page is loaded again, a form is sent again under the same key.
+
+use axum::{
+    body::Body,
+    http::{HeaderValue, Response, header},
+    response::IntoResponse,
+};
+use maud::{Markup, html};
+use mesto_api::{
+    ErrorPage,
+    problem::{Code, Outcome, Problem},
+};
+use mesto_booking::{Refusal, reply::Kind};
+use mesto_service::{Failure, FieldError, RefusedPart};
+
+use super::{
+    form::Form,
+    i18n,
+    layout::{self, Page, Place},
+    links,
+    locale::Reader,
+    session::{Guest, Visitor},
+};
+
+/// Why a handler has no page.
+#[derive(Debug)]
+pub enum Stop {
+    /// Something went wrong.
+    Problem(Box<Problem>, Option<Box<Again>>),
+    /// Another page comes first.
+    Go(String),
+}
+
+/// A form that can be sent again as it was.
+#[derive(Debug, Clone)]
+pub struct Again {
+    path: String,
+    pairs: Vec<(String, String)>,
+    token: String,
+}
+
+impl Stop {
+    /// A failure of a form, which may be sent again where that can help.
+    #[must_use]
+    pub fn of_form(failure: Failure, guest: &Guest, form: &Form) -> Self {
+        let pairs = form.repeatable().map(|pairs| {
+            pairs
+                .map(|(name, value)| (name.to_owned(), value.to_owned()))
+                .collect()
+        });
+        let again = pairs.map(|pairs| {
+            Box::new(Again {
+                path: form.path().to_owned(),
+                pairs,
+                token: guest.form_token(),
+            })
+        });
+        Self::Problem(Box::new(failure.into()), again)
+    }
+}
+
+impl From<Problem> for Stop {
+    fn from(problem: Problem) -> Self {
+        Self::Problem(Box::new(problem), None)
+    }
+}
+
+impl From<Failure> for Stop {
+    fn from(failure: Failure) -> Self {
+        Problem::from(failure).into()
+    }
+}
+
+impl IntoResponse for Stop {
+    fn into_response(self) -> Response<Body> {
+        match self {
+            Self::Problem(problem, again) => {
+                let mut response = problem.into_response();
+                if let Some(again) = again {
+                    response.extensions_mut().insert(*again);
+                }
+                response
+            }
+            Self::Go(to) => layout::go(&to, Vec::new()),
+        }
+    }
+}
+
+impl ErrorPage for Reader {
+    fn render(
+        &self,
+        problem: &Problem,
+        response: &Response<Body>,
+        request_id: &str,
+        is_read: bool,
+    ) -> Response<Body> {
+        page(problem, response, self, request_id, is_read)
+    }
+}
+
+/// The page of a problem.
+fn page(
+    problem: &Problem,
+    first: &Response<Body>,
+    reader: &Reader,
+    request_id: &str,
+    is_read: bool,
+) -> Response<Body> {
+    let again = first.extensions().get::<Again>();
+    let guest = first.extensions().get::<Guest>();
+    let code = problem.code();
+    let title = title(reader, problem);
+    let unknown = problem.outcome() == Outcome::Unknown;
+    let page = Page::new(
+        title.clone(),
+        Place::Elsewhere,
+        html! {
+            section.trouble data-code=(code.as_str()) {
+                p.eyebrow { (code.status().as_u16()) }
+                h1 { (title) }
+                p.lead { (explained(reader, problem)) }
+                @if !is_read {
+                    p { (reader.say(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
+                }
+                div.actions {
+                    @if let (Some(again), true) = (again, code.retryable()) {
+                        form method="post" action=(again.path) data-send data-again {
+                            input type="hidden" name="form" value=(again.token);
+                            @for (name, value) in &again.pairs {
+                                input type="hidden" name=(name) value=(value);
+                            }
+                            button.main { (reader.say("again")) }
+                        }
+                    } @else if code.retryable() && is_read {
+                        a.button.main href=(links::own(&reader.here).unwrap_or("/")) { (reader.say("again")) }
+                    }
+                    @if let (Code::FormRefused, Some(guest)) = (code, guest) { (anew(guest)) }
+                    a.button href="/" { (reader.say("to-start")) }
+                }
+                p.fine { (reader.say("request-id")) " " code { (request_id) } }
+            }
+        },
+    );
+    let mut response = layout::answer(code.status(), &layout::whole(reader, guest, &page));
+    let headers = response.headers_mut();
+    if is_read && code.retryable() {
+        layout::refresh_soon(headers);
+    }
+    if let Some(seconds) = problem.retry_after() {
+        headers.insert(header::RETRY_AFTER, HeaderValue::from(seconds));
+    }
+    for line in first.headers().get_all(header::SET_COOKIE) {
+        headers.append(header::SET_COOKIE, line.clone());
+    }
+    response
+}
+
+/// The way on from a form that is no longer good: back to its page, where it is made anew. Whoever is signed out signs in first.
+fn anew(guest: &Guest) -> Markup {
+    let reader = &guest.reader;
+    html! {
+        @if matches!(guest.visitor, Visitor::Stranger) {
+            a.button.main href=(guest.sign_in()) { (reader.say("sign-in")) }
+        } @else if guest.back() != "/" {
+            a.button.main href=(guest.back()) { (reader.say("back")) }
+        }
+    }
+}
+
+/// What went wrong, in a few words.
+#[must_use]
+pub fn title(reader: &Reader, problem: &Problem) -> String {
+    i18n::say_if_known(reader.language, &message(reader, problem, ""))
+        .unwrap_or_else(|| problem.code().title().to_owned())
+}
+
+/// The message about a problem. Whoever has the desk themselves was not too slow, and who books for somebody is not told that
+/// they have a desk themselves: where there are words for that, they are taken.
+fn message(reader: &Reader, problem: &Problem, ending: &str) -> String {
+    let code = id_part(problem.code().as_str());
+    let is_own = problem.code() == Code::SlotTaken && problem.member("booking").is_some();
+    let own = if is_own { "-own" } else { "" };
+    let of_guest = format!("problem-{code}{own}-of-guest{ending}");
+    if problem.is_anothers() && i18n::is_known(reader.language, &of_guest) {
+        of_guest
+    } else {
+        format!("problem-{code}{own}{ending}")
+    }
+}
+
+/// What went wrong, in a sentence or two, with what the problem says of this occurrence.
+#[must_use]
+pub fn explained(reader: &Reader, problem: &Problem) -> String {
+    let id = message(reader, problem, "-why");
+    if !i18n::is_known(reader.language, &id) {
+        return String::new();
+    }
+    let number = |name: &str| {
+        let value = problem.member(name).and_then(serde_json::Value::as_u64);
+        value.unwrap_or_default()
+    };
+    let quota = problem.member("quota");
+    let max = quota
+        .and_then(|quota| quota["max"].as_u64())
+        .unwrap_or_else(|| number("max"));
+    let kind = quota.and_then(|quota| quota["kind"].as_str()).unwrap_or("");
+    let reason = problem
+        .member("reason")
+        .and_then(serde_json::Value::as_str)
+        .unwrap_or("");
+    let others = problem.member("alternatives");
+    let others = others
+        .and_then(serde_json::Value::as_array)
+        .map_or(0, Vec::len);
+    let minutes = number("buffer_minutes").max(number("cancel_notice_minutes"));
+    reader.say_with(
+        &id,
+        &[
+            ("max", max.into()),
+            ("kind", kind.to_owned().into()),
+            ("reason", reason.to_owned().into()),
+            ("reasons", u64::from(!reason.is_empty()).into()),
+            ("slots", number("min_slots").into()),
+            ("others", others.into()),
+            ("time", reader.length(minutes * 60_000).into()),
+            (
+                "wait",
+                reader
+                    .length(problem.retry_after().unwrap_or(60).max(60) * 1_000)
+                    .into(),
+            ),
+        ],
+    )
+}
+
+/// Why one of several bookings that were asked for together cannot be had. Of what another has elsewhere, or how many,
+/// nothing is told but that it is in the way.
+#[must_use]
+pub fn of_part(reader: &Reader, part: &RefusedPart) -> String {
+    match &part.refusal {
+        Refusal::NotFound(Kind::User) => reader.say("user-unknown"),
+        Refusal::UserAlreadyBooked { .. }
+        | Refusal::QuotaExceeded(_)
+        | Refusal::EmailUnverified
+            if part.is_anothers =>
+        {
+            reader.say("conflict-of-another")
+        }
+        refusal => title(reader, &Failure::refused(refusal.clone(), 0).into()),
+    }
+}
+
+/// What is wrong with a field, in the reader's words; by its code where there are words for it.
+#[must_use]
+pub fn field(reader: &Reader, error: &FieldError) -> String {
+    let code = id_part(error.code);
+    let name = error
+        .pointer
+        .trim_start_matches('/')
+        .replace(['_', '/'], "-");
+    i18n::say_if_known(reader.language, &format!("field-{name}-{code}"))
+        .or_else(|| i18n::say_if_known(reader.language, &format!("field-{code}")))
+        .unwrap_or_else(|| reader.say("field-malformed"))
+}
+
+/// Messages have hyphens where codes have underscores.
+fn id_part(code: &str) -> String {
+    code.replace('_', "-")
+}

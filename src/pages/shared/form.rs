@@ -1,0 +1,309 @@
+//! Forms: what they hold, that they are ours, and that each counts once.
+//!
+//! A form that another site makes a browser send is refused twice over: by what the browser says of its origin
+//! (`Sec-Fetch-Site`, `Origin`), and by the token that only a page of ours, in this browser and session, holds. The
+//! cookie's `SameSite=Lax` is a third wall.
+//!
+//! Each form carries a key that was drawn when it was rendered. What is proposed goes under that key and the values
+//! together: the same form sent twice, or again after a failure, is one and the same request; a form whose values were
+//! changed is another. Passwords are left out of it, since a fast hash of one would be worth stealing; a code is not, since
+//! it is good once.
+//!
+//! It also names the page that it stands in. The answer may be shown where forms go, which need not be a page to come back to.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use axum::{
+    extract::{FromRequest, FromRequestParts, Request},
+    http::HeaderMap,
+};
+use mesto_api::{
+    App,
+    extract::{is_of_kind, read},
+    problem::{Code, Problem},
+};
+use mesto_booking::Fingerprint;
+use mesto_service::{Context, IdempotencyKey, Write};
+
+use super::session::Guest;
+
+/// The most fields that a form may have.
+const FIELDS_MAX: usize = 1_024;
+/// The longest key that a form may carry, in bytes.
+const KEY_BYTES_MAX: usize = 64;
+
+/// A form that was sent from one of our pages.
+#[derive(Debug, Clone)]
+pub struct Form {
+    context: Context,
+    path: String,
+    key: String,
+    page: String,
+    fields: BTreeMap<String, Vec<String>>,
+}
+
+impl Form {
+    /// The value of a field; empty where it was not sent.
+    #[must_use]
+    pub fn text(&self, name: &str) -> String {
+        self.first(name).unwrap_or_default().to_owned()
+    }
+
+    /// The value of a field that may be left empty.
+    #[must_use]
+    pub fn optional(&self, name: &str) -> Option<String> {
+        self.first(name)
+            .filter(|text| !text.trim().is_empty())
+            .map(str::to_owned)
+    }
+
+    /// All values of a field that may be sent several times.
+    #[must_use]
+    pub fn all(&self, name: &str) -> &[String] {
+        self.fields.get(name).map_or(&[], Vec::as_slice)
+    }
+
+    /// The same form, to be sent elsewhere.
+    #[must_use]
+    pub fn to(&self, path: &str) -> Self {
+        Self {
+            path: path.to_owned(),
+            ..self.clone()
+        }
+    }
+
+    /// Where the form went.
+    #[must_use]
+    pub fn path(&self) -> &str {
+        &self.path
+    }
+
+    /// What is to be sent again if nobody knows what became of it: all but passwords.
+    pub fn repeatable(&self) -> Option<impl Iterator<Item = (&str, &str)>> {
+        let secret = self.fields.keys().any(|name| is_secret(name));
+        let pairs = self.fields.iter().flat_map(|(name, values)| {
+            values
+                .iter()
+                .map(move |value| (name.as_str(), value.as_str()))
+        });
+        (!secret).then(|| pairs.chain([("key", self.key.as_str()), ("page", self.page.as_str())]))
+    }
+
+    /// What makes the write safe to send twice.
+    #[must_use]
+    pub fn write(&self) -> Write {
+        let mut canonical = String::new();
+        for (name, values) in self.fields.iter().filter(|(name, _)| !is_password(name)) {
+            for value in values {
+                canonical.push_str(&format!("{}:{name}={}:{value};", name.len(), value.len()));
+            }
+        }
+        let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 key of a form");
+        for part in [&self.key, &self.path, &canonical] {
+            hasher.update(&u64::try_from(part.len()).unwrap_or(u64::MAX).to_be_bytes());
+            hasher.update(part.as_bytes());
+        }
+        let key = format!("page-{}", &hasher.finalize().to_hex()[..40]);
+        Write {
+            context: self.context.clone(),
+            key: IdempotencyKey::parse(&key),
+            fingerprint: Fingerprint::of(&[b"POST", self.path.as_bytes(), canonical.as_bytes()]),
+        }
+    }
+
+    fn first(&self, name: &str) -> Option<&str> {
+        self.fields
+            .get(name)
+            .and_then(|values| values.first())
+            .map(String::as_str)
+    }
+}
+
+impl FromRequest<Arc<App>> for Form {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+        let (mut parts, body) = request.into_parts();
+        let guest = Guest::from_request_parts(&mut parts, app).await?;
+        if !is_from_here(&parts.headers) {
+            return Err(foreign());
+        }
+        if !is_of_kind(&parts.headers, "application/x-www-form-urlencoded") {
+            return Err(Problem::new(
+                Code::UnsupportedMediaType,
+                "send the form as application/x-www-form-urlencoded",
+            ));
+        }
+        let path = parts.uri.path().to_owned();
+        let limits = app.service().limits();
+        let request = Request::from_parts(parts, body);
+        let body = read(request, limits, limits.body_bytes).await?;
+        let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for (name, value) in form_urlencoded::parse(&body).take(FIELDS_MAX) {
+            fields
+                .entry(name.into_owned())
+                .or_default()
+                .push(value.into_owned());
+        }
+        let mut take = |name: &str| {
+            let values = fields.remove(name).unwrap_or_default();
+            values.into_iter().next().unwrap_or_default()
+        };
+        let (token, key, page) = (take("form"), take("key"), take("page"));
+        // Also for who is refused: they go back there to send it anew.
+        guest.came_from(&page);
+        // Where the session was opened and the rest of the answer was lost, the form is sent again with the new cookies.
+        let is_again = is_entrance(&path) && guest.is_own_form_of_nobody(&token);
+        if !guest.is_own_form(&token) && !is_again {
+            return Err(foreign());
+        }
+        let key = key.chars().take(KEY_BYTES_MAX).collect();
+        Ok(Self {
+            context: guest.context,
+            path,
+            key,
+            page,
+            fields,
+        })
+    }
+}
+
+/// That a module of a page of ours sends this, and not another site: it carries the token of this browser's forms in a
+/// header, which no form can, and no script of another origin may.
+///
+/// # Errors
+/// Where it does not.
+pub(crate) fn check_call(guest: &Guest, headers: &HeaderMap) -> Result<(), Problem> {
+    let token = headers
+        .get("mesto-form")
+        .and_then(|value| value.to_str().ok())
+        .unwrap_or("");
+    if is_from_here(headers) && guest.is_own_form(token) {
+        Ok(())
+    } else {
+        Err(foreign())
+    }
+}
+
+fn foreign() -> Problem {
+    Problem::new(
+        Code::FormRefused,
+        "the form was not sent from a page of this browser and session; open the page anew",
+    )
+}
+
+/// Whether forms that go there open a session.
+fn is_entrance(path: &str) -> bool {
+    matches!(path, "/sign-in" | "/register")
+}
+
+fn is_password(name: &str) -> bool {
+    name.contains("password")
+}
+
+fn is_secret(name: &str) -> bool {
+    is_password(name) || name.contains("code")
+}
+
+/// Whether the browser says that a page of this origin sent it. A client that says nothing is no browser of today; the
+/// token stands against it alone.
+fn is_from_here(headers: &HeaderMap) -> bool {
+    let text = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or("?"));
+    if let Some(site) = text("sec-fetch-site") {
+        return matches!(site, "same-origin" | "none");
+    }
+    match (text("origin"), text("host")) {
+        (None, _) => true,
+        (Some(origin), Some(host)) => origin
+            .split_once("://")
+            .is_some_and(|(_, from)| from.eq_ignore_ascii_case(host)),
+        (Some(_), None) => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn form(key: &str, pairs: &[(&str, &str)]) -> Form {
+        let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for (name, value) in pairs {
+            fields
+                .entry((*name).to_owned())
+                .or_default()
+                .push((*value).to_owned());
+        }
+        Form {
+            context: Context::new("none"),
+            path: "/bookings".to_owned(),
+            key: key.to_owned(),
+            page: "/bookings".to_owned(),
+            fields,
+        }
+    }
+
+    #[test]
+    fn the_same_form_is_the_same_request_and_another_is_another() {
+        let key = |form: &Form| form.write().key;
+        let one = form("k", &[("desk", "A"), ("starts_at", "10")]);
+        assert_eq!(key(&one), key(&one.clone()));
+        assert_ne!(
+            key(&one),
+            key(&form("l", &[("desk", "A"), ("starts_at", "10")]))
+        );
+        assert_ne!(
+            key(&one),
+            key(&form("k", &[("desk", "B"), ("starts_at", "10")]))
+        );
+        // Where one value ends and the next begins cannot be confused.
+        assert_ne!(
+            key(&form("k", &[("a", "1;1:b=1:2")])),
+            key(&form("k", &[("a", "1"), ("b", "2")]))
+        );
+    }
+
+    #[test]
+    fn a_password_is_neither_hashed_nor_repeated() {
+        let one = form("k", &[("email", "a"), ("password", "secret one")]);
+        let other = form("k", &[("email", "a"), ("password", "secret two")]);
+        assert_eq!(one.write().key, other.write().key);
+        assert_eq!(one.write().fingerprint, other.write().fingerprint);
+        assert!(one.repeatable().is_none());
+        // Nor is a code repeated; but with another code it is another request.
+        let code = |code| form("k", &[("email", "a"), ("code", code)]);
+        assert!(code("1").repeatable().is_none());
+        assert_ne!(code("1").write().key, code("2").write().key);
+        let harmless = form("k", &[("desk", "A")]);
+        let pairs: Vec<_> = harmless.repeatable().expect("no secret").collect();
+        assert_eq!(pairs, [("desk", "A"), ("key", "k"), ("page", "/bookings")]);
+    }
+
+    #[test]
+    fn what_the_browser_says_of_its_origin_counts() {
+        let from = |pairs: &[(&'static str, &str)]| {
+            let mut headers = HeaderMap::new();
+            for (name, value) in pairs {
+                headers.insert(*name, value.parse().expect("a header value"));
+            }
+            is_from_here(&headers)
+        };
+        let host = ("host", "desks.example:8101");
+        assert!(from(&[host, ("origin", "http://desks.example:8101")]));
+        assert!(from(&[host, ("sec-fetch-site", "same-origin")]));
+        assert!(from(&[host]));
+        for bad in [
+            ("origin", "http://evil.example"),
+            ("origin", "null"),
+            ("origin", "http://desks.example"),
+            ("sec-fetch-site", "cross-site"),
+            ("sec-fetch-site", "same-site"),
+        ] {
+            assert!(!from(&[host, bad]), "{bad:?}");
+        }
+        assert!(!from(&[
+            host,
+            ("origin", "http://desks.example:8101"),
+            ("sec-fetch-site", "cross-site")
+        ]));
+    }
+}

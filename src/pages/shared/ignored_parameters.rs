@@ -1,0 +1,78 @@
+//! What an address asks for and nobody knows: left out of the question, and said so above the answer. A link that was kept for
+//! long, or typed, may name a zone that is gone or a day that never was; who follows it must not take everything for what
+//! they asked for.
+
+use maud::{Markup, html};
+
+use super::locale::Reader;
+
+/// As many are told.
+const TOLD: usize = 8;
+/// As much of each is shown, in characters.
+const SHOWN: usize = 40;
+
+/// What was left out, each with the message that names its place in the filter.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Unknown(Vec<(&'static str, String)>);
+
+impl Unknown {
+    /// Notes a value that is not known; an empty one asks for nothing.
+    pub fn note(&mut self, label: &'static str, value: &str) {
+        let value = value.trim();
+        if !value.is_empty() && self.0.len() < TOLD {
+            let mut shown: String = value.chars().take(SHOWN).collect();
+            if shown.len() < value.len() {
+                shown.push('…');
+            }
+            self.0.push((label, shown));
+        }
+    }
+
+    /// What a value was understood as, or a note that it was not.
+    pub fn known<T>(
+        &mut self,
+        label: &'static str,
+        value: &str,
+        understood: Option<T>,
+    ) -> Option<T> {
+        if understood.is_none() {
+            self.note(label, value);
+        }
+        understood
+    }
+
+    /// The words above the answer; nothing where everything was understood.
+    #[must_use]
+    pub fn show(&self, reader: &Reader) -> Markup {
+        html! {
+            @if !self.0.is_empty() {
+                p.banner.moving role="status" { span {
+                    (reader.say("filter-unknown")) " "
+                    @for (number, (label, value)) in self.0.iter().enumerate() {
+                        @if number > 0 { ", " }
+                        (reader.say_with("filter-unknown-value", &[
+                            ("name", reader.say(label).into()), ("value", value.as_str().into()),
+                        ]))
+                    }
+                } }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_what_is_there_and_not_known_is_noted() {
+        let mut unknown = Unknown::default();
+        assert_eq!(unknown.known("date", "7", "7".parse().ok()), Some(7));
+        assert_eq!(unknown.known::<u8>("date", " ", None), None);
+        assert_eq!(unknown, Unknown::default());
+        assert_eq!(unknown.known::<u8>("date", "soon", None), None);
+        unknown.note("zone", &"я".repeat(100));
+        assert_eq!(unknown.0[0], ("date", "soon".to_owned()));
+        assert_eq!(unknown.0[1].1.chars().count(), SHOWN + 1);
+    }
+}

@@ -1,0 +1,369 @@
+//! What every page has around its own part: the head, the way about, the words at the foot.
+
+use axum::{
+    body::Body,
+    http::{HeaderMap, HeaderName, HeaderValue, Response, StatusCode, header},
+    response::IntoResponse,
+};
+use maud::{DOCTYPE, Markup, PreEscaped, html};
+use mesto_api::middleware::{AnswerIndex, Rendered};
+use mesto_booking::accounts::account::Role;
+
+use super::{
+    locale::{Language, Reader, Theme},
+    session::{Guest, Visitor},
+};
+use crate::assets;
+
+/// Scripts, style, pictures, fonts and connections from here only; nothing inline; nobody may frame a page.
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; \
+                      connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; base-uri 'none'; \
+                      frame-ancestors 'none'";
+const PERMISSIONS: &str =
+    "camera=(), geolocation=(), microphone=(), payment=(), usb=(), interest-cohort=()";
+
+/// Modules that build a part of their page: it is painted when they have.
+const BUILDERS: [&str; 2] = ["editor.js", "cluster.js"];
+
+/// Which entry of the way about is the present one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Place {
+    /// Finding a desk.
+    Find,
+    /// My bookings.
+    Bookings,
+    /// My profile.
+    Profile,
+    /// The pages of administrators.
+    Admin,
+    /// Signing in, or registering.
+    SignIn,
+    /// None of them.
+    Elsewhere,
+}
+
+/// A page without its frame.
+pub struct Page {
+    /// What it is called.
+    pub title: String,
+    /// Where it is on the way about.
+    pub place: Place,
+    /// Its own part.
+    pub main: Markup,
+    /// Modules that it needs, by name.
+    pub scripts: &'static [&'static str],
+    /// The log index that it reflects.
+    pub index: Option<u64>,
+    /// Its status.
+    pub status: StatusCode,
+    /// Whether what it shows may be old, because nobody leads at present.
+    pub stale: bool,
+    /// Whether it needs the whole width.
+    pub wide: bool,
+    /// Whether it shows what is never shown again.
+    pub once: bool,
+}
+
+impl Page {
+    /// A page with this title and part, and nothing special.
+    #[must_use]
+    pub fn new(title: impl Into<String>, place: Place, main: Markup) -> Self {
+        Self {
+            title: title.into(),
+            place,
+            main,
+            scripts: &[],
+            index: None,
+            status: StatusCode::OK,
+            stale: false,
+            wide: false,
+            once: false,
+        }
+    }
+
+    /// With modules of its own.
+    #[must_use]
+    pub fn scripts(mut self, names: &'static [&'static str]) -> Self {
+        self.scripts = names;
+        self
+    }
+
+    /// Of this log index, and perhaps stale.
+    #[must_use]
+    pub fn seen(mut self, index: u64, stale: bool) -> Self {
+        self.index = Some(index);
+        self.stale = stale;
+        self
+    }
+
+    /// With another status than 200.
+    #[must_use]
+    pub fn status(mut self, status: StatusCode) -> Self {
+        self.status = status;
+        self
+    }
+
+    /// Over the whole width.
+    #[must_use]
+    pub fn wide(mut self) -> Self {
+        self.wide = true;
+        self
+    }
+
+    /// Perhaps with a secret that is shown this once: nothing on it may load another page in its place by the way.
+    #[must_use]
+    pub fn once(mut self, secret: bool) -> Self {
+        self.once = secret;
+        self
+    }
+
+    /// The answer.
+    #[must_use]
+    pub fn show(self, guest: &Guest) -> Response<Body> {
+        let (index, status, stale) = (self.index, self.status, self.stale);
+        let mut response = answer(status, &whole(&guest.reader, Some(guest), &self));
+        if let Some(index) = index {
+            response.extensions_mut().insert(AnswerIndex(index));
+        }
+        if stale {
+            refresh_soon(response.headers_mut());
+        }
+        response
+    }
+}
+
+/// Makes the browser ask again by itself, scripts or not. A header, because a page that says so in its body cannot be
+/// left alone by those who read slowly: this one only stands where there is nothing yet to be read.
+pub(crate) fn refresh_soon(headers: &mut HeaderMap) {
+    headers.insert(
+        HeaderName::from_static("refresh"),
+        HeaderValue::from_static("3"),
+    );
+}
+
+/// HTML with a status, finished: nothing around it turns it into something else.
+pub(crate) fn answer(status: StatusCode, markup: &Markup) -> Response<Body> {
+    let mut response = Response::new(Body::from(markup.0.clone()));
+    *response.status_mut() = status;
+    let headers = response.headers_mut();
+    headers.insert(
+        header::CONTENT_TYPE,
+        HeaderValue::from_static("text/html; charset=utf-8"),
+    );
+    protect(headers);
+    response.extensions_mut().insert(Rendered);
+    response
+}
+
+/// A way to another page, after something was done.
+#[must_use]
+pub fn go(to: &str, cookies: Vec<HeaderValue>) -> Response<Body> {
+    let to = HeaderValue::try_from(to).unwrap_or(HeaderValue::from_static("/"));
+    let mut response = (StatusCode::SEE_OTHER, [(header::LOCATION, to)]).into_response();
+    for line in cookies {
+        response.headers_mut().append(header::SET_COOKIE, line);
+    }
+    response
+}
+
+/// The headers that keep a page from being misused.
+pub(crate) fn protect(headers: &mut HeaderMap) {
+    let mut put = |name: &'static str, value: &'static str| {
+        headers
+            .entry(HeaderName::from_static(name))
+            .or_insert(HeaderValue::from_static(value));
+    };
+    put("content-security-policy", POLICY);
+    put("permissions-policy", PERMISSIONS);
+    // With no referrer at all, browsers would not say of which origin a form is.
+    put("referrer-policy", "same-origin");
+    put("x-content-type-options", "nosniff");
+    put("cross-origin-opener-policy", "same-origin");
+    put("cross-origin-resource-policy", "same-origin");
+    put("cache-control", "no-store");
+    put("vary", "Cookie, Accept-Language, Accept-Encoding");
+}
+
+/// The whole document. Without a guest (a failure before anyone was looked at) the way about is left out.
+pub(crate) fn whole(reader: &Reader, guest: Option<&Guest>, page: &Page) -> Markup {
+    let theme = (reader.theme != Theme::Auto).then(|| reader.theme.name());
+    html! {
+        (DOCTYPE)
+        html lang=(reader.language.tag()) data-theme=[theme] {
+            head {
+                meta charset="utf-8";
+                title { (page.title) " · Mesto" }
+                meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
+                meta name="description" content=(reader.say("about"));
+                meta name="theme-color" content="#f4f5f1" media="(prefers-color-scheme: light)";
+                meta name="theme-color" content="#131917" media="(prefers-color-scheme: dark)";
+                // Nothing is painted before all of the page has come: what is centred or pushed to an edge would move.
+                link rel="expect" href="#say" blocking="render";
+                link rel="preload" href=(assets::address("onest-latin.woff2")) as="font" type="font/woff2" crossorigin;
+                @if reader.language == Language::Russian {
+                    link rel="preload" href=(assets::address("onest-cyrillic.woff2")) as="font" type="font/woff2" crossorigin;
+                }
+                link rel="stylesheet" href=(assets::address("mesto.css"));
+                @if page.place == Place::Admin { link rel="stylesheet" href=(assets::address("admin.css")); }
+                link rel="icon" href="/icon.svg" type="image/svg+xml";
+                link rel="apple-touch-icon" href="/apple-touch-icon.png";
+                link rel="manifest" href="/manifest.webmanifest";
+                script type="module" src=(assets::address("app.js")) {}
+                @for name in page.scripts {
+                    script type="module" src=(assets::address(name)) blocking=[BUILDERS.contains(name).then_some("render")] {}
+                }
+            }
+            body data-words=(script_words(reader)) {
+                a.skip href="#main" { (reader.say("skip")) }
+                (head(reader, guest, page.place))
+                @if page.stale {
+                    p.banner.stale role="status" { (reader.say("stale")) }
+                }
+                main #main .wide[page.wide] tabindex="-1" { (page.main) }
+                (foot(reader, guest.filter(|_| !page.once)))
+                p #say .vh role="status" aria-live="polite" {}
+            }
+        }
+    }
+}
+
+fn head(reader: &Reader, guest: Option<&Guest>, place: Place) -> Markup {
+    let member = guest.and_then(|guest| match &guest.visitor {
+        Visitor::Member(member) => Some(member),
+        Visitor::Stranger | Visitor::Unknown(_) => None,
+    });
+    let item = |at: Place, to: &str, id: &str, picture: &str| {
+        html! {
+            a href=(to) aria-current=[(at == place).then_some("page")] {
+                (icon(picture)) span { (reader.say(id)) }
+            }
+        }
+    };
+    html! {
+        header.top {
+            a.brand href="/" aria-label=(reader.say("brand-label")) { (mark()) span { "Mesto" } }
+            @if guest.is_some() {
+                nav.about aria-label=(reader.say("nav-label")) {
+                    @if let Some(member) = member {
+                        (item(Place::Find, "/find", "nav-find", "plan"))
+                        (item(Place::Bookings, "/bookings", "nav-bookings", "ticket"))
+                        (item(Place::Profile, "/profile", "nav-profile", "person"))
+                        @if member.caller.role != Role::Member {
+                            (item(Place::Admin, "/admin", "nav-admin", "tools"))
+                        }
+                    } @else {
+                        (item(Place::Find, "/find", "nav-find", "plan"))
+                        @let back = guest.filter(|_| place != Place::SignIn).map(Guest::sign_in);
+                        (item(Place::SignIn, back.as_deref().unwrap_or("/sign-in"), "nav-sign-in", "key"))
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn foot(reader: &Reader, guest: Option<&Guest>) -> Markup {
+    html! {
+        footer.foot {
+            @if let Some(guest) = guest {
+                form.choices method="post" action="/preferences" {
+                    (guest.hidden())
+                    input type="hidden" name="back" value=(guest.back());
+                    fieldset {
+                        legend { (reader.say("language")) }
+                        @for language in Language::ALL {
+                            button name="language" value=(language.tag()) lang=(language.tag())
+                                aria-pressed=(language == reader.language) { (language.name()) }
+                        }
+                    }
+                    fieldset {
+                        legend { (reader.say("theme")) }
+                        @for theme in Theme::ALL {
+                            button name="theme" value=(theme.name()) aria-pressed=(theme == reader.theme) {
+                                (reader.say(&format!("theme-{}", theme.name())))
+                            }
+                        }
+                    }
+                }
+            }
+            p { "Mesto · " (reader.say("foot")) " · " a href="/api/docs" { "API" } }
+        }
+    }
+}
+
+/// What modules say by themselves, as JSON.
+fn script_words(reader: &Reader) -> String {
+    let words = [
+        "js-sending",
+        "js-no-answer",
+        "js-no-leader",
+        "js-waited",
+        "js-gave-up",
+        "js-offline",
+        "js-online",
+        "js-changed",
+        "js-live",
+        "js-not-live",
+    ];
+    let words = words.map(|id| {
+        (
+            id.trim_start_matches("js-").to_owned(),
+            reader.say(id).into(),
+        )
+    });
+    serde_json::Value::Object(words.into_iter().collect()).to_string()
+}
+
+/// The sign of Mesto: a place marked on a plan.
+#[must_use]
+pub fn mark() -> Markup {
+    html! {
+        svg.mark viewBox="0 0 32 32" aria-hidden="true" {
+            rect x="2" y="12" width="28" height="12" rx="4" {}
+            circle cx="16" cy="7.5" r="4.5" {}
+            path d="M9 28.5h14" {}
+        }
+    }
+}
+
+/// A small picture beside a word; it says nothing that the word does not.
+#[must_use]
+pub fn icon(name: &str) -> Markup {
+    let path = match name {
+        "plan" => "M3 6.5 9 4l6 2.5L21 4v13.5L15 20l-6-2.5L3 20zM9 4v13.5M15 6.5V20",
+        "ticket" => {
+            "M5 4v16M19 4v3M5 5h14a2 2 0 0 1 2 2v11a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V7a2 2 0 0 1 2-2zM9 11h8M9 15h5"
+        }
+        "person" => "M12 12a4 4 0 1 0 0-8 4 4 0 0 0 0 8zM4.5 20.5a7.5 7.5 0 0 1 15 0",
+        "people" => {
+            "M9 11a3.5 3.5 0 1 0 0-7 3.5 3.5 0 0 0 0 7zM2.5 20a6.5 6.5 0 0 1 13 0M16 4.3a3.5 3.5 0 0 1 0 6.4M18.5 14.2A6.5 6.5 0 0 1 21.5 20"
+        }
+        "repeat" => "M4 11a7 7 0 0 1 12-4.5L19 9M19 4v5h-5M20 13a7 7 0 0 1-12 4.5L5 15M5 20v-5h5",
+        "tools" => "M4 7h9M17 7h3M4 17h3M11 17h9M15 4.5v5M9 14.5v5",
+        "key" => "M13 4h5.5v16H13M4 12h10.5M10.5 8l4 4-4 4",
+        "left" => "M15 5l-7 7 7 7",
+        "right" => "M9 5l7 7-7 7",
+        "check" => "M4.5 12.5l5 5 10-11",
+        "cross" => "M6 6l12 12M18 6L6 18",
+        "clock" => "M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18zM12 7v5.5l3.5 2",
+        "list" => "M4 6h16M4 12h16M4 18h16",
+        "grid" => "M4 5h16v14H4zM4 10h16M4 14.5h16M9.5 5v14M15 5v14",
+        "monitor" => "M3.5 5h17v11h-17zM8.5 20h7M12 16v4",
+        "window" => "M5 3.5h14v17H5zM12 3.5v17M5 12h14",
+        "standing" => "M3 8h18M6 8v12M18 8v12M12 20v-8M9.5 14.5 12 12l2.5 2.5",
+        "lamp" => "M9 3h6l3 7H6zM12 10v10M8 20h8",
+        "whiteboard" => "M3.5 4h17v11h-17zM8 20l2-5M16 20l-2-5M7 8.5h6",
+        "arrow" => "M6 3.5v15l4.2-3.8 2.6 5.8 2.6-1.2-2.6-5.6 5.7-.5z",
+        "desk" => "M3 11h18v6H3zM8.5 8V6.5a2 2 0 0 1 2-2h3a2 2 0 0 1 2 2V8z",
+        "wall" => "M4 19V5h16",
+        "letter" => "M5 7V5h14v2M12 5v14M9 19h6",
+        "undo" => "M8 5 4 9l4 4M4 9h10a5 5 0 0 1 0 10h-4",
+        "redo" => "M16 5l4 4-4 4M20 9H10a5 5 0 0 0 0 10h4",
+        "plus" => "M12 5v14M5 12h14",
+        "minus" => "M5 12h14",
+        _ => "M12 12m-3 0a3 3 0 1 0 6 0 3 3 0 1 0-6 0",
+    };
+    html! {
+        svg.icon viewBox="0 0 24 24" aria-hidden="true" { path d=(PreEscaped(path)) {} }
+    }
+}

@@ -1,0 +1,74 @@
+//! Addresses within the pages.
+
+use mesto_api::wire::show_utc;
+use mesto_booking::Instant;
+
+/// A text as a value in a query.
+#[must_use]
+pub fn encoded(text: &str) -> String {
+    form_urlencoded::byte_serialize(text.as_bytes()).collect()
+}
+
+/// A path with a query of these pairs.
+#[must_use]
+pub fn with_query<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, String)>) -> String {
+    let mut query = form_urlencoded::Serializer::new(String::new());
+    for (name, value) in pairs {
+        query.append_pair(name, &value);
+    }
+    let query = query.finish();
+    if query.is_empty() {
+        path.to_owned()
+    } else {
+        format!("{path}?{query}")
+    }
+}
+
+/// An instant as it stands in addresses and forms.
+#[must_use]
+pub fn instant(at: Instant) -> String {
+    show_utc(at)
+}
+
+/// Where to go on, if that is a page of ours: nobody is sent to another host by a link to us.
+#[must_use]
+pub fn own(path: &str) -> Option<&str> {
+    let good = path.starts_with('/')
+        && !path.starts_with("//")
+        && !path.starts_with("/\\")
+        && path.len() <= 1_024
+        && path
+            .bytes()
+            .all(|byte| byte.is_ascii_graphic() && byte != b'\\');
+    good.then_some(path)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nobody_is_sent_to_another_host() {
+        for good in ["/", "/spaces/nevsky?date=2026-03-02&from=10%3A00"] {
+            assert_eq!(own(good), Some(good));
+        }
+        for bad in [
+            "",
+            "spaces",
+            "//evil.example",
+            "/\\evil.example",
+            "https://evil.example/",
+            "/a\r\nSet-Cookie: a=b",
+            "/я",
+        ] {
+            assert_eq!(own(bad), None, "{bad}");
+        }
+    }
+
+    #[test]
+    fn what_is_in_a_query_cannot_get_out_of_it() {
+        let link = with_query("/sign-in", [("next", "/a?b=c&d".to_owned())]);
+        assert_eq!(link, "/sign-in?next=%2Fa%3Fb%3Dc%26d");
+        assert_eq!(with_query("/", []), "/");
+    }
+}

@@ -1,0 +1,247 @@
+//! Who reads: in which language, with which clock, in which colours.
+//!
+//! A reader's choice is in a cookie; without one, `Accept-Language` decides, first match first. The region of an English
+//! reader also decides how dates and times are written, since there it differs.
+
+use axum::http::{HeaderMap, Uri, header, request::Parts};
+use mesto_booking::settings;
+
+use super::cookies;
+
+/// The cookie that remembers the language.
+pub(crate) const LANGUAGE_COOKIE: &str = "mesto_language";
+/// The cookie that remembers the colours.
+pub(crate) const THEME_COOKIE: &str = "mesto_theme";
+
+/// A language of the pages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Language {
+    /// English.
+    English,
+    /// Russian.
+    Russian,
+}
+
+impl Language {
+    /// All of them.
+    pub const ALL: [Self; 2] = [Self::English, Self::Russian];
+
+    /// The tag, as HTML and HTTP have it.
+    #[must_use]
+    pub const fn tag(self) -> &'static str {
+        match self {
+            Self::English => "en",
+            Self::Russian => "ru",
+        }
+    }
+
+    /// What its speakers call it.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::English => "English",
+            Self::Russian => "Русский",
+        }
+    }
+
+    /// The language with this tag.
+    #[must_use]
+    pub fn parse(tag: &str) -> Option<Self> {
+        Self::ALL
+            .into_iter()
+            .find(|language| language.tag().eq_ignore_ascii_case(tag))
+    }
+}
+
+impl From<settings::Language> for Language {
+    fn from(language: settings::Language) -> Self {
+        match language {
+            settings::Language::English => Self::English,
+            settings::Language::Russian => Self::Russian,
+        }
+    }
+}
+
+impl From<Language> for settings::Language {
+    fn from(language: Language) -> Self {
+        match language {
+            Language::English => Self::English,
+            Language::Russian => Self::Russian,
+        }
+    }
+}
+
+/// Light, dark, or what the device prefers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Theme {
+    /// What the device prefers.
+    #[default]
+    Auto,
+    /// Light.
+    Light,
+    /// Dark.
+    Dark,
+}
+
+impl Theme {
+    /// All of them.
+    pub const ALL: [Self; 3] = [Self::Auto, Self::Light, Self::Dark];
+
+    /// The name in the cookie and in forms.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Auto => "auto",
+            Self::Light => "light",
+            Self::Dark => "dark",
+        }
+    }
+
+    /// The theme with this name.
+    #[must_use]
+    pub fn parse(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|theme| theme.name() == name)
+    }
+}
+
+/// Who reads a page.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Reader {
+    /// In which language.
+    pub language: Language,
+    /// Whether dates and times are written as in the United States: month first, twelve hours.
+    pub american: bool,
+    /// The year that need not be said, if it is known.
+    pub this_year: Option<u16>,
+    /// In which colours.
+    pub theme: Theme,
+    /// Path and query of what is read, to come back to.
+    pub here: String,
+}
+
+impl Reader {
+    /// The reader that a request speaks of.
+    #[must_use]
+    pub fn of(headers: &HeaderMap, uri: &Uri) -> Self {
+        let accepted = accepted(headers);
+        // Whoever plants a choice gains nothing, so it is taken with or without the prefix.
+        let choice = |name| cookies::get(headers, name, false);
+        let chosen = choice(LANGUAGE_COOKIE).and_then(Language::parse);
+        let language = chosen.unwrap_or_else(|| {
+            let primary = |tag: &String| Language::parse(tag.split('-').next().unwrap_or(""));
+            accepted
+                .iter()
+                .find_map(primary)
+                .unwrap_or(Language::English)
+        });
+        let english = accepted.iter().find(|tag| tag.starts_with("en"));
+        let american = language == Language::English
+            && english.is_some_and(|tag| tag.eq_ignore_ascii_case("en-us"));
+        let theme = choice(THEME_COOKIE).and_then(Theme::parse);
+        let here = uri
+            .path_and_query()
+            .map_or("/", axum::http::uri::PathAndQuery::as_str);
+        Self {
+            language,
+            american,
+            this_year: None,
+            theme: theme.unwrap_or_default(),
+            here: here.to_owned(),
+        }
+    }
+
+    /// The reader of a request that is for people: it asks for HTML, and not of the API. None for programs.
+    #[must_use]
+    pub fn of_page(parts: &Parts) -> Option<Self> {
+        let accept = parts.headers.get(header::ACCEPT);
+        let html = accept
+            .and_then(|value| value.to_str().ok())
+            .is_some_and(|text| text.contains("text/html"));
+        (html && !is_for_programs(parts.uri.path())).then(|| Self::of(&parts.headers, &parts.uri))
+    }
+}
+
+/// Whether a path is the API's, or a probe's.
+pub(crate) fn is_for_programs(path: &str) -> bool {
+    path == "/api" || path.starts_with("/api/") || matches!(path, "/livez" | "/readyz" | "/metrics")
+}
+
+/// The tags of `Accept-Language`, the most wanted first; bounded, since anyone may send anything.
+fn accepted(headers: &HeaderMap) -> Vec<String> {
+    let text = headers
+        .get(header::ACCEPT_LANGUAGE)
+        .and_then(|value| value.to_str().ok())
+        .unwrap_or("");
+    let mut tags: Vec<(u32, String)> = text
+        .split(',')
+        .take(16)
+        .filter_map(|item| {
+            let mut parts = item.split(';');
+            let tag = parts.next()?.trim().to_ascii_lowercase();
+            let weight = parts
+                .find_map(|part| part.trim().strip_prefix("q=")?.parse::<f64>().ok())
+                .unwrap_or(1.0);
+            // Weights have three decimals at most; a whole number of thousandths sorts without surprises.
+            #[expect(
+                clippy::cast_possible_truncation,
+                clippy::cast_sign_loss,
+                reason = "clamped to 0..=1000"
+            )]
+            let weight = (weight.clamp(0.0, 1.0) * 1_000.0) as u32;
+            (weight > 0 && !tag.is_empty()).then_some((weight, tag))
+        })
+        .collect();
+    tags.sort_by_key(|(weight, _)| std::cmp::Reverse(*weight));
+    tags.into_iter().map(|(_, tag)| tag).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn reader(accept: &str, cookie: &str) -> Reader {
+        let mut headers = HeaderMap::new();
+        headers.insert(
+            header::ACCEPT_LANGUAGE,
+            accept.parse().expect("a header value"),
+        );
+        headers.insert(header::COOKIE, cookie.parse().expect("a header value"));
+        Reader::of(
+            &headers,
+            &Uri::from_static("/spaces/nevsky?date=2026-03-02"),
+        )
+    }
+
+    #[test]
+    fn the_most_wanted_language_that_there_is_counts() {
+        for (accept, language) in [
+            ("ru-RU,ru;q=0.9,en;q=0.8", Language::Russian),
+            ("en;q=0.5, ru", Language::Russian),
+            ("de, fr;q=0.9", Language::English),
+            ("de, ru;q=0.2, en;q=0.1", Language::Russian),
+            ("ru;q=0, en", Language::English),
+            ("ru;q=nonsense", Language::Russian),
+            ("", Language::English),
+        ] {
+            assert_eq!(reader(accept, "").language, language, "{accept}");
+        }
+    }
+
+    #[test]
+    fn a_choice_is_remembered_and_nonsense_is_none() {
+        let cookie = |text| reader("ru", text);
+        assert_eq!(cookie("a=b; mesto_language=en").language, Language::English);
+        assert_eq!(cookie("mesto_language=xx").language, Language::Russian);
+        assert_eq!(cookie("mesto_theme=dark").theme, Theme::Dark);
+        assert_eq!(cookie("mesto_theme=pink").theme, Theme::Auto);
+        assert_eq!(cookie("").here, "/spaces/nevsky?date=2026-03-02");
+    }
+
+    #[test]
+    fn only_american_readers_get_twelve_hours() {
+        assert!(reader("en-US,en;q=0.9", "").american);
+        assert!(!reader("en-GB,en;q=0.9", "").american);
+        assert!(!reader("ru-RU,en-US;q=0.9", "").american);
+        assert!(reader("ru-RU,en-US;q=0.9", "mesto_language=en").american);
+    }
+}

@@ -1,0 +1,15 @@
+//! Code that all pages use: layout, sessions, forms, i18n and error pages.
+
+pub(crate) mod compression;
+pub(crate) mod cookies;
+pub mod dates;
+pub mod errors;
+pub mod form;
+pub mod i18n;
+pub mod ignored_parameters;
+pub mod layout;
+pub mod links;
+pub mod locale;
+pub(crate) mod offline;
+pub(crate) mod preferences;
+pub mod session;

@@ -1,0 +1,577 @@
+//! Finding a desk: a day and a time, and every desk of a hall as a plan, as a table, or hour by hour.
+//!
+//! What is asked for is in the address, so that it can be kept, shared, and used without scripts. What it asks for and is not
+//! there is left out, and said so. With scripts the plan is live: on each change of the space it asks for [`day`] and repaints what
+//! has changed; what a desk's state is, is decided here alone.
+
+mod choice;
+mod plan;
+mod table;
+mod timeline;
+mod when;
+
+use std::collections::BTreeSet;
+
+use axum::{
+    Json,
+    extract::{Path, RawQuery},
+    response::IntoResponse,
+};
+use maud::{Markup, html};
+use serde_json::json;
+
+pub(super) use self::choice::{Ask, Chosen, DeskState, Shape, cell_letter};
+pub(super) use self::plan::{Drawing, Spot, draw};
+pub(super) use self::when::{When, another_desk, when};
+use mesto_booking::{
+    Interval,
+    ids::{BookingId, ZoneId},
+    spaces::layout::{Desk, Hall, Zone},
+    text::Slug,
+};
+use mesto_service::{
+    Failure,
+    bookings::my_bookings::Placed,
+    spaces::day::{Cell, Day, Which},
+};
+
+use crate::{
+    Read, Shown, Stop, all_spaces,
+    bookings::is_anothers,
+    read,
+    shared::{
+        dates, i18n,
+        layout::{Page, Place, go, icon},
+        links,
+        session::Guest,
+    },
+};
+
+/// A day of a space, as one reader wants to see it.
+pub(super) struct View<'a> {
+    pub(super) guest: &'a Guest,
+    pub(super) day: &'a Day,
+    pub(super) ask: &'a Ask,
+    /// The time that is wanted; none where the space is not open that day.
+    pub(super) chosen: Option<Chosen>,
+    /// The booking that is to be moved.
+    pub(super) moving: Option<&'a Placed>,
+}
+
+/// The first space there is: with one space, which is usual, nobody should have to choose.
+pub(super) async fn anywhere(guest: Guest) -> Shown {
+    let read = all_spaces(&guest).await?;
+    let spaces = read.seen.value;
+    if let [only] = spaces.as_slice() {
+        return Ok(go(&format!("/spaces/{}", only.details.slug), Vec::new()));
+    }
+    let reader = &guest.reader;
+    let main = html! {
+        h1 { (reader.say("find-title")) }
+        @if spaces.is_empty() { p.lead { (reader.say("no-spaces")) } }
+        ul.spaces {
+            @for space in &spaces {
+                li { a.card.link href={ "/spaces/" (space.details.slug) } {
+                    strong { (space.details.name) }
+                    span { (reader.city(&space.details.time_zone)) }
+                } }
+            }
+        }
+    };
+    let page = Page::new(reader.say("find-title"), Place::Find, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+}
+
+/// A day of a space as it was asked for: what the page shows, and what keeps it live.
+struct Found {
+    read: Read<Day>,
+    ask: Ask,
+    moving: Option<Placed>,
+}
+
+async fn find(guest: &Guest, space: &str, query: &str) -> Result<Found, Stop> {
+    let ask = Ask::parse(query);
+    let moving = moving(guest, &ask).await?;
+    let which = ask.date.map_or(Which::Next, Which::On);
+    let read = read(|consistency| {
+        let service = guest.service();
+        service.day(guest.caller(), consistency, space, which, ask.moving)
+    })
+    .await?;
+    let day = &read.seen.value;
+    let hall = hall_of(day, &ask, moving.as_ref());
+    let ask = ask.fitted(day, hall);
+    Ok(Found { read, ask, moving })
+}
+
+impl Found {
+    fn view<'a>(&'a self, guest: &'a Guest) -> View<'a> {
+        let day = &self.read.seen.value;
+        View {
+            guest,
+            day,
+            ask: &self.ask,
+            chosen: Chosen::of(&self.ask, day),
+            moving: self.moving.as_ref(),
+        }
+    }
+}
+
+/// The page.
+pub(super) async fn show(
+    guest: Guest,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let found = find(&guest, &space, query.as_deref().unwrap_or("")).await?;
+    let (read, view) = (&found.read, found.view(&guest));
+    let title = format!(
+        "{} · {}",
+        guest.reader.say("find-title"),
+        view.day.space.details.name
+    );
+    let scripts: &[&str] = match view.ask.shape {
+        Shape::Plan | Shape::Table => &["plan.js"],
+        Shape::Timeline => &["timeline.js"],
+    };
+    let page = Page::new(title, Place::Find, view.main(read.seen.index));
+    Ok(page
+        .scripts(scripts)
+        .wide()
+        .seen(read.seen.index, read.stale)
+        .show(&guest))
+}
+
+/// What has become of every desk, for the module that keeps the plan live.
+pub(super) async fn day(
+    guest: Guest,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let found = find(&guest, &space, query.as_deref().unwrap_or("")).await?;
+    let (read, view) = (&found.read, found.view(&guest));
+    let desks: serde_json::Map<_, _> = view
+        .desks()
+        .map(|(desk, cells)| {
+            let state = view.state(desk, cells);
+            let letters: String = cells.iter().map(|cell| cell_letter(*cell)).collect();
+            let said = json!({
+                "state": state.name(), "said": view.describe(desk, cells), "word": view.state_word(state),
+                "cells": letters, "link": view.book_link(desk, cells), "when": view.to_be_had(cells),
+                "times": view.free_times(cells), "why": view.why_blocked(desk, state),
+            });
+            (desk.id.to_string(), said)
+        })
+        .collect();
+    let body = json!({
+        "index": read.seen.index, "stale": read.stale, "summary": view.summary(), "desks": desks,
+        "from": view.chosen.map(|chosen| links::instant(chosen.from)),
+        "to": view.chosen.map(|chosen| links::instant(chosen.to)),
+        "when": view.chosen.map(|chosen| chosen.span(&guest.reader, view.day)),
+    });
+    Ok(Json(body).into_response())
+}
+
+async fn moving(guest: &Guest, ask: &Ask) -> Result<Option<Placed>, crate::Stop> {
+    let Some(booking) = ask.moving else {
+        return Ok(None);
+    };
+    let caller = &guest.member()?.caller;
+    let read = read(|consistency| guest.service().placed_booking(caller, consistency, booking));
+    match read.await {
+        Ok(read) => Ok(Some(read.seen.value)),
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// The hall that is wanted, or that of the booking that is to be moved, or the first.
+fn hall_of<'a>(day: &'a Day, ask: &Ask, moving: Option<&Placed>) -> Option<&'a Hall> {
+    let wanted = ask.hall.as_deref();
+    let mut halls = day.halls.iter();
+    let named = halls.find(|hall| Some(hall.id.to_string().as_str()) == wanted);
+    let own = moving.and_then(|moving| day.halls.iter().find(|hall| hall.id == moving.hall.id));
+    named.or(own).or_else(|| day.halls.first())
+}
+
+impl<'a> View<'a> {
+    /// The hall that is wanted, or the first.
+    pub(super) fn hall(&self) -> Option<&'a Hall> {
+        hall_of(self.day, self.ask, self.moving)
+    }
+
+    /// The desks of that hall with their cells.
+    pub(super) fn desks(&self) -> impl Iterator<Item = (&'a Desk, &'a [Cell])> {
+        let hall = self.hall().map(|hall| hall.id);
+        let day = self.day;
+        let here = move |(desk, _): &&(Desk, Vec<Cell>)| Some(desk.hall) == hall;
+        let desks = day.desks.iter().filter(here);
+        desks.map(|(desk, cells)| (desk, cells.as_slice()))
+    }
+
+    /// Whether a desk passes the filter.
+    pub(super) fn fits(&self, desk: &Desk) -> bool {
+        let zone = desk.zone.map(|zone| zone.to_string());
+        let in_zone = self.ask.zone.is_none() || self.ask.zone == zone;
+        let has = |feature: &String| desk.features.iter().any(|own| own.as_str() == feature);
+        in_zone && self.ask.features.iter().all(has)
+    }
+
+    /// Whether it is somebody else's booking that is to be moved.
+    fn moves_anothers(&self) -> bool {
+        let moving = self.moving;
+        moving.is_some_and(|moving| is_anothers(self.guest, moving))
+    }
+
+    /// What a desk is for the chosen time. That of the booking that is to be moved can be had, and is its holder's all the same.
+    pub(super) fn state(&self, desk: &Desk, cells: &[Cell]) -> DeskState {
+        let Some(chosen) = self.chosen else {
+            return DeskState::Shut;
+        };
+        let is_present = self.moving.is_some_and(|moving| {
+            let own = moving.shown.details.booking.interval;
+            moving.desk.id == desk.id && own.starts() < chosen.to && own.ends() > chosen.from
+        });
+        match chosen.state(self.day, cells) {
+            DeskState::Free | DeskState::Partly if is_present && self.moves_anothers() => {
+                DeskState::Present
+            }
+            DeskState::Free | DeskState::Partly if is_present => DeskState::Mine,
+            state => state,
+        }
+    }
+
+    pub(super) fn state_word(&self, state: DeskState) -> String {
+        let name = match state {
+            DeskState::Shut if self.day.opens.is_some() => "early",
+            DeskState::Present => "present",
+            state => state.name(),
+        };
+        self.guest.reader.say(&format!("state-{name}"))
+    }
+
+    /// Why a desk is blocked at the chosen time, if it is and that is known.
+    pub(super) fn why_blocked(&self, desk: &Desk, state: DeskState) -> Option<&'a str> {
+        let chosen = self.chosen.filter(|_| state == DeskState::Blocked)?;
+        let span = Interval::new(chosen.from, chosen.to).ok()?;
+        self.day.why_blocked(desk.id, span)
+    }
+
+    /// From when on a day can be booked that cannot be yet.
+    pub(super) fn not_yet(&self) -> Option<String> {
+        let (reader, day) = (&self.guest.reader, self.day);
+        let from = dates::local_date(day.opens?, &day.space.details.time_zone);
+        let days = dates::days_between(from, day.date)?;
+        let date = reader.date(from);
+        Some(reader.say_with("not-yet", &[("count", days.into()), ("date", date.into())]))
+    }
+
+    /// A desk in a sentence, for those who do not see the plan.
+    pub(super) fn describe(&self, desk: &Desk, cells: &[Cell]) -> String {
+        let state = self.state(desk, cells);
+        let why = self.why_blocked(desk, state);
+        let state = self.state_word(state);
+        let zone = self.zone_name(desk.zone).map(|name| format!(" · {name}"));
+        let features = features(self.guest, &desk.features).join(", ");
+        let features = if features.is_empty() {
+            features
+        } else {
+            format!(" · {features}")
+        };
+        format!(
+            "{}: {state}{}{}{features}",
+            desk.label,
+            // The module that shows a desk takes the sentence apart at its dots.
+            why.map_or_else(String::new, |why| format!(": {}", why.replace(" · ", ", "))),
+            zone.unwrap_or_default()
+        )
+    }
+
+    pub(super) fn zone_name(&self, zone: Option<ZoneId>) -> Option<&'a str> {
+        let zones = self.day.halls.iter().flat_map(|hall| &hall.zones);
+        let mut own = zones.filter(|own| Some(own.id) == zone);
+        own.next().map(|zone| zone.name.as_str())
+    }
+
+    /// Where a desk can be booked, or a booking moved to it: for as much of the chosen time as is free in one piece.
+    pub(super) fn book_link(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
+        let part = self.chosen?.free_part(self.day, cells)?;
+        let mut pairs = vec![
+            ("desk", desk.id.to_string()),
+            ("starts_at", links::instant(part.starts())),
+            ("ends_at", links::instant(part.ends())),
+        ];
+        pairs.extend(self.ask.moving.map(|id| ("moving", id.to_string())));
+        let path = format!("/spaces/{}/book", self.day.space.details.slug);
+        Some(links::with_query(&path, pairs))
+    }
+
+    /// From when to when that link books it, by the clock.
+    pub(super) fn to_be_had(&self, cells: &[Cell]) -> Option<String> {
+        let part = self.chosen?.free_part(self.day, cells)?;
+        let zone = &self.day.space.details.time_zone;
+        Some(self.guest.reader.span(part, zone))
+    }
+
+    /// When a desk is free on that day, in words.
+    pub(super) fn free_times(&self, cells: &[Cell]) -> String {
+        let zone = &self.day.space.details.time_zone;
+        let runs = choice::free_runs(self.day, cells);
+        let spans: Vec<String> = runs
+            .iter()
+            .map(|run| self.guest.reader.span(*run, zone))
+            .collect();
+        spans.join(", ")
+    }
+
+    /// How many desks of the hall are free, of how many that fit.
+    pub(super) fn summary(&self) -> String {
+        let fitting: Vec<_> = self.desks().filter(|(desk, _)| self.fits(desk)).collect();
+        let free = fitting
+            .iter()
+            .filter(|(desk, cells)| self.state(desk, cells) == DeskState::Free)
+            .count();
+        self.guest.reader.say_with(
+            "find-summary",
+            &[("free", free.into()), ("all", fitting.len().into())],
+        )
+    }
+
+    fn path(&self) -> String {
+        format!("/spaces/{}", self.day.space.details.slug)
+    }
+
+    fn main(&self, index: u64) -> Markup {
+        let reader = &self.guest.reader;
+        let name = self.day.space.details.name.as_str();
+        html! {
+            @if let Some(moving) = self.moving { (self.moving_banner(moving)) }
+            div.find data-space=(self.day.space.details.slug) data-index=(index) data-path=(self.path()) {
+                div.find-head {
+                    h1 { (reader.say("find-title")) " " small { (name) } }
+                    (self.days())
+                }
+                (self.filter())
+                (self.ask.unknown.show(reader))
+                @if let (Some(said), Some(_)) = (self.not_yet(), self.chosen) { p.alert { (said) } }
+                @if self.chosen.is_none() {
+                    (self.shut())
+                } @else {
+                    div.find-bar {
+                        (self.halls())
+                        p.summary #summary role="status" { (self.summary()) }
+                        (self.shapes())
+                    }
+                    @match self.ask.shape {
+                        Shape::Plan => (plan::show(self)),
+                        Shape::Table => (table::show(self)),
+                        Shape::Timeline => (timeline::show(self)),
+                    }
+                    (self.ways())
+                }
+            }
+        }
+    }
+
+    fn moving_banner(&self, moving: &Placed) -> Markup {
+        let reader = &self.guest.reader;
+        let booking = &moving.shown.details.booking;
+        let zone = &moving.shown.details.time_zone;
+        let when = reader.span(booking.interval, zone);
+        let date = reader.date(dates::local_date(booking.interval.starts(), zone));
+        let id = if self.moves_anothers() {
+            "moving-banner-of-guest"
+        } else {
+            "moving-banner"
+        };
+        html! {
+            div.banner.moving {
+                p { (reader.say_with(id, &[
+                    ("desk", moving.desk.label.to_string().into()), ("date", date.into()), ("time", when.into()),
+                ])) }
+                a.button.small href={ "/bookings/" (booking.id) } { (reader.say("moving-leave")) }
+            }
+        }
+    }
+
+    /// A day back, this day, a day on.
+    fn days(&self) -> Markup {
+        let (reader, day) = (&self.guest.reader, self.day);
+        let step = |days: i32, id: &str, picture: &str| {
+            let to = dates::plus_days(day.date, days)
+                .filter(|date| *date >= day.today && *date <= day.last);
+            html! {
+                @match to {
+                    Some(date) => a.step rel="nofollow" data-own="date" href=(self.ask.on(date).link(&self.path())) aria-label=(reader.say(id)) { (icon(picture)) },
+                    None => span.step.off { (icon(picture)) },
+                }
+            }
+        };
+        html! {
+            div.days {
+                (step(-1, "day-before", "left"))
+                strong #date { span { (reader.near_date(day.date, day.today)) }
+                    @if dates::days_between(day.today, day.date).is_some_and(|days| (0..2).contains(&days)) {
+                        small { (reader.date(day.date)) }
+                    }
+                    // On paper there is no filter to say for which time this is.
+                    @if let Some(chosen) = self.chosen { small.paper #paper-when { (chosen.span(reader, day)) } }
+                }
+                (step(1, "day-after", "right"))
+            }
+        }
+    }
+
+    fn filter(&self) -> Markup {
+        let (reader, day, ask) = (&self.guest.reader, self.day, self.ask);
+        let zones: Vec<&Zone> = self
+            .hall()
+            .map(|hall| hall.zones.iter().collect())
+            .unwrap_or_default();
+        let features: BTreeSet<&Slug> = self.desks().flat_map(|(desk, _)| &desk.features).collect();
+        html! {
+            form.filter #filter method="get" action=(self.path()) {
+                @if let Some(moving) = ask.moving { input type="hidden" name="moving" value=(moving); }
+                @if ask.shape != Shape::Plan { input type="hidden" name="view" value=(ask.shape.name()); }
+                @if let Some(hall) = &ask.hall { input type="hidden" name="hall" value=(hall); }
+                label.field { span { (reader.say("date")) }
+                    input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
+                (self.times())
+                @if !zones.is_empty() {
+                    label.field { span { (reader.say("zone")) }
+                        select name="zone" {
+                            option value="" { (reader.say("zone-any")) }
+                            @for zone in zones {
+                                option value=(zone.id) selected[ask.zone.as_deref() == Some(zone.id.to_string().as_str())] { (zone.name) }
+                            }
+                        }
+                    }
+                }
+                @if !features.is_empty() {
+                    fieldset.chips { legend { (reader.say("features")) }
+                        @for feature in features {
+                            label.chip {
+                                input type="checkbox" name="feature" value=(feature) checked[ask.features.contains(&feature.to_string())];
+                                span { (icon(feature.as_str())) (feature_name(self.guest, feature)) }
+                            }
+                        }
+                    }
+                }
+                button.show { (reader.say("show")) }
+            }
+        }
+    }
+
+    /// From when to when, as fields of a form.
+    pub(super) fn times(&self) -> Markup {
+        let day = self.day;
+        html! {
+            @if let Some(chosen) = self.chosen {
+                (self.time("from", "from", &chosen.starts(day), chosen.first_minute(day)))
+                (self.time("to", "to", &chosen.ends(day), chosen.last_minute(day)))
+            }
+        }
+    }
+
+    /// What else can be done with what the filter asks for: its form is sent to other pages.
+    fn ways(&self) -> Markup {
+        let (reader, path) = (&self.guest.reader, self.path());
+        html! {
+            @if self.moving.is_none() {
+                div.ways {
+                    button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (reader.say("together")) }
+                    button.small form="filter" formaction={ (path) "/wait" } { (icon("clock")) (reader.say("wait-title")) }
+                }
+            }
+        }
+    }
+
+    fn time(&self, name: &str, id: &str, minutes: &[u16], now: u16) -> Markup {
+        let reader = &self.guest.reader;
+        html! {
+            label.field.time { span { (reader.say(id)) }
+                select name=(name) {
+                    @for minute in minutes {
+                        option value=(choice::clock(*minute)) selected[*minute == now] { (reader.minute(*minute)) }
+                    }
+                }
+            }
+        }
+    }
+
+    fn halls(&self) -> Markup {
+        let here = self.hall().map(|hall| hall.id);
+        let named = |hall: &Hall| {
+            let mut ask = self.ask.clone();
+            ask.hall = Some(hall.id.to_string());
+            ask.zone = None;
+            ask.link(&self.path())
+        };
+        html! {
+            @if self.day.halls.len() > 1 {
+                nav.tabs aria-label=(self.guest.reader.say("halls")) {
+                    @for hall in &self.day.halls {
+                        a href=(named(hall)) data-own="hall" aria-current=[(Some(hall.id) == here).then_some("true")] { (hall.name) }
+                    }
+                }
+            } @else if let Some(hall) = self.hall() {
+                p.hall-name { (hall.name) }
+            }
+        }
+    }
+
+    fn shapes(&self) -> Markup {
+        let reader = &self.guest.reader;
+        let to = |shape: Shape| {
+            let mut ask = self.ask.clone();
+            ask.shape = shape;
+            ask.link(&self.path())
+        };
+        html! {
+            nav.tabs.shapes aria-label=(reader.say("shapes")) {
+                @for shape in Shape::ALL {
+                    a href=(to(shape)) data-own="view" aria-current=[(shape == self.ask.shape).then_some("true")] {
+                        (icon(match shape { Shape::Plan => "plan", Shape::Table => "list", Shape::Timeline => "grid" }))
+                        (reader.say(&format!("shape-{}", shape.name())))
+                    }
+                }
+            }
+        }
+    }
+
+    /// The space does not open on that day.
+    fn shut(&self) -> Markup {
+        let reader = &self.guest.reader;
+        let reason = self.day.closure.clone().flatten().map(String::from);
+        let mut next = self.ask.clone();
+        next.date = None;
+        html! {
+            section.empty {
+                h2 { (reader.say("shut-title")) }
+                p.lead {
+                    @match reason {
+                        Some(reason) => (reader.say_with("shut-because", &[("reason", reason.into())])),
+                        None => (reader.say("shut-why")),
+                    }
+                }
+                a.button.main href=(next.link(&self.path())) { (reader.say("shut-next")) }
+            }
+        }
+    }
+}
+
+/// What a feature is called; one that has no word of ours is called by its name.
+pub(super) fn feature_name(guest: &Guest, feature: &Slug) -> String {
+    let id = format!("feature-{feature}");
+    i18n::say_if_known(guest.reader.language, &id)
+        .unwrap_or_else(|| feature.as_str().replace('-', " "))
+}
+
+pub(super) fn features(guest: &Guest, features: &[Slug]) -> Vec<String> {
+    let name = |feature: &Slug| feature_name(guest, feature);
+    features.iter().map(name).collect()
+}
+
+/// A booking id of the address, if it is one.
+pub(super) fn booking_id(text: &str) -> Result<BookingId, Failure> {
+    text.parse().map_err(|_| Failure::NotFound("booking"))
+}

@@ -1,0 +1,72 @@
+//! The same as a table: for those who would rather read, and for screen readers.
+
+use maud::{Markup, html};
+use mesto_booking::spaces::layout::Desk;
+use mesto_service::spaces::day::Cell;
+
+use super::{DeskState, View, features};
+use crate::{bookings::waitlist::wait_link, shared::links};
+
+pub(super) fn show(view: &View<'_>) -> Markup {
+    let reader = &view.guest.reader;
+    let caption = view
+        .chosen
+        .map(|chosen| chosen.span(reader, view.day))
+        .unwrap_or_default();
+    let wait = view.ask.moving.is_none().then(|| reader.say("wait-join"));
+    html! {
+        div.scroll {
+            table.desks data-book=(reader.say(verb(view))) data-part=(reader.say("book-part")) data-wait=[wait] {
+                caption { (reader.near_date(view.day.date, view.day.today)) ", " (caption) }
+                thead { tr {
+                    th scope="col" { (reader.say("desk")) }
+                    th scope="col" { (reader.say("state")) }
+                    th scope="col" { (reader.say("zone")) }
+                    th scope="col" { (reader.say("features")) }
+                    th scope="col" { (reader.say("free-times")) }
+                    th scope="col" { span.vh { (reader.say("action")) } }
+                } }
+                tbody {
+                    @for (desk, cells) in view.desks().filter(|(desk, _)| view.fits(desk)) {
+                        @let state = view.state(desk, cells);
+                        tr id=(desk.id) class={ "row " (state.name()) } {
+                            th scope="row" { (desk.label) }
+                            td { span class={ "tag " (state.name()) } data-state { (view.state_word(state)) }
+                                span.fine data-why { (view.why_blocked(desk, state).unwrap_or("")) } }
+                            td { (view.zone_name(desk.zone).unwrap_or("")) }
+                            td { (features(view.guest, &desk.features).join(", ")) }
+                            td data-times { (view.free_times(cells)) }
+                            td { (way(view, desk, cells)) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn verb(view: &View<'_>) -> &'static str {
+    match view.ask.moving {
+        Some(_) => "move-here",
+        None => "book",
+    }
+}
+
+/// The way to have a desk: to book it, or as much of the time as is free, or to wait for it. It stands there also where there is
+/// none, since the module that keeps the table live makes of it what the desk has become.
+fn way(view: &View<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
+    let state = view.state(desk, cells);
+    let (link, class, word) = match (view.book_link(desk, cells), view.chosen) {
+        (Some(link), _) if state == DeskState::Partly => (Some(link), "button small", "book-part"),
+        (Some(link), _) => (Some(link), "button small", verb(view)),
+        (None, Some(time)) if state == DeskState::Taken && view.ask.moving.is_none() => {
+            let [from, to] = [time.from, time.to].map(links::instant);
+            let slug = &view.day.space.details.slug;
+            let link = wait_link(slug, &desk.id.to_string(), &from, &to);
+            (Some(link), "wait", "wait-join")
+        }
+        _ => return html! { a hidden {} },
+    };
+    let word = view.guest.reader.say(word);
+    html! { a class=(class) href=[link] aria-label={ (word) ", " (desk.label) } { (word) } }
+}

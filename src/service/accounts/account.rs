@@ -1,0 +1,430 @@
+//! Accounts: registering, and everything about oneself.
+//!
+//! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried registration gets the account that the
+//! first try made.
+
+use std::net::IpAddr;
+
+use mesto_booking::{
+    Actor, Command, DedupKey, Fingerprint, Instant, Outcome,
+    accounts::{
+        account::{Session, User},
+        invite::Invite,
+        second_factor::SecondFactor,
+        token::{ApiToken, OneTimeToken},
+    },
+    bookings::dry_run::check_registration,
+    ids::UserId,
+    mail::Preferences,
+    query::{self, Waiting},
+    secret::{PasswordHash, TokenHash},
+    text::{DisplayName, Email},
+};
+
+use super::{
+    passwords::Password,
+    sessions::{open_sessions, too_many},
+    tokens::SecretToken,
+};
+use crate::{
+    Caller, Consistency, Context, Failure, Proposed, Seen, Service, Sight, Write,
+    bookings::booking::{Listing, Shown, page},
+    entropy::random,
+    failure::unexpected,
+    limits::{EXPORT_BOOKINGS_MAX, PAGE_ITEMS_MAX},
+    write::IdempotencyKey,
+};
+
+/// How often an erasure that was too large for one entry is continued.
+const ERASURE_STEPS: usize = 64;
+
+/// An account to be made.
+#[derive(Debug, Clone)]
+pub struct NewAccount {
+    /// Must not be taken.
+    pub email: Email,
+    /// What to call the user.
+    pub display_name: Option<DisplayName>,
+    /// To be hashed.
+    pub password: Password,
+    /// The invitation, as it was sent: it need not be one.
+    pub invite: Option<String>,
+}
+
+/// Everything that is stored about a user.
+#[derive(Debug, Clone)]
+pub struct Export {
+    /// The account.
+    pub user: User,
+    /// Open sessions.
+    pub sessions: Vec<Session>,
+    /// API tokens.
+    pub api_tokens: Vec<ApiToken>,
+    /// The second factor, if one was set up.
+    pub second_factor: Option<SecondFactor>,
+    /// Tokens that went out by mail and were not used.
+    pub letters: Vec<OneTimeToken>,
+    /// Invitations that the user made, used, or was sent.
+    pub invites: Vec<Invite>,
+    /// What the user wants to be told.
+    pub preferences: Preferences,
+    /// When the calendar feed was opened, if it is.
+    pub feed_since: Option<Instant>,
+    /// What the user waits for.
+    pub waits: Vec<Waiting>,
+    /// Bookings, newest first.
+    pub bookings: Vec<Shown>,
+    /// There are more bookings than an export holds.
+    pub truncated: bool,
+}
+
+impl Service {
+    /// Makes an account. With a key, the salt follows from the key and the e-mail, so that a retry hashes to the same
+    /// and the hash can stand for the password in the fingerprint.
+    ///
+    /// # Errors
+    /// Where the account is refused, too many from this address were, too many passwords wait, or it could not be decided.
+    pub async fn register(
+        &self,
+        context: &Context,
+        key: Option<&IdempotencyKey>,
+        address: IpAddr,
+        account: NewAccount,
+    ) -> Result<Seen<User>, Failure> {
+        let address = format!("address {address}");
+        self.by_address
+            .check(&address, self.now_ms())
+            .map_err(too_many)?;
+        let made = self.make_account(context, key, account).await;
+        // Who makes an account is not counted: a whole office may do so at once.
+        if let Err(Failure::Refused(refused)) = &made
+            && !refused.refusal.is_passing()
+        {
+            self.by_address.failed(&address, self.now_ms());
+        }
+        made
+    }
+
+    async fn make_account(
+        &self,
+        context: &Context,
+        key: Option<&IdempotencyKey>,
+        account: NewAccount,
+    ) -> Result<Seen<User>, Failure> {
+        let NewAccount {
+            email,
+            display_name,
+            password,
+            invite,
+        } = account;
+        // What is no token at all names no invitation: it is asked for all the same, so that a retry is told what the first
+        // try was.
+        let invite = invite.map(|text| {
+            let token = SecretToken::parse(&text);
+            TokenHash::new(token.map_or([0; 32], |token| token.hash()))
+        });
+        let dedup = key.map_or_else(
+            || self.node_key(),
+            |key| DedupKey::for_stranger(email.as_str(), key.as_str()),
+        );
+        self.check_registration(dedup, &email, invite).await?;
+        let hash = self
+            .hash(key, &format!("register {email}"), password)
+            .await?;
+        let name = display_name.as_ref().map_or("", DisplayName::as_str);
+        let fingerprint = Fingerprint::of(&[
+            b"POST /users",
+            email.as_str().as_bytes(),
+            name.as_bytes(),
+            hash.expose().as_bytes(),
+            invite.as_ref().map_or(&[], |invite| &invite.expose()[..]),
+        ]);
+        let command = Command::RegisterUser {
+            email,
+            display_name,
+            password_hash: hash,
+            invite,
+        };
+        let proposed = self
+            .propose_as(context, Actor::System, dedup, fingerprint, command)
+            .await?;
+        let Outcome::User(user) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        Ok(Seen {
+            value: user,
+            index: proposed.index,
+        })
+    }
+
+    /// Refuses an account that the rules would refuse, before its password is hashed: that is work which keeps others from signing
+    /// in. How long it takes tells no more than the answer does.
+    ///
+    /// # Errors
+    /// What the rules say. A retry is let through, since it is to be told what the first try was.
+    async fn check_registration(
+        &self,
+        dedup: DedupKey,
+        email: &Email,
+        invite: Option<TokenHash>,
+    ) -> Result<(), Failure> {
+        let look = |sight: &Sight<'_>| {
+            let (stamp, any) = (sight.stamp(), Fingerprint::of(&[]));
+            let is_retry = query::answer(sight.store, dedup, any, stamp).is_some();
+            let refused = check_registration(sight.store, stamp.now, email, invite).err();
+            refused.filter(|_| !is_retry)
+        };
+        if self.look(look)?.value.is_none() {
+            return Ok(());
+        }
+        // This node may be behind.
+        let seen = self.read(None, Consistency::Linearizable, look).await?;
+        match seen.value {
+            Some(refusal) => Err(Failure::refused(refusal, seen.index)),
+            None => Ok(()),
+        }
+    }
+
+    /// The caller's account.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn me(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Seen<User>, Failure> {
+        let seen = self
+            .read(Some(caller), consistency, |sight| {
+                query::user(sight.store, caller.user)
+            })
+            .await?;
+        let value = seen.value.ok_or(Failure::Unauthenticated)?;
+        Ok(Seen {
+            value,
+            index: seen.index,
+        })
+    }
+
+    /// Changes what the caller is called.
+    ///
+    /// # Errors
+    /// Where the account has another version by now, or it could not be decided.
+    pub async fn rename(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        display_name: Option<DisplayName>,
+        expected_version: Option<u32>,
+    ) -> Result<Seen<User>, Failure> {
+        let command = Command::UpdateUser {
+            user: caller.user,
+            display_name,
+            expected_version,
+        };
+        let proposed = self.propose(caller.actor(), write, command).await?;
+        let Outcome::User(user) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        Ok(Seen {
+            value: user,
+            index: proposed.index,
+        })
+    }
+
+    /// Changes the caller's password and closes the caller's other sessions.
+    ///
+    /// # Errors
+    /// Where the current password is wrong, too many tries failed, or it could not be decided.
+    pub async fn change_password(
+        &self,
+        context: &Context,
+        caller: &Caller,
+        key: Option<&IdempotencyKey>,
+        current: Password,
+        new: Password,
+    ) -> Result<u64, Failure> {
+        let account = format!("password of {}", caller.user);
+        self.by_account
+            .check(&account, self.now_ms())
+            .map_err(too_many)?;
+        let credential = self
+            .read(Some(caller), Consistency::Linearizable, |sight| {
+                query::credential(sight.store, caller.user)
+            })
+            .await?
+            .value
+            .ok_or(Failure::Unauthenticated)?;
+        let hash = self
+            .hash(key, &format!("password {}", caller.user), new)
+            .await?;
+        let fingerprint = Fingerprint::of(&[b"POST /me/password", hash.expose().as_bytes()]);
+        let write = Write {
+            context: context.clone(),
+            key: key.cloned(),
+            fingerprint,
+        };
+        // A retry of a change that took effect comes with what is now the old password. That the new one hashes to
+        // what is stored, with the salt that follows from the key, shows that it is such a retry.
+        let is_retry = key.is_some() && hash == credential.password_hash;
+        if !is_retry {
+            let turn = self.passwords.turn().await?;
+            // Guesses that waited together are counted one by one, as those at a sign-in.
+            self.by_account
+                .check(&account, self.now_ms())
+                .map_err(too_many)?;
+            let stored = Some(credential.password_hash.expose().to_owned());
+            if !self.passwords.verify(turn, current, stored).await {
+                // It may still be one, if the password was changed once more in between.
+                let actor = caller.actor();
+                let first = self.original(actor, &write, Failure::BadCredentials).await;
+                if first.is_err() {
+                    self.by_account.failed(&account, self.now_ms());
+                }
+                return Ok(first?.index);
+            }
+            self.by_account.succeeded(&account);
+        }
+        let command = Command::ChangePassword {
+            user: caller.user,
+            password_hash: hash,
+            expected_credential: Some(credential.version),
+            keep_session: Some(caller.session()?),
+        };
+        Ok(self.propose(caller.actor(), &write, command).await?.index)
+    }
+
+    /// Everything that is stored about the caller.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn export(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Seen<Export>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| {
+            let user = query::user(sight.store, caller.user)?;
+            Some(identity(sight, user))
+        });
+        let Seen { value, index } = seen.await?;
+        let mut export = value.ok_or(Failure::Unauthenticated)?;
+        let mut bookings = Vec::new();
+        let mut before = None;
+        // Page by page, so that a long history does not hold the state's lock; each page is a view of its own.
+        let truncated = loop {
+            let listing = Listing {
+                status: None,
+                before,
+                limit: PAGE_ITEMS_MAX,
+            };
+            let (items, next) = self.look(|sight| page(sight, caller.user, listing))?.value;
+            bookings.extend(items);
+            before = next;
+            if before.is_none() || bookings.len() >= EXPORT_BOOKINGS_MAX {
+                break before.is_some();
+            }
+            tokio::task::yield_now().await;
+        };
+        export.bookings = bookings;
+        export.truncated = truncated;
+        Ok(Seen {
+            value: export,
+            index,
+        })
+    }
+
+    /// Erases the caller's account: personal data, credential and sessions go, upcoming bookings are cancelled.
+    ///
+    /// # Errors
+    /// Where the sign-in was too long ago, or it could not be decided; [`Failure::After`] where that happened to a later step. What a first step left
+    /// can be finished by an administrator.
+    pub async fn erase(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
+        let user = caller.user;
+        let proposed = match self.require_fresh_sign_in(caller).await {
+            // The first try may have closed the session just now.
+            Err(Failure::Unauthenticated) => self.done_before(user, write).await?,
+            fresh => {
+                fresh?;
+                let command = Command::DeleteUser { user };
+                self.propose(Actor::Member(user), write, command).await?
+            }
+        };
+        self.finish_erasure(&write.context, user, proposed).await
+    }
+
+    /// What erasing an account came to at the first try of a call whose session that has closed. If it broke off, it is finished.
+    ///
+    /// # Errors
+    /// [`Failure::Unauthenticated`] where this is no retry of such a call.
+    pub async fn erased(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
+        let proposed = self.done_before(user, write).await?;
+        self.finish_erasure(&write.context, user, proposed).await
+    }
+
+    async fn finish_erasure(
+        &self,
+        context: &Context,
+        user: UserId,
+        mut proposed: Proposed,
+    ) -> Result<u64, Failure> {
+        for _ in 0..ERASURE_STEPS {
+            match proposed.outcome {
+                Outcome::Erased { more: true, .. } => {}
+                Outcome::Erased { more: false, .. } => break,
+                _ => return Err(unexpected()),
+            }
+            // The user is gone by now and cannot act any more.
+            let command = Command::DeleteUser { user };
+            proposed = self
+                .propose(Actor::System, &Write::unkeyed(context), command)
+                .await
+                .map_err(Failure::after)?;
+        }
+        Ok(proposed.index)
+    }
+
+    pub(crate) async fn hash(
+        &self,
+        key: Option<&IdempotencyKey>,
+        scope: &str,
+        password: Password,
+    ) -> Result<PasswordHash, Failure> {
+        let salt = match key {
+            None => random(self.entropy()),
+            Some(key) => salt_of(scope, key),
+        };
+        let turn = self.passwords.turn().await?;
+        let phc = self.passwords.hash(turn, password, salt).await;
+        PasswordHash::new(phc)
+            .map_err(|_| Failure::Internal("a password's hash is not in PHC form"))
+    }
+}
+
+/// What is stored about a user, but for the bookings.
+fn identity(sight: &Sight<'_>, user: User) -> Export {
+    Export {
+        sessions: open_sessions(sight, user.id),
+        api_tokens: query::api_tokens_of_user(sight.store, user.id),
+        second_factor: query::second_factor(sight.store, user.id),
+        letters: query::one_time_tokens_of_user(sight.store, user.id),
+        invites: query::invites_about(sight.store, &user),
+        preferences: query::preferences(sight.store, user.id),
+        feed_since: query::feed(sight.store, user.id).map(|feed| feed.created_at),
+        waits: query::waits_of_user(sight.store, user.id),
+        bookings: Vec::new(),
+        truncated: false,
+        user,
+    }
+}
+
+fn salt_of(scope: &str, key: &IdempotencyKey) -> [u8; 16] {
+    let mut hasher =
+        blake3::Hasher::new_derive_key("mesto 2026 salt of a password set under a key");
+    hasher.update(&u64::try_from(scope.len()).unwrap_or(u64::MAX).to_be_bytes());
+    hasher.update(scope.as_bytes());
+    hasher.update(key.as_str().as_bytes());
+    let mut salt = [0; 16];
+    salt.copy_from_slice(&hasher.finalize().as_bytes()[..16]);
+    salt
+}

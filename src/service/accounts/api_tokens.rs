@@ -1,0 +1,175 @@
+//! API tokens of users' own: for programs that act for them, without a password and within bounds.
+//!
+//! A token reads `mesto_`, the digits of its id, `_`, and forty-three characters of secret, of which the state has the hash.
+//! The id lets a node that is behind know that it is: see `Service::recent`.
+
+use mesto_booking::{
+    Actor, Outcome,
+    accounts::{
+        access::AccessCommand,
+        token::{ApiToken, LastFour, Scopes},
+    },
+    ids::ApiTokenId,
+    instant::DAY_MS,
+    query,
+    secret::TokenHash,
+    text::Name,
+};
+
+use super::{sessions::Secret, tokens::SecretToken};
+use crate::{
+    Caller, Consistency, Failure, Seen, Service, Write, failure::unexpected, secrets::Told,
+};
+
+/// What every API token starts with, so that people, and scanners of leaked secrets, know one when they see it.
+pub const PREFIX: &str = "mesto_";
+
+/// What keeps the secrets of API tokens apart from others.
+const LABEL: &str = "api token";
+const ID_DIGITS: usize = 13;
+
+/// An API token to be made.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewApiToken {
+    /// What its user calls it.
+    pub name: Name,
+    /// What it is good for.
+    pub scopes: Scopes,
+    /// How long it is good for, in days.
+    pub days: u16,
+}
+
+/// An API token, as its holder has it.
+#[derive(Debug, Clone)]
+pub(crate) struct Presented {
+    pub(crate) id: ApiTokenId,
+    pub(crate) secret: SecretToken,
+}
+
+impl Presented {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let rest = text.strip_prefix(PREFIX)?;
+        let (digits, secret) = rest.split_at_checked(ID_DIGITS)?;
+        let id = format!("{}{digits}", ApiTokenId::PREFIX).parse().ok()?;
+        let secret = SecretToken::parse(secret.strip_prefix('_')?)?;
+        Some(Self { id, secret })
+    }
+
+    fn reveal(&self) -> String {
+        let id = self.id.to_string();
+        let digits = id.trim_start_matches(ApiTokenId::PREFIX);
+        format!("{PREFIX}{digits}_{}", self.secret.reveal())
+    }
+}
+
+impl Service {
+    /// Makes an API token; it is shown this once, and again to who asks again under the same key.
+    ///
+    /// # Errors
+    /// Where the caller has as many as there may be, or it could not be decided.
+    pub async fn create_api_token(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: NewApiToken,
+    ) -> Result<Seen<(ApiToken, Secret)>, Failure> {
+        self.make_sure_of(caller).await?;
+        let actor = caller.actor();
+        let asked = write.asked(self, actor);
+        let told = self.propose_drawn(asked, LABEL, |drawn| {
+            let secret = SecretToken::from_bytes(*drawn);
+            let command = AccessCommand::CreateApiToken {
+                user: caller.user,
+                name: wanted.name,
+                scopes: wanted.scopes,
+                hash: TokenHash::new(secret.hash()),
+                last_four: last_four(&secret)?,
+                ttl_ms: u64::from(wanted.days) * DAY_MS,
+            };
+            Ok(command.into())
+        });
+        let Told {
+            proposed, secret, ..
+        } = told.await?;
+        let Outcome::ApiToken(token) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        let (id, secret) = (token.id, SecretToken::from_bytes(secret));
+        let shown = Secret::new(Presented { id, secret }.reveal());
+        Ok(Seen {
+            value: (token, shown),
+            index: proposed.index,
+        })
+    }
+
+    /// Revokes an API token of the caller's.
+    ///
+    /// # Errors
+    /// Where the caller has no such token, or it could not be decided.
+    pub async fn delete_api_token(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        token: ApiTokenId,
+    ) -> Result<u64, Failure> {
+        let user = caller.user;
+        let command = AccessCommand::DeleteApiToken { user, token };
+        let proposed = self.propose(Actor::Member(user), write, command.into());
+        Ok(proposed.await?.index)
+    }
+
+    /// The caller's API tokens that have not expired, oldest first.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn api_tokens(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Seen<Vec<ApiToken>>, Failure> {
+        self.read(Some(caller), consistency, |sight| {
+            let mut tokens = query::api_tokens_of_user(sight.store, caller.user);
+            tokens.retain(|token| token.expires_at > sight.now);
+            tokens
+        })
+        .await
+    }
+}
+
+fn last_four(secret: &SecretToken) -> Result<LastFour, Failure> {
+    let text = secret.reveal();
+    let four = text.as_bytes().last_chunk::<4>().copied();
+    four.and_then(|four| LastFour::try_from(four).ok())
+        .ok_or(Failure::Internal(
+            "a token does not end in characters of a token",
+        ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_token_reads_back_and_nothing_else_does() {
+        let presented = Presented {
+            id: ApiTokenId::assigned(77, 1),
+            secret: SecretToken::from_bytes([9; 32]),
+        };
+        let text = presented.reveal();
+        assert_eq!(text.len(), 6 + 13 + 1 + 43);
+        let back = Presented::parse(&text).expect("it reads back");
+        assert_eq!((back.id, back.secret), (presented.id, presented.secret));
+        for bad in [
+            "",
+            "mesto_",
+            &text[..62],
+            &format!("{text}A"),
+            &text.replace("mesto_", "tok_"),
+            &text.replacen('_', "-", 1),
+            "mesto_я",
+            &format!("mesto_{}", "я".repeat(30)),
+        ] {
+            assert!(Presented::parse(bad).is_none(), "{bad}");
+        }
+    }
+}

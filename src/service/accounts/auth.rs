@@ -1,0 +1,245 @@
+//! Who asks: what a bearer token stands for, whichever kind it is.
+//!
+//! An access token stands for a session, an API token for itself; both for a user whom the state is asked about anew with each
+//! request. What an API token is good for is one more bound, never a right: the role decides as it does for a session.
+
+use mesto_booking::{
+    Actor,
+    accounts::{
+        account::{Role, User},
+        second_factor::FRESH_SIGN_IN_MS,
+        token::Scope,
+    },
+    ids::{KeyId, SessionId, UserId, index_of},
+    query,
+    reply::Refusal,
+};
+use subtle::ConstantTimeEq;
+
+use super::{
+    api_tokens::Presented,
+    tokens::{self, Claims, TokenError},
+};
+use crate::{Admin, By, Caller, Consistency, Failure, Service, Sight, Staff};
+
+impl Caller {
+    /// Who does what they ask for.
+    #[must_use]
+    pub const fn actor(&self) -> Actor {
+        Actor::Member(self.user)
+    }
+
+    /// The session in which they ask.
+    ///
+    /// # Errors
+    /// [`Failure::Forbidden`] where they ask with an API token, which stands for no session.
+    pub fn session(&self) -> Result<SessionId, Failure> {
+        match self.by {
+            By::Session(session) => Ok(session),
+            By::Token { .. } => Err(Failure::Forbidden),
+        }
+    }
+
+    /// Whether what they ask with is good for this; whether their role is, is another question. `None` stands for what takes a
+    /// session.
+    #[must_use]
+    pub fn is_good_for(&self, scope: Option<Scope>) -> bool {
+        match self.by {
+            By::Session(_) => true,
+            By::Token { scopes, .. } => scope.is_some_and(|scope| scopes.contains(scope)),
+        }
+    }
+}
+
+impl Service {
+    /// Makes sure by the newest state that the caller may still ask, before they get something that outlives their session: a
+    /// node that is behind may not have heard that it was closed.
+    ///
+    /// # Errors
+    /// [`Failure::Unauthenticated`] where the session or token is closed by now; where the state cannot be read.
+    pub(crate) async fn make_sure_of(&self, caller: &Caller) -> Result<(), Failure> {
+        let seen = self.read(Some(caller), Consistency::Linearizable, |_| ());
+        seen.await.map(|_| ())
+    }
+
+    /// Asks for a sign-in of the last minutes.
+    ///
+    /// # Errors
+    /// [`Refusal::SignInTooOld`]; [`Failure::Forbidden`] where they ask with an API token.
+    pub(crate) async fn require_fresh_sign_in(&self, caller: &Caller) -> Result<(), Failure> {
+        let session = caller.session()?;
+        let seen = self.read(Some(caller), Consistency::Linearizable, |sight| {
+            let session = query::session(sight.store, session);
+            session.is_some_and(|it| sight.now.ms_since(it.created_at) <= FRESH_SIGN_IN_MS)
+        });
+        let seen = seen.await?;
+        let too_old = || Failure::refused(Refusal::SignInTooOld, seen.index);
+        seen.value.then_some(()).ok_or_else(too_old)
+    }
+}
+
+impl Sight<'_> {
+    /// Who asks with this, if it is still good and its user may act.
+    pub(crate) fn admitted(&self, by: By) -> Option<Caller> {
+        let owner = match by {
+            By::Session(id) => {
+                let session = query::session(self.store, id)?;
+                (session.expires_at > self.now).then_some(session.user)?
+            }
+            By::Token { id, .. } => {
+                let token = query::api_token(self.store, id)?;
+                (token.expires_at > self.now).then_some(token.user)?
+            }
+        };
+        let user = query::user(self.store, owner).filter(User::is_active)?;
+        Some(Caller {
+            user: user.id,
+            by,
+            role: user.role,
+        })
+    }
+}
+
+impl Service {
+    /// Whose access token, or API token, this is.
+    ///
+    /// # Errors
+    /// Where the token is not valid, its time is over, or its session is closed.
+    pub async fn authenticate(&self, token: &str) -> Result<Caller, Failure> {
+        if let Some(presented) = Presented::parse(token) {
+            return self.authenticate_api_token(&presented).await;
+        }
+        let claims = self.claims(token).await?;
+        let session: SessionId = claims.sid.parse().map_err(|_| Failure::Unauthenticated)?;
+        self.recent(session.number(), |sight| {
+            let caller = sight.admitted(By::Session(session));
+            caller.filter(|caller| claims.sub == caller.user.to_string())
+        })
+        .await
+    }
+
+    /// For whom an access token was made, whether or not its session is still open: that opens nothing.
+    ///
+    /// # Errors
+    /// Where the token is not valid, or its time is over.
+    pub async fn holder(&self, token: &str) -> Result<UserId, Failure> {
+        let claims = self.claims(token).await?;
+        claims.sub.parse().map_err(|_| Failure::Unauthenticated)
+    }
+
+    /// What an access token says, if its signature is right and its time is not over.
+    async fn claims(&self, token: &str) -> Result<Claims, Failure> {
+        let known = self.known_tokens.get(token);
+        let kid: KeyId = match &known {
+            Some(known) => known.key(),
+            None => {
+                let kid = tokens::key_id(token).map_err(from_token)?;
+                kid.parse().map_err(|_| Failure::Unauthenticated)?
+            }
+        };
+        let key = self
+            .recent(kid.number(), |sight| query::signing_key(sight.store, kid))
+            .await?;
+        let key = (kid, &key.secret.expose()[..]);
+        let now_s = self.now_ms() / 1_000;
+        self.known_tokens
+            .verify(token, known.as_deref(), key, now_s)
+            .map_err(from_token)
+    }
+
+    /// Who may act as an administrator: an operator's token, or an administrator's access token.
+    ///
+    /// # Errors
+    /// Where the token is neither, by a state that must know of every role that was given before the call.
+    pub async fn authenticate_admin(&self, token: &str) -> Result<Admin, Failure> {
+        if self.is_operator_token(token) {
+            return Ok(Admin::Operator);
+        }
+        let caller = self.authenticate(token).await?;
+        if caller.role == Role::Admin {
+            return Ok(Admin::User(caller));
+        }
+        // This node may not have heard yet that the role was given.
+        let now = self.read(Some(&caller), Consistency::Linearizable, |sight| {
+            sight.caller
+        });
+        let now = now.await?.value.filter(|now| now.role == Role::Admin);
+        now.map(Admin::User).ok_or(Failure::Forbidden)
+    }
+
+    /// Who may do what the front desk of some space may: an operator's token, or the token of an administrator or of somebody at
+    /// a front desk. Which space it is about comes later.
+    ///
+    /// # Errors
+    /// As [`Self::authenticate_admin`].
+    pub async fn authenticate_staff(&self, token: &str) -> Result<Staff, Failure> {
+        if self.is_operator_token(token) {
+            return Ok(Staff::Operator);
+        }
+        let is_staff = |caller: &Caller| caller.role != Role::Member;
+        let caller = self.authenticate(token).await?;
+        if is_staff(&caller) {
+            return Ok(Staff::User(caller));
+        }
+        let now = self.read(Some(&caller), Consistency::Linearizable, |sight| {
+            sight.caller
+        });
+        let now = now.await?.value.filter(is_staff);
+        now.map(Staff::User).ok_or(Failure::Forbidden)
+    }
+
+    async fn authenticate_api_token(&self, presented: &Presented) -> Result<Caller, Failure> {
+        self.recent(presented.id.number(), |sight| {
+            let token = query::api_token(sight.store, presented.id)?;
+            let is_it = bool::from(token.hash.expose().ct_eq(&presented.secret.hash()));
+            let by = By::Token {
+                id: token.id,
+                scopes: token.scopes,
+            };
+            sight.admitted(by).filter(|_| is_it)
+        })
+        .await
+    }
+
+    /// Looks for something that exists, waiting for the index that made it where this node is behind.
+    pub(crate) async fn find<T>(
+        &self,
+        index: u64,
+        look: impl Fn(&Sight<'_>) -> Option<T>,
+    ) -> Result<T, Failure> {
+        if let Some(found) = self.look(&look)?.value {
+            return Ok(found);
+        }
+        self.replica
+            .wait_applied(index, self.read_deadline())
+            .await?;
+        self.look(&look)?
+            .value
+            .ok_or(Failure::Internal("what was just decided is not there"))
+    }
+
+    /// Looks for something that a token names by its id. An id carries the index of the log entry that made the thing:
+    /// where this node has not got that far, it catches up before it says that there is none.
+    async fn recent<T>(
+        &self,
+        id: u64,
+        look: impl Fn(&Sight<'_>) -> Option<T>,
+    ) -> Result<T, Failure> {
+        let seen = self.look(&look)?;
+        match seen.value {
+            Some(found) => Ok(found),
+            None if index_of(id) <= seen.index => Err(Failure::Unauthenticated),
+            None => {
+                self.replica.read_barrier(self.read_deadline()).await?;
+                self.look(&look)?.value.ok_or(Failure::Unauthenticated)
+            }
+        }
+    }
+}
+
+fn from_token(error: TokenError) -> Failure {
+    match error {
+        TokenError::Invalid => Failure::Unauthenticated,
+        TokenError::Expired => Failure::TokenExpired,
+    }
+}

@@ -1,0 +1,241 @@
+//! What people do with a letter: setting a new password, showing that an address is theirs.
+//!
+//! Only the hash of a letter's token is proposed. The token itself goes from the node that served the request straight to its
+//! postman, and nowhere else. Asking for a new password is answered alike, and proposes alike, whoever has the address, so that
+//! neither the answer nor the time that it takes tells who has an account.
+
+use std::net::IpAddr;
+
+use mesto_booking::{
+    Actor, DedupKey, Fingerprint, Outcome, Refusal,
+    accounts::{access::AccessCommand, token::Purpose},
+    query,
+    secret::TokenHash,
+    text::Email,
+};
+
+use super::{
+    passwords::Password,
+    sessions::{Secret, too_many},
+    tokens::SecretToken,
+};
+use crate::{
+    Caller, Consistency, Context, Failure, Proposed, Service, Write,
+    failure::unexpected,
+    mail::postman::{Letter, Message},
+    secrets::{Asked, Told},
+    write::IdempotencyKey,
+};
+
+/// What keeps the tokens of letters apart from other secrets.
+const LABEL: &str = "letter";
+
+impl Service {
+    /// Has a letter sent that lets its reader set a new password, if somebody has that address.
+    ///
+    /// # Errors
+    /// Where too many were asked for, the postman has too much to carry, or it could not be decided.
+    pub async fn request_password_reset(
+        &self,
+        context: &Context,
+        address: IpAddr,
+        key: Option<&IdempotencyKey>,
+        email: &Email,
+    ) -> Result<u64, Failure> {
+        self.count_letter(&format!("account {email}"), Some(address))?;
+        let dedup = key.map_or_else(
+            || self.node_key(),
+            |key| DedupKey::for_stranger(email.as_str(), key.as_str()),
+        );
+        let asked = Asked {
+            context,
+            actor: Actor::System,
+            dedup,
+            fingerprint: Fingerprint::of(&[b"POST /password-resets", email.as_str().as_bytes()]),
+            key,
+        };
+        let told = self.propose_drawn(asked, LABEL, |drawn| {
+            let command = AccessCommand::RequestPasswordReset {
+                email: email.clone(),
+                hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
+            };
+            Ok(command.into())
+        });
+        self.write_to(email, told.await?, Purpose::PasswordReset)
+    }
+
+    /// Sets a new password for who got a letter, and closes all sessions.
+    ///
+    /// # Errors
+    /// Where the token is not good (any more), too many were wrong, or it could not be decided.
+    pub async fn reset_password(
+        &self,
+        context: &Context,
+        address: IpAddr,
+        key: Option<&IdempotencyKey>,
+        token: &str,
+        password: Password,
+    ) -> Result<u64, Failure> {
+        let address = format!("address {address}");
+        self.by_address
+            .check(&address, self.now_ms())
+            .map_err(too_many)?;
+        let token = parsed(token);
+        let scope = format!("reset {}", hex(&token));
+        let hash = self.hash(key, &scope, password).await?;
+        let fingerprint = Fingerprint::of(&[
+            b"POST /password-resets/confirm",
+            token.expose(),
+            hash.expose().as_bytes(),
+        ]);
+        let dedup = key.map_or_else(
+            || self.node_key(),
+            |key| DedupKey::for_stranger(&scope, key.as_str()),
+        );
+        let command = AccessCommand::ResetPassword {
+            token,
+            password_hash: hash,
+        };
+        let proposed = self
+            .propose_as(context, Actor::System, dedup, fingerprint, command.into())
+            .await;
+        self.note_guess(&address, proposed.as_ref().err());
+        Ok(proposed?.index)
+    }
+
+    /// Has a letter sent that shows whoever reads it to be the one whose address it is.
+    ///
+    /// # Errors
+    /// Where it was shown before, too many letters were asked for, or it could not be decided.
+    pub async fn request_email_verification(
+        &self,
+        caller: &Caller,
+        write: &Write,
+    ) -> Result<u64, Failure> {
+        let me = self.me(caller, Consistency::Linearizable).await?.value;
+        let email = me.email.ok_or(Failure::Unauthenticated)?;
+        self.count_letter(&format!("verification {}", caller.user), None)?;
+        let actor = caller.actor();
+        let told = self.propose_drawn(write.asked(self, actor), LABEL, |drawn| {
+            let command = AccessCommand::RequestEmailVerification {
+                user: caller.user,
+                hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
+            };
+            Ok(command.into())
+        });
+        self.write_to(&email, told.await?, Purpose::EmailVerification)
+    }
+
+    /// Notes that the address is theirs who got a letter.
+    ///
+    /// # Errors
+    /// Where the token is not good (any more), too many were wrong, or it could not be decided.
+    pub async fn verify_email(
+        &self,
+        address: IpAddr,
+        write: &Write,
+        token: &str,
+    ) -> Result<u64, Failure> {
+        let address = format!("address {address}");
+        self.by_address
+            .check(&address, self.now_ms())
+            .map_err(too_many)?;
+        let token = parsed(token);
+        let dedup = write.key.as_ref().map_or_else(
+            || self.node_key(),
+            |key| DedupKey::for_stranger(&format!("verify {}", hex(&token)), key.as_str()),
+        );
+        let command = AccessCommand::VerifyEmail { token };
+        let proposed = self
+            .propose_as(
+                &write.context,
+                Actor::System,
+                dedup,
+                write.fingerprint,
+                command.into(),
+            )
+            .await;
+        self.note_guess(&address, proposed.as_ref().err());
+        Ok(proposed?.index)
+    }
+
+    /// Counts a letter before it is asked for, whoever has the address.
+    fn count_letter(&self, account: &str, address: Option<IpAddr>) -> Result<(), Failure> {
+        if !self.postman.has_room() {
+            return Err(Failure::Busy);
+        }
+        let (now_ms, address) = (self.now_ms(), address.map(|address| address.to_string()));
+        self.letters_by_account
+            .check(account, now_ms)
+            .map_err(too_many)?;
+        if let Some(address) = &address {
+            self.letters_by_address
+                .check(address, now_ms)
+                .map_err(too_many)?;
+            self.letters_by_address.failed(address, now_ms);
+        }
+        self.letters_by_account.failed(account, now_ms);
+        Ok(())
+    }
+
+    /// Hands the letter over, if the state machine says that there is somebody to write to. Comes back: the index at which it
+    /// said so.
+    fn write_to(&self, to: &Email, told: Told<32>, purpose: Purpose) -> Result<u64, Failure> {
+        let Proposed { index, outcome } = told.proposed;
+        let expires_at = match outcome {
+            Outcome::OneTimeToken { expires_at, .. } => expires_at,
+            Outcome::Done => return Ok(index),
+            _ => return Err(unexpected()),
+        };
+        let token = SecretToken::from_bytes(told.secret);
+        let language = self.look(|sight| {
+            let user = query::user_by_email(sight.store, to);
+            let own = user.and_then(|user| query::preferences(sight.store, user.id).language);
+            own.unwrap_or_else(|| query::settings(sight.store).language)
+        });
+        let language = language?.value;
+        let secret = Secret::new(token.reveal());
+        let letter = Letter {
+            to: to.clone(),
+            language,
+            message_id: hex(&TokenHash::new(token.hash()))[..32].to_owned(),
+            at_ms: self.now_ms(),
+            message: match purpose {
+                Purpose::PasswordReset => Message::PasswordReset {
+                    token: secret,
+                    expires_at,
+                },
+                Purpose::EmailVerification => Message::EmailVerification {
+                    token: secret,
+                    expires_at,
+                },
+            },
+        };
+        if self.postman.hand_over(letter).is_err() {
+            // There was room a moment ago. The answer must not tell strangers that there is an account; they ask again.
+            tracing::warn!("a letter was lost, since the postman has too much to carry");
+        }
+        Ok(index)
+    }
+
+    fn note_guess(&self, address: &str, failure: Option<&Failure>) {
+        if let Some(Failure::Refused(refused)) = failure
+            && refused.refusal == Refusal::TokenInvalid
+        {
+            self.by_address.failed(address, self.now_ms());
+        }
+    }
+}
+
+/// The hash of a token as it was sent; what is none has the hash of none.
+fn parsed(text: &str) -> TokenHash {
+    let token = SecretToken::parse(text);
+    TokenHash::new(token.map_or([0; 32], |token| token.hash()))
+}
+
+fn hex(hash: &TokenHash) -> String {
+    hash.expose()
+        .iter()
+        .map(|byte| format!("{byte:02x}"))
+        .collect()
+}

@@ -1,0 +1,126 @@
+//! Invitations to register.
+
+use mesto_booking::{
+    Outcome,
+    accounts::{access::AccessCommand, account::Role, invite::Invite},
+    ids::InviteId,
+    instant::DAY_MS,
+    query::{self, Page},
+    secret::TokenHash,
+    text::Email,
+};
+
+use super::{sessions::Secret, tokens::SecretToken};
+use crate::{
+    Admin, Consistency, Failure, Seen, Service, Write, failure::unexpected, secrets::Told,
+};
+
+/// What keeps the secrets of invitations apart from others.
+const LABEL: &str = "invitation";
+
+/// A role, as administrators name it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RoleWish {
+    /// A member.
+    Member,
+    /// An administrator.
+    Admin,
+    /// The front desk of a space, by id or slug.
+    FrontDesk(String),
+}
+
+/// An invitation to be made.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewInvite {
+    /// Who may use it; `None` for whoever has it.
+    pub email: Option<Email>,
+    /// What the new account may do.
+    pub role: RoleWish,
+    /// How long it is good for, in days.
+    pub days: u16,
+}
+
+impl Service {
+    /// Makes an invitation; the token is shown this once, and again to who asks again under the same key.
+    ///
+    /// # Errors
+    /// Where the space of a front desk is not known, there are too many invitations, or it could not be decided.
+    pub async fn create_invite(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        wanted: NewInvite,
+    ) -> Result<Seen<(Invite, Secret)>, Failure> {
+        let role = self.role(admin, &wanted.role).await;
+        let asked = write.asked(self, admin.actor());
+        let told = self.propose_drawn(asked, LABEL, |drawn| {
+            let command = AccessCommand::CreateInvite {
+                email: wanted.email,
+                role: role?,
+                hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
+                ttl_ms: u64::from(wanted.days) * DAY_MS,
+            };
+            Ok(command.into())
+        });
+        let Told {
+            proposed, secret, ..
+        } = told.await?;
+        let Outcome::Invite(invite) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        let token = Secret::new(SecretToken::from_bytes(secret).reveal());
+        Ok(Seen {
+            value: (invite, token),
+            index: proposed.index,
+        })
+    }
+
+    /// Takes an invitation back.
+    ///
+    /// # Errors
+    /// Where there is none, or it could not be decided.
+    pub async fn delete_invite(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        invite: InviteId,
+    ) -> Result<u64, Failure> {
+        let command = AccessCommand::DeleteInvite { invite };
+        let proposed = self.propose(admin.actor(), write, command.into());
+        Ok(proposed.await?.index)
+    }
+
+    /// Invitations, oldest first, with those that were used or have expired not long ago.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn invites(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        after: Option<InviteId>,
+        limit: usize,
+    ) -> Result<Seen<Page<Invite, InviteId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |sight| {
+            query::invites(sight.store, after, limit)
+        })
+        .await
+    }
+
+    /// The role that is meant, by the state of now.
+    pub(crate) async fn role(&self, admin: &Admin, wish: &RoleWish) -> Result<Role, Failure> {
+        match wish {
+            RoleWish::Member => Ok(Role::Member),
+            RoleWish::Admin => Ok(Role::Admin),
+            RoleWish::FrontDesk(name) => {
+                let space = self.read_as_admin(admin, |sight| {
+                    query::space_by_id_or_slug(sight.store, name).map(|space| space.id)
+                });
+                let space = space.await?.value.ok_or_else(|| {
+                    Failure::field("/space", "not_found", "there is no such space")
+                })?;
+                Ok(Role::FrontDesk(space))
+            }
+        }
+    }
+}

@@ -1,0 +1,436 @@
+//! The second factor: time-based one-time codes (TOTP, RFC 6238, on HOTP, RFC 4226) and codes to recover with.
+//!
+//! Six digits, thirty seconds, HMAC-SHA-1: what every authenticator app does without being told. The code of the step before
+//! and of the one after are taken too, since phones' clocks differ. A step is found here and decided in the state machine,
+//! which takes none twice.
+//!
+//! The algorithm is a page of text over `hmac`, which is here for other reasons, and `sha1` of the same authors; a package of
+//! its own would bring that, its own base 32 and its own idea of a clock.
+
+use std::collections::BTreeSet;
+
+use hmac::{Hmac, KeyInit, Mac};
+use mesto_booking::{
+    Outcome, Refusal,
+    accounts::{
+        access::AccessCommand,
+        second_factor::{FactorProof, STEP_MS, SecondFactor},
+    },
+    ids::UserId,
+    query,
+    secret::{TokenHash, TotpSecret},
+    text::Email,
+};
+use sha1::Sha1;
+use sha2::{Digest, Sha256};
+use subtle::ConstantTimeEq;
+
+use super::sessions::{Secret, too_many};
+use crate::{
+    Admin, Caller, Consistency, Failure, Seen, Service, Write, failure::unexpected,
+    limits::RECOVERY_CODES, secrets::Told,
+};
+
+const SECRET_LABEL: &str = "second factor";
+const RECOVERY_LABEL: &str = "codes to recover with";
+/// The bytes of one code to recover with: 80 bits, sixteen characters.
+const RECOVERY_BYTES: usize = 10;
+/// How many steps before and after the present one are taken.
+const STEPS_OFF: u64 = 1;
+
+/// What an authenticator app is told.
+#[derive(Debug, Clone)]
+pub struct NewFactor {
+    /// The secret in base 32.
+    pub secret: Secret,
+    /// The same as an address that apps open, usually as a QR code.
+    pub uri: Secret,
+}
+
+impl NewFactor {
+    fn told(email: Option<&Email>, secret: &[u8]) -> Self {
+        let secret = base32(secret);
+        Self {
+            uri: Secret::new(uri(email, &secret)),
+            secret: Secret::new(secret),
+        }
+    }
+}
+
+impl Service {
+    /// The caller's second factor, if one was set up.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn second_factor(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Seen<Option<SecondFactor>>, Failure> {
+        self.read(Some(caller), consistency, |sight| {
+            query::second_factor(sight.store, caller.user)
+        })
+        .await
+    }
+
+    /// Sets a second factor up. It is asked for once it was confirmed; until then a new one takes its place.
+    ///
+    /// # Errors
+    /// Where there is one already, the sign-in was too long ago, or it could not be decided.
+    pub async fn set_up_second_factor(
+        &self,
+        caller: &Caller,
+        write: &Write,
+    ) -> Result<Seen<NewFactor>, Failure> {
+        let email = self.address_for_a_key(caller).await?;
+        let actor = caller.actor();
+        let asked = write.asked(self, actor);
+        let told = self.propose_drawn(asked, SECRET_LABEL, |drawn| {
+            let command = AccessCommand::SetUpSecondFactor {
+                user: caller.user,
+                secret: TotpSecret::new(*drawn),
+            };
+            Ok(command.into())
+        });
+        let Told {
+            proposed, secret, ..
+        } = told.await?;
+        let Outcome::SecondFactor { .. } = proposed.outcome else {
+            return Err(unexpected());
+        };
+        Ok(Seen {
+            value: NewFactor::told(email.as_ref(), &secret),
+            index: proposed.index,
+        })
+    }
+
+    /// The address that a key is labelled with in an app, for who has just signed in: nobody else is told a key.
+    async fn address_for_a_key(&self, caller: &Caller) -> Result<Option<Email>, Failure> {
+        self.require_fresh_sign_in(caller).await?;
+        let me = self.me(caller, Consistency::Linearizable).await?;
+        Ok(me.value.email)
+    }
+
+    /// The caller's second factor as it was told when it was set up, as long as no code has shown that an app has it.
+    ///
+    /// # Errors
+    /// Where the sign-in was too long ago to set one up, or the state cannot be read.
+    pub async fn unconfirmed_second_factor(
+        &self,
+        caller: &Caller,
+    ) -> Result<Option<NewFactor>, Failure> {
+        let email = self.address_for_a_key(caller).await?;
+        let factor = self
+            .second_factor(caller, Consistency::Linearizable)
+            .await?;
+        let open = factor.value.filter(|factor| factor.confirmed_at.is_none());
+        Ok(open.map(|factor| NewFactor::told(email.as_ref(), factor.secret.expose())))
+    }
+
+    /// Turns a second factor on; answers the codes to recover with, this once, and again to who asks again under the same key.
+    ///
+    /// # Errors
+    /// Where the code is wrong, there is nothing to confirm, or it could not be decided.
+    pub async fn confirm_second_factor(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        code: &str,
+    ) -> Result<Seen<Vec<Secret>>, Failure> {
+        let account = format!("code of {}", caller.user);
+        self.by_account
+            .check(&account, self.now_ms())
+            .map_err(too_many)?;
+        let actor = caller.actor();
+        let seen = self.read(Some(caller), Consistency::Linearizable, |sight| {
+            let factor = query::second_factor(sight.store, caller.user);
+            let factor = factor.ok_or(Failure::NotFound("second factor"))?;
+            code_of_app(&factor, code, sight.now.as_ms()).ok_or(Failure::BadCode)
+        });
+        let proof = seen.await?.value;
+        let asked = write.asked(self, actor);
+        let told = self.propose_drawn(asked, RECOVERY_LABEL, |drawn| {
+            let command = AccessCommand::ConfirmSecondFactor {
+                user: caller.user,
+                proof: proof?,
+                recovery: recovery_codes(drawn)
+                    .map(|code| recovery_hash(&code))
+                    .collect(),
+            };
+            Ok(command.into())
+        });
+        let told = told.await;
+        if is_wrong_code(told.as_ref().err()) {
+            self.by_account.failed(&account, self.now_ms());
+        }
+        let Told {
+            proposed, secret, ..
+        } = told?;
+        self.by_account.succeeded(&account);
+        let shown = recovery_codes(&secret).map(|code| Secret::new(grouped(&code)));
+        Ok(Seen {
+            value: shown.collect(),
+            index: proposed.index,
+        })
+    }
+
+    /// Turns the caller's second factor off.
+    ///
+    /// # Errors
+    /// Where there is none, the sign-in was too long ago, or it could not be decided.
+    pub async fn remove_second_factor(
+        &self,
+        caller: &Caller,
+        write: &Write,
+    ) -> Result<u64, Failure> {
+        let command = AccessCommand::RemoveSecondFactor {
+            user: caller.user,
+            session: Some(caller.session()?),
+        };
+        let actor = caller.actor();
+        let proposed = self.propose(actor, write, command.into());
+        Ok(proposed.await?.index)
+    }
+
+    /// Which of these accounts have a second factor that is asked for.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn with_second_factor(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        users: &[UserId],
+    ) -> Result<Seen<BTreeSet<UserId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |sight| {
+            let has = |user: &&UserId| {
+                let factor = query::second_factor(sight.store, **user);
+                factor.is_some_and(|factor| factor.confirmed_at.is_some())
+            };
+            users.iter().filter(has).copied().collect()
+        })
+        .await
+    }
+
+    /// Turns somebody's second factor off, who has lost the phone and the codes.
+    ///
+    /// # Errors
+    /// Where there is no such user or none to turn off, or it could not be decided.
+    pub async fn remove_second_factor_of(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        user: UserId,
+    ) -> Result<u64, Failure> {
+        let session = admin.caller().and_then(|caller| caller.session().ok());
+        let command = AccessCommand::RemoveSecondFactor { user, session };
+        let proposed = self.propose(admin.actor(), write, command.into());
+        Ok(proposed.await?.index)
+    }
+}
+
+fn recovery_codes(drawn: &[u8; RECOVERY_CODES * RECOVERY_BYTES]) -> impl Iterator<Item = String> {
+    drawn.chunks(RECOVERY_BYTES).map(base32)
+}
+
+fn is_wrong_code(failure: Option<&Failure>) -> bool {
+    match failure {
+        Some(Failure::BadCode) => true,
+        Some(Failure::Refused(refused)) => refused.refusal == Refusal::CodeRejected,
+        _ => false,
+    }
+}
+
+/// What a code proves that was shown at a sign-in, of either kind.
+pub(crate) fn prove(factor: &SecondFactor, code: &str, now_ms: u64) -> Option<FactorProof> {
+    code_of_app(factor, code, now_ms).or_else(|| {
+        let hash = recovery_hash(&plain_recovery_code(code)?);
+        let known = factor.recovery.contains(&hash);
+        known.then_some(FactorProof::Recovery(hash))
+    })
+}
+
+fn code_of_app(factor: &SecondFactor, code: &str, now_ms: u64) -> Option<FactorProof> {
+    let code: String = code.chars().filter(|c| !c.is_whitespace()).collect();
+    let now = now_ms / STEP_MS;
+    let steps = now.saturating_sub(STEPS_OFF)..=now + STEPS_OFF;
+    // All are computed, whichever it is, so that the time says nothing.
+    let matching: Vec<u64> = steps
+        .filter(|step| {
+            bool::from(
+                totp(&factor.secret, *step)
+                    .as_bytes()
+                    .ct_eq(code.as_bytes()),
+            )
+        })
+        .collect();
+    // Two steps may share a code: the first that was not used is meant.
+    let fresh = matching.iter().find(|step| **step > factor.last_step);
+    let step = *fresh.or(matching.first())?;
+    Some(FactorProof::Code {
+        made: factor.made,
+        step,
+    })
+}
+
+/// The six digits of a time step (RFC 4226, section 5.3).
+fn totp(secret: &TotpSecret, step: u64) -> String {
+    let mut mac: Hmac<Sha1> =
+        Hmac::new_from_slice(secret.expose()).expect("HMAC takes a key of any length");
+    mac.update(&step.to_be_bytes());
+    let hash = mac.finalize().into_bytes();
+    let offset = usize::from(hash[19] & 15);
+    let four = hash[offset..].first_chunk::<4>();
+    let number = u32::from_be_bytes(*four.expect("20 bytes, from 15 at most")) & 0x7fff_ffff;
+    format!("{:06}", number % 1_000_000)
+}
+
+/// Without the hyphens, in capitals; `None` for what cannot be a code to recover with.
+fn plain_recovery_code(code: &str) -> Option<String> {
+    let plain: String = code
+        .chars()
+        .filter(|c| !c.is_whitespace() && *c != '-')
+        .map(|c| c.to_ascii_uppercase())
+        .collect();
+    let good =
+        plain.len() == RECOVERY_BYTES * 8 / 5 && plain.bytes().all(|b| b.is_ascii_alphanumeric());
+    good.then_some(plain)
+}
+
+fn recovery_hash(plain: &str) -> TokenHash {
+    let mut hasher = Sha256::new();
+    hasher.update(b"mesto code to recover with\0");
+    hasher.update(plain.as_bytes());
+    TokenHash::new(hasher.finalize().into())
+}
+
+/// In groups of four, as people read it.
+fn grouped(code: &str) -> String {
+    let groups: Vec<&str> = (0..code.len())
+        .step_by(4)
+        .map(|at| &code[at..(at + 4).min(code.len())])
+        .collect();
+    groups.join("-")
+}
+
+/// Base 32 of RFC 4648 without padding, as authenticator apps take it. Whole groups of five bytes only.
+fn base32(bytes: &[u8]) -> String {
+    const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+    let (groups, rest) = bytes.as_chunks::<5>();
+    assert!(rest.is_empty(), "secrets have whole groups of five bytes");
+    let mut text = String::with_capacity(groups.len() * 8);
+    for group in groups {
+        let number = group
+            .iter()
+            .fold(0_u64, |number, byte| number << 8 | u64::from(*byte));
+        for place in (0..8).rev() {
+            let digit = usize::try_from(number >> (place * 5) & 31).expect("five bits fit");
+            text.push(char::from(ALPHABET[digit]));
+        }
+    }
+    text
+}
+
+/// The address that apps open (Google Authenticator's key URI format).
+fn uri(email: Option<&Email>, secret: &str) -> String {
+    let label: String = email
+        .map_or("account", Email::as_str)
+        .bytes()
+        .map(|byte| match byte {
+            b'a'..=b'z' | b'0'..=b'9' | b'.' | b'-' | b'_' => char::from(byte).to_string(),
+            other => format!("%{other:02X}"),
+        })
+        .collect();
+    format!(
+        "otpauth://totp/Mesto:{label}?secret={secret}&issuer=Mesto&algorithm=SHA1&digits=6&period=30"
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_codes_are_those_of_rfc_6238() {
+        let secret = TotpSecret::new(*b"12345678901234567890");
+        // Appendix B has eight digits; the last six of them are the code of six.
+        for (second, code) in [
+            (59, "287082"),
+            (1_111_111_109, "081804"),
+            (1_111_111_111, "050471"),
+            (1_234_567_890, "005924"),
+            (2_000_000_000, "279037"),
+            (20_000_000_000, "353130"),
+        ] {
+            assert_eq!(totp(&secret, second / 30), code, "at {second}");
+        }
+    }
+
+    #[test]
+    fn base_32_is_that_of_rfc_4648() {
+        assert_eq!(base32(b"fooba"), "MZXW6YTB");
+        assert_eq!(
+            base32(b"12345678901234567890"),
+            "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"
+        );
+    }
+
+    fn factor() -> SecondFactor {
+        SecondFactor {
+            secret: TotpSecret::new(*b"12345678901234567890"),
+            made: 3,
+            confirmed_at: None,
+            last_step: 0,
+            recovery: vec![recovery_hash("ABCDEFGHABCDEFGH")],
+        }
+    }
+
+    #[test]
+    fn the_neighbouring_steps_are_taken_and_no_others() {
+        let factor = factor();
+        let step = 1_234_567_890 / 30;
+        let at = |step: u64| prove(&factor, "005924", step * STEP_MS);
+        for near in [step - 1, step, step + 1] {
+            let proof = FactorProof::Code { made: 3, step };
+            assert_eq!(at(near), Some(proof), "{near}");
+        }
+        assert_eq!(at(step - 2), None);
+        assert_eq!(at(step + 2), None);
+        for bad in ["", "00592", "0059240", "00592٤", "5924"] {
+            assert_eq!(prove(&factor, bad, step * STEP_MS), None, "{bad}");
+        }
+        assert!(prove(&factor, " 005 924 ", step * STEP_MS).is_some());
+    }
+
+    #[test]
+    fn a_code_to_recover_with_is_read_as_people_type_it() {
+        let factor = factor();
+        for good in [
+            "ABCD-EFGH-ABCD-EFGH",
+            "abcdefghabcdefgh",
+            " abcd efgh abcd-efgh",
+        ] {
+            assert!(
+                matches!(prove(&factor, good, 0), Some(FactorProof::Recovery(_))),
+                "{good}"
+            );
+        }
+        for bad in [
+            "ABCD-EFGH-ABCD-EFG",
+            "ABCD-EFGH-ABCD-EFGA",
+            "ÄBCD-EFGH-ABCD-EFGH",
+        ] {
+            assert_eq!(prove(&factor, bad, 0), None, "{bad}");
+        }
+        assert_eq!(grouped("ABCDEFGHABCDEFGH"), "ABCD-EFGH-ABCD-EFGH");
+    }
+
+    #[test]
+    fn the_address_for_apps_names_the_account() {
+        let email = "anna+desk@example.com".parse().expect("an address");
+        assert_eq!(
+            uri(Some(&email), "GEZDGNBV"),
+            "otpauth://totp/Mesto:anna%2Bdesk%40example.com?secret=GEZDGNBV&issuer=Mesto&algorithm=SHA1&digits=6&period=30"
+        );
+    }
+}

@@ -1,0 +1,158 @@
+//! Accounts as administrators see and change them.
+
+use mesto_booking::{
+    Command, Outcome,
+    accounts::account::User,
+    ids::UserId,
+    query::{self, Page, UserCursor, UserFilter},
+    text::Email,
+};
+
+use super::invites::RoleWish;
+use crate::{Admin, Consistency, Failure, Seen, Service, Sight, Staff, Write, failure::unexpected};
+
+/// What is to be changed about an account, all of it or nothing.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct UserChange {
+    /// The role from now on.
+    pub role: Option<RoleWish>,
+    /// Barred or not.
+    pub disabled: Option<bool>,
+    /// Only if the account still has this version.
+    pub expected_version: Option<u32>,
+}
+
+impl Service {
+    /// Accounts, as far as the filter lets them through, and where the next page begins.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn users(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        filter: &UserFilter,
+        after: Option<&UserCursor>,
+        limit: usize,
+    ) -> Result<Seen<Page<User, UserCursor>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |sight| {
+            query::users_filtered(sight.store, filter, after, limit)
+        })
+        .await
+    }
+
+    /// An account, by id or e-mail; an erased one by id only.
+    ///
+    /// # Errors
+    /// Where there is none, or the state cannot be had that fresh.
+    pub async fn user(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        name: &str,
+    ) -> Result<Seen<User>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |sight| user_named(sight, name));
+        seen.await?.found_or(Failure::NotFound("user"))
+    }
+
+    /// Whom somebody is to book for in a space, by id or e-mail. Who manages the space books there for everybody, and so
+    /// learns whether there is such an account.
+    ///
+    /// # Errors
+    /// Where there is no such space or account, or the space is not theirs to manage.
+    pub async fn booked_for(
+        &self,
+        staff: &Staff,
+        space: &str,
+        name: &str,
+    ) -> Result<UserId, Failure> {
+        let seen = self.read(staff.caller(), Consistency::Linearizable, |sight| {
+            let space = query::space_by_id_or_slug(sight.store, space);
+            let space = space.ok_or(Failure::NotFound("space"))?.id;
+            if !sight.caller.is_none_or(|caller| caller.manages(space)) {
+                return Err(Failure::Forbidden);
+            }
+            let user = user_named(sight, name).ok_or(Failure::NotFound("user"))?;
+            Ok(user.id)
+        });
+        seen.await?.value
+    }
+
+    /// Changes an account, named by id or e-mail.
+    ///
+    /// # Errors
+    /// Where there is none, it has another version, or it could not be decided.
+    pub async fn change_user(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+        change: UserChange,
+    ) -> Result<Seen<User>, Failure> {
+        let UserChange {
+            role,
+            disabled,
+            expected_version,
+        } = change;
+        let found = self.user(admin, Consistency::Linearizable, name).await;
+        let role = match &role {
+            None => Ok(None),
+            Some(wish) => self.role(admin, wish).await.map(Some),
+        };
+        let proposed = match found.and_then(|user| Ok((user, role?))) {
+            Ok((user, role)) => {
+                let command = Command::ChangeUser {
+                    user: user.value.id,
+                    role,
+                    disabled,
+                    expected_version,
+                };
+                self.propose(admin.actor(), write, command).await?
+            }
+            // The address may have got another holder, or none, since the first try.
+            Err(failure) => self.original(admin.actor(), write, failure).await?,
+        };
+        let Outcome::User(value) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        let index = proposed.index;
+        Ok(Seen { value, index })
+    }
+
+    /// Gives a user another role; `name` is an id or an e-mail.
+    ///
+    /// # Errors
+    /// Where there is no such user, or the state machine refuses.
+    pub async fn set_role(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+        role: &RoleWish,
+    ) -> Result<Seen<User>, Failure> {
+        let command = |role| match (name.parse::<UserId>(), name.parse::<Email>()) {
+            (_, Ok(email)) => Ok(Command::SetRole { email, role }),
+            (Ok(user), _) => Ok(Command::SetRoleOf { user, role }),
+            _ => Err(Failure::NotFound("user")),
+        };
+        let proposed = match self.role(admin, role).await.and_then(command) {
+            Ok(command) => self.propose(admin.actor(), write, command).await?,
+            Err(failure) => self.original(admin.actor(), write, failure).await?,
+        };
+        let Outcome::User(user) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        Ok(Seen {
+            value: user,
+            index: proposed.index,
+        })
+    }
+}
+
+/// The account that an id or an e-mail address names.
+pub(crate) fn user_named(sight: &Sight<'_>, name: &str) -> Option<User> {
+    match name.parse::<UserId>() {
+        Ok(id) => query::user(sight.store, id),
+        Err(_) => query::user_by_email(sight.store, &name.parse().ok()?),
+    }
+}

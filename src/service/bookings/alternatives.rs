@@ -1,0 +1,61 @@
+//! What could be had instead of a desk that was refused.
+//!
+//! When many want one desk, nearly every answer is a refusal, so this rests on the layout that is kept and reads few sheets.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Interval,
+    bookings::dry_run::{Question, Sieve},
+    ids::DeskId,
+    query::{self, Surroundings},
+    spaces::layout::Desk,
+};
+
+use super::booking::place_on;
+use crate::{
+    Service, Sight,
+    limits::{ALTERNATIVES_LOOKED_AT, ALTERNATIVES_MAX},
+    spaces::schedule::Schedule,
+};
+
+impl Service {
+    /// Ids and labels of desks near this one, other than `but`, which could be booked: by all rules for whom the question names, and
+    /// without one by all that are not about a person. `None` where there is no such desk, or the question may not be asked.
+    pub(crate) fn alternatives(
+        &self,
+        sight: &Sight<'_>,
+        desk: DeskId,
+        interval: Interval,
+        question: Option<Question>,
+        but: &BTreeSet<DeskId>,
+    ) -> Option<Vec<(String, String)>> {
+        let (store, now) = (sight.store, sight.now);
+        let desk = query::desk(store, desk)?;
+        let whole = self.whole_space(sight, desk.space)?;
+        let (_, desks) = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall)?;
+        let surroundings = Surroundings {
+            space: &whole.space,
+            zone_rules: &whole.zone_rules,
+            desks,
+        };
+        let mut sieve = match question {
+            Some(question) => Sieve::for_question(store, now, &question, interval).ok()?,
+            None => Sieve::for_anybody(store, now),
+        };
+        let mut placements = BTreeMap::new();
+        let could_be_had = |other: &&Desk| {
+            let span = |_: &Schedule<'_>| (interval.starts(), interval.ends());
+            let placed = placements.entry(other.zone);
+            let placed = placed.or_insert_with(|| place_on(sight, other.id, span).ok());
+            placed.is_some_and(|placement| sieve.passes(other, &placement))
+        };
+        let found = query::alternatives(store, &desk, surroundings, interval)
+            .filter(|other| !but.contains(&other.id))
+            .take(ALTERNATIVES_LOOKED_AT)
+            .filter(could_be_had)
+            .take(ALTERNATIVES_MAX)
+            .map(|desk| (desk.id.to_string(), desk.label.to_string()));
+        Some(found.collect())
+    }
+}

@@ -1,0 +1,663 @@
+//! Bookings: making, moving, cancelling, reading, bringing in.
+//!
+//! What a booking needs of local time is computed here, from the schedule that this node has, and sent along with the
+//! schedule's revision. Where the state machine finds that revision stale, this node catches up to the index at which
+//! it said so, computes again and proposes again under the same key; the state machine does not remember such an
+//! answer, so the second try counts.
+//!
+//! A retry under a key may come when the interval cannot be placed any more, because the booking has moved or the
+//! schedule has changed. It still gets the first answer: see `Service::original`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Command, Instant, Interval, Outcome, Placement, Refusal,
+    accounts::account::Role,
+    bookings::{
+        booking::{Booking, BookingStatus},
+        dry_run::Question,
+    },
+    command::{GridRefusal, ImportRow},
+    ids::{BookingId, DeskId, UserId, ZoneId},
+    query::{self, BookingDetails},
+    spaces::{calendar::LocalStart, layout::Space},
+    text::Email,
+};
+
+use crate::{
+    Admin, Caller, Consistency, Failure, Proposed, Refused, Seen, Service, Sight, Write,
+    accounts::user_list::user_named,
+    failure::{FieldError, unexpected},
+    spaces::schedule::Schedule,
+    write::Scheduled,
+};
+
+/// A booking to be made.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct NewBooking {
+    /// For whom, if not for the caller.
+    pub user: Option<UserId>,
+    /// Which desk.
+    pub desk: DeskId,
+    /// From when.
+    pub starts_at: Instant,
+    /// Until when; one slot if left out.
+    pub ends_at: Option<Instant>,
+}
+
+/// A change of a booking. What is left out stays; a new start without an end keeps the length.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Move {
+    /// Which booking.
+    pub booking: BookingId,
+    /// To which desk.
+    pub desk: Option<DeskId>,
+    /// From when.
+    pub starts_at: Option<Instant>,
+    /// Until when.
+    pub ends_at: Option<Instant>,
+    /// Only if it still has this version.
+    pub expected_version: Option<u32>,
+}
+
+/// Which of a user's bookings.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Listing {
+    /// Only with this status.
+    pub status: Option<BookingStatus>,
+    /// The last one of the page before.
+    pub before: Option<BookingId>,
+    /// How many.
+    pub limit: usize,
+}
+
+/// A booking as it is shown: with what stands on the desk, and its status at a moment.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Shown {
+    /// The booking, its desk's label and its space's time zone.
+    pub details: BookingDetails,
+    /// Its status now.
+    pub status: BookingStatus,
+}
+
+/// A booking to bring in.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ImportLine {
+    /// For whom: an id or an e-mail.
+    pub user: String,
+    /// Which desk.
+    pub desk: DeskId,
+    /// From when.
+    pub starts_at: Instant,
+    /// Until when; one slot if left out.
+    pub ends_at: Option<Instant>,
+}
+
+/// What became of an import.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Imported {
+    /// How many were booked.
+    pub accepted: u32,
+    /// How many were not.
+    pub refused: u32,
+    /// The first that were not, by number from 0, and why.
+    pub first_refusals: Vec<(u16, Refusal)>,
+}
+
+/// What is asked for, and whose it would be.
+#[derive(Debug, Clone, Copy)]
+struct Asked {
+    user: UserId,
+    question: Question,
+}
+
+/// An interval on the grid, how many slots it covers and when it starts by the local clock, or what is wrong with it.
+type OnGrid = Result<(Interval, u16, LocalStart), Failure>;
+
+/// One try to place an interval: either what to propose, or what is wrong already.
+pub(crate) type Placed = Result<Placement, Failure>;
+
+impl Service {
+    /// Books a desk.
+    ///
+    /// # Errors
+    /// The first rule that says no, or why it could not be decided.
+    pub async fn book(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: NewBooking,
+    ) -> Result<Seen<Shown>, Failure> {
+        let lay_out = |sight: &Sight<'_>| {
+            let placement = place_new(sight, &wanted)?;
+            let command = Command::CreateBooking {
+                for_user: wanted.user,
+                desk: wanted.desk,
+                placement,
+            };
+            Ok((command, placement.interval))
+        };
+        let asked = Asked {
+            user: wanted.user.unwrap_or(caller.user),
+            question: Question {
+                actor: caller.actor(),
+                for_user: wanted.user,
+                desk: wanted.desk,
+                moving: None,
+            },
+        };
+        self.placed(caller, write, asked, lay_out).await
+    }
+
+    /// Books a desk for whoever has this address. Whether anybody has it is told only to those who manage the space's bookings.
+    ///
+    /// # Errors
+    /// The first rule that says no, or why it could not be decided.
+    pub async fn book_for(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        address: &Email,
+        wanted: NewBooking,
+    ) -> Result<Seen<Shown>, Failure> {
+        let found = self.read(Some(caller), Consistency::Linearizable, |sight| {
+            guest(sight, address, wanted.desk)
+        });
+        match found.await.and_then(|seen| seen.value) {
+            Ok(user) => {
+                let user = Some(user);
+                let wanted = NewBooking { user, ..wanted };
+                self.book(caller, write, wanted).await
+            }
+            Err(failure) => self.first_booking(caller, write, failure).await,
+        }
+    }
+
+    /// Moves a booking to another time, another desk, or both.
+    ///
+    /// # Errors
+    /// The first rule that says no, or why it could not be decided.
+    pub async fn move_booking(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: Move,
+    ) -> Result<Seen<Shown>, Failure> {
+        let found = self.read(Some(caller), Consistency::Linearizable, |sight| {
+            own(sight, wanted.booking)
+        });
+        let booking = match found.await?.value {
+            Ok(booking) => booking,
+            Err(failure) => return self.first_booking(caller, write, failure).await,
+        };
+        let asked = Asked {
+            user: booking.user,
+            question: Question {
+                actor: caller.actor(),
+                for_user: None,
+                desk: wanted.desk.unwrap_or(booking.desk),
+                moving: Some(booking.id),
+            },
+        };
+        let lay_out = |sight: &Sight<'_>| {
+            let (placement, version) = place_moved(sight, &wanted)?;
+            let command = Command::MoveBooking {
+                booking: wanted.booking,
+                desk: wanted.desk,
+                placement,
+                expected_version: wanted.expected_version,
+                placed_from: Some(version),
+            };
+            Ok((command, placement.interval))
+        };
+        self.placed(caller, write, asked, lay_out).await
+    }
+
+    /// Cancels a booking; cancelling it twice changes nothing.
+    ///
+    /// # Errors
+    /// Where it is not the caller's, has started, or it could not be decided.
+    pub async fn cancel(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        booking: BookingId,
+        expected_version: Option<u32>,
+    ) -> Result<Seen<Shown>, Failure> {
+        let command = Command::CancelBooking {
+            booking,
+            expected_version,
+        };
+        let proposed = self.propose(caller.actor(), write, command).await?;
+        self.show(proposed).await
+    }
+
+    /// A booking of the caller's, any of its space for a front desk, or any for an administrator.
+    ///
+    /// # Errors
+    /// Where there is none that the caller may know of.
+    pub async fn booking(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        booking: BookingId,
+    ) -> Result<Seen<Shown>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| {
+            own(sight, booking).map(|booking| shown(sight, booking))
+        });
+        seen.await?.transpose()
+    }
+
+    /// The caller's bookings, newest first, and where the next page begins.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn bookings(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        listing: Listing,
+    ) -> Result<Seen<(Vec<Shown>, Option<BookingId>)>, Failure> {
+        self.read(Some(caller), consistency, |sight| {
+            page(sight, caller.user, listing)
+        })
+        .await
+    }
+
+    /// Brings in many bookings of one space; rows that the state machine refuses are left out.
+    ///
+    /// # Errors
+    /// Where the space or a user is not known, a row does not lie on the grid, or it could not be decided.
+    pub async fn import(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        space: &str,
+        lines: &[ImportLine],
+    ) -> Result<Seen<Imported>, Failure> {
+        let lay_out = || async {
+            let rows = self.read_as_admin(admin, |sight| import_rows(sight, space, lines));
+            Ok((rows.await?.value?, ()))
+        };
+        let proposed = self.propose_by_schedule(admin.actor(), write, lay_out);
+        imported(proposed.await.decided?)
+    }
+
+    /// Places an interval, proposes the command, and shows the booking that came of it.
+    async fn placed(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        asked: Asked,
+        lay_out: impl Fn(&Sight<'_>) -> Result<(Command, Interval), Failure>,
+    ) -> Result<Seen<Shown>, Failure> {
+        let lay_out = || async {
+            let laid = self.lay_out_here(&lay_out).await;
+            laid.map_err(|failure| rights_first(failure, caller, asked.user))
+        };
+        let actor = caller.actor();
+        let proposed = self.propose_by_schedule(actor, write, lay_out);
+        let Scheduled { laid, decided } = proposed.await;
+        match (decided, laid) {
+            (Ok(proposed), _) => self.show(proposed).await,
+            (Err(Failure::Refused(refused)), Some(interval)) => {
+                let helped = self.helped(*refused, caller, asked, interval);
+                Err(Failure::Refused(Box::new(helped.await)))
+            }
+            (Err(failure), _) => Err(failure),
+        }
+    }
+
+    /// Lays out by the local state; where that does not know the desk or the booking, by a state that must know it.
+    async fn lay_out_here<T>(
+        &self,
+        lay_out: impl Fn(&Sight<'_>) -> Result<T, Failure>,
+    ) -> Result<T, Failure> {
+        match self.look(&lay_out)?.value {
+            Err(Failure::NotFound(_)) => {
+                let newest = self.read(None, Consistency::Linearizable, &lay_out);
+                newest.await?.value
+            }
+            laid => laid,
+        }
+    }
+
+    /// A refusal with whom it is about and, where another desk may do, which. What this node cannot tell is left out, since the
+    /// answer is a refusal all the same.
+    async fn helped(
+        &self,
+        mut refused: Refused,
+        caller: &Caller,
+        asked: Asked,
+        interval: Interval,
+    ) -> Refused {
+        refused.is_anothers = asked.user != caller.user;
+        if !comes_with_alternatives(&refused.refusal) {
+            return refused;
+        }
+        // Whoever asks twice at once is refused because of a booking that this node may not have yet.
+        let reached = self
+            .replica
+            .wait_applied(refused.index, self.read_deadline());
+        if reached.await.is_err() {
+            return refused;
+        }
+        let seen = self.look(|sight| {
+            let own = match &refused.refusal {
+                Refusal::SlotTaken { taken } => {
+                    own_in_the_way(sight, (asked.user, asked.question.desk), *taken)
+                }
+                _ => None,
+            };
+            let question = Some(asked.question);
+            let free = self.alternatives(
+                sight,
+                asked.question.desk,
+                interval,
+                question,
+                &BTreeSet::new(),
+            );
+            (own, free.unwrap_or_default())
+        });
+        if let Ok(seen) = seen {
+            (refused.own, refused.alternatives) = seen.value;
+        }
+        refused
+    }
+
+    /// The booking that the first request under this key came to, where this one cannot be proposed.
+    async fn first_booking(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        failure: Failure,
+    ) -> Result<Seen<Shown>, Failure> {
+        let actor = caller.actor();
+        self.show(self.original(actor, write, failure).await?).await
+    }
+
+    /// What to show of a booking that was just decided.
+    pub(crate) async fn show(&self, proposed: Proposed) -> Result<Seen<Shown>, Failure> {
+        let Proposed { index, outcome } = proposed;
+        let Outcome::Booking(booking) = outcome else {
+            return Err(unexpected());
+        };
+        let value = self.details(booking, index).await;
+        value
+            .map(|value| Seen { value, index })
+            .map_err(Failure::after)
+    }
+
+    /// A booking with its desk's label and its space's time zone. They rarely change and are never removed, so this
+    /// node's state will do, however old, unless it is too old to have them.
+    async fn details(&self, booking: Booking, index: u64) -> Result<Shown, Failure> {
+        let known = |sight: &Sight<'_>| {
+            // A desk is made after its space.
+            query::desk(sight.store, booking.desk)?;
+            Some(shown(sight, booking.clone()))
+        };
+        if let Some(shown) = self.look(known)?.value {
+            return Ok(shown);
+        }
+        self.replica
+            .wait_applied(index, self.read_deadline())
+            .await?;
+        self.look(known)?
+            .value
+            .ok_or(Failure::Internal("a booking's desk is not there"))
+    }
+}
+
+/// What is refused where something is not there: members are told first that they may not book for others, as where the desk is
+/// there. Whoever manages a space might have meant one of its desks.
+pub(crate) fn rights_first(failure: Failure, caller: &Caller, user: UserId) -> Failure {
+    match failure {
+        Failure::NotFound(_) if user != caller.user && caller.role == Role::Member => {
+            Failure::Forbidden
+        }
+        failure => failure,
+    }
+}
+
+/// Whether a refusal names other desks.
+fn comes_with_alternatives(refusal: &Refusal) -> bool {
+    matches!(
+        refusal,
+        Refusal::SlotTaken { .. } | Refusal::BufferRequired { .. } | Refusal::DeskBlocked { .. }
+    )
+}
+
+/// The booking by which the very person has the desk who is to have it.
+pub(crate) fn own_in_the_way(
+    sight: &Sight<'_>,
+    (user, desk): (UserId, DeskId),
+    taken: Interval,
+) -> Option<BookingId> {
+    let stays = query::stays(sight.store, user, taken);
+    let mut same = stays.iter().filter(|stay| stay.interval == taken);
+    let is_there = |id: BookingId| {
+        let booking = query::booking(sight.store, id);
+        booking.is_some_and(|booking| booking.desk == desk)
+    };
+    same.find(|stay| is_there(stay.booking))
+        .map(|stay| stay.booking)
+}
+
+/// A page of a user's bookings, for their list and for their export.
+pub(crate) fn page(
+    sight: &Sight<'_>,
+    user: UserId,
+    listing: Listing,
+) -> (Vec<Shown>, Option<BookingId>) {
+    let Listing {
+        status,
+        before,
+        limit,
+    } = listing;
+    let page = query::bookings_of_user(sight.store, user, status, before, limit, sight.now);
+    (
+        page.items
+            .into_iter()
+            .map(|booking| shown(sight, booking))
+            .collect(),
+        page.next,
+    )
+}
+
+pub(crate) fn shown(sight: &Sight<'_>, booking: Booking) -> Shown {
+    let status = booking.status(sight.now);
+    Shown {
+        details: query::booking_details(sight.store, booking),
+        status,
+    }
+}
+
+/// The booking, if who looks may know of it.
+fn own(sight: &Sight<'_>, id: BookingId) -> Result<Booking, Failure> {
+    let booking = query::booking(sight.store, id);
+    let may = |booking: &Booking| {
+        let sees = |caller: Caller| booking.user == caller.user || caller.manages(booking.space);
+        sight.caller.is_some_and(sees)
+    };
+    booking.filter(may).ok_or(Failure::NotFound("booking"))
+}
+
+/// The user with this address, for whom the caller may book this desk.
+fn guest(sight: &Sight<'_>, address: &Email, desk: DeskId) -> Result<UserId, Failure> {
+    let desk = query::desk(sight.store, desk);
+    let caller = sight.caller.ok_or(Failure::Forbidden)?;
+    let user = query::user_by_email(sight.store, address).map(|user| user.id);
+    let may = match &desk {
+        Some(desk) => caller.manages(desk.space),
+        None => caller.role != Role::Member,
+    };
+    if user != Some(caller.user) && !may {
+        return Err(Failure::Forbidden);
+    }
+    desk.ok_or(Failure::NotFound("desk"))?;
+    user.ok_or(Failure::NotFound("user"))
+}
+
+fn place_new(sight: &Sight<'_>, wanted: &NewBooking) -> Placed {
+    place_on(sight, wanted.desk, |schedule| {
+        let ends_at = wanted
+            .ends_at
+            .unwrap_or_else(|| schedule.slot_end(wanted.starts_at));
+        (wanted.starts_at, ends_at)
+    })
+}
+
+/// Places what a move leaves as it is by the booking that is there, and answers its version. Whoever gets here may know of it:
+/// that was read before.
+fn place_moved(sight: &Sight<'_>, wanted: &Move) -> Result<(Placement, u32), Failure> {
+    let now = query::booking(sight.store, wanted.booking).ok_or(Failure::NotFound("booking"))?;
+    let placement = place_on(sight, wanted.desk.unwrap_or(now.desk), |_| {
+        let starts_at = wanted.starts_at.unwrap_or(now.interval.starts());
+        let kept = match wanted.starts_at {
+            Some(starts_at) => starts_at.plus_ms(now.interval.length_ms()),
+            None => now.interval.ends(),
+        };
+        (starts_at, wanted.ends_at.unwrap_or(kept))
+    })?;
+    Ok((placement, now.version))
+}
+
+pub(crate) fn place_on(
+    sight: &Sight<'_>,
+    desk: DeskId,
+    span: impl FnOnce(&Schedule<'_>) -> (Instant, Instant),
+) -> Placed {
+    let desk = query::desk(sight.store, desk).ok_or(Failure::NotFound("desk"))?;
+    let space = query::space(sight.store, desk.space).ok_or(Failure::NotFound("space"))?;
+    let space = space.for_zone(query::zone_rules(sight.store, &desk).as_ref());
+    let schedule = Schedule::of(&space)?;
+    let (starts_at, ends_at) = span(&schedule);
+    let interval = interval(starts_at, ends_at, "/ends_at")?;
+    schedule.place(interval).ok_or_else(beyond_the_calendar)
+}
+
+pub(crate) fn interval(
+    starts_at: Instant,
+    ends_at: Instant,
+    pointer: &str,
+) -> Result<Interval, Failure> {
+    Interval::new(starts_at, ends_at)
+        .map_err(|error| Failure::field(pointer, "out_of_range", error.to_string()))
+}
+
+pub(crate) fn beyond_the_calendar() -> Failure {
+    Failure::field("/starts_at", "out_of_range", "that is beyond the calendar")
+}
+
+fn import_rows(sight: &Sight<'_>, space: &str, lines: &[ImportLine]) -> Result<Command, Failure> {
+    let space = query::space_by_id_or_slug(sight.store, space).ok_or(Failure::NotFound("space"))?;
+    let zones = query::zone_rules_of_space(sight.store, space.id);
+    // The space as desks have it that are under no zone's rules, and as those of each zone with rules have it.
+    let mut variants: BTreeMap<Option<ZoneId>, Space> = zones
+        .iter()
+        .map(|(zone, own)| (Some(*zone), space.clone().for_zone(Some(own))))
+        .collect();
+    variants.insert(None, space.clone());
+    let schedules = variants
+        .iter()
+        .map(|(zone, space)| Ok((*zone, Schedule::of(space)?)))
+        .collect::<Result<BTreeMap<Option<ZoneId>, Schedule<'_>>, Failure>>()?;
+    let mut under: BTreeMap<DeskId, Option<ZoneId>> = BTreeMap::new();
+    let mut users: BTreeMap<&str, Option<UserId>> = BTreeMap::new();
+    let mut grid: BTreeMap<(Option<ZoneId>, Instant, Option<Instant>), OnGrid> = BTreeMap::new();
+    let mut rows = Vec::with_capacity(lines.len());
+    for (number, line) in lines.iter().enumerate() {
+        let user = *users
+            .entry(line.user.as_str())
+            .or_insert_with(|| user_named(sight, &line.user).map(|user| user.id));
+        let user = user.ok_or_else(|| {
+            Failure::field(
+                &format!("/bookings/{number}/user"),
+                "not_found",
+                "there is no such user",
+            )
+        })?;
+        let zone = *under.entry(line.desk).or_insert_with(|| {
+            let desk = query::desk(sight.store, line.desk)?;
+            desk.zone.filter(|zone| zones.contains_key(zone))
+        });
+        let span = grid
+            .entry((zone, line.starts_at, line.ends_at))
+            .or_insert_with(|| on_grid(&schedules[&zone], line));
+        let (interval, slots, local) = span
+            .clone()
+            .map_err(|failure| in_list(failure, "/bookings", number))?;
+        rows.push(ImportRow {
+            user,
+            desk: line.desk,
+            interval,
+            slots,
+            local,
+        });
+    }
+    Ok(Command::ImportBookings {
+        space: space.id,
+        schedule_revision: space.schedule_revision,
+        rows,
+    })
+}
+
+fn imported(proposed: Proposed) -> Result<Seen<Imported>, Failure> {
+    let Proposed { index, outcome } = proposed;
+    let Outcome::Imported {
+        accepted,
+        refused,
+        first_refusals,
+    } = outcome
+    else {
+        return Err(unexpected());
+    };
+    let value = Imported {
+        accepted,
+        refused,
+        first_refusals,
+    };
+    Ok(Seen { value, index })
+}
+
+fn on_grid(schedule: &Schedule<'_>, line: &ImportLine) -> OnGrid {
+    let ends_at = line
+        .ends_at
+        .unwrap_or_else(|| schedule.slot_end(line.starts_at));
+    let interval = interval(line.starts_at, ends_at, "/ends_at")?;
+    let placement = schedule.place(interval).ok_or_else(beyond_the_calendar)?;
+    match placement.grid {
+        Ok(grid) => Ok((interval, grid.slots, placement.local)),
+        Err(GridRefusal::OffGrid) => Err(Failure::field(
+            "/starts_at",
+            "off_grid",
+            "it is not made of whole slots",
+        )),
+        Err(GridRefusal::OutsideOpeningHours) => Err(Failure::field(
+            "/starts_at",
+            "outside_opening_hours",
+            "the space is not open then",
+        )),
+        Err(GridRefusal::Closed) => Err(Failure::field(
+            "/starts_at",
+            "closed",
+            "the space is closed on that date",
+        )),
+    }
+}
+
+/// The failure of one item of a list in the body.
+pub(crate) fn in_list(failure: Failure, list: &str, number: usize) -> Failure {
+    match failure {
+        Failure::Fields(errors) => Failure::Fields(
+            errors
+                .into_iter()
+                .map(|error| FieldError {
+                    pointer: format!("{list}/{number}{}", error.pointer),
+                    ..error
+                })
+                .collect(),
+        ),
+        other => other,
+    }
+}

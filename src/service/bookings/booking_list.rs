@@ -1,0 +1,228 @@
+//! Every booking, for administrators, and for the front desk those of its space: lists with filters, and cancelling many at once.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    Command, Instant, Interval, Outcome,
+    accounts::account::{Role, User},
+    bookings::{
+        booking::{Booking, BookingStatus},
+        bulk_cancel::Clearing,
+    },
+    ids::{BookingId, DeskId, HallId, UserId, ZoneId},
+    query::{self, BookingFilter, Page, StartCursor},
+    text::{Notice, TimeZoneName},
+};
+
+use super::booking::{Shown, shown};
+use crate::{
+    Caller, Consistency, Failure, Seen, Service, Sight, Staff, Write,
+    accounts::user_list::user_named, failure::unexpected,
+};
+
+/// Which bookings, in which order, from where on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Overview {
+    /// Of this space, by id or slug.
+    pub space: Option<String>,
+    /// In this hall.
+    pub hall: Option<HallId>,
+    /// Of this desk.
+    pub desk: Option<DeskId>,
+    /// Of this user, by id or e-mail.
+    pub user: Option<String>,
+    /// With this status.
+    pub status: Option<BookingStatus>,
+    /// Ending after this.
+    pub from: Option<Instant>,
+    /// Starting before this.
+    pub to: Option<Instant>,
+    /// In which order.
+    pub order: Order,
+    /// How many.
+    pub limit: usize,
+}
+
+/// The order of a list of bookings, and the last one that was looked at for the page before.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Order {
+    /// The newest first, the cancelled ones too.
+    Newest(Option<BookingId>),
+    /// By start, in one space, those that hold a desk.
+    Start(Option<StartCursor>),
+}
+
+/// Where a list of bookings goes on.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Next {
+    /// Newest first.
+    Newest(BookingId),
+    /// By start.
+    Start(StartCursor),
+}
+
+/// A booking, and whose it is.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Listed {
+    /// The booking.
+    pub shown: Shown,
+    /// Whose it is, as the account is now.
+    pub user: Option<User>,
+}
+
+/// Bookings of a space that are to be cancelled.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewClearing {
+    /// The space, by id or slug.
+    pub space: String,
+    /// Those that overlap this.
+    pub interval: Interval,
+    /// Only in this hall.
+    pub hall: Option<HallId>,
+    /// Only in this zone.
+    pub zone: Option<ZoneId>,
+    /// Only at these desks, if there are some.
+    pub desks: BTreeSet<DeskId>,
+    /// What those are told who lose a booking.
+    pub notice: Option<Notice>,
+}
+
+/// What became of a clearing.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Cleared {
+    /// How many bookings were cancelled.
+    pub cancelled: u32,
+    /// From when on to clear again, where there is more.
+    pub resume_at: Option<Instant>,
+    /// The space's time zone; UTC where a retry names a space that is not there any more by that name.
+    pub time_zone: TimeZoneName,
+}
+
+/// No user has this id.
+const NOBODY: UserId = UserId::from_number(0);
+
+impl Service {
+    /// Every booking that is wanted, with whose it is, and where the next page begins.
+    ///
+    /// # Errors
+    /// Where the space or the user is not known, or the state cannot be had that fresh.
+    pub async fn every_booking(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        wanted: &Overview,
+    ) -> Result<Seen<(Vec<Listed>, Option<Next>)>, Failure> {
+        let seen = self.read(staff.caller(), consistency, |sight| list(sight, wanted));
+        seen.await?.transpose()
+    }
+
+    /// Cancels bookings, as many as one entry of the log may.
+    ///
+    /// # Errors
+    /// Where the space, hall, zone or a desk is not known, all of it has passed, or it could not be decided.
+    pub async fn clear(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        wanted: NewClearing,
+    ) -> Result<Seen<Cleared>, Failure> {
+        let (proposed, time_zone) = match self.space_of(staff, &wanted.space).await {
+            Ok(space) => {
+                let command = Command::ClearBookings {
+                    space: space.id,
+                    clearing: Clearing {
+                        interval: wanted.interval,
+                        hall: wanted.hall,
+                        zone: wanted.zone,
+                        desks: wanted.desks,
+                        notice: wanted.notice,
+                    },
+                };
+                let proposed = self.propose(staff.actor(), write, command).await?;
+                (proposed, space.details.time_zone)
+            }
+            Err(failure) => {
+                let utc = "UTC".parse().map_err(|_| unexpected())?;
+                (self.original(staff.actor(), write, failure).await?, utc)
+            }
+        };
+        let Outcome::Cleared {
+            cancelled,
+            resume_at,
+        } = proposed.outcome
+        else {
+            return Err(unexpected());
+        };
+        Ok(Seen {
+            value: Cleared {
+                cancelled,
+                resume_at,
+                time_zone,
+            },
+            index: proposed.index,
+        })
+    }
+}
+
+fn list(sight: &Sight<'_>, wanted: &Overview) -> Result<(Vec<Listed>, Option<Next>), Failure> {
+    let space = match &wanted.space {
+        None => None,
+        Some(name) => {
+            let space = query::space_by_id_or_slug(sight.store, name);
+            Some(space.ok_or(Failure::NotFound("space"))?.id)
+        }
+    };
+    // A front desk asks about its own space, and names it.
+    let may = |caller: Caller| match space {
+        None => caller.role == Role::Admin,
+        Some(space) => caller.manages(space),
+    };
+    if !sight.caller.is_none_or(may) {
+        return Err(Failure::Forbidden);
+    }
+    let user = match &wanted.user {
+        None => None,
+        Some(name) => match (user_named(sight, name), sight.caller.map(|by| by.role)) {
+            (Some(user), _) => Some(user.id),
+            // Who has an account is not for a front desk to find out: one that is not known has no bookings there, like one
+            // that has none.
+            (None, Some(Role::FrontDesk(_))) => Some(NOBODY),
+            (None, _) => return Err(Failure::NotFound("user")),
+        },
+    };
+    let filter = BookingFilter {
+        space,
+        hall: wanted.hall,
+        desk: wanted.desk,
+        user,
+        status: wanted.status,
+        from: wanted.from,
+        to: wanted.to,
+    };
+    let (items, next) = match (wanted.order, space) {
+        (Order::Newest(before), _) => {
+            let page =
+                query::bookings_newest(sight.store, &filter, before, wanted.limit, sight.now);
+            let Page { items, next } = page;
+            (items, next.map(Next::Newest))
+        }
+        (Order::Start(after), Some(space)) => {
+            let page = query::bookings_by_start(
+                sight.store,
+                space,
+                &filter,
+                after,
+                wanted.limit,
+                sight.now,
+            );
+            let Page { items, next } = page;
+            (items, next.map(Next::Start))
+        }
+        (Order::Start(_), None) => return Err(Failure::NotFound("space")),
+    };
+    let show = |booking: Booking| Listed {
+        user: query::user(sight.store, booking.user),
+        shown: shown(sight, booking),
+    };
+    Ok((items.into_iter().map(show).collect(), next))
+}

@@ -1,0 +1,67 @@
+//! Checking in: in the app, or by the code that stands on the desk.
+
+use mesto_booking::{
+    Command,
+    bookings::desk_code::DeskCode,
+    ids::{BookingId, DeskId},
+    query,
+    spaces::layout::Desk,
+};
+
+use super::booking::Shown;
+use crate::{Admin, Caller, Consistency, Failure, Seen, Service, Write};
+
+impl Service {
+    /// Says that the user of a booking has come. Administrators say it for everyone.
+    ///
+    /// # Errors
+    /// Where the booking is not known to the caller, one cannot check in to it now, or it could not be decided.
+    pub async fn check_in(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        booking: BookingId,
+    ) -> Result<Seen<Shown>, Failure> {
+        let command = Command::CheckIn { booking };
+        let actor = caller.actor();
+        let proposed = self.propose(actor, write, command).await?;
+        self.show(proposed).await
+    }
+
+    /// Checks the caller in to whichever booking of theirs is at a desk now.
+    ///
+    /// # Errors
+    /// Where the code is not the desk's, there is no such booking, it is not the time, or it could not be decided.
+    pub async fn check_in_at_desk(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        desk: DeskId,
+        code: DeskCode,
+    ) -> Result<Seen<Shown>, Failure> {
+        let command = Command::CheckInAtDesk { desk, code };
+        let actor = caller.actor();
+        let proposed = self.propose(actor, write, command).await?;
+        self.show(proposed).await
+    }
+
+    /// A desk and its check-in code. For administrators.
+    ///
+    /// # Errors
+    /// Where there is no such desk, or the state cannot be had that fresh.
+    pub async fn desk_code(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        desk: DeskId,
+    ) -> Result<Seen<(Desk, DeskCode)>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |sight| {
+            let desk = query::desk(sight.store, desk).ok_or(Failure::NotFound("desk"))?;
+            let code = query::desk_code(sight.store, desk.id);
+            // The secret comes with the first key for access tokens, so with the first who signs in.
+            let code = code.ok_or(Failure::NotFound("code before anybody has signed in"))?;
+            Ok::<_, Failure>((desk, code))
+        });
+        seen.await?.transpose()
+    }
+}

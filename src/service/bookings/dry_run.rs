@@ -1,0 +1,107 @@
+//! The dry run: what each rule says of intervals that a booking, or a move, could have.
+//!
+//! It is a read: every interval is judged for itself, by the one state that is looked at, and nothing is changed or
+//! promised. The time is that of all reads, the later of the replicated time and this node's clock.
+
+use mesto_booking::{
+    Actor, Instant, Interval, Refusal,
+    bookings::{
+        dry_run::{Finding, Question, check},
+        judge::Rule,
+    },
+    ids::{BookingId, DeskId, UserId},
+    query,
+    reply::Kind,
+    text::TimeZoneName,
+};
+
+use super::booking::{beyond_the_calendar, in_list, interval, rights_first};
+use crate::{Caller, Consistency, Failure, Seen, Service, Sight, spaces::schedule::Schedule};
+
+/// What is asked about.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Checking {
+    /// For whom, if not for the caller.
+    pub user: Option<UserId>,
+    /// The booking that would move; `None` asks about a new one.
+    pub moving: Option<BookingId>,
+    /// Which desk; where a booking would move and this is left out, the one that it has.
+    pub desk: Option<DeskId>,
+    /// From when, and until when. An end that is left out is that of the slot, or keeps the length of the booking that
+    /// would move.
+    pub spans: Vec<(Instant, Option<Instant>)>,
+}
+
+/// What the rules say.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Checked {
+    /// Of which desk.
+    pub desk: DeskId,
+    /// In whose local time to show it.
+    pub time_zone: TimeZoneName,
+    /// Each interval with what every rule says of it, in order of precedence.
+    pub intervals: Vec<(Interval, Vec<Finding>)>,
+}
+
+impl Service {
+    /// What each rule says of each interval.
+    ///
+    /// # Errors
+    /// Where the caller may not ask that, there is no such desk, user or booking, an interval is none, or the state cannot
+    /// be had that fresh.
+    pub async fn check(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        wanted: &Checking,
+    ) -> Result<Seen<Checked>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| {
+            judge(sight, caller.user, wanted)
+        });
+        let Seen { value, index } = seen.await?;
+        let user = wanted.user.unwrap_or(caller.user);
+        let value = value.map_err(|failure| rights_first(failure, caller, user))?;
+        Ok(Seen { value, index })
+    }
+}
+
+fn judge(sight: &Sight<'_>, caller: UserId, wanted: &Checking) -> Result<Checked, Failure> {
+    let refused = |refusal| Failure::refused(refusal, sight.index);
+    let booking = wanted.moving.and_then(|id| query::booking(sight.store, id));
+    let desk = wanted.desk.or(booking.as_ref().map(|booking| booking.desk));
+    // Whether the caller may know of the booking is for the domain to say; a booking that is not there has no desk.
+    let desk = desk.ok_or_else(|| refused(Refusal::NotFound(Kind::Booking)))?;
+    let question = Question {
+        actor: Actor::Member(caller),
+        for_user: wanted.user,
+        desk,
+        moving: wanted.moving,
+    };
+    let missing = Failure::NotFound("desk");
+    let known = query::desk(sight.store, desk).ok_or(missing.clone())?;
+    let space = query::space(sight.store, known.space).ok_or(missing)?;
+    let space = space.for_zone(query::zone_rules(sight.store, &known).as_ref());
+    let schedule = Schedule::of(&space)?;
+    let length_ms = booking.map(|booking| booking.interval.length_ms());
+    let mut intervals = Vec::with_capacity(wanted.spans.len());
+    for (number, (starts_at, ends_at)) in wanted.spans.iter().enumerate() {
+        let ends_at = ends_at.unwrap_or_else(|| {
+            length_ms.map_or_else(
+                || schedule.slot_end(*starts_at),
+                |length_ms| starts_at.plus_ms(length_ms),
+            )
+        });
+        let placed = interval(*starts_at, ends_at, "/ends_at")
+            .and_then(|interval| schedule.place(interval).ok_or_else(beyond_the_calendar));
+        let placement = placed.map_err(|failure| in_list(failure, "/intervals", number))?;
+        let mut findings = check(sight.store, sight.now, &question, &placement).map_err(refused)?;
+        // It was placed by the very state that it is judged by.
+        findings.retain(|finding| finding.rule != Rule::Schedule);
+        intervals.push((placement.interval, findings));
+    }
+    Ok(Checked {
+        desk,
+        time_zone: space.details.time_zone.clone(),
+        intervals,
+    })
+}

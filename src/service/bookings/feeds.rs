@@ -1,0 +1,301 @@
+//! Calendar feeds: a user's own, opened by a token, and a desk's, for administrators.
+//!
+//! A calendar program cannot sign in, so the address that it fetches carries a token. The token opens that one feed and
+//! nothing else; the state keeps its hash only, and a new one, or closing the feed, makes it worthless at once.
+//!
+//! A retry under the same `Idempotency-Key` gets the same token, which was never written down: see `super::secrets`.
+
+use std::fmt::Display;
+
+use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
+use mesto_booking::{
+    Command, Instant, Interval, Outcome, accounts::account::User, bookings::booking::Booking,
+    ids::DeskId, instant::DAY_MS, query, secret::TokenHash, spaces::layout::Desk,
+};
+use sha2::{Digest, Sha256};
+
+use super::ical::{Calendar, Event, Status};
+use crate::{
+    Admin, Caller, Consistency, Failure, Seen, Service, Sight, Write,
+    failure::unexpected,
+    limits::{FEED_DAYS_AHEAD, FEED_DAYS_BACK, FEED_ITEMS_MAX},
+    secrets::Told,
+};
+
+/// What keeps the tokens of feeds apart from other secrets.
+const LABEL: &str = "calendar feed";
+
+/// The token of a calendar feed, as its holder has it. It shows itself to nobody.
+#[derive(Clone, PartialEq, Eq)]
+pub struct FeedToken([u8; 32]);
+
+/// An open feed, as the one who opened it gets it.
+#[derive(Debug, Clone)]
+pub struct OpenFeed {
+    /// Shown this once.
+    pub token: FeedToken,
+    /// When it was made.
+    pub created_at: Instant,
+}
+
+impl FeedToken {
+    /// Parses what [`Self::reveal`] gave.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
+        bytes.try_into().ok().map(Self)
+    }
+
+    /// The text for its holder.
+    #[must_use]
+    pub fn reveal(&self) -> String {
+        BASE64_URL_SAFE_NO_PAD.encode(self.0)
+    }
+
+    fn hash(&self) -> TokenHash {
+        TokenHash::new(Sha256::digest(self.0).into())
+    }
+}
+
+impl std::fmt::Debug for FeedToken {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("FeedToken(redacted)")
+    }
+}
+
+impl Service {
+    /// Opens the caller's feed to a new token; an earlier one opens nothing from now on.
+    ///
+    /// # Errors
+    /// Where it could not be decided.
+    pub async fn open_feed(
+        &self,
+        caller: &Caller,
+        write: &Write,
+    ) -> Result<Seen<OpenFeed>, Failure> {
+        self.make_sure_of(caller).await?;
+        let asked = write.asked(self, caller.actor());
+        let told = self.propose_drawn(asked, LABEL, |drawn| {
+            let token_hash = FeedToken(*drawn).hash();
+            Ok(Command::OpenFeed { token_hash })
+        });
+        let Told {
+            proposed, secret, ..
+        } = told.await?;
+        let Outcome::Feed(feed) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        let value = OpenFeed {
+            token: FeedToken(secret),
+            created_at: feed.created_at,
+        };
+        Ok(Seen {
+            value,
+            index: proposed.index,
+        })
+    }
+
+    /// Closes the caller's feed.
+    ///
+    /// # Errors
+    /// Where it could not be decided.
+    pub async fn close_feed(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
+        let (actor, user) = (caller.actor(), caller.user);
+        let command = Command::CloseFeed { user };
+        let proposed = self.propose(actor, write, command).await?;
+        Ok(proposed.index)
+    }
+
+    /// The feed that a token opens.
+    ///
+    /// # Errors
+    /// Where it opens none, or the state cannot be had that fresh.
+    pub async fn feed(
+        &self,
+        consistency: Consistency,
+        token: &FeedToken,
+    ) -> Result<Seen<Calendar>, Failure> {
+        let seen = self.read(None, consistency, |sight| {
+            let user = query::feed_by_token(sight.store, token.hash())?;
+            let user = query::user(sight.store, user).filter(User::is_active)?;
+            Some(feed_of(sight, &user))
+        });
+        seen.await?.found_or(Failure::Unauthenticated)
+    }
+
+    /// Who has a desk when, and when it is blocked.
+    ///
+    /// # Errors
+    /// Where there is no such desk, or the state cannot be had that fresh.
+    pub async fn feed_of_desk(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        desk: DeskId,
+    ) -> Result<Seen<Calendar>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |sight| {
+            let desk = query::desk(sight.store, desk)?;
+            Some(feed_of_desk(sight, &desk))
+        });
+        seen.await?.found_or(Failure::NotFound("desk"))
+    }
+
+    /// What makes a letter's id another than that of another cluster's.
+    pub(crate) fn cluster_name(&self) -> String {
+        self.replica.cluster().cluster.unwrap_or_default()
+    }
+}
+
+/// What calendars know an event by. It stays when the cluster is founded anew on a backup, and no other cluster's is the same:
+/// that would have to make the same id in the same millisecond.
+fn uid(id: impl Display, created_at: Instant) -> String {
+    format!("{id}.{}@mesto", created_at.as_ms())
+}
+
+/// From which time to which a feed looks.
+fn window(now: Instant) -> Interval {
+    let from = now.minus_ms(FEED_DAYS_BACK * DAY_MS);
+    Interval::new(from, now.plus_ms(FEED_DAYS_AHEAD * DAY_MS))
+        .expect("a feed looks ahead by some days")
+}
+
+fn feed_of(sight: &Sight<'_>, user: &User) -> Calendar {
+    let bookings = query::bookings_within(sight.store, user.id, window(sight.now), FEED_ITEMS_MAX);
+    let mut events: Vec<Event> = bookings
+        .iter()
+        .map(|booking| event_of(sight, booking))
+        .collect();
+    events.truncate(FEED_ITEMS_MAX);
+    Calendar {
+        name: "Mesto".to_owned(),
+        method: None,
+        events,
+    }
+}
+
+/// A booking as an event of its user's calendar.
+pub(crate) fn event_of(sight: &Sight<'_>, booking: &Booking) -> Event {
+    let label = query::desk(sight.store, booking.desk).map(|desk| desk.label.to_string());
+    let space = query::space(sight.store, booking.space);
+    let space = space.map(|space| space.details.name.to_string());
+    let hall = query::hall(sight.store, booking.hall).map(|hall| hall.name.to_string());
+    let (label, space) = (label.unwrap_or_default(), space.unwrap_or_default());
+    let status = if booking.is_held() {
+        Status::Confirmed
+    } else {
+        Status::Cancelled
+    };
+    Event {
+        uid: uid(booking.id, booking.created_at),
+        sequence: booking.version,
+        changed_at: query::changed_at(sight.store, booking),
+        created_at: booking.created_at,
+        interval: booking.interval,
+        summary: format!("{label}, {space}"),
+        location: hall.map_or_else(|| space.clone(), |hall| format!("{space}, {hall}")),
+        description: booking.id.to_string(),
+        status,
+        parties: None,
+    }
+}
+
+/// Leaves no more events than a feed may have: of those in order, the next ones, and the latest that are over where there is room.
+fn keep_what_is_near(events: &mut Vec<Event>, now: Instant) {
+    let over = events.partition_point(|event| event.interval.ends() <= now);
+    let first = over.min(events.len().saturating_sub(FEED_ITEMS_MAX));
+    events.drain(..first);
+    events.truncate(FEED_ITEMS_MAX);
+}
+
+fn feed_of_desk(sight: &Sight<'_>, desk: &Desk) -> Calendar {
+    let window = window(sight.now);
+    let taken = query::desk_occupied(sight.store, desk, window);
+    let mut events: Vec<Event> = taken
+        .iter()
+        .filter_map(|taken| query::booking(sight.store, taken.booking))
+        .map(|booking| Event {
+            summary: guest_of(sight, &booking),
+            ..event_of(sight, &booking)
+        })
+        .collect();
+    let blocks = query::blocks_of_desk(sight.store, desk);
+    let blocks = blocks
+        .into_iter()
+        .filter(|block| block.interval.overlaps(window));
+    events.extend(blocks.map(|block| Event {
+        uid: uid(format_args!("{}.{}", block.id, desk.id), block.created_at),
+        sequence: 0,
+        changed_at: block.created_at,
+        created_at: block.created_at,
+        interval: block.interval,
+        summary: block.reason.map_or_else(
+            || "Blocked".to_owned(),
+            |reason| format!("Blocked: {reason}"),
+        ),
+        location: String::new(),
+        description: block.id.to_string(),
+        status: Status::Confirmed,
+        parties: None,
+    }));
+    events.sort_by(|a, b| (a.interval, &a.uid).cmp(&(b.interval, &b.uid)));
+    keep_what_is_near(&mut events, sight.now);
+    Calendar {
+        name: format!("Mesto {}", desk.label),
+        method: None,
+        events,
+    }
+}
+
+/// Whose booking it is, for administrators: a name, or an address, or at least an id.
+fn guest_of(sight: &Sight<'_>, booking: &Booking) -> String {
+    let user = query::user(sight.store, booking.user);
+    let name = user.and_then(|user| {
+        let name = user.display_name.map(|name| name.to_string());
+        name.or_else(|| user.email.map(|email| email.to_string()))
+    });
+    name.unwrap_or_else(|| booking.user.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_feed_that_is_too_long_keeps_what_comes_next() {
+        let hour = |n: usize| Instant::from_ms(u64::try_from(n).expect("small") * 3_600_000);
+        let event = |n: usize| Event {
+            uid: n.to_string(),
+            sequence: 1,
+            changed_at: hour(0),
+            created_at: hour(0),
+            interval: Interval::new(hour(n), hour(n + 1)).expect("an hour"),
+            summary: String::new(),
+            location: String::new(),
+            description: String::new(),
+            status: Status::Confirmed,
+            parties: None,
+        };
+        // How many there are, how many of them are over, and the first that is left.
+        for (all, over, first) in [
+            (10, 5, 0),
+            (FEED_ITEMS_MAX + 10, FEED_ITEMS_MAX, 10),
+            (FEED_ITEMS_MAX + 10, 3, 3),
+        ] {
+            let mut events: Vec<Event> = (0..all).map(event).collect();
+            keep_what_is_near(&mut events, hour(over));
+            assert_eq!(events[0].uid, first.to_string());
+            assert_eq!(events.len(), all.min(FEED_ITEMS_MAX));
+        }
+    }
+
+    #[test]
+    fn a_token_is_read_back_and_hides_itself() {
+        let token = FeedToken([7; 32]);
+        let text = token.reveal();
+        assert_eq!(FeedToken::parse(&text), Some(token.clone()));
+        assert!(!format!("{token:?}").contains(&text));
+        for bad in ["", "short", &format!("{text}A"), &"я".repeat(43)] {
+            assert_eq!(FeedToken::parse(bad), None, "{bad:?}");
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! What groups and series have in common: placed by the schedule that is in force, proposed as one command, and told in full
+//! of what stood in the way.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    Command, Interval, Refusal,
+    bookings::{booking::Booking, dry_run::Question, group_and_series::Conflict},
+    ids::{DeskId, UserId},
+    query,
+    text::TimeZoneName,
+};
+
+use super::booking::{Shown, own_in_the_way, shown};
+use crate::{
+    Caller, Consistency, Failure, Proposed, RefusedPart, Service, Sight, Write,
+    limits::CONFLICTS_WITH_ALTERNATIVES_MAX, write::Scheduled,
+};
+
+/// One of several bookings that are asked for together, as the asker knows it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Wanted {
+    /// Which desk.
+    pub(crate) desk: DeskId,
+    /// When, and in whose local time; `None` where it could not be placed.
+    pub(crate) when: Option<(Interval, TimeZoneName)>,
+    /// For whom an administrator asks, if not for themselves.
+    pub(crate) for_user: Option<UserId>,
+    /// Whether it is for another than the caller, of whose bookings the caller is told nothing.
+    pub(crate) is_anothers: bool,
+}
+
+/// A command that rests on placements, and what it asks for.
+#[derive(Debug)]
+pub(crate) struct Laid {
+    /// To be proposed.
+    pub(crate) command: Command,
+    /// Its parts, in order.
+    pub(crate) wanted: Vec<Wanted>,
+}
+
+impl Service {
+    /// Lays out a command by the schedule of this node and proposes it, again as often as that has changed meanwhile, bounded.
+    /// `lay` is told whether the state that it sees is the newest there is. `name` is what clients call a part; `blank` are the
+    /// parts as far as the request alone tells of them.
+    pub(crate) async fn propose_laid(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        lay: impl Fn(&Sight<'_>, bool) -> Result<Laid, Failure>,
+        (name, blank): (&'static str, &[Wanted]),
+    ) -> Result<Proposed, Failure> {
+        let lay_out = || async {
+            let laid = match self.look(|sight| lay(sight, false))?.value {
+                // This node may be too old to know a desk.
+                Err(Failure::NotFound(_)) => {
+                    let look = |sight: &Sight<'_>| lay(sight, true);
+                    let newest = self.read(None, Consistency::Linearizable, look);
+                    newest.await?.value
+                }
+                laid => laid,
+            };
+            laid.map(|Laid { command, wanted }| (command, wanted))
+        };
+        let actor = caller.actor();
+        let proposed = self.propose_by_schedule(actor, write, lay_out);
+        let Scheduled { laid, decided } = proposed.await;
+        let wanted = laid.as_deref().unwrap_or(blank);
+        decided.map_err(|failure| self.told(failure, caller, name, wanted))
+    }
+
+    /// A refusal with everything that stood in the way, in the words of the request.
+    fn told(
+        &self,
+        failure: Failure,
+        caller: &Caller,
+        name: &'static str,
+        wanted: &[Wanted],
+    ) -> Failure {
+        let Failure::Refused(mut refused) = failure else {
+            return failure;
+        };
+        let Refusal::Conflicts(conflicts) = &refused.refusal else {
+            return Failure::Refused(refused);
+        };
+        let parts = conflicts.iter().enumerate();
+        let parts = parts.filter_map(|(number, Conflict { part, refusal })| {
+            let Wanted {
+                desk,
+                when,
+                for_user,
+                is_anothers,
+            } = wanted.get(usize::from(*part))?.clone();
+            let interval = when.as_ref().map(|(interval, _)| *interval);
+            let helps = match refusal {
+                // One person twice is in the way of themselves at any desk.
+                Refusal::AlreadyInRequest { part } => wanted
+                    .get(usize::from(*part))
+                    .is_some_and(|other| other.is_anothers || is_anothers),
+                refusal => another_desk_may_do(refusal),
+            };
+            let helps = helps && number < CONFLICTS_WITH_ALTERNATIVES_MAX;
+            let alternatives = interval.filter(|_| helps);
+            let question = Question {
+                actor: caller.actor(),
+                for_user,
+                desk,
+                moving: None,
+            };
+            let question = (!is_anothers).then_some(question);
+            Some(RefusedPart {
+                name,
+                number: *part,
+                refusal: refusal.clone(),
+                desk,
+                when,
+                is_callers: !is_anothers && for_user.is_none_or(|user| user == caller.user),
+                is_anothers,
+                own: match refusal {
+                    Refusal::SlotTaken { taken } if !is_anothers => {
+                        let user = for_user.unwrap_or(caller.user);
+                        let own = self.look(|sight| own_in_the_way(sight, (user, desk), *taken));
+                        own.ok().and_then(|seen| seen.value)
+                    }
+                    _ => None,
+                },
+                alternatives: alternatives
+                    .map(|interval| self.alternatives_but(desk, interval, question, wanted))
+                    .unwrap_or_default(),
+            })
+        });
+        refused.parts = parts.collect();
+        Failure::Refused(refused)
+    }
+
+    /// Desks to be had instead of one, but for those that are asked for anyway; none where this node cannot tell.
+    fn alternatives_but(
+        &self,
+        desk: DeskId,
+        interval: Interval,
+        question: Option<Question>,
+        wanted: &[Wanted],
+    ) -> Vec<(String, String)> {
+        let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();
+        let seen =
+            self.look(|sight| self.alternatives(sight, desk, interval, question, &asked_for));
+        seen.ok().and_then(|seen| seen.value).unwrap_or_default()
+    }
+
+    /// Bookings as they are shown. Desks and spaces are never removed, so this node's state will do, unless it is too old to
+    /// have them.
+    pub(crate) async fn shown_together(
+        &self,
+        bookings: &[Booking],
+        index: u64,
+    ) -> Result<Vec<Shown>, Failure> {
+        let known = |sight: &Sight<'_>| show_all(sight, bookings);
+        if let Some(all) = self.look(known)?.value {
+            return Ok(all);
+        }
+        self.replica
+            .wait_applied(index, self.read_deadline())
+            .await?;
+        let seen = self.look(known)?.value;
+        seen.ok_or(Failure::Internal("a booking's desk is not there"))
+    }
+}
+
+/// Whether the caller may see a booking that `maker` made with others: staff see those of their own space, wherever the rest
+/// was moved.
+pub(crate) fn may_see(caller: &Caller, maker: UserId, booking: &Booking) -> bool {
+    [maker, booking.user].contains(&caller.user) || caller.manages(booking.space)
+}
+
+/// Bookings as they are shown, if the state knows their desks.
+pub(crate) fn show_all(sight: &Sight<'_>, bookings: &[Booking]) -> Option<Vec<Shown>> {
+    let show = |booking: &Booking| {
+        query::desk(sight.store, booking.desk)?;
+        query::space(sight.store, booking.space)?;
+        Some(shown(sight, booking.clone()))
+    };
+    bookings.iter().map(show).collect()
+}
+
+/// Whether others of the hall may do instead of the desk.
+fn another_desk_may_do(refusal: &Refusal) -> bool {
+    matches!(
+        refusal,
+        Refusal::SlotTaken { .. }
+            | Refusal::BufferRequired { .. }
+            | Refusal::DeskBlocked { .. }
+            | Refusal::DeskInactive
+    )
+}

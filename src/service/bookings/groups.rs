@@ -1,0 +1,220 @@
+//! Groups: several desks for several people in one answer.
+//!
+//! Whom an address belongs to is found out where the booking is decided, so that nobody is missed who has just registered.
+
+use std::collections::BTreeMap;
+
+use mesto_booking::{
+    Command, Instant, Outcome, Placement,
+    bookings::{
+        booking::Booking,
+        group_and_series::{Group, Seat},
+    },
+    ids::{DeskId, GroupId, UserId},
+    query,
+    text::{Email, TimeZoneName},
+};
+
+use super::{
+    booking::{Shown, place_on},
+    group_and_series::{Laid, Wanted, may_see, show_all},
+};
+use crate::{
+    Caller, Consistency, Failure, Proposed, Seen, Service, Sight, Write, failure::unexpected,
+};
+
+/// A group to be made.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewGroup {
+    /// From when.
+    pub starts_at: Instant,
+    /// Until when; one slot if left out.
+    pub ends_at: Option<Instant>,
+    /// The seats; at least one.
+    pub seats: Vec<NewSeat>,
+}
+
+/// A seat of a group.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewSeat {
+    /// Which desk.
+    pub desk: DeskId,
+    /// Whose it will be, if not the caller's.
+    pub email: Option<Email>,
+}
+
+/// A group as it is shown.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShownGroup {
+    /// The group.
+    pub group: Group,
+    /// In whose local time.
+    pub time_zone: TimeZoneName,
+    /// Its bookings, in the order of its seats.
+    pub bookings: Vec<Shown>,
+}
+
+impl Service {
+    /// Books all seats, or none.
+    ///
+    /// # Errors
+    /// Everything that stands in the way of any seat, or why it could not be decided.
+    pub async fn book_group(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: &NewGroup,
+    ) -> Result<Seen<ShownGroup>, Failure> {
+        let blank: Vec<Wanted> = wanted.seats.iter().map(seat_wanted).collect();
+        let lay = |sight: &Sight<'_>, newest| lay_group(sight, wanted, newest);
+        let parts = ("seat", blank.as_slice());
+        let proposed = self.propose_laid(caller, write, lay, parts).await;
+        self.show_group(caller, proposed?).await
+    }
+
+    /// Cancels the bookings of a group that can still be given up; cancelling twice changes nothing.
+    ///
+    /// # Errors
+    /// Where the caller did not make it, none can be given up, or it could not be decided.
+    pub async fn cancel_group(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        group: GroupId,
+    ) -> Result<Seen<ShownGroup>, Failure> {
+        let (actor, command) = (caller.actor(), Command::CancelGroup { group });
+        let proposed = self.propose(actor, write, command).await?;
+        self.show_group(caller, proposed).await
+    }
+
+    /// A group that the caller made, or any for an administrator.
+    ///
+    /// # Errors
+    /// Where there is none that the caller may know of.
+    pub async fn group(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        group: GroupId,
+    ) -> Result<Seen<ShownGroup>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| {
+            let (group, mut bookings) = query::group(sight.store, group)?;
+            let sees =
+                |caller: &Caller| caller.user == group.organiser || caller.manages(group.space);
+            let caller = sight.caller.filter(sees)?;
+            bookings.retain(|booking| may_see(&caller, group.organiser, booking));
+            shown_group(sight, group, &bookings)
+        });
+        seen.await?.found_or(Failure::NotFound("group"))
+    }
+
+    /// Whose the seats of a group are, by the addresses under which its maker named them. Nobody else is told.
+    ///
+    /// # Errors
+    /// Where the state cannot be read.
+    pub fn named_in_group(
+        &self,
+        caller: &Caller,
+        group: &Group,
+    ) -> Result<BTreeMap<UserId, Email>, Failure> {
+        if caller.user != group.organiser {
+            return Ok(BTreeMap::new());
+        }
+        let named = self.look(|sight| {
+            let (_, bookings) = query::group(sight.store, group.id)?;
+            let people = bookings.into_iter().filter_map(|booking| {
+                let user = query::user(sight.store, booking.user)?;
+                Some((user.id, user.email?))
+            });
+            Some(people.collect())
+        });
+        Ok(named?.value.unwrap_or_default())
+    }
+
+    async fn show_group(
+        &self,
+        caller: &Caller,
+        proposed: Proposed,
+    ) -> Result<Seen<ShownGroup>, Failure> {
+        let Proposed { index, outcome } = proposed;
+        let Outcome::Group { group, bookings } = outcome else {
+            return Err(unexpected());
+        };
+        let shown = self.shown_together(&bookings, index).await;
+        let mut bookings = shown.map_err(Failure::after)?;
+        let first = bookings.first().ok_or_else(unexpected)?;
+        let time_zone = first.details.time_zone.clone();
+        bookings.retain(|shown| may_see(caller, group.organiser, &shown.details.booking));
+        let value = ShownGroup {
+            group,
+            time_zone,
+            bookings,
+        };
+        Ok(Seen { value, index })
+    }
+}
+
+fn shown_group(sight: &Sight<'_>, group: Group, bookings: &[Booking]) -> Option<ShownGroup> {
+    let time_zone = query::space(sight.store, group.space)?.details.time_zone;
+    Some(ShownGroup {
+        group,
+        time_zone,
+        bookings: show_all(sight, bookings)?,
+    })
+}
+
+fn seat_wanted(seat: &NewSeat) -> Wanted {
+    Wanted {
+        desk: seat.desk,
+        when: None,
+        for_user: None,
+        is_anothers: seat.email.is_some(),
+    }
+}
+
+/// Places each seat by the rules of its own desk's zone. The interval is that of the first desk; where an end is left out, it
+/// is that of its slot. A desk that even the newest state lacks is for the state machine to tell of, with all else that is in
+/// the way.
+fn lay_group(sight: &Sight<'_>, wanted: &NewGroup, newest: bool) -> Result<Laid, Failure> {
+    let is_known = |seat: &&NewSeat| query::desk(sight.store, seat.desk).is_some();
+    let known = wanted.seats.iter().find(is_known);
+    let known = known.ok_or(Failure::NotFound("desk"))?;
+    let starts_at = wanted.starts_at;
+    let first = place_on(sight, known.desk, |schedule| {
+        let slot_end = || schedule.slot_end(starts_at);
+        (starts_at, wanted.ends_at.unwrap_or_else(slot_end))
+    })?;
+    let interval = first.interval;
+    let place = |seat: &NewSeat| {
+        let placed = place_on(sight, seat.desk, |_| (interval.starts(), interval.ends()));
+        match placed {
+            Err(Failure::NotFound(_)) if newest => Ok(nowhere(first)),
+            placed => placed,
+        }
+    };
+    let space = query::space(sight.store, first.space).ok_or(Failure::NotFound("space"))?;
+    let (mut seats, mut parts) = (Vec::new(), Vec::new());
+    for seat in &wanted.seats {
+        seats.push(Seat {
+            desk: seat.desk,
+            guest: seat.email.clone(),
+            placement: place(seat)?,
+        });
+        parts.push(Wanted {
+            when: Some((interval, space.details.time_zone.clone())),
+            ..seat_wanted(seat)
+        });
+    }
+    let command = Command::CreateGroup { seats };
+    let wanted = parts;
+    Ok(Laid { command, wanted })
+}
+
+/// The placement of a desk that is not there. Should it be there by the time of the decision, no schedule has this revision,
+/// so that it is placed anew.
+fn nowhere(first: Placement) -> Placement {
+    Placement {
+        schedule_revision: 0,
+        ..first
+    }
+}

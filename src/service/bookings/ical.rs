@@ -1,0 +1,257 @@
+//! Calendars as text: the part of iCalendar (RFC 5545) that bookings need.
+//!
+//! It is written here and not taken from a library, because little is needed: events with times in UTC (so no time-zone
+//! component), no recurrences, nothing that is parsed. What must be right is told by the RFC in three sentences: lines
+//! end with CR LF, they are folded before they have more than 75 octets and never within a character, and commas,
+//! semicolons, backslashes and line breaks in a text are escaped. Two parsers of others read what comes out of it:
+//! `scripts/messages-from-outside`.
+
+use std::fmt::Write as _;
+
+use jiff::Timestamp;
+use mesto_booking::{Instant, Interval};
+
+/// The longest line, in octets, its end not counted.
+const LINE_OCTETS: usize = 75;
+
+/// A calendar of events.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Calendar {
+    /// What the calendar is called, where programs show it.
+    pub name: String,
+    /// What a program that gets it by mail is to do with it; `None` for what is fetched.
+    pub method: Option<Method>,
+    /// The events.
+    pub events: Vec<Event>,
+}
+
+/// One event.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Event {
+    /// The same for as long as it is the same event, and everywhere another's for another.
+    pub uid: String,
+    /// Grows with each change.
+    pub sequence: u32,
+    /// When it was last changed.
+    pub changed_at: Instant,
+    /// When it was made.
+    pub created_at: Instant,
+    /// From when to when.
+    pub interval: Interval,
+    /// What it is, on one line.
+    pub summary: String,
+    /// Where.
+    pub location: String,
+    /// More about it.
+    pub description: String,
+    /// Whether it takes place.
+    pub status: Status,
+    /// Who sends it to whom, where it is sent.
+    pub parties: Option<Parties>,
+}
+
+/// Who sends an event to whom, by address.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Parties {
+    /// From whom it is.
+    pub organizer: String,
+    /// Whom it is for.
+    pub attendee: String,
+}
+
+/// What a program that gets a calendar by mail is to do with it (RFC 5546).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Method {
+    /// Put the event in, or change it.
+    Request,
+    /// Take it out.
+    Cancel,
+}
+
+impl Method {
+    /// Its name.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Request => "REQUEST",
+            Self::Cancel => "CANCEL",
+        }
+    }
+}
+
+/// Whether an event takes place.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Status {
+    /// It does.
+    Confirmed,
+    /// Not any more.
+    Cancelled,
+}
+
+impl Calendar {
+    /// The text, for `text/calendar`.
+    #[must_use]
+    pub fn render(&self) -> String {
+        let mut text = Text::default();
+        text.line("BEGIN", "VCALENDAR");
+        text.line("VERSION", "2.0");
+        text.line("PRODID", "-//Mesto//Mesto//EN");
+        text.line("CALSCALE", "GREGORIAN");
+        if let Some(method) = self.method {
+            text.line("METHOD", method.name());
+        }
+        text.words("X-WR-CALNAME", &self.name);
+        text.line("REFRESH-INTERVAL;VALUE=DURATION", "PT15M");
+        text.line("X-PUBLISHED-TTL", "PT15M");
+        for event in &self.events {
+            text.event(event);
+        }
+        text.line("END", "VCALENDAR");
+        text.0
+    }
+}
+
+#[derive(Default)]
+struct Text(String);
+
+impl Text {
+    fn event(&mut self, event: &Event) {
+        self.line("BEGIN", "VEVENT");
+        self.words("UID", &event.uid);
+        self.line("SEQUENCE", &event.sequence.to_string());
+        self.line("DTSTAMP", &utc(event.changed_at));
+        self.line("CREATED", &utc(event.created_at));
+        self.line("LAST-MODIFIED", &utc(event.changed_at));
+        self.line("DTSTART", &utc(event.interval.starts()));
+        self.line("DTEND", &utc(event.interval.ends()));
+        self.words("SUMMARY", &event.summary);
+        self.words("LOCATION", &event.location);
+        self.words("DESCRIPTION", &event.description);
+        let status = match event.status {
+            Status::Confirmed => "CONFIRMED",
+            Status::Cancelled => "CANCELLED",
+        };
+        self.line("STATUS", status);
+        if let Some(parties) = &event.parties {
+            // An address has no character that means something in a value, as addresses are parsed here.
+            self.line("ORGANIZER", &format!("mailto:{}", parties.organizer));
+            let attendee = "ATTENDEE;PARTSTAT=ACCEPTED;RSVP=FALSE";
+            self.line(attendee, &format!("mailto:{}", parties.attendee));
+        }
+        self.line("END", "VEVENT");
+    }
+
+    /// A property whose value is text.
+    fn words(&mut self, name: &str, words: &str) {
+        let mut escaped = String::with_capacity(words.len());
+        for character in words.chars() {
+            match character {
+                '\\' | ';' | ',' => escaped.extend(['\\', character]),
+                '\n' => escaped.push_str("\\n"),
+                // No other control character may stand in a text.
+                control if control.is_control() => {}
+                other => escaped.push(other),
+            }
+        }
+        self.line(name, &escaped);
+    }
+
+    /// A property, folded.
+    fn line(&mut self, name: &str, value: &str) {
+        let mut octets = 0;
+        for character in name.chars().chain([':']).chain(value.chars()) {
+            if octets + character.len_utf8() > LINE_OCTETS {
+                self.0.push_str("\r\n ");
+                octets = 1;
+            }
+            self.0.push(character);
+            octets += character.len_utf8();
+        }
+        self.0.push_str("\r\n");
+    }
+}
+
+/// `20260303T083000Z`: to the second, for iCalendar knows no more.
+fn utc(at: Instant) -> String {
+    let second = i64::try_from(at.as_ms() / 1_000).expect("instants end with the year 9999");
+    let stamp =
+        Timestamp::from_second(second).expect("instants end with the year 9999, as timestamps do");
+    let digits = stamp.to_string();
+    let mut text = String::with_capacity(16);
+    for character in digits.chars().filter(|it| !matches!(it, '-' | ':')) {
+        let _ = text.write_char(character);
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn event(summary: &str) -> Event {
+        let from = Instant::from_ms(1_772_526_600_999);
+        Event {
+            uid: "bkg_1@mesto".to_owned(),
+            sequence: 2,
+            changed_at: from,
+            created_at: from,
+            interval: Interval::new(from, from.plus_ms(3_600_000)).expect("in order"),
+            summary: summary.to_owned(),
+            location: "Nevsky".to_owned(),
+            description: String::new(),
+            status: Status::Cancelled,
+            parties: None,
+        }
+    }
+
+    fn render(summary: &str) -> String {
+        let calendar = Calendar {
+            name: "Mesto".to_owned(),
+            method: None,
+            events: vec![event(summary)],
+        };
+        calendar.render()
+    }
+
+    /// What a reader makes of the lines: unfolded.
+    fn unfolded(text: &str) -> Vec<String> {
+        let lines = text.strip_suffix("\r\n").expect("the last line ends too");
+        let lines = lines.replace("\r\n ", "");
+        lines.split("\r\n").map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn an_event_says_when_where_and_whether() {
+        let lines = unfolded(&render("Desk A-1"));
+        for line in [
+            "SEQUENCE:2",
+            "DTSTART:20260303T083000Z",
+            "DTEND:20260303T093000Z",
+            "SUMMARY:Desk A-1",
+            "STATUS:CANCELLED",
+        ] {
+            assert!(lines.iter().any(|it| it == line), "{line} in {lines:?}");
+        }
+        assert_eq!(lines.first().map(String::as_str), Some("BEGIN:VCALENDAR"));
+        assert_eq!(lines.last().map(String::as_str), Some("END:VCALENDAR"));
+    }
+
+    #[test]
+    fn what_has_a_meaning_in_the_format_loses_it_in_a_text() {
+        let lines = unfolded(&render("a,b;c\\d\ne\r\u{7}BEGIN:VEVENT"));
+        let expected = "SUMMARY:a\\,b\\;c\\\\d\\neBEGIN:VEVENT";
+        assert!(lines.iter().any(|it| it == expected), "{lines:?}");
+    }
+
+    #[test]
+    fn lines_are_folded_within_75_octets_and_never_within_a_character() {
+        let long = "Место у окна с видом на Неву и Петропавловскую крепость, ".repeat(4);
+        let text = render(&long);
+        for line in text.split("\r\n") {
+            assert!(line.len() <= 75, "{} octets: {line}", line.len());
+        }
+        let escaped = format!("SUMMARY:{}", long.replace(',', "\\,"));
+        let lines = unfolded(&text);
+        assert!(lines.contains(&escaped), "{lines:?}");
+    }
+}

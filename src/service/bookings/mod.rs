@@ -1,0 +1,17 @@
+//! Use cases of bookings: single, group and recurring bookings, check-in and waitlists.
+
+pub(crate) mod alternatives;
+pub mod booking;
+pub mod booking_list;
+pub mod check_ins;
+pub mod dry_run;
+pub mod feeds;
+pub(crate) mod group_and_series;
+pub mod groups;
+pub mod ical;
+pub mod my_bookings;
+pub mod outside_hours;
+pub mod recurrence;
+pub mod series;
+pub mod suggestions;
+pub mod waitlist;

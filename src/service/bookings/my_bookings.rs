@@ -1,0 +1,222 @@
+//! A user's own bookings with the places where they are, as the pages show them.
+
+use std::collections::{BTreeMap, btree_map::Entry};
+
+use mesto_booking::{
+    accounts::account::User,
+    bookings::booking::Booking,
+    ids::{BookingId, DeskId, HallId, SpaceId},
+    query::{self, Waiting},
+    spaces::layout::{Desk, Hall, Space},
+};
+
+use super::booking::{Listing, Shown, page, shown};
+use crate::{Caller, Consistency, Failure, Seen, Service, Sight};
+
+/// A booking and where it is.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Placed {
+    /// The booking.
+    pub shown: Shown,
+    /// Its space.
+    pub space: Space,
+    /// The name of its hall.
+    pub hall: Hall,
+    /// Its desk.
+    pub desk: Desk,
+}
+
+/// An entry of a waiting list and where its desk would be.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PlacedWait {
+    /// The entry.
+    pub waiting: Waiting,
+    /// Its space.
+    pub space: Space,
+    /// Its hall.
+    pub hall: Hall,
+    /// The one desk that would do, if it is one.
+    pub desk: Option<Desk>,
+    /// What is held for it.
+    pub held: Option<Placed>,
+}
+
+impl Placed {
+    /// The name of the zone, if the desk has one.
+    #[must_use]
+    pub fn zone_name(&self) -> Option<&str> {
+        let zones = self.hall.zones.iter();
+        let mut own = zones.filter(|zone| Some(zone.id) == self.desk.zone);
+        own.next().map(|zone| zone.name.as_str())
+    }
+}
+
+impl Service {
+    /// The caller's bookings with their places, newest first, and where the next page begins.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn placed_bookings(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        listing: Listing,
+    ) -> Result<Seen<(Vec<Placed>, Option<BookingId>)>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| {
+            let (shown, next) = page(sight, caller.user, listing);
+            let mut places = Places::default();
+            let placed: Option<Vec<Placed>> = shown
+                .into_iter()
+                .map(|shown| places.place(sight, shown))
+                .collect();
+            placed.map(|placed| (placed, next))
+        });
+        seen.await?.found_or(MISSING)
+    }
+
+    /// A booking of the caller's, or any for an administrator, with its place.
+    ///
+    /// # Errors
+    /// Where there is none that the caller may know of.
+    pub async fn placed_booking(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        booking: BookingId,
+    ) -> Result<Seen<Placed>, Failure> {
+        let seen = self.booking(caller, consistency, booking).await?;
+        let placed = self.look(|sight| Places::default().place(sight, seen.value))?;
+        Ok(Seen {
+            value: placed.value.ok_or(MISSING)?,
+            index: seen.index,
+        })
+    }
+
+    /// Whose a booking is, as this node knows the account. It is told to who manages the bookings of its space.
+    ///
+    /// # Errors
+    /// Where the state cannot be read.
+    pub fn whose(&self, caller: &Caller, booking: &Booking) -> Result<Option<User>, Failure> {
+        if !caller.manages(booking.space) {
+            return Ok(None);
+        }
+        let user = self.look(|sight| query::user(sight.store, booking.user));
+        Ok(user?.value)
+    }
+
+    /// Bookings that were just shown, with their places. Desks are never removed, so this node's state will do.
+    ///
+    /// # Errors
+    /// Where the state cannot be read.
+    pub async fn with_places(&self, shown: Vec<Shown>) -> Result<Vec<Placed>, Failure> {
+        let placed = self.look(|sight| {
+            let mut places = Places::default();
+            let each = shown.into_iter().map(|shown| places.place(sight, shown));
+            each.collect::<Option<Vec<Placed>>>()
+        });
+        placed?.value.ok_or(MISSING)
+    }
+
+    /// What the caller waits for, oldest first, with the places.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn placed_waits(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Seen<Vec<PlacedWait>>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| {
+            let mut places = Places::default();
+            let waits = query::waits_of_user(sight.store, caller.user).into_iter();
+            let placed = waits.map(|waiting| places.place_wait(sight, waiting));
+            placed.collect::<Option<Vec<PlacedWait>>>()
+        });
+        seen.await?.found_or(MISSING)
+    }
+
+    /// A desk and its space, as this node knows them.
+    ///
+    /// # Errors
+    /// Where the state cannot be read.
+    pub async fn placed_desk(&self, desk: DeskId) -> Result<Option<(Desk, Space)>, Failure> {
+        let found = self.look(|sight| {
+            let desk = query::desk(sight.store, desk)?;
+            let space = query::space(sight.store, desk.space)?;
+            Some((desk, space))
+        });
+        Ok(found?.value)
+    }
+
+    /// What stands on a desk, as this node knows it.
+    ///
+    /// # Errors
+    /// Where the state cannot be read.
+    pub async fn desk_label(&self, desk: DeskId) -> Result<Option<String>, Failure> {
+        let label = |sight: &Sight<'_>| query::desk(sight.store, desk).map(|desk| desk.label);
+        Ok(self.look(label)?.value.map(String::from))
+    }
+}
+
+const MISSING: Failure = Failure::Internal("a booking's place is not there");
+
+/// Places that were looked up; bookings share few of them.
+#[derive(Default)]
+struct Places {
+    spaces: BTreeMap<SpaceId, Space>,
+    halls: BTreeMap<HallId, Hall>,
+}
+
+impl Places {
+    fn place(&mut self, sight: &Sight<'_>, shown: Shown) -> Option<Placed> {
+        let booking = &shown.details.booking;
+        let desk = query::desk(sight.store, booking.desk)?;
+        let space = known(&mut self.spaces, booking.space, |id| {
+            query::space(sight.store, id)
+        })?;
+        let hall = known(&mut self.halls, booking.hall, |id| {
+            query::hall(sight.store, id)
+        })?;
+        Some(Placed {
+            desk,
+            space,
+            hall,
+            shown,
+        })
+    }
+
+    fn place_wait(&mut self, sight: &Sight<'_>, waiting: Waiting) -> Option<PlacedWait> {
+        let wait = &waiting.wait;
+        let space = known(&mut self.spaces, wait.space, |id| {
+            query::space(sight.store, id)
+        })?;
+        let hall = known(&mut self.halls, wait.wanted.hall, |id| {
+            query::hall(sight.store, id)
+        })?;
+        let desk = wait.wanted.desk;
+        let desk = desk.and_then(|desk| query::desk(sight.store, desk));
+        let held = wait
+            .held
+            .and_then(|held| query::booking(sight.store, held.booking));
+        let held = held.and_then(|booking| self.place(sight, shown(sight, booking)));
+        Some(PlacedWait {
+            space,
+            hall,
+            desk,
+            held,
+            waiting,
+        })
+    }
+}
+
+/// A thing that was looked up before, or is now.
+fn known<I: Copy + Ord, T: Clone>(
+    things: &mut BTreeMap<I, T>,
+    id: I,
+    look: impl FnOnce(I) -> Option<T>,
+) -> Option<T> {
+    match things.entry(id) {
+        Entry::Occupied(entry) => Some(entry.get().clone()),
+        Entry::Vacant(entry) => Some(entry.insert(look(id)?).clone()),
+    }
+}

@@ -1,0 +1,123 @@
+//! Bookings that were made under other hours than a space has now.
+//!
+//! A change of opening hours, closures or the time zone cancels nothing: whoever made it decides what becomes of the bookings
+//! that it leaves on closed days and outside the hours. So they have to be told which there are. That is counted anew whenever
+//! it is asked for, from the sheets of the days to come, and no booking is read for it.
+
+use std::collections::BTreeMap;
+
+use mesto_booking::{
+    Instant, Interval,
+    ids::{DeskId, ZoneId},
+    instant::DAY_MS,
+    query,
+    spaces::{
+        calendar::LocalDate,
+        layout::{MAX_DAYS_AHEAD, Space},
+    },
+};
+
+use crate::{
+    Consistency, Failure, Seen, Service, Sight, Staff, limits::STRANDED_LOOKED_MAX,
+    spaces::schedule::Schedule,
+};
+
+/// Bookings that have not started, and stand where the space or their zone is closed.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Stranded {
+    /// How many start on which local date, in order.
+    pub days: BTreeMap<LocalDate, Day>,
+    /// Whether all that are to come were looked at. A bounded number is.
+    pub complete: bool,
+}
+
+/// Those of one date.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Day {
+    /// How many.
+    pub bookings: usize,
+    /// Whether the space is closed all day.
+    pub closed: bool,
+}
+
+impl Stranded {
+    /// How many there are.
+    #[must_use]
+    pub fn count(&self) -> usize {
+        self.days.values().map(|day| day.bookings).sum()
+    }
+}
+
+impl Service {
+    /// The bookings of a space that its hours and closures of today leave standing where it is closed.
+    ///
+    /// # Errors
+    /// Where the space is not known, is not theirs to manage, or the state cannot be had that fresh.
+    pub async fn stranded(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        space: &str,
+    ) -> Result<Seen<Stranded>, Failure> {
+        self.read_as_staff(staff, consistency, space, look).await
+    }
+}
+
+fn look(sight: &Sight<'_>, space: &Space) -> Stranded {
+    let own = query::zone_rules_of_space(sight.store, space.id);
+    let zones: BTreeMap<ZoneId, Space> = own
+        .iter()
+        .map(|(zone, rules)| (*zone, space.clone().for_zone(Some(rules))))
+        .collect();
+    // Without such zones nobody needs to know in which a desk is.
+    let desks = (!zones.is_empty()).then(|| query::desks_of_space(sight.store, space.id));
+    let desks = desks.into_iter().flatten();
+    let zone_of: BTreeMap<DeskId, ZoneId> = desks
+        .filter_map(|desk| Some((desk.id, desk.zone?)))
+        .collect();
+    let mut found = Stranded::default();
+    let Ok(common) = Schedule::of(space) else {
+        return found;
+    };
+    let zones: BTreeMap<ZoneId, Schedule<'_>> = zones
+        .iter()
+        .filter_map(|(zone, space)| Some((*zone, Schedule::of(space).ok()?)))
+        .collect();
+    let mut looked = 0;
+    for day in days_from(sight.now) {
+        for (desk, row) in query::occupied(sight.store, space.id, day) {
+            let schedule = zone_of.get(&desk).and_then(|zone| zones.get(zone));
+            let schedule = schedule.unwrap_or(&common);
+            // One that began before this day was looked at with the day before, or has started.
+            for taken in row
+                .iter()
+                .filter(|taken| taken.interval.starts() >= day.starts())
+            {
+                looked += 1;
+                if schedule.is_open_throughout(taken.interval) {
+                    continue;
+                }
+                if let Some(date) = schedule.date_of(taken.interval.starts()) {
+                    let stranded = found.days.entry(date).or_default();
+                    stranded.bookings += 1;
+                    stranded.closed = common.slots(date).is_empty();
+                }
+            }
+        }
+        if looked >= STRANDED_LOOKED_MAX {
+            return found;
+        }
+    }
+    found.complete = true;
+    found
+}
+
+/// The rest of this day, and the days after it for which one may book.
+fn days_from(now: Instant) -> impl Iterator<Item = Interval> {
+    let midnight = now.as_ms() / DAY_MS * DAY_MS;
+    (0..=u64::from(MAX_DAYS_AHEAD) + 1).filter_map(move |number| {
+        let starts = Instant::from_ms(midnight + number * DAY_MS);
+        let ends = starts.plus_ms(DAY_MS);
+        Interval::new(starts.max(now.plus_ms(1)), ends).ok()
+    })
+}

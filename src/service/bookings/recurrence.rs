@@ -1,0 +1,389 @@
+//! When a series repeats: which recurrence rules of iCalendar (RFC 5545, section 3.3.10) are understood, and on which local dates
+//! they fall. Reading them and counting is done by the `rrule` library; what is ours is how much of it a series may say.
+//!
+//! That much: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST=MO`, and `COUNT` or `UNTIL` as a date or in
+//! UTC. A first date that the weekdays leave out is left out, and `COUNT` counts what is booked.
+//!
+//! The library counts in UTC here, where every date has its midnight. Which moments those dates are in a space is another question,
+//! answered by [`crate::spaces::schedule`] with the time-zone data that everything else goes by.
+
+use std::str::FromStr;
+
+use chrono::{DateTime, Weekday};
+use mesto_booking::{
+    Instant,
+    bookings::recurrence::{Frequency, Recurrence, Weekdays},
+    spaces::calendar::LocalDate,
+};
+use rrule::{NWeekday, RRule, Tz, Unvalidated};
+
+/// The most days or weeks from one time to the next.
+pub const MAX_INTERVAL: u8 = 52;
+/// How many days after the first date a rule may reach: as far as any space takes bookings.
+pub const MAX_SPAN_DAYS: u32 = 366;
+
+/// The longest rule that is read.
+const MAX_RULE_BYTES: usize = 200;
+
+const DAY_SECONDS: i64 = 86_400;
+
+/// It is not a rule, or not one of those that are understood.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum RuleError {
+    /// Zero, or more than [`MAX_INTERVAL`].
+    #[error("an interval is 1 to {MAX_INTERVAL}")]
+    Interval,
+    /// Longer than any rule that is understood.
+    #[error("a rule has at most {MAX_RULE_BYTES} bytes")]
+    TooLong,
+    /// No rule of iCalendar.
+    #[error("a rule is written like FREQ=WEEKLY;BYDAY=MO,WE;UNTIL=20261231")]
+    Malformed,
+    /// A rule that says what a series cannot.
+    #[error(
+        "of RRULE, FREQ=DAILY and WEEKLY, INTERVAL, BYDAY without numbers, WKST=MO, and COUNT or UNTIL (a date, or in UTC) are understood"
+    )]
+    Unsupported,
+    /// Neither `COUNT` nor `UNTIL`, or both.
+    #[error("a rule ends by COUNT or by UNTIL, and by one of them only")]
+    Endless,
+}
+
+/// How a pattern ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ends {
+    /// After so many times.
+    Count(u32),
+    /// On this local date at the latest.
+    On(LocalDate),
+    /// With what starts at this moment at the latest.
+    At(Instant),
+}
+
+/// When something is to repeat, as it was asked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pattern {
+    frequency: Frequency,
+    interval: u8,
+    weekdays: Option<Weekdays>,
+    ends: Ends,
+}
+
+impl Pattern {
+    /// Every `interval` days or weeks, on these weekdays: where none are given, on every day, or on that of the first date.
+    ///
+    /// # Errors
+    /// [`RuleError::Interval`].
+    pub fn new(
+        frequency: Frequency,
+        interval: u8,
+        weekdays: Option<Weekdays>,
+        ends: Ends,
+    ) -> Result<Pattern, RuleError> {
+        if !(1..=MAX_INTERVAL).contains(&interval) {
+            return Err(RuleError::Interval);
+        }
+        Ok(Pattern {
+            frequency,
+            interval,
+            weekdays,
+            ends,
+        })
+    }
+
+    /// How it ends.
+    #[must_use]
+    pub const fn ends(self) -> Ends {
+        self.ends
+    }
+
+    /// What a series is stored with that has these first and last dates.
+    #[must_use]
+    pub fn between(self, first: LocalDate, last: LocalDate) -> Recurrence {
+        let own = match self.frequency {
+            Frequency::Daily => Weekdays::ALL,
+            Frequency::Weekly => Weekdays::of(first),
+        };
+        Recurrence {
+            frequency: self.frequency,
+            interval: self.interval,
+            weekdays: self.weekdays.unwrap_or(own),
+            until: last,
+        }
+    }
+
+    /// The local dates on which it falls from the first on, in order and without regard to how it ends: none after
+    /// [`MAX_SPAN_DAYS`].
+    #[must_use]
+    pub fn dates(self, first: LocalDate) -> Vec<LocalDate> {
+        let midnight = i64::from(first.days_since_epoch()) * DAY_SECONDS;
+        let day = |after: u32| {
+            DateTime::from_timestamp(midnight + i64::from(after) * DAY_SECONDS, 0)
+                .map(|day| day.with_timezone(&Tz::UTC))
+        };
+        let Some((begins, ends)) = day(0).zip(day(MAX_SPAN_DAYS)) else {
+            return Vec::new();
+        };
+        // The library asks for the end only on dates that its filters let pass, and steps on for thousands of years where they let
+        // none: every seventh day is never another weekday. So it filters weeks, each of which has its weekdays, and no days.
+        let (frequency, weekdays) = match self.frequency {
+            Frequency::Daily => (rrule::Frequency::Daily, None),
+            Frequency::Weekly => (rrule::Frequency::Weekly, self.weekdays),
+        };
+        let weekdays = weekdays.into_iter().flat_map(Weekdays::iter);
+        let weekdays = weekdays.filter_map(|day| Weekday::try_from(day).ok());
+        let rule = RRule::new(frequency)
+            .interval(self.interval.into())
+            .by_weekday(weekdays.map(NWeekday::Every).collect())
+            .until(ends);
+        let Ok(midnights) = rule.build(begins) else {
+            return Vec::new();
+        };
+        let date = |at: DateTime<Tz>| {
+            let after = (at.timestamp() - midnight) / DAY_SECONDS;
+            first.plus_days(u32::try_from(after).ok()?)
+        };
+        let dates = midnights.into_iter().map_while(date);
+        let days = self.weekdays.unwrap_or(Weekdays::ALL);
+        let dates = dates.filter(|date| days.contains(date.weekday()));
+        dates.collect()
+    }
+}
+
+/// An RRULE, without the name of the property.
+impl FromStr for Pattern {
+    type Err = RuleError;
+
+    fn from_str(text: &str) -> Result<Pattern, RuleError> {
+        if text.len() > MAX_RULE_BYTES {
+            return Err(RuleError::TooLong);
+        }
+        // The library panics at weekdays that are not ASCII, and would take names of properties and lines.
+        if !text.is_ascii() || text.contains([':', '\n', '\r']) {
+            return Err(RuleError::Malformed);
+        }
+        let mut ends_with_date = false;
+        let parts = text.to_ascii_uppercase();
+        let parts = parts.split(';').map(|part| match part.split_once('=') {
+            // It takes a date for midnight by the clock of the machine, on which there may be none.
+            Some(("UNTIL", date)) if date.len() == 8 => {
+                ends_with_date = true;
+                Ok(format!("{part}T000000Z"))
+            }
+            // It takes whatever is before a weekday for a number, and none for zero.
+            Some(("BYDAY" | "BYWEEKDAY", days)) if days.split(',').any(|day| day.len() != 2) => {
+                Err(RuleError::Unsupported)
+            }
+            _ => Ok(part.to_owned()),
+        });
+        let parts = parts.collect::<Result<Vec<String>, RuleError>>()?;
+        let rule = parts.join(";").parse::<RRule<Unvalidated>>();
+        let rule = rule.map_err(|_| RuleError::Malformed)?;
+        let ends = match (rule.get_count(), rule.get_until()) {
+            (Some(count), None) => Ends::Count(count),
+            (None, Some(until)) => ends_at(until, ends_with_date)?,
+            _ => return Err(RuleError::Endless),
+        };
+        let interval = u8::try_from(rule.get_interval()).map_err(|_| RuleError::Interval)?;
+        Pattern::new(frequency(&rule)?, interval, weekdays(&rule)?, ends)
+    }
+}
+
+fn frequency(rule: &RRule<Unvalidated>) -> Result<Frequency, RuleError> {
+    let says_more = [
+        rule.get_by_set_pos().is_empty(),
+        rule.get_by_month().is_empty(),
+        rule.get_by_month_day().is_empty(),
+        rule.get_by_year_day().is_empty(),
+        rule.get_by_week_no().is_empty(),
+        rule.get_by_hour().is_empty(),
+        rule.get_by_minute().is_empty(),
+        rule.get_by_second().is_empty(),
+        rule.get_week_start() == Weekday::Mon,
+    ]
+    .contains(&false);
+    match rule.get_freq() {
+        rrule::Frequency::Daily if !says_more => Ok(Frequency::Daily),
+        rrule::Frequency::Weekly if !says_more => Ok(Frequency::Weekly),
+        _ => Err(RuleError::Unsupported),
+    }
+}
+
+fn weekdays(rule: &RRule<Unvalidated>) -> Result<Option<Weekdays>, RuleError> {
+    let number = |day: &NWeekday| match day {
+        NWeekday::Every(day) => Ok(*day as u8),
+        NWeekday::Nth(..) => Err(RuleError::Unsupported),
+    };
+    let days = rule.get_by_weekday().iter().map(number);
+    let days = days.collect::<Result<Vec<u8>, RuleError>>()?;
+    Ok(Weekdays::new(days).ok())
+}
+
+fn ends_at(until: &DateTime<Tz>, is_date: bool) -> Result<Ends, RuleError> {
+    let ms = u64::try_from(until.timestamp_millis());
+    let at = ms.ok().filter(|_| !until.timezone().is_local());
+    let at = Instant::from_ms(at.ok_or(RuleError::Unsupported)?);
+    if !is_date {
+        return Ok(Ends::At(at));
+    }
+    let epoch = LocalDate::new(1970, 1, 1).map_err(|_| RuleError::Unsupported)?;
+    let days = u32::try_from(until.timestamp() / DAY_SECONDS);
+    let date = days.ok().and_then(|days| epoch.plus_days(days));
+    Ok(Ends::On(date.ok_or(RuleError::Unsupported)?))
+}
+
+#[cfg(test)]
+#[expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    fn date(text: &str) -> LocalDate {
+        text.parse().unwrap()
+    }
+
+    fn dates(rule: &str, first: &str) -> Vec<String> {
+        let pattern: Pattern = rule.parse().unwrap();
+        let dates = pattern.dates(date(first)).into_iter();
+        dates.map(|date| date.to_string()).collect()
+    }
+
+    #[test]
+    fn a_rule_is_no_longer_than_the_document_of_the_api_says() {
+        let rule = |digits: usize| format!("FREQ=DAILY;COUNT={:0digits$}", 3).parse::<Pattern>();
+        assert!(rule(183).is_ok());
+        assert_eq!(rule(184).err(), Some(RuleError::TooLong));
+    }
+
+    #[test]
+    fn a_rule_falls_on_its_dates() {
+        // 2 March 2026 is a Monday.
+        for (rule, first, expected) in [
+            (
+                "FREQ=DAILY;COUNT=3",
+                "2026-02-27",
+                ["2026-02-27", "2026-02-28", "2026-03-01"],
+            ),
+            (
+                "FREQ=DAILY;INTERVAL=10;COUNT=3",
+                "2026-02-27",
+                ["2026-02-27", "2026-03-09", "2026-03-19"],
+            ),
+            (
+                "FREQ=DAILY;BYDAY=MO,TU,WE,TH,FR;COUNT=3",
+                "2026-02-27",
+                ["2026-02-27", "2026-03-02", "2026-03-03"],
+            ),
+            (
+                "FREQ=WEEKLY;COUNT=3",
+                "2026-03-05",
+                ["2026-03-05", "2026-03-12", "2026-03-19"],
+            ),
+            (
+                "FREQ=WEEKLY;BYDAY=FR,MO;COUNT=3",
+                "2026-03-05",
+                ["2026-03-06", "2026-03-09", "2026-03-13"],
+            ),
+            (
+                "freq=weekly;interval=2;wkst=MO;byday=MO,SU;count=3",
+                "2026-03-05",
+                ["2026-03-08", "2026-03-16", "2026-03-22"],
+            ),
+        ] {
+            assert_eq!(dates(rule, first)[..3], expected, "{rule}");
+        }
+        // Each of them is a Monday.
+        let never = dates("FREQ=DAILY;INTERVAL=14;BYDAY=TU;COUNT=1", "2026-03-02");
+        assert!(never.is_empty());
+        let year = dates("FREQ=DAILY;UNTIL=99991231", "2026-03-02");
+        assert_eq!((year.len(), year[366].as_str()), (367, "2027-03-03"));
+        assert_eq!(dates("FREQ=DAILY;COUNT=9", "9999-12-30").len(), 2);
+    }
+
+    #[test]
+    fn a_rule_ends_by_a_count_a_date_or_a_moment() {
+        let ends = |text: &str| text.parse::<Pattern>().map(Pattern::ends);
+        assert_eq!(ends("FREQ=DAILY;COUNT=12"), Ok(Ends::Count(12)));
+        assert_eq!(
+            ends("UNTIL=20260331;FREQ=DAILY"),
+            Ok(Ends::On(date("2026-03-31")))
+        );
+        assert_eq!(
+            ends("FREQ=DAILY;UNTIL=19700102T010203Z"),
+            Ok(Ends::At(Instant::from_ms(
+                (24 * 3_600 + 3_600 + 120 + 3) * 1_000
+            )))
+        );
+        assert_eq!(ends("FREQ=DAILY"), Err(RuleError::Endless));
+        assert_eq!(
+            ends("FREQ=DAILY;COUNT=1;UNTIL=20260331"),
+            Err(RuleError::Endless)
+        );
+    }
+
+    #[test]
+    fn what_a_series_cannot_say_is_refused() {
+        use RuleError::{Interval, Malformed, Unsupported};
+        for (text, error) in [
+            ("", Malformed),
+            ("FREQ", Malformed),
+            ("COUNT=1", Malformed),
+            ("FREQ=DAILY;FREQ=DAILY;COUNT=1", Malformed),
+            ("FREQ=DAILY;COUNT=-1", Malformed),
+            ("FREQ=DAILY;COUNT=many", Malformed),
+            ("FREQ=DAILY;PER=DAY;COUNT=1", Malformed),
+            ("RRULE:FREQ=DAILY;COUNT=1", Malformed),
+            ("FREQ=DAILY;COUNT=1\nCOUNT=2", Malformed),
+            ("FREQ=MONTHLY;COUNT=1", Unsupported),
+            ("FREQ=WEEKLY;BYDAY=1MO;COUNT=1", Unsupported),
+            ("FREQ=WEEKLY;BYDAY=;COUNT=1", Unsupported),
+            ("FREQ=WEEKLY;BYDAY=XX;COUNT=1", Malformed),
+            ("FREQ=WEEKLY;BYDAY=M\u{e9};COUNT=1", Malformed),
+            ("FREQ=WEEKLY;WKST=SU;COUNT=1", Unsupported),
+            ("FREQ=WEEKLY;BYMONTH=1;COUNT=1", Unsupported),
+            ("FREQ=DAILY;BYHOUR=9;COUNT=1", Unsupported),
+            ("FREQ=WEEKLY;UNTIL=20260231", Malformed),
+            ("FREQ=WEEKLY;UNTIL=20260331T010203", Unsupported),
+            ("FREQ=WEEKLY;UNTIL=20260331T240000Z", Malformed),
+            ("FREQ=WEEKLY;UNTIL=19691231T000000Z", Unsupported),
+            ("FREQ=DAILY;INTERVAL=0;COUNT=1", Interval),
+            ("FREQ=DAILY;INTERVAL=53;COUNT=1", Interval),
+            ("FREQ=DAILY;INTERVAL=1000;COUNT=1", Interval),
+        ] {
+            assert_eq!(text.parse::<Pattern>(), Err(error), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_series_is_stored_with_the_weekdays_that_it_has() {
+        let (first, last) = (date("2026-03-05"), date("2026-03-31"));
+        for (rule, stored) in [
+            ("FREQ=DAILY;COUNT=2", "FREQ=DAILY;UNTIL=20260331"),
+            ("FREQ=WEEKLY;COUNT=2", "FREQ=WEEKLY;BYDAY=TH;UNTIL=20260331"),
+            (
+                "BYDAY=SU,MO,SU;FREQ=WEEKLY;COUNT=9;INTERVAL=2",
+                "FREQ=WEEKLY;INTERVAL=2;BYDAY=MO,SU;UNTIL=20260331",
+            ),
+        ] {
+            let pattern: Pattern = rule.parse().unwrap();
+            assert_eq!(pattern.between(first, last).to_string(), stored);
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn no_text_makes_the_library_panic(
+            text in "\\PC{0,40}",
+            parts in prop::collection::vec("(FREQ|UNTIL|COUNT|INTERVAL|BYDAY|WKST|BYSETPOS|BYMONTHDAY)=[-+0-9A-Z,é]{0,16}", 0..6),
+        ) {
+            let _ = text.parse::<Pattern>();
+            let weekly = format!("FREQ=WEEKLY;COUNT=3;{}", parts.join(";"));
+            for rule in [parts.join(";"), weekly] {
+                if let Ok(pattern) = rule.parse::<Pattern>() {
+                    let days = pattern.dates(date("2026-03-05"));
+                    prop_assert!(days.is_sorted() && days.len() <= 367);
+                }
+            }
+        }
+    }
+}

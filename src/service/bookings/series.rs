@@ -1,0 +1,233 @@
+//! Series: one desk again and again, at the same time by the clock on the wall.
+//!
+//! A rule is turned into moments here, with the time-zone data that is compiled in: each time is placed for itself, so that
+//! half past nine stays half past nine when clocks change, and midnight to six ends at six, an hour shorter or longer on the night
+//! of the change. A local time that does not exist on a date begins when the hour that is missing would have ended; of two, it is
+//! the earlier; a date that does not exist at all is left out. Each time is then judged like any booking.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    Command, Instant, Outcome, Placement,
+    bookings::{
+        booking::Booking,
+        group_and_series::{MAX_OCCURRENCES, Series},
+    },
+    ids::{DeskId, SeriesId, UserId},
+    query,
+    spaces::calendar::LocalDate,
+    text::TimeZoneName,
+};
+
+use super::{
+    booking::{Shown, beyond_the_calendar, interval, rights_first},
+    group_and_series::{Laid, Wanted, may_see, show_all},
+    recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
+};
+use crate::{
+    Caller, Consistency, Failure, Proposed, Seen, Service, Sight, Write, failure::unexpected,
+    spaces::schedule::Schedule,
+};
+
+/// A series to be made.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewSeries {
+    /// For whom, if not for the caller.
+    pub user: Option<UserId>,
+    /// Which desk.
+    pub desk: DeskId,
+    /// When the first time starts, if the pattern falls on that date.
+    pub starts_at: Instant,
+    /// When that ends; one slot if left out.
+    pub ends_at: Option<Instant>,
+    /// When it repeats.
+    pub pattern: Pattern,
+    /// Local dates that are left out.
+    pub except: BTreeSet<LocalDate>,
+    /// The field that says where it ends.
+    pub end_field: &'static str,
+}
+
+/// A series as it is shown.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShownSeries {
+    /// The series.
+    pub series: Series,
+    /// In whose local time.
+    pub time_zone: TimeZoneName,
+    /// Its bookings, in order of time as it was made.
+    pub bookings: Vec<Shown>,
+}
+
+impl Service {
+    /// Books a desk for every time, or none.
+    ///
+    /// # Errors
+    /// Everything that stands in the way of any time, or why it could not be decided.
+    pub async fn book_series(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: &NewSeries,
+    ) -> Result<Seen<ShownSeries>, Failure> {
+        let one = Wanted {
+            desk: wanted.desk,
+            when: None,
+            for_user: wanted.user,
+            is_anothers: false,
+        };
+        let blank = vec![one; MAX_OCCURRENCES];
+        let lay = |sight: &Sight<'_>, _| lay_series(sight, wanted);
+        let parts = ("occurrence", blank.as_slice());
+        let proposed = self.propose_laid(caller, write, lay, parts).await;
+        let user = wanted.user.unwrap_or(caller.user);
+        let proposed = proposed.map_err(|failure| rights_first(failure, caller, user))?;
+        self.show_series(caller, proposed).await
+    }
+
+    /// Cancels the bookings of a series that start at `from` or later and can still be given up; cancelling twice changes
+    /// nothing.
+    ///
+    /// # Errors
+    /// Where it is not the caller's, none can be given up, or it could not be decided.
+    pub async fn cancel_series(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        series: SeriesId,
+        from: Option<Instant>,
+    ) -> Result<Seen<ShownSeries>, Failure> {
+        let (actor, command) = (caller.actor(), Command::CancelSeries { series, from });
+        let proposed = self.propose(actor, write, command).await?;
+        self.show_series(caller, proposed).await
+    }
+
+    /// A series of the caller's, or any for an administrator.
+    ///
+    /// # Errors
+    /// Where there is none that the caller may know of.
+    pub async fn series(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        series: SeriesId,
+    ) -> Result<Seen<ShownSeries>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| {
+            let (series, mut bookings) = query::series(sight.store, series)?;
+            let sees = |caller: &Caller| caller.user == series.user || caller.manages(series.space);
+            let caller = sight.caller.filter(sees)?;
+            bookings.retain(|booking| may_see(&caller, series.user, booking));
+            shown_series(sight, series, &bookings)
+        });
+        seen.await?.found_or(Failure::NotFound("series"))
+    }
+
+    async fn show_series(
+        &self,
+        caller: &Caller,
+        proposed: Proposed,
+    ) -> Result<Seen<ShownSeries>, Failure> {
+        let Proposed { index, outcome } = proposed;
+        let Outcome::Series { series, bookings } = outcome else {
+            return Err(unexpected());
+        };
+        let shown = self.shown_together(&bookings, index).await;
+        let mut bookings = shown.map_err(Failure::after)?;
+        let first = bookings.first().ok_or_else(unexpected)?;
+        let time_zone = first.details.time_zone.clone();
+        bookings.retain(|shown| may_see(caller, series.user, &shown.details.booking));
+        let value = ShownSeries {
+            series,
+            time_zone,
+            bookings,
+        };
+        Ok(Seen { value, index })
+    }
+}
+
+fn shown_series(sight: &Sight<'_>, series: Series, bookings: &[Booking]) -> Option<ShownSeries> {
+    let time_zone = query::space(sight.store, series.space)?.details.time_zone;
+    Some(ShownSeries {
+        series,
+        time_zone,
+        bookings: show_all(sight, bookings)?,
+    })
+}
+
+fn lay_series(sight: &Sight<'_>, wanted: &NewSeries) -> Result<Laid, Failure> {
+    let desk = query::desk(sight.store, wanted.desk).ok_or(Failure::NotFound("desk"))?;
+    let space = query::space(sight.store, desk.space).ok_or(Failure::NotFound("space"))?;
+    let space = space.for_zone(query::zone_rules(sight.store, &desk).as_ref());
+    let schedule = Schedule::of(&space)?;
+    let slot_end = || schedule.slot_end(wanted.starts_at);
+    let ends_at = wanted.ends_at.unwrap_or_else(slot_end);
+    let span = interval(wanted.starts_at, ends_at, "/ends_at")?;
+    let first = schedule.date_of(wanted.starts_at);
+    let first = first.ok_or_else(beyond_the_calendar)?;
+    let times = times(&schedule, first, wanted)?;
+    let mut occurrences: Vec<Placement> = Vec::with_capacity(times.len());
+    for starts_at in times {
+        let span = interval(starts_at, schedule.same_end(span, starts_at), "/ends_at")?;
+        occurrences.push(schedule.place(span).ok_or_else(beyond_the_calendar)?);
+    }
+    let last = occurrences.last().map(|placement| placement.local.date);
+    let part = |placement: &Placement| Wanted {
+        desk: wanted.desk,
+        when: Some((placement.interval, space.details.time_zone.clone())),
+        for_user: wanted.user,
+        is_anothers: false,
+    };
+    Ok(Laid {
+        wanted: occurrences.iter().map(part).collect(),
+        command: Command::CreateSeries {
+            for_user: wanted.user,
+            desk: wanted.desk,
+            rule: wanted.pattern.between(first, last.unwrap_or(first)),
+            occurrences,
+        },
+    })
+}
+
+/// When the series starts, each time; never none, and never more than a series has.
+fn times(
+    schedule: &Schedule<'_>,
+    first: LocalDate,
+    wanted: &NewSeries,
+) -> Result<Vec<Instant>, Failure> {
+    let out_of_range = |detail: String| Failure::field(wanted.end_field, "out_of_range", detail);
+    let (count, last) = match wanted.pattern.ends() {
+        Ends::Count(count) => (usize::try_from(count).unwrap_or(usize::MAX), None),
+        Ends::On(date) => (usize::MAX, Some(date)),
+        Ends::At(moment) => (usize::MAX, schedule.date_of(moment)),
+    };
+    let furthest = first.plus_days(MAX_SPAN_DAYS);
+    if last.is_some_and(|last| furthest.is_some_and(|furthest| last > furthest)) {
+        return Err(out_of_range(format!(
+            "a series ends {MAX_SPAN_DAYS} days after it begins at the latest"
+        )));
+    }
+    let dates = wanted.pattern.dates(first);
+    if last.is_none() && dates.len() < count {
+        return Err(out_of_range(format!(
+            "that many take more than {MAX_SPAN_DAYS} days"
+        )));
+    }
+    let is_before_the_end = |starts_at: &Instant| match wanted.pattern.ends() {
+        Ends::At(moment) => *starts_at <= moment,
+        Ends::Count(_) | Ends::On(_) => true,
+    };
+    let dates = dates.into_iter().take(count);
+    let dates = dates.take_while(|date| last.is_none_or(|last| *date <= last));
+    let times = dates
+        .filter(|date| !wanted.except.contains(date))
+        .filter_map(|date| schedule.same_time_on(date, wanted.starts_at))
+        .filter(is_before_the_end);
+    let times: Vec<Instant> = times.take(MAX_OCCURRENCES + 1).collect();
+    match times.len() {
+        0 => Err(out_of_range("there is no such date until then".to_owned())),
+        1..=MAX_OCCURRENCES => Ok(times),
+        _ => Err(out_of_range(format!(
+            "a series has at most {MAX_OCCURRENCES} bookings"
+        ))),
+    }
+}

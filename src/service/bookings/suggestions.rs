@@ -1,0 +1,177 @@
+//! Free desks near each other, for people who want to sit together.
+//!
+//! A desk is free here if every rule that is not about a person would let it be booked. That is said by the state machine's own
+//! rules, over the state that is looked at; nothing is promised. Quotas and other bookings of those who will sit there are
+//! theirs, and come to light when the group is booked.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Instant, Interval, Placement,
+    bookings::{dry_run::Sieve, nearby::clusters},
+    ids::ZoneId,
+    query,
+    spaces::layout::{Desk, Hall, Space},
+    text::{Name, Slug},
+};
+
+use super::booking::{beyond_the_calendar, interval};
+use crate::{
+    Caller, Consistency, Failure, Seen, Service, Sight,
+    limits::SUGGESTIONS_MAX,
+    spaces::{availability::Wanted, schedule::Schedule},
+};
+
+/// What is asked for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Seats {
+    /// The space, by id or slug.
+    pub space: String,
+    /// From when.
+    pub starts_at: Instant,
+    /// Until when; one slot if left out.
+    pub ends_at: Option<Instant>,
+    /// How many desks.
+    pub seats: usize,
+    /// Only in this hall, by id or name.
+    pub hall: Option<String>,
+    /// Only in this zone, by id, name or kind.
+    pub zone: Option<String>,
+    /// Only desks with all of these.
+    pub features: BTreeSet<Slug>,
+}
+
+/// What is suggested.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Suggested {
+    /// The space.
+    pub space: Space,
+    /// When.
+    pub interval: Interval,
+    /// How many desks are free then.
+    pub free: usize,
+    /// The suggestions, those nearest together first.
+    pub suggestions: Vec<Suggestion>,
+}
+
+/// Some desks of one hall that are free and near each other.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Suggestion {
+    /// The hall's name.
+    pub hall: Name,
+    /// The desks.
+    pub desks: Vec<Desk>,
+    /// The sum of the distances between any two of them, in plan units.
+    pub spread: u64,
+}
+
+impl Service {
+    /// Some sets of free desks that are near each other.
+    ///
+    /// # Errors
+    /// Where there is no such space, the interval is none, or the state cannot be had that fresh.
+    pub async fn suggest(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        wanted: &Seats,
+    ) -> Result<Seen<Suggested>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| free(sight, wanted));
+        let Seen { value, index } = seen.await?;
+        // Which of them are near each other is worked out when nothing has to wait for it any more.
+        let value = value?.suggest(wanted.seats);
+        Ok(Seen { value, index })
+    }
+}
+
+/// What is free of a space.
+struct Free {
+    space: Space,
+    interval: Interval,
+    halls: Vec<Hall>,
+    desks: Vec<Desk>,
+}
+
+impl Free {
+    fn suggest(self, seats: usize) -> Suggested {
+        let halls = self.halls.iter();
+        let of_halls = halls.flat_map(|hall| in_hall(hall, &self.desks, seats));
+        let mut suggestions: Vec<Suggestion> = of_halls.collect();
+        suggestions.sort_by_key(|suggestion| suggestion.spread);
+        suggestions.truncate(SUGGESTIONS_MAX);
+        Suggested {
+            space: self.space,
+            interval: self.interval,
+            free: self.desks.len(),
+            suggestions,
+        }
+    }
+}
+
+fn free(sight: &Sight<'_>, wanted: &Seats) -> Result<Free, Failure> {
+    let space = query::space_by_id_or_slug(sight.store, &wanted.space);
+    let space = space.ok_or(Failure::NotFound("space"))?;
+    let zones = query::zone_rules_of_space(sight.store, space.id);
+    let as_space = placed(&space, wanted.starts_at, wanted.ends_at)?;
+    let interval = as_space.interval;
+    let mut in_zones: BTreeMap<ZoneId, Placement> = BTreeMap::new();
+    for (zone, rules) in &zones {
+        let space = space.clone().for_zone(Some(rules));
+        let placement = placed(&space, interval.starts(), Some(interval.ends()))?;
+        in_zones.insert(*zone, placement);
+    }
+    let halls = query::halls(sight.store, space.id);
+    let mut desks = query::desks_of_space(sight.store, space.id);
+    let filter = Wanted {
+        hall: wanted.hall.clone(),
+        zone: wanted.zone.clone(),
+        features: wanted.features.clone(),
+        ..Wanted::day(as_space.local.date)
+    };
+    desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));
+    let mut sieve = Sieve::for_anybody(sight.store, sight.now);
+    desks.retain(|desk| {
+        let in_zone = desk.zone.and_then(|zone| in_zones.get(&zone));
+        sieve.passes(desk, in_zone.unwrap_or(&as_space))
+    });
+    Ok(Free {
+        space,
+        interval,
+        halls,
+        desks,
+    })
+}
+
+fn placed(
+    space: &Space,
+    starts_at: Instant,
+    ends_at: Option<Instant>,
+) -> Result<Placement, Failure> {
+    let schedule = Schedule::of(space)?;
+    let ends_at = ends_at.unwrap_or_else(|| schedule.slot_end(starts_at));
+    let interval = interval(starts_at, ends_at, "/ends_at")?;
+    schedule.place(interval).ok_or_else(beyond_the_calendar)
+}
+
+fn in_hall<'a>(
+    hall: &'a Hall,
+    free: &[Desk],
+    seats: usize,
+) -> impl Iterator<Item = Suggestion> + use<'a> {
+    let desks: Vec<Desk> = free
+        .iter()
+        .filter(|desk| desk.hall == hall.id)
+        .cloned()
+        .collect();
+    let places: Vec<_> = desks.iter().map(|desk| desk.at).collect();
+    let found = clusters(&places, seats, SUGGESTIONS_MAX);
+    found.into_iter().map(move |cluster| Suggestion {
+        hall: hall.name.clone(),
+        desks: cluster
+            .members
+            .iter()
+            .map(|member| desks[*member].clone())
+            .collect(),
+        spread: cluster.spread,
+    })
+}

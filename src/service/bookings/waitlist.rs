@@ -1,0 +1,361 @@
+//! The waiting list: joining, leaving, confirming, reading, and placing lists anew when schedules change.
+//!
+//! As with bookings, what an entry needs of local time is computed here and travels with the revision of the schedule by which
+//! it was computed. When that changes, the leader places the entries anew.
+
+use mesto_booking::{
+    Actor, Command, Instant, Interval, Outcome, Placement,
+    bookings::waitlist::{Wait, Wanted, ZonePlacements},
+    ids::{DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
+    query::{self, Waiting},
+    spaces::layout::Space,
+    text::Slug,
+};
+
+use super::booking::{Shown, beyond_the_calendar, interval, rights_first};
+use crate::{
+    Caller, Consistency, Context, Failure, Proposed, Seen, Service, Sight, Write,
+    failure::unexpected, limits::CATCH_UP_TRIES, spaces::schedule::Schedule,
+};
+use std::collections::BTreeSet;
+
+/// What somebody wants to wait for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewWait {
+    /// For whom, if not for the caller.
+    pub user: Option<UserId>,
+    /// Which desks would do.
+    pub wanted: Wish,
+    /// Only those that have all of these.
+    pub features: BTreeSet<Slug>,
+    /// From when.
+    pub starts_at: Instant,
+    /// Until when; one slot if left out.
+    pub ends_at: Option<Instant>,
+    /// Whether the desk is only to be held until it is confirmed.
+    pub hold: bool,
+}
+
+/// Which desks would do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Wish {
+    /// This one.
+    Desk(DeskId),
+    /// Any of a zone.
+    Zone(ZoneId),
+    /// Any of a hall.
+    Hall(HallId),
+}
+
+impl Service {
+    /// Waits for a desk that is not free. The space need not be named; where it is, it must be that of what is wanted.
+    ///
+    /// # Errors
+    /// Where a desk is free, the rules say no to the interval or the user, or it could not be decided.
+    pub async fn join_waitlist(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        space: Option<&str>,
+        wanted: &NewWait,
+    ) -> Result<Seen<Waiting>, Failure> {
+        let lay_out = || async {
+            let command = self.lay_out_wait(space, wanted).await;
+            let user = wanted.user.unwrap_or(caller.user);
+            let command = command.map_err(|failure| rights_first(failure, caller, user))?;
+            Ok((command, ()))
+        };
+        let actor = caller.actor();
+        let proposed = self.propose_by_schedule(actor, write, lay_out);
+        self.show_waiting(proposed.await.decided?).await
+    }
+
+    async fn lay_out_wait(
+        &self,
+        space: Option<&str>,
+        wanted: &NewWait,
+    ) -> Result<Command, Failure> {
+        let found = match (space, wanted.wanted) {
+            (None, Wish::Zone(zone)) => Some(self.space_with_zone(zone).await?),
+            _ => None,
+        };
+        let laid = self.read(None, Consistency::Linearizable, |sight| {
+            let space = match (space, found) {
+                (Some(name), _) => query::space_by_id_or_slug(sight.store, name),
+                (None, Some(id)) => query::space(sight.store, id),
+                (None, None) => space_of(sight, wanted.wanted)?,
+            };
+            command(sight, &space.ok_or(Failure::NotFound("space"))?, wanted)
+        });
+        laid.await?.value
+    }
+
+    /// The space that has a zone. A zone stands in its hall's record only, so halls are gone through, one space at a time.
+    async fn space_with_zone(&self, zone: ZoneId) -> Result<SpaceId, Failure> {
+        self.freshen(Consistency::Linearizable).await?;
+        let mut after = None;
+        loop {
+            let seen = self.look(|sight| {
+                let space = query::spaces(sight.store, after, 1).items.pop()?.id;
+                let halls = query::halls(sight.store, space);
+                let mut zones = halls.iter().flat_map(|hall| &hall.zones);
+                Some((space, zones.any(|known| known.id == zone)))
+            })?;
+            match seen.value {
+                None => return Err(Failure::NotFound("zone")),
+                Some((space, true)) => return Ok(space),
+                Some((space, false)) => after = Some(space),
+            }
+            tokio::task::yield_now().await;
+        }
+    }
+
+    /// What to show of an entry that was just made: its place is the one that it has now.
+    async fn show_waiting(&self, proposed: Proposed) -> Result<Seen<Waiting>, Failure> {
+        let Proposed { index, outcome } = proposed;
+        let Outcome::Waiting(wait) = outcome else {
+            return Err(unexpected());
+        };
+        let reached = self.replica.wait_applied(index, self.read_deadline());
+        reached
+            .await
+            .map_err(|error| Failure::from(error).after())?;
+        let seen = self.look(|sight| query::waiting(sight.store, wait));
+        let value = seen.map_err(Failure::after)?.value;
+        let value = value.ok_or(Failure::Internal("a list's space is not there").after())?;
+        Ok(Seen { value, index })
+    }
+
+    /// Waits no longer; what is held is given back.
+    ///
+    /// # Errors
+    /// Where there is no such entry that the caller may know of, or it could not be decided.
+    pub async fn leave_waitlist(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wait: WaitId,
+    ) -> Result<u64, Failure> {
+        let command = Command::LeaveWaitlist { wait };
+        let actor = caller.actor();
+        Ok(self.propose(actor, write, command).await?.index)
+    }
+
+    /// Takes what is held.
+    ///
+    /// # Errors
+    /// Where there is no such entry that the caller may know of, nothing is held for it, or it could not be decided.
+    pub async fn confirm_hold(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wait: WaitId,
+    ) -> Result<Seen<Shown>, Failure> {
+        let command = Command::ConfirmHold { wait };
+        let actor = caller.actor();
+        let proposed = self.propose(actor, write, command).await?;
+        self.show(proposed).await
+    }
+
+    /// What the caller waits for, oldest first.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn waitlist(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Seen<Vec<Waiting>>, Failure> {
+        self.read(Some(caller), consistency, |sight| {
+            query::waits_of_user(sight.store, caller.user)
+        })
+        .await
+    }
+
+    /// An entry of the caller's, or any of a space whose bookings are the caller's to manage: of whoever may end it.
+    ///
+    /// # Errors
+    /// Where there is none that the caller may know of.
+    pub async fn waiting(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        wait: WaitId,
+    ) -> Result<Seen<Waiting>, Failure> {
+        let seen = self.read(Some(caller), consistency, |sight| {
+            let waiting = query::wait(sight.store, wait)?;
+            let Wait { user, space, .. } = waiting.wait;
+            let sees = |by: Caller| by.user == user || by.manages(space);
+            sight.caller.is_some_and(sees).then_some(waiting)
+        });
+        seen.await?.found_or(Failure::NotFound("waitlist entry"))
+    }
+
+    /// Places the entries anew that rest on a schedule of before. For the leader, again and again.
+    pub async fn place_lists_anew(&self) {
+        for _ in 0..CATCH_UP_TRIES {
+            let Some(command) = self.replacing() else {
+                return;
+            };
+            let write = Write::unkeyed(&Context::new("waiting lists"));
+            let replaced = self.propose(Actor::System, &write, command);
+            let index = match replaced.await {
+                Ok(proposed) => proposed.index,
+                Err(failure) => {
+                    tracing::debug!(?failure, "a waiting list was not placed anew now");
+                    return;
+                }
+            };
+            // The next look must see what this one did.
+            let reached = self.replica.wait_applied(index, self.read_deadline());
+            if reached.await.is_err() {
+                return;
+            }
+        }
+    }
+
+    /// The next step of placing lists anew, if there is one that this node can take. A list that it cannot place now does not
+    /// keep the others from being placed.
+    fn replacing(&self) -> Option<Command> {
+        let seen = self.look(|sight| {
+            let mut spaces = query::outdated_lists(sight.store).into_iter();
+            spaces.find_map(|space| replacing_in(sight, space))
+        });
+        seen.ok()?.value
+    }
+}
+
+fn replacing_in(sight: &Sight<'_>, space: SpaceId) -> Option<Command> {
+    let (space, waits) = query::outdated_waits(sight.store, space)?;
+    let is_done = waits.is_empty();
+    let anew = |wait: Wait| {
+        let hall = wait.wanted.hall;
+        let placed = place(sight, &space, hall, wait.placements.interval());
+        Some((wait.id, settled(placed)?))
+    };
+    let waits: Vec<_> = waits.into_iter().filter_map(anew).collect();
+    if waits.is_empty() && !is_done {
+        tracing::warn!(space = %space.id, "a waiting list cannot be placed by this node");
+        return None;
+    }
+    let space = space.id;
+    Some(Command::ReplaceWaits { space, waits })
+}
+
+/// What a try to place an entry anew settles: its placements, or for good that there are none. Nothing where only this node
+/// cannot tell: one of another release may know a time zone that this one does not, and must not be robbed of the entry.
+fn settled(placed: Result<ZonePlacements, Failure>) -> Option<Option<ZonePlacements>> {
+    match placed {
+        Ok(placements) => Some(Some(placements)),
+        Err(Failure::Fields(_)) => Some(None),
+        Err(failure) => {
+            tracing::debug!(?failure, "an entry of a waiting list cannot be placed now");
+            None
+        }
+    }
+}
+
+/// The space of the desk or hall that is wanted; a zone does not lead to its own.
+fn space_of(sight: &Sight<'_>, wish: Wish) -> Result<Option<Space>, Failure> {
+    let (space, what) = match wish {
+        Wish::Desk(id) => (query::desk(sight.store, id).map(|desk| desk.space), "desk"),
+        Wish::Hall(id) => (query::hall(sight.store, id).map(|hall| hall.space), "hall"),
+        Wish::Zone(_) => (None, "zone"),
+    };
+    let space = space.ok_or(Failure::NotFound(what))?;
+    Ok(query::space(sight.store, space))
+}
+
+fn command(sight: &Sight<'_>, space: &Space, new: &NewWait) -> Result<Command, Failure> {
+    let (hall, zone, desk) = find(sight, space.id, new.wanted)?;
+    let own = match desk {
+        None => None,
+        Some(desk) => {
+            query::desk(sight.store, desk).and_then(|desk| query::zone_rules(sight.store, &desk))
+        }
+    };
+    let shown = space.clone().for_zone(own.as_ref());
+    let schedule = Schedule::of(&shown)?;
+    let ends_at = new
+        .ends_at
+        .unwrap_or_else(|| schedule.slot_end(new.starts_at));
+    let interval = interval(new.starts_at, ends_at, "/ends_at")?;
+    Ok(Command::JoinWaitlist {
+        for_user: new.user,
+        wanted: Wanted {
+            hall,
+            zone,
+            desk,
+            features: new.features.clone(),
+        },
+        placements: place(sight, space, hall, interval)?,
+        hold: new.hold,
+    })
+}
+
+/// The hall of what is wanted, which must be of the space.
+fn find(
+    sight: &Sight<'_>,
+    space: SpaceId,
+    wish: Wish,
+) -> Result<(HallId, Option<ZoneId>, Option<DeskId>), Failure> {
+    match wish {
+        Wish::Desk(id) => {
+            let desk = query::desk(sight.store, id).filter(|desk| desk.space == space);
+            let desk = desk.ok_or(Failure::NotFound("desk"))?;
+            Ok((desk.hall, None, Some(id)))
+        }
+        Wish::Zone(id) => {
+            let halls = query::halls(sight.store, space);
+            let hall = halls
+                .iter()
+                .find(|hall| hall.zones.iter().any(|zone| zone.id == id));
+            Ok((hall.ok_or(Failure::NotFound("zone"))?.id, Some(id), None))
+        }
+        Wish::Hall(id) => {
+            let hall = query::hall(sight.store, id).filter(|hall| hall.space == space);
+            Ok((hall.ok_or(Failure::NotFound("hall"))?.id, None, None))
+        }
+    }
+}
+
+/// Places an interval for desks under the space's own rules, and for those of each zone of the hall with rules of its own.
+fn place(
+    sight: &Sight<'_>,
+    space: &Space,
+    hall: HallId,
+    interval: Interval,
+) -> Result<ZonePlacements, Failure> {
+    let on = |space: &Space| -> Result<Placement, Failure> {
+        Schedule::of(space)?
+            .place(interval)
+            .ok_or_else(beyond_the_calendar)
+    };
+    let hall = query::hall(sight.store, hall).ok_or(Failure::NotFound("hall"))?;
+    let mut rules = query::zone_rules_of_space(sight.store, space.id);
+    rules.retain(|zone, _| hall.zones.iter().any(|known| known.id == *zone));
+    let zones = rules
+        .iter()
+        .map(|(zone, own)| Ok((*zone, on(&space.clone().for_zone(Some(own)))?)));
+    Ok(ZonePlacements {
+        space: on(space)?,
+        zones: zones.collect::<Result<_, Failure>>()?,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_what_has_no_place_for_good_is_settled_so() {
+        assert_eq!(settled(Err(beyond_the_calendar())), Some(None));
+        for passing in [
+            Failure::Internal("the space's time zone is not known to this node"),
+            Failure::NotFound("hall"),
+            Failure::Busy,
+        ] {
+            assert_eq!(settled(Err(passing)), None);
+        }
+    }
+}

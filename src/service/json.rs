@@ -1,0 +1,124 @@
+//! The JSON form of events and times, which the API and webhook bodies share.
+
+use jiff::{Timestamp, tz::TimeZone};
+use mesto_booking::{
+    Instant, Interval,
+    ids::{BookingId, DeskId, WaitId},
+    ledger::EventKind,
+    text::TimeZoneName,
+};
+use serde_json::{Value, json};
+
+/// The details of an event, with its times in `zone`.
+#[must_use]
+pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
+    let when = |interval: &Interval| {
+        let (from, to) = (interval.starts(), interval.ends());
+        (show_instant(from, zone), show_instant(to, zone))
+    };
+    let held = |booking: &BookingId, desk: &DeskId, interval: &Interval| {
+        let ((starts_at, ends_at), booking, desk) =
+            (when(interval), booking.to_string(), desk.to_string());
+        json!({"booking": booking, "desk": desk, "starts_at": starts_at, "ends_at": ends_at})
+    };
+    // Who waits is left out.
+    let waited = |wait: &WaitId, booking: Option<&BookingId>| {
+        let booking = booking.map(ToString::to_string);
+        json!({"wait": wait.to_string(), "booking": booking})
+    };
+    let mut shown = match kind {
+        EventKind::Booked {
+            booking,
+            desk,
+            interval,
+        }
+        | EventKind::Cancelled {
+            booking,
+            desk,
+            interval,
+        }
+        | EventKind::CheckedIn {
+            booking,
+            desk,
+            interval,
+        }
+        | EventKind::NoShow {
+            booking,
+            desk,
+            interval,
+        }
+        | EventKind::ReminderDue {
+            booking,
+            desk,
+            interval,
+        } => held(booking, desk, interval),
+        EventKind::Moved {
+            booking,
+            from_desk,
+            from,
+            to_desk,
+            to,
+        } => {
+            let mut moved = held(booking, to_desk, to);
+            let (starts_at, ends_at) = when(from);
+            moved["from"] =
+                json!({"desk": from_desk.to_string(), "starts_at": starts_at, "ends_at": ends_at});
+            moved
+        }
+        EventKind::Blocked {
+            block,
+            desks,
+            interval,
+        }
+        | EventKind::Unblocked {
+            block,
+            desks,
+            interval,
+        } => {
+            let ((starts_at, ends_at), block) = (when(interval), block.to_string());
+            let desks: Vec<String> = desks.iter().map(ToString::to_string).collect();
+            json!({"block": block, "desks": desks, "starts_at": starts_at, "ends_at": ends_at})
+        }
+        EventKind::Imported { bookings } => json!({"bookings": bookings}),
+        EventKind::DeskChanged { desk } => json!({"desk": desk.to_string()}),
+        EventKind::HallChanged { hall } => json!({"hall": hall.to_string()}),
+        EventKind::Webhook(it) => json!({"webhook": it.webhook.to_string()}),
+        // What is done to accounts belongs to no space, so nobody who follows one is told.
+        EventKind::SpaceChanged
+        | EventKind::FeedOpened { .. }
+        | EventKind::FeedClosed { .. }
+        | EventKind::Identity(_) => json!({}),
+        EventKind::WaitJoined { wait, .. } | EventKind::WaitLeft { wait, .. } => waited(wait, None),
+        EventKind::WaitEnded { wait, why, .. } => {
+            let mut ended = waited(wait, None);
+            ended["reason"] = why.name().into();
+            ended
+        }
+        EventKind::Promoted { wait, booking, .. }
+        | EventKind::HeldFor { wait, booking, .. }
+        | EventKind::HoldConfirmed { wait, booking, .. }
+        | EventKind::HoldExpired { wait, booking, .. } => waited(wait, Some(booking)),
+    };
+    shown["type"] = kind.name().into();
+    shown
+}
+
+/// A moment in a zone's local time, with its offset. A zone that the compiled-in data does not know reads as UTC.
+#[must_use]
+pub fn show_instant(at: Instant, zone: &TimeZoneName) -> String {
+    let zone = TimeZone::get(zone.as_str()).unwrap_or(TimeZone::UTC);
+    let timestamp = timestamp(at);
+    let offset = zone.to_offset(timestamp);
+    timestamp.display_with_offset(offset).to_string()
+}
+
+/// A moment in UTC.
+#[must_use]
+pub fn show_utc(at: Instant) -> String {
+    timestamp(at).to_string()
+}
+
+fn timestamp(at: Instant) -> Timestamp {
+    let ms = i64::try_from(at.as_ms()).expect("instants end with the year 9999");
+    Timestamp::from_millisecond(ms).expect("instants end with the year 9999, as timestamps do")
+}

@@ -1,0 +1,404 @@
+//! What was booked of a space, month by month: occupancy by desk, zone, hour and weekday, lead times, no-shows, cancellations.
+//!
+//! The state machine has counted all of it, by desk and local month; here the records of the months asked for are added
+//! up, and set against the minutes for which the space could have been booked. Those are worked out from the opening hours
+//! and closures of today, for every desk that is in service today or was booked in these months, and over the whole of
+//! the months: what the hours were then, when a desk came or went, and blocks are not taken off.
+
+use std::collections::BTreeMap;
+
+use mesto_booking::{
+    Store,
+    ids::{DeskId, HallId, ZoneId},
+    query,
+    spaces::{
+        calendar::{Closure, OpeningHours},
+        layout::{Desk, Hall, Space, ZoneRules},
+    },
+    statistics::{Counts, Month},
+    text::Name,
+};
+
+use crate::{
+    Admin, Consistency, Failure, Seen, Service, Sight, limits::ANALYTICS_MONTHS_MAX,
+    spaces::schedule::Schedule,
+};
+
+/// What is asked for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Wanted {
+    /// The first month.
+    pub from: Month,
+    /// The last month; at most [`ANALYTICS_MONTHS_MAX`] with the first.
+    pub to: Month,
+    /// Only this hall, by id or name.
+    pub hall: Option<String>,
+    /// Only this zone, by id, name or kind.
+    pub zone: Option<String>,
+}
+
+/// What was booked, of what could have been.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Use {
+    /// What was booked.
+    pub counts: Counts,
+    /// What could have been.
+    pub open: OpenMinutes,
+}
+
+/// Minutes for which desks could have been booked.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct OpenMinutes {
+    /// All of them.
+    pub all: u64,
+    /// The same by weekday, Monday first.
+    pub by_weekday: [u64; 7],
+    /// The same by hour of the day.
+    pub by_hour: [u64; 24],
+}
+
+/// A desk and its use.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DeskUse {
+    /// The desk.
+    pub desk: Desk,
+    /// Its use.
+    pub usage: Use,
+}
+
+/// A zone, or what of a hall is in none, and its use.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ZoneUse {
+    /// The hall.
+    pub hall: HallId,
+    /// What the hall is called.
+    pub hall_name: Name,
+    /// The zone's id and name; `None` for desks without one.
+    pub zone: Option<(ZoneId, Name)>,
+    /// How many desks.
+    pub desks: usize,
+    /// Its use.
+    pub usage: Use,
+}
+
+/// The use of a space, or of a part of it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Analytics {
+    /// The space.
+    pub space: Space,
+    /// From which month.
+    pub from: Month,
+    /// To which.
+    pub to: Month,
+    /// All together.
+    pub total: Use,
+    /// By month.
+    pub months: Vec<(Month, Use)>,
+    /// By zone: halls in order of age, zones in order of theirs, what is in none last.
+    pub zones: Vec<ZoneUse>,
+    /// By desk, the most used first.
+    pub desks: Vec<DeskUse>,
+}
+
+/// What of the state the numbers are made of.
+struct Material {
+    space: Space,
+    halls: Vec<Hall>,
+    desks: Vec<Desk>,
+    zone_rules: BTreeMap<ZoneId, ZoneRules>,
+    months: Vec<(Month, Vec<(DeskId, Counts)>)>,
+}
+
+impl Wanted {
+    /// The months, in order.
+    fn months(&self) -> impl Iterator<Item = Month> {
+        let to = self.to;
+        std::iter::successors(Some(self.from), |month| Some(month.next()))
+            .take_while(move |month| *month <= to)
+            .take(ANALYTICS_MONTHS_MAX)
+    }
+}
+
+impl Service {
+    /// The use of a space, by id or slug, over some months.
+    ///
+    /// # Errors
+    /// Where there is no such space, the months are too many or none, or the state cannot be had that fresh.
+    pub async fn analytics(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        space: &str,
+        wanted: &Wanted,
+    ) -> Result<Seen<Analytics>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |sight| layout(sight.store, space));
+        let Seen { value, index } = seen.await?;
+        let mut material = value.ok_or(Failure::NotFound("space"))?;
+        // Commits wait for who looks at the state, so each month is a look of its own, never an older one than the last. A
+        // booking that is moved from one month to another in between may be counted in both, or in neither.
+        for month in wanted.months() {
+            let look =
+                |sight: &Sight<'_>| query::desk_months(sight.store, material.space.id, month);
+            let row = self.look(look)?.value;
+            material.months.push((month, row));
+        }
+        Ok(Seen {
+            value: add_up(material, wanted)?,
+            index,
+        })
+    }
+}
+
+/// The use of a space as a store has it.
+///
+/// # Errors
+/// Where there is no such space, or its time zone is not known.
+pub fn analyse(store: &dyn Store, space: &str, wanted: &Wanted) -> Result<Analytics, Failure> {
+    let mut material = layout(store, space).ok_or(Failure::NotFound("space"))?;
+    for month in wanted.months() {
+        let row = query::desk_months(store, material.space.id, month);
+        material.months.push((month, row));
+    }
+    add_up(material, wanted)
+}
+
+fn layout(store: &dyn Store, space: &str) -> Option<Material> {
+    let space = query::space_by_id_or_slug(store, space)?;
+    Some(Material {
+        months: Vec::new(),
+        halls: query::halls(store, space.id),
+        desks: query::desks_of_space(store, space.id),
+        zone_rules: query::zone_rules_of_space(store, space.id),
+        space,
+    })
+}
+
+fn add_up(material: Material, wanted: &Wanted) -> Result<Analytics, Failure> {
+    let Material {
+        space,
+        halls,
+        desks,
+        zone_rules,
+        months,
+    } = material;
+    let mut of_desk: BTreeMap<DeskId, Counts> = BTreeMap::new();
+    for (desk, counts) in months.iter().flat_map(|(_, row)| row) {
+        of_desk.entry(*desk).or_default().add(counts);
+    }
+    let hall_of = |desk: &Desk| halls.iter().find(|hall| hall.id == desk.hall);
+    let is_wanted = |desk: &Desk| {
+        let hall = hall_of(desk);
+        let in_hall = wanted.hall.as_deref().is_none_or(|name| {
+            desk.hall.to_string() == name || hall.is_some_and(|hall| hall.name.as_str() == name)
+        });
+        let in_zone = wanted.zone.as_deref().is_none_or(|name| {
+            let zones = hall.map_or(&[][..], |hall| &hall.zones);
+            let own = zones.iter().find(|zone| Some(zone.id) == desk.zone);
+            own.is_some_and(|zone| {
+                zone.id.to_string() == name
+                    || zone.name.as_str() == name
+                    || zone.kind.as_str() == name
+            })
+        });
+        in_hall && in_zone && (desk.active || of_desk.contains_key(&desk.id))
+    };
+    let desks: BTreeMap<DeskId, Desk> = desks
+        .into_iter()
+        .filter(is_wanted)
+        .map(|desk| (desk.id, desk))
+        .collect();
+    let hours = Hours::of(&space, &zone_rules)?;
+    let monthly: Vec<(Month, BTreeMap<Option<ZoneId>, OpenMinutes>)> = months
+        .iter()
+        .map(|(month, _)| (*month, hours.of_month(*month)))
+        .collect();
+
+    let mut of_months: Vec<(Month, Use)> = Vec::with_capacity(months.len());
+    for ((month, row), (_, open)) in months.iter().zip(&monthly) {
+        let mut usage = Use::default();
+        for (desk, counts) in row {
+            if desks.contains_key(desk) {
+                usage.counts.add(counts);
+            }
+        }
+        for desk in desks.values() {
+            usage.open.add(&open[&hours.kind_of(desk)]);
+        }
+        of_months.push((*month, usage));
+    }
+    let mut open_of: BTreeMap<Option<ZoneId>, OpenMinutes> = BTreeMap::new();
+    for (kind, open) in monthly.iter().flat_map(|(_, open)| open) {
+        open_of.entry(*kind).or_default().add(open);
+    }
+    let mut total = Use::default();
+    let mut of_desks: Vec<DeskUse> = desks
+        .into_values()
+        .map(|desk| {
+            let usage = Use {
+                counts: of_desk.get(&desk.id).copied().unwrap_or_default(),
+                open: open_of
+                    .get(&hours.kind_of(&desk))
+                    .copied()
+                    .unwrap_or_default(),
+            };
+            total.add(&usage);
+            DeskUse { desk, usage }
+        })
+        .collect();
+    let zones = by_zone(&halls, &of_desks);
+    of_desks.sort_by(|a, b| {
+        let busy = b.usage.counts.minutes.cmp(&a.usage.counts.minutes);
+        busy.then_with(|| a.desk.label.cmp(&b.desk.label))
+            .then(a.desk.id.cmp(&b.desk.id))
+    });
+    Ok(Analytics {
+        space,
+        from: wanted.from,
+        to: wanted.to,
+        total,
+        months: of_months,
+        zones,
+        desks: of_desks,
+    })
+}
+
+fn by_zone(halls: &[Hall], desks: &[DeskUse]) -> Vec<ZoneUse> {
+    let mut rows = Vec::new();
+    for hall in halls {
+        let zones = hall
+            .zones
+            .iter()
+            .map(|zone| Some((zone.id, zone.name.clone())));
+        for zone in zones.chain([None]) {
+            let id = zone.as_ref().map(|(id, _)| *id);
+            let mut row = ZoneUse {
+                hall: hall.id,
+                hall_name: hall.name.clone(),
+                zone,
+                desks: 0,
+                usage: Use::default(),
+            };
+            let here = |used: &&DeskUse| used.desk.hall == hall.id && used.desk.zone == id;
+            for used in desks.iter().filter(here) {
+                row.desks += 1;
+                row.usage.add(&used.usage);
+            }
+            if row.desks > 0 {
+                rows.push(row);
+            }
+        }
+    }
+    rows
+}
+
+impl Use {
+    fn add(&mut self, more: &Use) {
+        self.counts.add(&more.counts);
+        self.open.add(&more.open);
+    }
+
+    /// How much of what could be booked was, in thousandths; `None` where nothing could be.
+    #[must_use]
+    pub fn occupancy_permille(&self) -> Option<u64> {
+        permille(self.counts.minutes, self.open.all)
+    }
+
+    /// How many of all bookings were cancelled, in thousandths.
+    #[must_use]
+    pub fn cancelled_permille(&self) -> Option<u64> {
+        let (kept, cancelled) = (self.counts.bookings, self.counts.cancelled);
+        permille(cancelled.into(), u64::from(kept) + u64::from(cancelled))
+    }
+
+    /// How many of the bookings that were kept nobody came to, in thousandths.
+    #[must_use]
+    pub fn no_show_permille(&self) -> Option<u64> {
+        permille(self.counts.no_shows.into(), self.counts.bookings.into())
+    }
+}
+
+/// A share in thousandths, rounded to the nearest; `None` of nothing.
+#[must_use]
+pub fn permille(part: u64, whole: u64) -> Option<u64> {
+    (whole > 0).then(|| (part.saturating_mul(1_000) + whole / 2) / whole)
+}
+
+impl OpenMinutes {
+    fn add(&mut self, more: &OpenMinutes) {
+        self.all += more.all;
+        let weekdays = self.by_weekday.iter_mut().zip(more.by_weekday);
+        weekdays.for_each(|(mine, more)| *mine += more);
+        let hours = self.by_hour.iter_mut().zip(more.by_hour);
+        hours.for_each(|(mine, more)| *mine += more);
+    }
+}
+
+/// The hours of a space, and of the zones that have some of their own: each kind of hours is worked out once.
+struct Hours {
+    /// Which zone's hours a zone has: zones with equal hours share one.
+    kinds: BTreeMap<ZoneId, ZoneId>,
+    variants: BTreeMap<Option<ZoneId>, Space>,
+}
+
+/// What a zone has of its own.
+type OwnHours<'a> = (Option<&'a OpeningHours>, Option<&'a Vec<Closure>>);
+
+impl Hours {
+    fn of(space: &Space, rules: &BTreeMap<ZoneId, ZoneRules>) -> Result<Hours, Failure> {
+        Schedule::of(space)?;
+        let mut kinds = BTreeMap::new();
+        let mut known: Vec<(OwnHours<'_>, ZoneId)> = Vec::new();
+        let mut variants = BTreeMap::from([(None, space.clone())]);
+        for (zone, own) in rules.iter().filter(|(_, own)| own.has_hours()) {
+            let hours = (own.opening_hours.as_ref(), own.closures.as_ref());
+            let same = known.iter().find(|(known, _)| *known == hours);
+            if let Some((_, kind)) = same {
+                kinds.insert(*zone, *kind);
+                continue;
+            }
+            known.push((hours, *zone));
+            kinds.insert(*zone, *zone);
+            variants.insert(Some(*zone), space.clone().for_zone(Some(own)));
+        }
+        Ok(Hours { kinds, variants })
+    }
+
+    fn kind_of(&self, desk: &Desk) -> Option<ZoneId> {
+        desk.zone.and_then(|zone| self.kinds.get(&zone).copied())
+    }
+
+    fn of_month(&self, month: Month) -> BTreeMap<Option<ZoneId>, OpenMinutes> {
+        let variants = self.variants.iter();
+        variants
+            .map(|(kind, space)| (*kind, open_minutes(space, month)))
+            .collect()
+    }
+}
+
+/// The minutes of all slots of a month.
+fn open_minutes(space: &Space, month: Month) -> OpenMinutes {
+    let mut open = OpenMinutes::default();
+    let Ok(schedule) = Schedule::of(space) else {
+        return open;
+    };
+    for date in month.dates() {
+        for slot in schedule.slots(date) {
+            let mut left = slot.interval.length_ms() / 60_000;
+            let mut minute = u64::from(slot.local_minute);
+            let mut weekday = usize::from(date.weekday());
+            open.all += left;
+            while left > 0 {
+                let part = left.min(60 - minute % 60);
+                let hour = usize::try_from(minute / 60).unwrap_or(0) % 24;
+                open.by_hour[hour] += part;
+                open.by_weekday[weekday] += part;
+                left -= part;
+                minute += part;
+                if minute == 1_440 {
+                    (minute, weekday) = (0, (weekday + 1) % 7);
+                }
+            }
+        }
+    }
+    open
+}

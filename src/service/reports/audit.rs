@@ -1,0 +1,182 @@
+//! Who did what when, and the proof that none of it was altered: for administrators.
+
+use mesto_booking::{
+    Actor,
+    accounts::account::User,
+    ids::BookingId,
+    ledger::{Break, EventKind, Head, Record, Walked},
+    query::{self, AuditFilter, MAX_WALKED, Page, Place},
+    spaces::layout::Desk,
+    text::{Name, Slug, TimeZoneName},
+};
+
+use crate::{Admin, Consistency, Failure, Seen, Service, Sight, accounts::user_list::user_named};
+
+/// Which records, from where on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AuditWanted {
+    /// About this space, by id or slug.
+    pub space: Option<String>,
+    /// Of what this one did.
+    pub actor: Option<WantedActor>,
+    /// About this booking.
+    pub booking: Option<BookingId>,
+    /// About this account, by id or e-mail.
+    pub account: Option<String>,
+    /// Of this kind.
+    pub kind: Option<String>,
+    /// From this log index on.
+    pub from: Option<u64>,
+    /// Up to this log index.
+    pub to: Option<u64>,
+    /// The last one that was looked at for the page before.
+    pub before: Option<Place>,
+    /// How many.
+    pub limit: usize,
+}
+
+/// Who did it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum WantedActor {
+    /// A user, by id or e-mail.
+    User(String),
+    /// Whoever held the operator's token.
+    Operator,
+    /// The cluster itself.
+    System,
+}
+
+/// A record, with what there is to show of it now.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShownRecord {
+    /// The record.
+    pub record: Record,
+    /// Who did it, as the account is now.
+    pub user: Option<User>,
+    /// The account that it was about, as it is now.
+    pub account: Option<User>,
+    /// The time zone of its space.
+    pub time_zone: Option<TimeZoneName>,
+    /// The short name and the name of its space.
+    pub space: Option<(Slug, Name)>,
+    /// The name of the hall that was changed.
+    pub hall: Option<Name>,
+    /// The desk that was changed, as it is now.
+    pub desk: Option<Desk>,
+}
+
+/// How far the chain is proven.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Proof {
+    /// How far the walk has come, or what stopped it.
+    pub walked: Result<Walked, Break>,
+    /// Whether that is the end of the ledger.
+    pub complete: bool,
+    /// Where the ledger ends by its own word.
+    pub head: Head,
+}
+
+impl Service {
+    /// What was done, the newest first, and where the next page begins.
+    ///
+    /// # Errors
+    /// Where the space or the user is not known, or the state cannot be had that fresh.
+    pub async fn audit(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        wanted: &AuditWanted,
+    ) -> Result<Seen<Page<ShownRecord, Place>>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |sight| list(sight, wanted));
+        seen.await?.transpose()
+    }
+
+    /// Recomputes the chain from where a walk has come to, over a bounded number of records.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh. A broken chain is an answer.
+    pub async fn prove(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        from: Walked,
+    ) -> Result<Seen<Proof>, Failure> {
+        self.read_as_admin_at(admin, consistency, |sight| {
+            let head = query::head(sight.store);
+            match query::walk(sight.store, from, MAX_WALKED) {
+                Ok((walked, complete)) => Proof {
+                    walked: Ok(walked),
+                    complete,
+                    head,
+                },
+                Err(broken) => Proof {
+                    walked: Err(broken),
+                    complete: false,
+                    head,
+                },
+            }
+        })
+        .await
+    }
+}
+
+fn list(sight: &Sight<'_>, wanted: &AuditWanted) -> Result<Page<ShownRecord, Place>, Failure> {
+    let space = match &wanted.space {
+        None => None,
+        Some(name) => {
+            let space = query::space_by_id_or_slug(sight.store, name);
+            Some(space.ok_or(Failure::NotFound("space"))?.id)
+        }
+    };
+    let actor = match &wanted.actor {
+        None => None,
+        Some(WantedActor::Operator) => Some(Actor::Operator),
+        Some(WantedActor::System) => Some(Actor::System),
+        Some(WantedActor::User(name)) => {
+            let user = user_named(sight, name).ok_or(Failure::NotFound("user"))?;
+            Some(Actor::Member(user.id))
+        }
+    };
+    let account = match &wanted.account {
+        None => None,
+        Some(name) => Some(user_named(sight, name).ok_or(Failure::NotFound("user"))?.id),
+    };
+    let filter = AuditFilter {
+        account,
+        space,
+        actor,
+        booking: wanted.booking,
+        kind: wanted.kind.clone(),
+        from: wanted.from,
+        to: wanted.to,
+    };
+    let page = query::audit(sight.store, &filter, wanted.before, wanted.limit);
+    let items = page.items.into_iter().map(|record| {
+        let space = record.event.space;
+        let space = space.and_then(|space| query::space(sight.store, space));
+        let space = space.map(|space| space.details);
+        let user = match record.event.actor {
+            Actor::Member(user) => query::user(sight.store, user),
+            Actor::Operator | Actor::System => None,
+        };
+        let account = record.event.kind.account();
+        let (hall, desk) = match record.event.kind {
+            EventKind::HallChanged { hall } => (query::hall(sight.store, hall), None),
+            EventKind::DeskChanged { desk } => (None, query::desk(sight.store, desk)),
+            _ => (None, None),
+        };
+        ShownRecord {
+            user,
+            account: account.and_then(|user| query::user(sight.store, user)),
+            time_zone: space.as_ref().map(|space| space.time_zone.clone()),
+            space: space.map(|space| (space.slug, space.name)),
+            hall: hall.map(|hall| hall.name),
+            desk,
+            record,
+        }
+    });
+    Ok(Page {
+        items: items.collect(),
+        next: page.next,
+    })
+}

@@ -1,0 +1,4 @@
+//! Use cases of reports: usage statistics and the audit log.
+
+pub mod analytics;
+pub mod audit;

@@ -1,0 +1,420 @@
+//! Which desks of a space are free when, on one local day.
+//!
+//! A slot that has started is not offered, and a desk without a free slot is left out. Nothing here promises that a
+//! free slot can be booked: that is decided when someone tries. Nor does it know who asks: a slot that the buffer around
+//! a booking takes up is not offered, though whoever has that booking may have it.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use mesto_booking::{
+    Instant, Interval,
+    ids::{BlockId, BookingId, HallId, SpaceId, ZoneId},
+    instant::MINUTE_MS,
+    query::{self, Blocked, Taken},
+    spaces::{
+        calendar::{DAY_MINUTES, LocalDate},
+        layout::{Desk, Hall, Space},
+    },
+    text::Slug,
+};
+use quick_cache::{Weighter, sync::Cache};
+
+use super::{
+    layout::WholeSpace,
+    schedule::{Schedule, Slot},
+};
+use crate::{
+    Consistency, Failure, Seen, Service, Sight,
+    cache::{Basis, Kept, Text},
+};
+
+/// What is asked for.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Wanted {
+    /// The local date.
+    pub date: LocalDate,
+    /// Only slots that start at this local minute or later.
+    pub from_minute: u16,
+    /// Only slots that end by this local minute.
+    pub to_minute: u16,
+    /// Only this hall, by id or name.
+    pub hall: Option<String>,
+    /// Only this zone, by id, name or kind.
+    pub zone: Option<String>,
+    /// Only desks with all of these.
+    pub features: BTreeSet<Slug>,
+}
+
+/// What is free.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Availability {
+    /// The space.
+    pub whole: Arc<WholeSpace>,
+    /// The slots that have not started, in order of start: the space's, and those of zones that open at times of their own.
+    /// These may overlap the others.
+    pub slots: Vec<Slot>,
+    free: Vec<FreeDesk>,
+}
+
+/// A desk with a free slot.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct FreeDesk {
+    /// Which of the space's halls it is in, and which of the hall's desks it is.
+    place: (usize, usize),
+    /// Which slots are free.
+    slots: Vec<usize>,
+}
+
+impl Availability {
+    /// Desks with a free slot, hall by hall, and which slots are free: indexes into `slots`.
+    pub fn desks(&self) -> impl Iterator<Item = (&Desk, &[usize])> {
+        self.free.iter().map(|free| {
+            let (hall, desk) = free.place;
+            (&self.whole.halls[hall].1[desk], &free.slots[..])
+        })
+    }
+}
+
+impl Wanted {
+    /// All of a day.
+    #[must_use]
+    pub fn day(date: LocalDate) -> Self {
+        Self {
+            date,
+            from_minute: 0,
+            to_minute: DAY_MINUTES,
+            hall: None,
+            zone: None,
+            features: BTreeSet::new(),
+        }
+    }
+
+    fn takes_slot(&self, slot: &Slot, now: Instant) -> bool {
+        let minutes = u16::try_from(slot.interval.length_ms() / 60_000).unwrap_or(DAY_MINUTES);
+        // No slot ends after midnight, though it seems so where the clocks go back within it.
+        let end_minute = slot.local_minute.saturating_add(minutes).min(DAY_MINUTES);
+        slot.interval.starts() > now
+            && slot.local_minute >= self.from_minute
+            && end_minute <= self.to_minute
+    }
+
+    /// Refuses a hall or zone that none of these halls is, or has: an answer without desks would say that all are taken.
+    fn check(&self, halls: &[&Hall]) -> Result<(), Failure> {
+        if self.halls(halls).is_some_and(|named| named.is_empty()) {
+            return Err(Failure::NotFound("hall"));
+        }
+        if self.zones(halls).is_some_and(|named| named.is_empty()) {
+            return Err(Failure::NotFound("zone"));
+        }
+        Ok(())
+    }
+
+    /// Those of these halls that are asked for, if not all are.
+    fn halls(&self, halls: &[&Hall]) -> Option<Vec<HallId>> {
+        let wanted = self.hall.as_deref()?;
+        let named = halls
+            .iter()
+            .filter(|hall| hall.name.as_str() == wanted || hall.id.to_string() == wanted);
+        Some(named.map(|hall| hall.id).collect())
+    }
+
+    /// Those of their zones that are asked for, if not all are.
+    fn zones(&self, halls: &[&Hall]) -> Option<Vec<ZoneId>> {
+        let wanted = self.zone.as_deref()?;
+        let zones = halls.iter().flat_map(|hall| &hall.zones);
+        let named = zones.filter(|zone| {
+            zone.name.as_str() == wanted
+                || zone.kind.as_str() == wanted
+                || zone.id.to_string() == wanted
+        });
+        Some(named.map(|zone| zone.id).collect())
+    }
+
+    /// Tells the desks that are active and asked for, of these halls.
+    pub(crate) fn desks<'a>(&'a self, halls: &[&Hall]) -> impl Fn(&Desk) -> bool + use<'a> {
+        let (in_halls, in_zones) = (self.halls(halls), self.zones(halls));
+        move |desk| {
+            let in_zone = |zones: &Vec<ZoneId>| desk.zone.is_some_and(|zone| zones.contains(&zone));
+            desk.active
+                && in_halls
+                    .as_ref()
+                    .is_none_or(|halls| halls.contains(&desk.hall))
+                && in_zones.as_ref().is_none_or(in_zone)
+                && self
+                    .features
+                    .iter()
+                    .all(|feature| desk.features.contains(feature))
+        }
+    }
+}
+
+impl Service {
+    /// What is free in a space, named by id or slug, as `show` writes it. The answer is kept, so whoever asks must have it
+    /// written alike.
+    ///
+    /// # Errors
+    /// Where there is no such space, hall or zone, or the state cannot be had that fresh.
+    pub async fn availability(
+        &self,
+        consistency: Consistency,
+        space: &str,
+        wanted: &Wanted,
+        show: impl FnOnce(&Availability) -> Vec<u8>,
+    ) -> Result<Seen<Text>, Failure> {
+        let question = (space.to_owned(), wanted.clone());
+        let seen = self.read(None, consistency, |sight| {
+            if let Some(kept) = self.free.0.get(&question)
+                && kept.basis.holds(sight)
+            {
+                return Some(Ok(Found::Kept(kept.text)));
+            }
+            let whole = self.whole_space(sight, query::space_id(sight.store, space)?)?;
+            Some(free(sight, whole, wanted).map(|(free, basis)| Found::New(free, basis)))
+        });
+        let seen = seen.await?;
+        let value = match seen.value.ok_or(Failure::NotFound("space"))?? {
+            Found::Kept(text) => text,
+            // Only here is it certain that all of the state could be read.
+            Found::New(free, basis) => {
+                let text = Text::from(show(&free));
+                let kept = Kept {
+                    text: text.clone(),
+                    basis,
+                };
+                self.free.0.insert(question, kept);
+                text
+            }
+        };
+        Ok(Seen {
+            value,
+            index: seen.index,
+        })
+    }
+}
+
+enum Found {
+    Kept(Text),
+    New(Availability, Basis),
+}
+
+/// A question: the space as it was named, and the rest.
+type Question = (String, Wanted);
+
+/// The answers that were given lately.
+pub(crate) struct Answers(Cache<Question, Kept, Cost>);
+
+impl Answers {
+    /// Answers of some `max_bytes`.
+    pub(crate) fn new(max_bytes: u64) -> Self {
+        Self(Cache::with_weighter(1_000, max_bytes, Cost))
+    }
+}
+
+/// What an answer and its question take, in bytes; by and large.
+#[derive(Clone)]
+struct Cost;
+
+impl Weighter<Question, Kept> for Cost {
+    fn weight(&self, (space, wanted): &Question, kept: &Kept) -> u64 {
+        const BASE_BYTES: usize = 512;
+        let names = [&wanted.hall, &wanted.zone].into_iter().flatten();
+        let names = names.map(String::len).sum::<usize>();
+        let features = wanted.features.iter();
+        let features: usize = features.map(|it| 64 + it.as_str().len()).sum();
+        let bytes = BASE_BYTES + space.len() + names + features + kept.text.bytes.len();
+        u64::try_from(bytes).unwrap_or(u64::MAX)
+    }
+}
+
+/// What a desk's zone makes of the space.
+pub(crate) struct Variant {
+    /// The slots that its desks may be had for.
+    pub(crate) slots: BTreeSet<Slot>,
+    buffer_minutes: u16,
+    /// When a booking for the date can first be made.
+    pub(crate) bookable_from: Option<Instant>,
+    /// How long before its start it must be made.
+    pub(crate) notice_ms: u64,
+}
+
+/// What stands on a desk's sheets around a day.
+pub(crate) struct Sheets<'a> {
+    /// When it is taken, in order; these never overlap.
+    pub(crate) bookings: &'a [Taken],
+    /// When it is blocked.
+    pub(crate) blocks: &'a [Blocked],
+}
+
+/// What keeps a slot of a desk from being had.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Hold {
+    /// Nothing.
+    Free,
+    /// The desk's zone has no such slot.
+    NotOffered,
+    /// The desk is blocked.
+    Blocked(BlockId),
+    /// Someone has the desk, or has it too shortly before or after.
+    Taken(BookingId),
+}
+
+impl Variant {
+    /// What keeps a slot of a desk from being had, of several things the first.
+    pub(crate) fn hold(&self, sheets: &Sheets<'_>, slot: &Slot) -> Hold {
+        if !self.slots.contains(slot) {
+            return Hold::NotOffered;
+        }
+        let mut blocks = sheets.blocks.iter();
+        if let Some(blocked) = blocks.find(|blocked| blocked.interval.overlaps(slot.interval)) {
+            return Hold::Blocked(blocked.block);
+        }
+        // Who sits there counts before whose buffer reaches there.
+        let in_the_way = |buffer_minutes| {
+            let around = slot.interval.widened(u64::from(buffer_minutes) * MINUTE_MS);
+            let is_over = |taken: &Taken| taken.interval.ends() <= around.starts();
+            let next = sheets
+                .bookings
+                .get(sheets.bookings.partition_point(is_over));
+            next.filter(|taken| taken.hinders(slot.interval, buffer_minutes))
+        };
+        let taken = in_the_way(0).or_else(|| in_the_way(self.buffer_minutes));
+        taken.map_or(Hold::Free, |taken| Hold::Taken(taken.booking))
+    }
+
+    /// How far around a slot bookings count.
+    pub(crate) fn buffer_ms(&self) -> u64 {
+        u64::from(self.buffer_minutes) * MINUTE_MS
+    }
+}
+
+fn free(
+    sight: &Sight<'_>,
+    whole: Arc<WholeSpace>,
+    wanted: &Wanted,
+) -> Result<(Availability, Basis), Failure> {
+    let space = &whole.space;
+    let halls: Vec<&Hall> = whole.halls.iter().map(|(hall, _)| hall).collect();
+    wanted.check(&halls)?;
+    let is_wanted = wanted.desks(&halls);
+    let places = whole
+        .halls
+        .iter()
+        .enumerate()
+        .flat_map(|(hall, (_, desks))| {
+            let desks = desks.iter().enumerate();
+            desks.map(move |(desk, it)| ((hall, desk), it))
+        });
+    let desks: Vec<_> = places.filter(|(_, desk)| is_wanted(desk)).collect();
+    let zones: BTreeSet<ZoneId> = desks.iter().filter_map(|(_, desk)| desk.zone).collect();
+    let takes = |slot: &Slot| wanted.takes_slot(slot, sight.now);
+    let as_space = variant(space, wanted.date, takes)?;
+    let mut variants = BTreeMap::new();
+    let own = whole.zone_rules.iter();
+    for (zone, rules) in own.filter(|(zone, _)| zones.contains(zone)) {
+        let space = space.clone().for_zone(Some(rules));
+        variants.insert(*zone, variant(&space, wanted.date, takes)?);
+    }
+    let of_desk = |desk: &Desk| {
+        let zone = desk.zone.and_then(|zone| variants.get(&zone));
+        zone.unwrap_or(&as_space)
+    };
+    let all = variants.values().chain([&as_space]);
+    let slots: BTreeSet<Slot> = all.flat_map(|variant| &variant.slots).copied().collect();
+    let slots: Vec<Slot> = slots.into_iter().collect();
+    let buffers = desks.iter().map(|(_, desk)| of_desk(desk).buffer_ms());
+    let buffer_ms = buffers.max().unwrap_or(0);
+    let around = span(&slots).map(|span| span.widened(buffer_ms));
+    let basis = Basis {
+        space: space.id,
+        around,
+        index: sight.index,
+        since: sight.now,
+        until: slots.first().map(|slot| slot.interval.starts()),
+    };
+    let free = match around {
+        Some(around) if space.details.open => {
+            free_desks(sight, space.id, &desks, (&slots, around), of_desk)
+        }
+        _ => Vec::new(),
+    };
+    Ok((Availability { whole, slots, free }, basis))
+}
+
+/// From when to when there are slots.
+pub(crate) fn span(slots: &[Slot]) -> Option<Interval> {
+    let starts = slots.first()?.interval.starts();
+    let ends = slots.iter().map(|slot| slot.interval.ends()).max()?;
+    Interval::new(starts, ends).ok()
+}
+
+/// A space, as a zone has it, on a date: those of its slots that are wanted.
+pub(crate) fn variant(
+    space: &Space,
+    date: LocalDate,
+    takes: impl Fn(&Slot) -> bool,
+) -> Result<Variant, Failure> {
+    let schedule = Schedule::of(space)?;
+    let slots = schedule.slots(date).into_iter();
+    Ok(Variant {
+        slots: slots.filter(|slot| takes(slot)).collect(),
+        buffer_minutes: space.details.rules.buffer_minutes,
+        bookable_from: schedule.bookable_from(date),
+        notice_ms: u64::from(space.details.rules.minimum_notice_minutes) * MINUTE_MS,
+    })
+}
+
+fn free_desks<'a>(
+    sight: &Sight<'_>,
+    space: SpaceId,
+    desks: &[((usize, usize), &Desk)],
+    (slots, around): (&[Slot], Interval),
+    of_desk: impl Fn(&Desk) -> &'a Variant,
+) -> Vec<FreeDesk> {
+    let ids = desks.iter().map(|(_, desk)| desk.id);
+    let Some((first, last)) = ids.clone().min().zip(ids.max()) else {
+        return Vec::new();
+    };
+    let taken = query::occupied_among(sight.store, space, &(first..=last), around);
+    let blocked = query::blocked(sight.store, space);
+    let with_free = desks.iter().map(|(place, desk)| {
+        let sheets = Sheets {
+            bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),
+            blocks: blocked.get(&desk.id).map_or(&[][..], Vec::as_slice),
+        };
+        let variant = of_desk(desk);
+        let free = slots
+            .iter()
+            .enumerate()
+            .filter(|(_, slot)| variant.hold(&sheets, slot) == Hold::Free)
+            .map(|(number, _)| number);
+        let mut numbers = Vec::with_capacity(slots.len());
+        numbers.extend(free);
+        FreeDesk {
+            place: *place,
+            slots: numbers,
+        }
+    });
+    with_free.filter(|free| !free.slots.is_empty()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// In Santiago, 3 April 2027 has the hour from 23:00 twice.
+    #[test]
+    fn a_whole_day_has_the_slot_in_which_the_clocks_go_back_at_midnight() {
+        let starts = Instant::from_ms(1_806_804_000_000);
+        let slot = Slot {
+            interval: Interval::new(starts, starts.plus_ms(120 * MINUTE_MS)).expect("in order"),
+            local_minute: 23 * 60,
+        };
+        let mut wanted = Wanted::day("2027-04-03".parse().expect("a date"));
+        assert!(wanted.takes_slot(&slot, Instant::EPOCH));
+        wanted.to_minute -= 1;
+        assert!(!wanted.takes_slot(&slot, Instant::EPOCH));
+    }
+}

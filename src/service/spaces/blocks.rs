@@ -1,0 +1,168 @@
+//! Blocking desks for a while: making, listing, removing blocks. For administrators and the front desk of the space.
+
+use mesto_booking::{
+    Command, Outcome,
+    ids::BlockId,
+    query::{self, BlockCursor, Page},
+    spaces::{
+        block::{Block, BlockDraft},
+        layout::Space,
+    },
+    text::TimeZoneName,
+};
+
+use crate::{Consistency, Failure, Proposed, Seen, Service, Staff, Write, failure::unexpected};
+
+/// A block to be made.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewBlock {
+    /// Which desks, when, why.
+    pub draft: BlockDraft,
+    /// Whether bookings in the way are cancelled.
+    pub cancel_bookings: bool,
+}
+
+/// A block, in its space's time zone.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShownBlock {
+    /// The block.
+    pub block: Block,
+    /// The space's time zone.
+    pub time_zone: TimeZoneName,
+}
+
+impl Service {
+    /// Blocks desks of a space, named by id or slug; answers how many bookings were cancelled for it.
+    ///
+    /// # Errors
+    /// Where bookings stand in the way that are not to be, or cannot be, cancelled; where the space or a desk is not
+    /// known; or where it could not be decided.
+    pub async fn create_block(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        space: &str,
+        wanted: NewBlock,
+    ) -> Result<Seen<(ShownBlock, u32)>, Failure> {
+        let found = self.space_of(staff, space).await;
+        let NewBlock {
+            draft,
+            cancel_bookings,
+        } = wanted;
+        let command = |space: &Space| Command::CreateBlock {
+            space: space.id,
+            block: draft,
+            cancel_bookings,
+        };
+        let (proposed, zone) = match found {
+            Ok(space) => {
+                let command = command(&space);
+                let proposed = self.propose(staff.actor(), write, command).await?;
+                (proposed, space.details.time_zone)
+            }
+            // Spaces are never removed and a slug may be given away: a retry gets the first answer all the same.
+            Err(failure) => {
+                let proposed = self.original(staff.actor(), write, failure).await?;
+                let zone = self.zone_of(&proposed)?;
+                (proposed, zone)
+            }
+        };
+        let Proposed { index, outcome } = proposed;
+        let Outcome::Blocked {
+            block,
+            bookings_cancelled,
+        } = outcome
+        else {
+            return Err(unexpected());
+        };
+        let shown = ShownBlock {
+            block,
+            time_zone: zone,
+        };
+        Ok(Seen {
+            value: (shown, bookings_cancelled),
+            index,
+        })
+    }
+
+    /// Removes a block; its desks can be booked again, as far as no other block holds them.
+    ///
+    /// # Errors
+    /// Where the space or the block is not known, or it could not be decided.
+    pub async fn delete_block(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        space: &str,
+        block: BlockId,
+    ) -> Result<u64, Failure> {
+        let proposed = match self.space_of(staff, space).await {
+            Ok(space) => {
+                let space = space.id;
+                let command = Command::DeleteBlock { space, block };
+                self.propose(staff.actor(), write, command).await?
+            }
+            Err(failure) => self.original(staff.actor(), write, failure).await?,
+        };
+        Ok(proposed.index)
+    }
+
+    /// The blocks of a space, oldest first, with those that ended not long ago, and where the next page begins.
+    ///
+    /// # Errors
+    /// Where there is no such space, or the state cannot be had that fresh.
+    pub async fn blocks(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        space: &str,
+        after: Option<BlockId>,
+        limit: usize,
+    ) -> Result<Seen<(Vec<ShownBlock>, Option<BlockId>)>, Failure> {
+        self.read_as_staff(staff, consistency, space, |sight, space| {
+            let page = query::blocks(sight.store, space.id, after, limit);
+            let show = |block| ShownBlock {
+                block,
+                time_zone: space.details.time_zone.clone(),
+            };
+            (page.items.into_iter().map(show).collect(), page.next)
+        })
+        .await
+    }
+
+    /// The blocks of a space that have not ended, those that end first first, and where the next page begins.
+    ///
+    /// # Errors
+    /// Where there is no such space, or the state cannot be had that fresh.
+    pub async fn blocks_to_end(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        space: &str,
+        after: Option<BlockCursor>,
+        limit: usize,
+    ) -> Result<Seen<Page<Block, BlockCursor>>, Failure> {
+        self.read_as_staff(staff, consistency, space, |sight, space| {
+            query::blocks_by_end(sight.store, space.id, after, limit, sight.now)
+        })
+        .await
+    }
+
+    pub(crate) async fn space_of(&self, staff: &Staff, name: &str) -> Result<Space, Failure> {
+        let seen = self.read_as_staff(staff, Consistency::Linearizable, name, |_, space| {
+            space.clone()
+        });
+        Ok(seen.await?.value)
+    }
+
+    /// The time zone in which to show a block that was made before.
+    fn zone_of(&self, proposed: &Proposed) -> Result<TimeZoneName, Failure> {
+        let Outcome::Blocked { block, .. } = &proposed.outcome else {
+            return Err(unexpected());
+        };
+        let seen = self.look(|sight| query::space(sight.store, block.space))?;
+        seen.value
+            .map(|space| space.details.time_zone)
+            .ok_or_else(unexpected)
+    }
+}

@@ -1,0 +1,310 @@
+//! One local day of a space as people look at it: every desk, every slot, and what it is to them.
+//!
+//! This is the availability (whose judgement of a slot it shares) with what that leaves out: what is taken, blocked or
+//! over, and what is the looker's own. Like it, it promises nothing.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Instant, Interval,
+    ids::{BlockId, BookingId, DeskId, SpaceId, ZoneId},
+    instant::MINUTE_MS,
+    query::{self, Blocked},
+    spaces::{
+        calendar::LocalDate,
+        layout::{Desk, Hall, MAX_BUFFER_MINUTES, Space},
+    },
+    text::Reason,
+};
+
+use super::{
+    availability::{Hold, Sheets, span, variant},
+    layout::WholeSpace,
+    schedule::{Schedule, Slot},
+};
+use crate::{Caller, Consistency, Failure, Seen, Service, Sight};
+
+/// How many days after the wanted one are looked through for one with a slot that has not started.
+const DAYS_LOOKED_AHEAD: usize = 14;
+
+/// Which day.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Which {
+    /// This one.
+    On(LocalDate),
+    /// The first from today on with a slot that can still be booked.
+    Next,
+}
+
+/// What a slot of a desk is to whoever looks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Cell {
+    /// It can be had, as far as this can tell.
+    Free,
+    /// The looker has it.
+    Mine(BookingId),
+    /// Someone else has it.
+    Taken,
+    /// The desk is blocked, or out of service.
+    Blocked,
+    /// It has started, or starts too soon to be booked by the rules.
+    Over,
+    /// The desk's zone is not open then, or that day cannot be booked yet.
+    Shut,
+}
+
+/// A local day of a space.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Day {
+    /// The space.
+    pub space: Space,
+    /// Its halls.
+    pub halls: Vec<Hall>,
+    /// Which day this is.
+    pub date: LocalDate,
+    /// Today, in the space.
+    pub today: LocalDate,
+    /// The last day that can be booked, by the space's own rules.
+    pub last: LocalDate,
+    /// Now.
+    pub now: Instant,
+    /// What starts earlier can be booked nowhere in the space any more.
+    pub bookable: Instant,
+    /// Why the space does not open, if this is a closure.
+    pub closure: Option<Option<Reason>>,
+    /// When that day can first be booked somewhere in the space, if it cannot be yet.
+    pub opens: Option<Instant>,
+    /// Why desks are blocked that day, for those who are signed in.
+    pub blocks: Vec<(DeskId, Interval, Reason)>,
+    /// The slots in order of start: the space's, and those of zones that open at times of their own.
+    pub slots: Vec<Slot>,
+    /// Every desk, with its slots.
+    pub desks: Vec<(Desk, Vec<Cell>)>,
+}
+
+impl Day {
+    /// Whether a slot starts late enough to be booked somewhere in the space.
+    #[must_use]
+    pub fn is_bookable(&self, slot: &Slot) -> bool {
+        slot.interval.starts() >= self.bookable
+    }
+
+    /// Why a desk is blocked within a time, if somebody has said so.
+    #[must_use]
+    pub fn why_blocked(&self, desk: DeskId, within: Interval) -> Option<&str> {
+        let mut blocks = self.blocks.iter();
+        let block = blocks.find(|(own, span, _)| *own == desk && span.overlaps(within));
+        block.map(|(_, _, reason)| reason.as_str())
+    }
+}
+
+impl Service {
+    /// A local day of a space, named by id or slug. What the booking `moving` has counts as free.
+    ///
+    /// # Errors
+    /// Where there is no such space, or the state cannot be had that fresh.
+    pub async fn day(
+        &self,
+        caller: Option<&Caller>,
+        consistency: Consistency,
+        space: &str,
+        which: Which,
+        moving: Option<BookingId>,
+    ) -> Result<Seen<Day>, Failure> {
+        let seen = self.read(caller, consistency, |sight| {
+            let whole = self.whole_space(sight, query::space_id(sight.store, space)?)?;
+            Some(day(sight, &whole, which, moving))
+        });
+        let seen = seen.await?;
+        Ok(Seen {
+            value: seen.value.ok_or(Failure::NotFound("space"))??,
+            index: seen.index,
+        })
+    }
+}
+
+fn day(
+    sight: &Sight<'_>,
+    whole: &WholeSpace,
+    which: Which,
+    moving: Option<BookingId>,
+) -> Result<Day, Failure> {
+    let beyond = || Failure::NotFound("day");
+    let space = &whole.space;
+    let schedule = Schedule::of(space)?;
+    let today = schedule.date_of(sight.now).ok_or_else(beyond)?;
+    // What starts now has started.
+    let bookable = sight.now.plus_ms(least_notice_ms(whole).max(1));
+    let date = match which {
+        Which::On(date) => date,
+        Which::Next => next_with_slots(&schedule, today, bookable).unwrap_or(today),
+    };
+    let last = schedule
+        .days_from(today)
+        .take(usize::from(space.details.rules.days_ahead) + 1)
+        .last()
+        .unwrap_or(today);
+    let closures = &space.details.closures;
+    let closure = closures
+        .iter()
+        .find(|closure| closure.date == date)
+        .map(|closure| closure.reason.clone());
+    let Cells {
+        slots,
+        desks,
+        opens,
+        blocks,
+    } = cells(sight, whole, date, moving)?;
+    Ok(Day {
+        halls: whole.halls.iter().map(|(hall, _)| hall.clone()).collect(),
+        date,
+        today,
+        last,
+        now: sight.now,
+        bookable,
+        closure,
+        opens: opens.filter(|from| *from > sight.now),
+        blocks,
+        slots,
+        desks,
+        space: space.clone(),
+    })
+}
+
+/// How long before its start a booking must be made at least, wherever in the space that is shortest.
+fn least_notice_ms(whole: &WholeSpace) -> u64 {
+    let own = whole.zone_rules.values();
+    let own = own.filter_map(|rules| rules.minimum_notice_minutes);
+    let least = own.chain([whole.space.details.rules.minimum_notice_minutes]);
+    u64::from(least.min().unwrap_or(0)) * MINUTE_MS
+}
+
+fn next_with_slots(
+    schedule: &Schedule<'_>,
+    today: LocalDate,
+    bookable: Instant,
+) -> Option<LocalDate> {
+    let mut days = schedule.days_from(today).take(DAYS_LOOKED_AHEAD);
+    days.find(|date| {
+        let slots = schedule.slots(*date);
+        slots.iter().any(|slot| slot.interval.starts() >= bookable)
+    })
+}
+
+/// What there is on a day, as [`Day`] has it; `opens` may have passed.
+struct Cells {
+    slots: Vec<Slot>,
+    desks: Vec<(Desk, Vec<Cell>)>,
+    opens: Option<Instant>,
+    blocks: Vec<(DeskId, Interval, Reason)>,
+}
+
+fn cells(
+    sight: &Sight<'_>,
+    whole: &WholeSpace,
+    date: LocalDate,
+    moving: Option<BookingId>,
+) -> Result<Cells, Failure> {
+    let all = |_: &Slot| true;
+    let space = &whole.space;
+    let as_space = variant(space, date, all)?;
+    let mut variants = BTreeMap::new();
+    for (zone, rules) in &whole.zone_rules {
+        let space = space.clone().for_zone(Some(rules));
+        variants.insert(*zone, variant(&space, date, all)?);
+    }
+    let of_zone = |zone: Option<ZoneId>| {
+        let own = zone.and_then(|zone| variants.get(&zone));
+        own.unwrap_or(&as_space)
+    };
+    let desks = whole.halls.iter().flat_map(|(_, desks)| desks);
+    let desks: Vec<Desk> = desks.cloned().collect();
+    let used: BTreeSet<Option<ZoneId>> = desks.iter().map(|desk| desk.zone).collect();
+    let slots: BTreeSet<Slot> = used
+        .iter()
+        .flat_map(|zone| &of_zone(*zone).slots)
+        .copied()
+        .collect();
+    let slots: Vec<Slot> = slots.into_iter().collect();
+    let opens = used.iter().filter_map(|zone| of_zone(*zone).bookable_from);
+    let opens = opens.min();
+    let Some(span) = span(&slots) else {
+        let none = desks.into_iter().map(|desk| (desk, Vec::new()));
+        return Ok(Cells {
+            slots,
+            desks: none.collect(),
+            opens,
+            blocks: Vec::new(),
+        });
+    };
+    let around = span.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
+    let mut taken = query::occupied(sight.store, space.id, around);
+    for row in taken.values_mut() {
+        row.retain(|taken| Some(taken.booking) != moving);
+    }
+    let blocked = query::blocked(sight.store, space.id);
+    let mine: BTreeSet<BookingId> = sight
+        .caller
+        .iter()
+        .flat_map(|caller| query::stays(sight.store, caller.user, span))
+        .map(|stay| stay.booking)
+        .collect();
+    let rows = desks.into_iter().map(|desk| {
+        let sheets = Sheets {
+            bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),
+            blocks: blocked.get(&desk.id).map_or(&[][..], Vec::as_slice),
+        };
+        let variant = of_zone(desk.zone);
+        let cell = |slot: &Slot| match variant.hold(&sheets, slot) {
+            Hold::NotOffered => Cell::Shut,
+            Hold::Taken(booking) if mine.contains(&booking) && sits(&sheets, booking, slot) => {
+                Cell::Mine(booking)
+            }
+            _ if slot.interval.starts() <= sight.now => Cell::Over,
+            _ if variant.bookable_from.is_none_or(|from| from > sight.now) => Cell::Shut,
+            _ if slot.interval.starts().ms_since(sight.now) < variant.notice_ms => Cell::Over,
+            _ if !desk.active || !space.details.open => Cell::Blocked,
+            Hold::Blocked(_) => Cell::Blocked,
+            Hold::Taken(_) => Cell::Taken,
+            Hold::Free => Cell::Free,
+        };
+        let row = slots.iter().map(cell).collect();
+        (desk, row)
+    });
+    let rows = rows.collect();
+    let blocks = match sight.caller {
+        Some(_) => reasons(sight, space.id, span, &blocked),
+        None => Vec::new(),
+    };
+    Ok(Cells {
+        slots,
+        desks: rows,
+        opens,
+        blocks,
+    })
+}
+
+/// Why desks are blocked within a time. A block is of many desks, and is read once.
+fn reasons(
+    sight: &Sight<'_>,
+    space: SpaceId,
+    within: Interval,
+    blocked: &BTreeMap<DeskId, Vec<Blocked>>,
+) -> Vec<(DeskId, Interval, Reason)> {
+    let mut known: BTreeMap<BlockId, Option<Reason>> = BTreeMap::new();
+    let mut found = Vec::new();
+    for (desk, blocks) in blocked {
+        for one in blocks.iter().filter(|one| one.interval.overlaps(within)) {
+            let read = || query::block(sight.store, space, one.block)?.reason;
+            let reason = known.entry(one.block).or_insert_with(read);
+            found.extend(reason.clone().map(|reason| (*desk, one.interval, reason)));
+        }
+    }
+    found
+}
+
+/// Whether a booking covers the slot, and not only its buffer reaches there.
+fn sits(sheets: &Sheets<'_>, booking: BookingId, slot: &Slot) -> bool {
+    let mut bookings = sheets.bookings.iter();
+    bookings.any(|taken| taken.booking == booking && taken.interval.overlaps(slot.interval))
+}

@@ -1,0 +1,313 @@
+//! Halls with all that is in them, one at a time: what an editor of floor plans reads and saves.
+//!
+//! A floor is put in one step, all of it or nothing, and its version covers its desks: see the state machine's
+//! `PutFloor`.
+
+use std::collections::BTreeMap;
+
+use mesto_booking::{
+    Command, Outcome, Refusal,
+    ids::{DeskId, HallId, SpaceId, ZoneId},
+    query::{self, Page},
+    spaces::layout::{Desk, FloorDraft, Hall, Space, SpaceDetails, ZoneRules},
+};
+
+use super::layout::{WholeSpace, whole};
+use crate::{
+    Admin, Consistency, Failure, Proposed, Seen, Service, Sight, Staff, Write, failure::unexpected,
+    write::concluded,
+};
+
+/// How often a change of a space is tried anew because somebody else has changed it in between.
+const ATTEMPTS: u8 = 8;
+
+/// A hall with its desks, and the rules of its zones that have some of their own.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Floor {
+    /// The hall.
+    pub hall: Hall,
+    /// Its desks.
+    pub desks: Vec<Desk>,
+    /// The rules of zones, of this hall and of others.
+    pub zone_rules: BTreeMap<ZoneId, ZoneRules>,
+}
+
+/// A space, and how much is in it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SpaceCounts {
+    /// The space.
+    pub space: Space,
+    /// How many halls it has.
+    pub halls: usize,
+    /// How many desks.
+    pub desks: usize,
+}
+
+impl Service {
+    /// Spaces with how much is in them, oldest first.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn counted_spaces(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        after: Option<SpaceId>,
+        limit: usize,
+    ) -> Result<Seen<Page<SpaceCounts, SpaceId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |sight| {
+            let page = query::spaces(sight.store, after, limit);
+            let count = |space: Space| SpaceCounts {
+                halls: query::halls(sight.store, space.id).len(),
+                desks: query::number_of_desks(sight.store, space.id),
+                space,
+            };
+            Page {
+                items: page.items.into_iter().map(count).collect(),
+                next: page.next,
+            }
+        })
+        .await
+    }
+
+    /// Changes some of what an administrator sets about a space, and leaves the rest as it is. Without an expected
+    /// revision it is tried anew where somebody else changes the space in between.
+    ///
+    /// # Errors
+    /// Where there is no such space, the change makes no sense, or it could not be decided.
+    pub async fn change_space(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+        expected_revision: Option<u32>,
+        change: impl Fn(SpaceDetails) -> Result<SpaceDetails, Failure>,
+    ) -> Result<Seen<WholeSpace>, Failure> {
+        let actor = admin.actor();
+        let whole_key = write.dedup(self, actor);
+        let mut attempt = 0_u8;
+        let proposed = loop {
+            let details = match self.space_of(&Staff::from(*admin), name).await {
+                Ok(space) => change(space.details.clone())
+                    .and_then(|details| self.fit_for_zones(space.id, details))
+                    .map(|details| (space, details)),
+                Err(failure) => Err(failure),
+            };
+            let dedup = match attempt {
+                0 => whole_key,
+                _ => whole_key.for_step(&[b"space", &[attempt]]),
+            };
+            let proposed = match details {
+                Ok((space, details)) => {
+                    let revision = expected_revision.unwrap_or(space.schedule_revision);
+                    let command = Command::PutSpace {
+                        space: Some(space.id),
+                        details,
+                        expected_revision: Some(revision),
+                    };
+                    self.propose_as(&write.context, actor, dedup, write.fingerprint, command)
+                        .await
+                }
+                // The space may have another name because of an earlier try, which need not have been the first.
+                Err(failure) if write.key.is_some() => {
+                    let given = self.given(dedup, write.fingerprint, failure).await;
+                    given.and_then(concluded)
+                }
+                Err(failure) => Err(failure),
+            };
+            match proposed {
+                Err(Failure::Refused(refused))
+                    if matches!(refused.refusal, Refusal::VersionMismatch { .. })
+                        && expected_revision.is_none()
+                        && attempt < ATTEMPTS =>
+                {
+                    attempt += 1;
+                }
+                proposed => break proposed?,
+            }
+        };
+        let Outcome::Space { id, .. } = proposed.outcome else {
+            return Err(unexpected());
+        };
+        self.after(&proposed, |sight| {
+            let space = query::space(sight.store, id)?;
+            Some(whole(sight.store, space))
+        })
+        .await
+    }
+
+    /// A whole space, by id or slug, for an administrator.
+    ///
+    /// # Errors
+    /// Where there is none, or the state cannot be had that fresh.
+    pub async fn exported_space(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        name: &str,
+    ) -> Result<Seen<WholeSpace>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |sight| {
+            query::space_by_id_or_slug(sight.store, name).map(|space| whole(sight.store, space))
+        });
+        seen.await?.found_or(Failure::NotFound("space"))
+    }
+
+    /// A hall of a space with all that is in it, by id or name.
+    ///
+    /// # Errors
+    /// Where there is none, or the state cannot be had that fresh.
+    pub async fn floor(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        space: &str,
+        hall: &str,
+    ) -> Result<Seen<Floor>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |sight| {
+            let space =
+                query::space_by_id_or_slug(sight.store, space).ok_or(Failure::NotFound("space"))?;
+            let hall = hall_named(sight, space.id, hall).ok_or(Failure::NotFound("hall"))?;
+            Ok::<_, Failure>(floor(sight, hall))
+        });
+        seen.await?.transpose()
+    }
+
+    /// Makes a hall of a space, or changes the one with this id or name, with all its desks; answers the floor as it is
+    /// then.
+    ///
+    /// # Errors
+    /// Where the space or the hall is not known, the hall has another version, or it could not be decided.
+    pub async fn put_floor(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        (space, hall): (&str, Option<&str>),
+        draft: FloorDraft,
+        expected_version: Option<u32>,
+    ) -> Result<Seen<Floor>, Failure> {
+        let found = self.read_as_admin(admin, |sight| {
+            let space =
+                query::space_by_id_or_slug(sight.store, space).ok_or(Failure::NotFound("space"))?;
+            let hall = match hall {
+                None => None,
+                Some(name) => {
+                    let hall = hall_named(sight, space.id, name);
+                    Some(hall.ok_or(Failure::NotFound("hall"))?.id)
+                }
+            };
+            fit_for_space(&draft, &space.details)?;
+            Ok((space.id, hall))
+        });
+        let proposed = match found.await?.value {
+            Ok((space, hall)) => {
+                let command = Command::PutFloor {
+                    space,
+                    hall,
+                    floor: draft,
+                    expected_version,
+                };
+                self.propose(admin.actor(), write, command).await?
+            }
+            Err(failure) => self.original(admin.actor(), write, failure).await?,
+        };
+        let Outcome::Hall { id, .. } = proposed.outcome else {
+            return Err(unexpected());
+        };
+        self.after(&proposed, |sight| {
+            query::hall(sight.store, id).map(|hall| floor(sight, hall))
+        })
+        .await
+    }
+
+    /// A desk.
+    ///
+    /// # Errors
+    /// Where there is none, or the state cannot be had that fresh.
+    pub async fn desk(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        desk: DeskId,
+    ) -> Result<Seen<Desk>, Failure> {
+        let look = |sight: &Sight<'_>| query::desk(sight.store, desk);
+        self.read_as_admin_at(admin, consistency, look)
+            .await?
+            .found_or(Failure::NotFound("desk"))
+    }
+
+    /// Switches a desk on or off; its bookings stay.
+    ///
+    /// # Errors
+    /// Where there is none, or it could not be decided.
+    pub async fn switch_desk(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        desk: DeskId,
+        active: bool,
+    ) -> Result<Seen<Desk>, Failure> {
+        let command = Command::SetDeskActive { desk, active };
+        let proposed = self.propose(admin.actor(), write, command).await?;
+        self.after(&proposed, |sight| query::desk(sight.store, desk))
+            .await
+    }
+
+    /// Details under which somebody can still book in each zone: its rules take the place of some of the space's. Whoever changes
+    /// a zone's rules meanwhile changes the revision that the proposal names.
+    fn fit_for_zones(
+        &self,
+        space: SpaceId,
+        details: SpaceDetails,
+    ) -> Result<SpaceDetails, Failure> {
+        let zones = self.look(|sight| query::zone_rules_of_space(sight.store, space))?;
+        for rules in zones.value.values() {
+            if let Err(invalid) = rules.limits(details.rules).validate() {
+                let pointer = format!("/rules/{}", invalid.field());
+                let why = format!("with the rules that a zone has of its own: {invalid}");
+                return Err(Failure::field(&pointer, "out_of_range", why));
+            }
+        }
+        Ok(details)
+    }
+
+    /// What there is to see of something that was just decided, on this node once it has got there.
+    pub(crate) async fn after<T>(
+        &self,
+        proposed: &Proposed,
+        look: impl FnOnce(&Sight<'_>) -> Option<T>,
+    ) -> Result<Seen<T>, Failure> {
+        let seen = async {
+            let deadline = self.read_deadline();
+            self.replica.wait_applied(proposed.index, deadline).await?;
+            self.look(look)?
+                .found_or(Failure::Internal("what was just put is not there"))
+        };
+        seen.await.map_err(Failure::after)
+    }
+}
+
+fn hall_named(sight: &Sight<'_>, space: SpaceId, name: &str) -> Option<Hall> {
+    let id = name.parse::<HallId>().ok();
+    let mut halls = query::halls(sight.store, space).into_iter();
+    halls.find(|hall| Some(hall.id) == id || hall.name.as_str() == name)
+}
+
+fn floor(sight: &Sight<'_>, hall: Hall) -> Floor {
+    Floor {
+        desks: query::desks_of_hall(sight.store, &hall),
+        zone_rules: query::zone_rules_of_space(sight.store, hall.space),
+        hall,
+    }
+}
+
+/// Refuses a floor with a zone in which nobody could book, by its own rules together with the space's.
+fn fit_for_space(floor: &FloorDraft, space: &SpaceDetails) -> Result<(), Failure> {
+    for (number, zone) in floor.hall.zones.iter().enumerate() {
+        if let Err(invalid) = zone.rules.limits(space.rules).validate() {
+            let pointer = format!("/zones/{number}/rules/{}", invalid.field());
+            let why = format!("with the rules of the space: {invalid}");
+            return Err(Failure::field(&pointer, "out_of_range", why));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,192 @@
+//! Spaces as people read them; `putting.rs` is how administrators lay them out.
+
+mod put;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use parking_lot::Mutex;
+use quick_cache::{Weighter, unsync::Cache};
+
+pub use self::put::{DeskPlan, HallPlan, Setting, SpacePlan, ZonePlan};
+use mesto_booking::{
+    ids::{HallId, SpaceId, ZoneId},
+    query,
+    spaces::layout::{Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Space, ZoneRules},
+};
+
+use crate::{Consistency, Failure, Seen, Service, Sight, limits::KEPT_LAYOUTS_BYTES};
+
+/// A space with its halls and their desks.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WholeSpace {
+    /// The space.
+    pub space: Space,
+    /// Its halls, each with its desks.
+    pub halls: Vec<(Hall, Vec<Desk>)>,
+    /// The rules of the zones that have some of their own.
+    pub zone_rules: BTreeMap<ZoneId, ZoneRules>,
+}
+
+/// What was looked at lately, each with the log index at which it was read.
+pub(crate) struct Layouts {
+    /// Behind one lock: a cache in shards keeps nothing that is larger than a shard.
+    spaces: Mutex<Cache<SpaceId, (Arc<WholeSpace>, u64), Cost>>,
+    /// Whether not all spaces keep the same time.
+    has_time_zones: Mutex<Option<(bool, u64)>>,
+}
+
+impl Default for Layouts {
+    fn default() -> Self {
+        Self {
+            spaces: Mutex::new(Cache::with_weighter(KEPT_LAYOUTS_BYTES, Cost)),
+            has_time_zones: Mutex::default(),
+        }
+    }
+}
+
+/// What a space takes in memory, in bytes; by and large.
+#[derive(Clone)]
+struct Cost;
+
+impl Cost {
+    const fn of(halls: usize, desks: usize) -> u64 {
+        const HALL_BYTES: usize = 8 * 1024;
+        const DESK_BYTES: usize = 320;
+        ((1 + halls) * HALL_BYTES + desks * DESK_BYTES) as u64
+    }
+}
+
+// The largest space fits, with room for others: one that did not would be read anew for each look and each refusal.
+const _: () = assert!(
+    Cost::of(
+        MAX_HALLS_PER_SPACE,
+        MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL
+    ) <= KEPT_LAYOUTS_BYTES / 4 * 3
+);
+
+impl Weighter<SpaceId, (Arc<WholeSpace>, u64)> for Cost {
+    fn weight(&self, _: &SpaceId, (whole, _): &(Arc<WholeSpace>, u64)) -> u64 {
+        let desks = whole.halls.iter().map(|(_, desks)| desks.len());
+        Cost::of(whole.halls.len(), desks.sum())
+    }
+}
+
+impl WholeSpace {
+    fn rules_of(&self, zone: ZoneId) -> ZoneRules {
+        self.zone_rules.get(&zone).cloned().unwrap_or_default()
+    }
+}
+
+impl Service {
+    /// Spaces, oldest first.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn spaces(
+        &self,
+        consistency: Consistency,
+        after: Option<SpaceId>,
+        limit: usize,
+    ) -> Result<Seen<query::Page<Space, SpaceId>>, Failure> {
+        self.read(None, consistency, |sight| {
+            query::spaces(sight.store, after, limit)
+        })
+        .await
+    }
+
+    /// Whether not all spaces keep the same time, as this node knows them. Pages ask that of each time that they show, so the
+    /// answer is kept like a layout.
+    ///
+    /// # Errors
+    /// Where the state cannot be read.
+    pub fn has_time_zones(&self) -> Result<bool, Failure> {
+        let seen = self.look(|sight| {
+            let changed = query::layouts_changed_at(sight.store);
+            let mut kept = self.layouts.has_time_zones.lock();
+            if let Some((has, index)) = *kept
+                && changed.is_some_and(|changed| changed <= index)
+            {
+                return has;
+            }
+            let has = has_time_zones(sight.store);
+            *kept = changed.map(|_| (has, sight.index));
+            has
+        });
+        Ok(seen?.value)
+    }
+
+    /// A space, by id or slug.
+    ///
+    /// # Errors
+    /// Where there is none, or the state cannot be had that fresh.
+    pub async fn space(
+        &self,
+        consistency: Consistency,
+        name: &str,
+    ) -> Result<Seen<WholeSpace>, Failure> {
+        let seen = self
+            .read(None, consistency, |sight| {
+                query::space_by_id_or_slug(sight.store, name).map(|space| whole(sight.store, space))
+            })
+            .await?;
+        let value = seen.value.ok_or(Failure::NotFound("space"))?;
+        Ok(Seen {
+            value,
+            index: seen.index,
+        })
+    }
+
+    /// A space as this very state has it. It is kept, since a layout is looked at far more often than it changes.
+    pub(crate) fn whole_space(&self, sight: &Sight<'_>, id: SpaceId) -> Option<Arc<WholeSpace>> {
+        let changed = query::layouts_changed_at(sight.store);
+        if let Some((kept, index)) = self.layouts.spaces.lock().get(&id)
+            && changed.is_some_and(|changed| changed <= *index)
+        {
+            return Some(Arc::clone(kept));
+        }
+        let space = query::space(sight.store, id)?;
+        let whole = Arc::new(whole(sight.store, space));
+        // Not every store tells when layouts changed, and then nobody could tell when to forget it.
+        if changed.is_some() {
+            let kept = (Arc::clone(&whole), sight.index);
+            self.layouts.spaces.lock().insert(id, kept);
+        }
+        Some(whole)
+    }
+}
+
+fn has_time_zones(store: &dyn mesto_booking::Store) -> bool {
+    let (mut first, mut after) = (None, None);
+    loop {
+        let page = query::spaces(store, after, query::MAX_PAGE_ITEMS);
+        for space in page.items {
+            let zone = space.details.time_zone;
+            if *first.get_or_insert_with(|| zone.clone()) != zone {
+                return true;
+            }
+        }
+        after = page.next;
+        if after.is_none() {
+            return false;
+        }
+    }
+}
+
+/// A space with all that is in it.
+pub(crate) fn whole(store: &dyn mesto_booking::Store, space: Space) -> WholeSpace {
+    let mut by_hall: BTreeMap<HallId, Vec<Desk>> = BTreeMap::new();
+    for desk in query::desks_of_space(store, space.id) {
+        by_hall.entry(desk.hall).or_default().push(desk);
+    }
+    let halls = query::halls(store, space.id);
+    let halls = halls.into_iter().map(|hall| {
+        let desks = by_hall.remove(&hall.id).unwrap_or_default();
+        (hall, desks)
+    });
+    WholeSpace {
+        zone_rules: query::zone_rules_of_space(store, space.id),
+        halls: halls.collect(),
+        space,
+    }
+}

@@ -1,0 +1,469 @@
+//! Making a space what a document says.
+//!
+//! A whole space is put in several commands: the space, each hall, the desks page by page. Each is a step towards what
+//! the document says and none undoes another, so a document that was interrupted is finished by putting it again; what
+//! is already as it should be is not proposed.
+//!
+//! That names are unique is for the state machine to keep, since what was read here may be old when a step is decided: a
+//! step that would make what someone else has just made is refused, and it is looked for and put anew. With a client's
+//! key each step has a key derived from it, by what the step is and which attempt, so that a retry gets each step's
+//! first answer. A step that had nothing to do is not remembered.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Command, Outcome, Refusal,
+    command::MAX_DESKS_PER_COMMAND,
+    ids::{HallId, SpaceId, ZoneId},
+    query,
+    reply::Invalid,
+    spaces::layout::{
+        Desk, DeskDraft, Hall, HallDraft, Plan, Point, SpaceDetails, Zone, ZoneDraft, ZoneRules,
+    },
+    text::{Label, Name, Slug},
+};
+
+use super::{WholeSpace, whole};
+use crate::{Admin, Failure, Proposed, Seen, Service, Sight, Write, failure::unexpected};
+
+/// How often one step is put anew because someone else had just made what it was to make.
+const ATTEMPTS: u8 = 8;
+
+/// A space as it should be.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SpacePlan {
+    /// The space itself.
+    pub details: SpaceDetails,
+    /// What the plan does not say: of a space that is there already, it stays.
+    pub left_out: BTreeSet<Setting>,
+    /// Halls to make or change, by name.
+    pub halls: Vec<HallPlan>,
+}
+
+/// What a plan of a space may leave out.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Setting {
+    /// The length of a slot.
+    SlotMinutes,
+    /// Dates without opening.
+    Closures,
+    /// The limits of booking.
+    Rules,
+    /// Whether it takes bookings at all.
+    Open,
+}
+
+/// A hall as it should be.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct HallPlan {
+    /// Unique in the space.
+    pub name: Name,
+    /// Its floor plan.
+    pub plan: Plan,
+    /// Zones to make or change, by name.
+    pub zones: Vec<ZonePlan>,
+    /// Desks to make or change, by label.
+    pub desks: Vec<DeskPlan>,
+}
+
+/// A zone as it should be.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ZonePlan {
+    /// Unique in the hall.
+    pub name: Name,
+    /// What it is for.
+    pub kind: Slug,
+    /// Its own rules: these, and no others that it may have now.
+    pub rules: ZoneRules,
+}
+
+/// A desk as it should be.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DeskPlan {
+    /// Unique in the hall.
+    pub label: Label,
+    /// Where its middle is.
+    pub at: Point,
+    /// Degrees clockwise.
+    pub rotation_degrees: u16,
+    /// The name of its zone.
+    pub zone: Option<Name>,
+    /// What it has.
+    pub features: BTreeSet<Slug>,
+    /// Whether it can be booked.
+    pub active: bool,
+}
+
+impl SpacePlan {
+    /// What the space is to be, given what it is.
+    fn details(&self, present: Option<&SpaceDetails>) -> SpaceDetails {
+        let mut details = self.details.clone();
+        let Some(present) = present else {
+            return details;
+        };
+        for setting in &self.left_out {
+            match setting {
+                Setting::SlotMinutes => details.slot_minutes = present.slot_minutes,
+                Setting::Closures => details.closures.clone_from(&present.closures),
+                Setting::Rules => details.rules = present.rules,
+                Setting::Open => details.open = present.open,
+            }
+        }
+        details
+    }
+}
+
+impl HallPlan {
+    /// Checks the bounds that the fields' types do not.
+    ///
+    /// # Errors
+    /// The first that is broken.
+    pub fn validate(&self) -> Result<(), Invalid> {
+        self.draft(None, |_| ZoneRules::default()).validate()?;
+        self.desks
+            .iter()
+            .try_for_each(|desk| desk.draft(None, None).validate(&self.plan))
+    }
+
+    /// What to send, given what is there: zones that the plan leaves out stay, with their rules.
+    fn draft(&self, hall: Option<&Hall>, rules_of: impl Fn(ZoneId) -> ZoneRules) -> HallDraft {
+        let present: &[Zone] = hall.map_or(&[], |hall| &hall.zones);
+        let id_of = |name: &Name| {
+            present
+                .iter()
+                .find(|zone| zone.name == *name)
+                .map(|zone| zone.id)
+        };
+        let mut zones: Vec<ZoneDraft> = self
+            .zones
+            .iter()
+            .map(|zone| ZoneDraft {
+                id: id_of(&zone.name),
+                name: zone.name.clone(),
+                kind: zone.kind.clone(),
+                rules: zone.rules.clone(),
+            })
+            .collect();
+        let planned = |zone: &Zone| self.zones.iter().any(|planned| planned.name == zone.name);
+        zones.extend(
+            present
+                .iter()
+                .filter(|zone| !planned(zone))
+                .map(|zone| ZoneDraft {
+                    id: Some(zone.id),
+                    name: zone.name.clone(),
+                    kind: zone.kind.clone(),
+                    rules: rules_of(zone.id),
+                }),
+        );
+        HallDraft {
+            name: self.name.clone(),
+            plan: self.plan.clone(),
+            zones,
+        }
+    }
+}
+
+impl DeskPlan {
+    fn draft(&self, desk: Option<&Desk>, zone: Option<ZoneId>) -> DeskDraft {
+        DeskDraft {
+            id: desk.map(|desk| desk.id),
+            zone,
+            label: self.label.clone(),
+            at: self.at,
+            rotation_degrees: self.rotation_degrees,
+            features: self.features.clone(),
+            active: self.active,
+        }
+    }
+}
+
+impl Service {
+    /// Makes a space what the plan says; answers whether it is new.
+    ///
+    /// # Errors
+    /// The first step that was refused, or whose outcome is not known; [`Failure::After`] where a step before it was
+    /// done. Putting the same plan again goes on from there.
+    pub async fn put_space(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        plan: SpacePlan,
+    ) -> Result<(Seen<WholeSpace>, bool), Failure> {
+        let mut work = Work::new(self, admin, write);
+        let put = async {
+            let (space, is_new) = work.put_details(&plan).await?;
+            Ok((work.finish(space, &plan.halls).await?, is_new))
+        };
+        put.await.map_err(|failure| work.failed(failure))
+    }
+
+    /// Makes a new space. Whether the slug is free is for the state machine to say: of several at once, one makes it.
+    ///
+    /// # Errors
+    /// As [`Self::put_space`], and [`Refusal::SlugTaken`].
+    pub async fn create_space(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        plan: SpacePlan,
+    ) -> Result<Seen<WholeSpace>, Failure> {
+        let mut work = Work::new(self, admin, write);
+        let create = async {
+            let command = Command::PutSpace {
+                space: None,
+                details: plan.details.clone(),
+                expected_revision: None,
+            };
+            let (space, _) = space_of(&work.step(&[], command).await?)?;
+            work.finish(space, &plan.halls).await
+        };
+        create.await.map_err(|failure| work.failed(failure))
+    }
+}
+
+/// The steps of one request.
+struct Work<'a> {
+    service: &'a Service,
+    admin: &'a Admin,
+    write: &'a Write,
+    /// The index of the last step that was decided.
+    done: Option<u64>,
+}
+
+impl<'a> Work<'a> {
+    fn new(service: &'a Service, admin: &'a Admin, write: &'a Write) -> Self {
+        Self {
+            service,
+            admin,
+            write,
+            done: None,
+        }
+    }
+
+    fn failed(&self, failure: Failure) -> Failure {
+        match self.done {
+            Some(_) => failure.after(),
+            None => failure,
+        }
+    }
+
+    /// The space itself, and whether it is new. With a client's key it is always proposed: that binds the key to the
+    /// whole request, and tells a retry what the first try was told.
+    async fn put_details(&mut self, plan: &SpacePlan) -> Result<(SpaceId, bool), Failure> {
+        let slug = plan.details.slug.as_str();
+        let mut attempt = 0_u8;
+        loop {
+            let look = |sight: &Sight<'_>| query::space_by_id_or_slug(sight.store, slug);
+            let space = self.service.read_as_admin(self.admin, look).await?.value;
+            let details = plan.details(space.as_ref().map(|space| &space.details));
+            if let Some(space) = &space
+                && space.details == details
+                && self.write.key.is_none()
+            {
+                return Ok((space.id, false));
+            }
+            let command = Command::PutSpace {
+                space: space.as_ref().map(|space| space.id),
+                details,
+                expected_revision: space.as_ref().map(|space| space.schedule_revision),
+            };
+            let tried: &[u8] = &[attempt];
+            let step: &[&[u8]] = if attempt == 0 {
+                &[]
+            } else {
+                &[b"space", tried]
+            };
+            match self.step(step, command).await {
+                Err(failure) if was_made_meanwhile(&failure) && attempt < ATTEMPTS => attempt += 1,
+                proposed => return space_of(&proposed?),
+            }
+        }
+    }
+
+    /// The halls of a space that is there, and then the space as it is.
+    async fn finish(
+        &mut self,
+        space: SpaceId,
+        halls: &[HallPlan],
+    ) -> Result<Seen<WholeSpace>, Failure> {
+        let mut present = self.present(space).await?;
+        for planned in halls {
+            let mut attempt = 0;
+            loop {
+                match self.put_hall(planned, &present, attempt).await {
+                    Err(failure) if was_made_meanwhile(&failure) && attempt < ATTEMPTS => {
+                        attempt += 1;
+                        present = self.present(space).await?;
+                    }
+                    put => break put?,
+                }
+            }
+        }
+        if let Some(index) = self.done {
+            let deadline = self.service.read_deadline();
+            self.service.replica.wait_applied(index, deadline).await?;
+        }
+        let seen = self.service.look(|sight| {
+            query::space(sight.store, space).map(|space| whole(sight.store, space))
+        })?;
+        let value = seen
+            .value
+            .ok_or(Failure::Internal("a space that was just put is not there"))?;
+        Ok(Seen {
+            value,
+            index: seen.index,
+        })
+    }
+
+    async fn present(&self, space: SpaceId) -> Result<WholeSpace, Failure> {
+        let look = |sight: &Sight<'_>| {
+            query::space(sight.store, space).map(|space| whole(sight.store, space))
+        };
+        let seen = self.service.read_as_admin(self.admin, look).await?;
+        seen.value
+            .ok_or(Failure::Internal("a space that was just put is not there"))
+    }
+
+    async fn put_hall(
+        &mut self,
+        planned: &HallPlan,
+        whole: &WholeSpace,
+        attempt: u8,
+    ) -> Result<(), Failure> {
+        let mut halls = whole.halls.iter();
+        let found = halls.find(|(hall, _)| hall.name == planned.name);
+        let hall = found.map(|(hall, _)| hall);
+        let draft = planned.draft(hall, |zone| whole.rules_of(zone));
+        let mut zones: BTreeMap<Name, ZoneId> = hall
+            .iter()
+            .flat_map(|hall| hall.zones.iter().map(|zone| (zone.name.clone(), zone.id)))
+            .collect();
+        let hall_id = match hall {
+            Some(hall) if is_as_drafted(hall, whole, &draft) => hall.id,
+            _ => {
+                let space = whole.space.id;
+                let (id, put) = self.send_hall(space, hall, draft, attempt).await?;
+                // The planned zones come first in every draft, so this holds for the answer to an earlier try too.
+                let names = planned.zones.iter().map(|zone| zone.name.clone());
+                zones.extend(names.zip(put));
+                id
+            }
+        };
+        let present: &[Desk] = found.map_or(&[], |(_, desks)| desks);
+        self.put_desks(hall_id, planned, &zones, present, attempt)
+            .await
+    }
+
+    async fn send_hall(
+        &mut self,
+        space: SpaceId,
+        hall: Option<&Hall>,
+        draft: HallDraft,
+        attempt: u8,
+    ) -> Result<(HallId, Vec<ZoneId>), Failure> {
+        let name = draft.name.clone();
+        let command = Command::PutHall {
+            space,
+            hall: hall.map(|hall| hall.id),
+            draft,
+            expected_version: hall.map(|hall| hall.version),
+        };
+        let step: [&[u8]; 3] = [b"hall", name.as_str().as_bytes(), &[attempt]];
+        match self.step(&step, command).await?.outcome {
+            Outcome::Hall { id, zones, .. } => Ok((id, zones)),
+            _ => Err(unexpected()),
+        }
+    }
+
+    /// The desks page by page. The pages are those of the plan, so that a retry cuts them in the same places.
+    async fn put_desks(
+        &mut self,
+        hall: HallId,
+        planned: &HallPlan,
+        zones: &BTreeMap<Name, ZoneId>,
+        present: &[Desk],
+        attempt: u8,
+    ) -> Result<(), Failure> {
+        for (number, page) in (0_u64..).zip(planned.desks.chunks(MAX_DESKS_PER_COMMAND)) {
+            let mut desks = Vec::new();
+            for desk in page {
+                let zone = match &desk.zone {
+                    None => None,
+                    Some(name) => Some(
+                        *zones
+                            .get(name)
+                            .ok_or(Failure::Internal("a zone that was just put is not there"))?,
+                    ),
+                };
+                let existing = present.iter().find(|present| present.label == desk.label);
+                let draft = desk.draft(existing, zone);
+                if !existing.is_some_and(|existing| existing.is_as_drafted(&draft)) {
+                    desks.push(draft);
+                }
+            }
+            if desks.is_empty() {
+                continue;
+            }
+            let name = planned.name.as_str().as_bytes();
+            let step: [&[u8]; 4] = [b"desks", name, &number.to_be_bytes(), &[attempt]];
+            self.step(&step, Command::PutDesks { hall, desks }).await?;
+        }
+        Ok(())
+    }
+
+    /// Proposes one step, under a key of its own made from the client's; the step without a name goes under the
+    /// client's key itself.
+    async fn step(&mut self, step: &[&[u8]], command: Command) -> Result<Proposed, Failure> {
+        let (service, actor) = (self.service, self.admin.actor());
+        let whole = self.write.dedup(service, actor);
+        let dedup = if step.is_empty() {
+            whole
+        } else {
+            whole.for_step(step)
+        };
+        let proposed = service
+            .propose_as(
+                &self.write.context,
+                actor,
+                dedup,
+                self.write.fingerprint,
+                command,
+            )
+            .await?;
+        self.done = self.done.max(Some(proposed.index));
+        Ok(proposed)
+    }
+}
+
+/// Whether someone else has made what was to be made: then it is there to be changed, and a new look finds it.
+fn was_made_meanwhile(failure: &Failure) -> bool {
+    matches!(
+        failure,
+        Failure::Refused(refused) if matches!(
+            refused.refusal,
+            Refusal::SlugTaken | Refusal::NameTaken | Refusal::LabelTaken
+        )
+    )
+}
+
+/// The space that was put, and whether that made it: what an entry makes has the entry's index in its id.
+fn space_of(proposed: &Proposed) -> Result<(SpaceId, bool), Failure> {
+    match proposed.outcome {
+        Outcome::Space { id, .. } => Ok((id, id == SpaceId::assigned(proposed.index, 0))),
+        _ => Err(unexpected()),
+    }
+}
+
+fn is_as_drafted(hall: &Hall, whole: &WholeSpace, draft: &HallDraft) -> bool {
+    let same_zones = hall.zones.len() == draft.zones.len()
+        && draft.zones.iter().all(|wanted| {
+            hall.zones.iter().any(|zone| {
+                Some(zone.id) == wanted.id
+                    && zone.name == wanted.name
+                    && zone.kind == wanted.kind
+                    && whole.rules_of(zone.id) == wanted.rules
+            })
+        });
+    hall.name == draft.name && hall.plan == draft.plan && same_zones
+}

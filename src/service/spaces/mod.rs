@@ -1,0 +1,9 @@
+//! Use cases of spaces: halls, desks, opening hours and blocks.
+
+pub mod availability;
+pub mod blocks;
+pub mod day;
+pub mod events;
+pub mod floors;
+pub mod layout;
+pub mod schedule;

@@ -1,0 +1,749 @@
+//! Local time becomes UTC here, and nowhere else.
+//!
+//! A space's grid is a list of slots: from each opening of a local day onwards, one slot after another, each exactly as
+//! long as the space says, up to the closing. The walk is made in real time, between the instants that the two local
+//! times stand for. On the night when clocks go back, a space that is open all night therefore has one slot more, two of
+//! them with the same local name; when clocks go forward it has one less. What is left of an opening after its last
+//! whole slot is not bookable. An opening that lies in an hour that does not exist begins when that hour would have
+//! ended.
+//!
+//! A [`Placement`] is the verdict for one interval, with the revision of the schedule that it was made by: the state
+//! machine compares the revision and never looks into time-zone data itself.
+
+use jiff::{
+    Timestamp, ToSpan,
+    civil::{Date, Time, Weekday},
+    tz::{AmbiguousOffset, TimeZone},
+};
+use mesto_booking::{
+    Instant, Interval, Placement,
+    command::{Grid, GridRefusal},
+    instant::MINUTE_MS,
+    spaces::{
+        calendar::{LocalDate, LocalStart, Opening},
+        layout::{MAX_DAYS_AHEAD, Space},
+    },
+    text::TimeZoneName,
+};
+
+use crate::Failure;
+
+/// The most local days that one booking may touch.
+const DAYS_PER_BOOKING: usize = 8;
+
+/// A space's schedule in its own time zone. Of a zone with hours of its own: that of the space as the zone has it
+/// ([`Space::for_zone`]).
+#[derive(Debug, Clone)]
+pub struct Schedule<'a> {
+    space: &'a Space,
+    zone: TimeZone,
+}
+
+/// One cell of the grid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Slot {
+    /// From when to when.
+    pub interval: Interval,
+    /// The local time at which it starts, in minutes after midnight.
+    pub local_minute: u16,
+}
+
+impl Slot {
+    /// The local start as people read it: `HH:MM`.
+    #[must_use]
+    pub fn local(&self) -> String {
+        format!(
+            "{:02}:{:02}",
+            self.local_minute / 60,
+            self.local_minute % 60
+        )
+    }
+}
+
+/// The zone of this name as the time-zone data that is compiled in spells it, if it knows one. Programs that read what is stored
+/// may not take another spelling.
+#[must_use]
+pub fn known_zone(name: &TimeZoneName) -> Option<TimeZoneName> {
+    TimeZone::get(name.as_str()).ok()?.iana_name()?.parse().ok()
+}
+
+/// The instant at which the clock on the wall of a zone shows a minute of a date; 1440 is the midnight at its end. A time
+/// that the clock skips is taken as far after midnight as it would have been, one that it shows twice as the first.
+#[must_use]
+pub fn at_clock(zone: &TimeZoneName, date: LocalDate, minute: u16) -> Option<Instant> {
+    let zone = TimeZone::get(zone.as_str()).ok()?;
+    let midnight = civil(date)?.at(0, 0, 0, 0);
+    let shown = midnight.checked_add(i64::from(minute).minutes()).ok()?;
+    let ms = zone.to_timestamp(shown).ok()?.as_millisecond();
+    u64::try_from(ms).ok().map(Instant::from_ms)
+}
+
+impl<'a> Schedule<'a> {
+    /// The schedule of a space.
+    ///
+    /// # Errors
+    /// Where the compiled-in data does not know its time zone.
+    pub fn of(space: &'a Space) -> Result<Self, Failure> {
+        let zone = TimeZone::get(space.details.time_zone.as_str());
+        let unknown = |_| Failure::Internal("the space's time zone is not known to this node");
+        let zone = zone.map_err(unknown)?;
+        Ok(Self { space, zone })
+    }
+
+    /// The local date on which an instant falls.
+    #[must_use]
+    pub fn date_of(&self, at: Instant) -> Option<LocalDate> {
+        local_date(self.local(at)?.date())
+    }
+
+    /// The slots of a local date, in order of time; none on a closure or a day off.
+    #[must_use]
+    pub fn slots(&self, date: LocalDate) -> Vec<Slot> {
+        if self.is_closure(date) {
+            Vec::new()
+        } else {
+            self.regular_slots(date)
+        }
+    }
+
+    /// A local date and those that follow it, to the end of the calendar.
+    pub fn days_from(&self, date: LocalDate) -> impl Iterator<Item = LocalDate> + use<> {
+        let later = |date: &Date| date.tomorrow().ok();
+        std::iter::successors(civil(date), later).map_while(local_date)
+    }
+
+    /// The part of UTC that a local date covers.
+    #[must_use]
+    pub fn day(&self, date: LocalDate) -> Option<Interval> {
+        let date = civil(date)?;
+        Interval::new(self.midnight(date)?, self.midnight(date.tomorrow().ok()?)?).ok()
+    }
+
+    /// Whether the space is open from the beginning of an interval to its end, wherever the edges of slots are.
+    #[must_use]
+    pub fn is_open_throughout(&self, interval: Interval) -> bool {
+        let Some(first) = self.date_of(interval.starts()) else {
+            return false;
+        };
+        let dates = self.dates_from(first, interval.ends());
+        if dates.iter().any(|date| self.is_closure(*date)) {
+            return false;
+        }
+        let openings = dates.iter().flat_map(|date| {
+            let openings = self.openings(*date).iter();
+            openings.filter_map(|opening| self.span(*date, *opening))
+        });
+        let reached = openings.fold(interval.starts(), |reached, span| {
+            if span.starts() <= reached {
+                reached.max(span.ends())
+            } else {
+                reached
+            }
+        });
+        reached >= interval.ends()
+    }
+
+    /// The end of a slot that would start at an instant, whether there is one or not.
+    #[must_use]
+    pub fn slot_end(&self, starts_at: Instant) -> Instant {
+        starts_at.plus_ms(self.slot_ms())
+    }
+
+    /// The moment of a date at which the clock shows what it shows at `moment`: that itself on its own date, else of two the
+    /// earlier, and the end of an hour that does not exist. `None` where the date does not exist.
+    #[must_use]
+    pub fn same_time_on(&self, date: LocalDate, moment: Instant) -> Option<Instant> {
+        let local = self.local(moment)?;
+        if local_date(local.date())? == date {
+            return Some(moment);
+        }
+        let same = self.instant(civil(date)?, minute_of_day(local.time())?)?;
+        let same = same.plus_ms(moment.as_ms() % MINUTE_MS);
+        (self.date_of(same)? == date).then_some(same)
+    }
+
+    /// When an interval ends that is to be like `span` but starts at `starts_at`, on another date: when the clock shows the same. It
+    /// is as long as `span` where the clock does not tell, since its hour does not exist or has come before the start.
+    #[must_use]
+    pub fn same_end(&self, span: Interval, starts_at: Instant) -> Instant {
+        let by_clock = || {
+            let days = |moment| Some(self.date_of(moment)?.days_since_epoch());
+            let nights = days(span.ends())?.checked_sub(days(span.starts())?)?;
+            let date = self.date_of(starts_at)?.plus_days(nights)?;
+            self.same_time_on(date, span.ends())
+        };
+        by_clock()
+            .filter(|ends_at| *ends_at > starts_at)
+            .unwrap_or_else(|| starts_at.plus_ms(span.length_ms()))
+    }
+
+    /// Where an interval lies on the grid; `None` where it lies beyond the calendar.
+    #[must_use]
+    pub fn place(&self, interval: Interval) -> Option<Placement> {
+        let starts = self.local(interval.starts())?;
+        let first = starts.date();
+        let monday = first
+            .checked_sub(days_from_monday(first.weekday()).days())
+            .ok()?;
+        let next_monday = monday.checked_add(7.days()).ok()?;
+        Some(Placement {
+            space: self.space.id,
+            schedule_revision: self.space.schedule_revision,
+            interval,
+            grid: self.verdict(interval, local_date(first)?),
+            bookable_from: self.bookable_from(local_date(first)?)?,
+            week: Interval::new(self.midnight(monday)?, self.midnight(next_monday)?).ok()?,
+            local: LocalStart {
+                date: local_date(first)?,
+                minute: minute_of_day(starts.time())?,
+            },
+        })
+    }
+
+    /// When a booking that starts on a date can first be made; `None` where that lies before the calendar.
+    #[must_use]
+    pub fn bookable_from(&self, date: LocalDate) -> Option<Instant> {
+        let days_ahead = i64::from(self.space.details.rules.days_ahead.min(MAX_DAYS_AHEAD));
+        self.midnight(civil(date)?.checked_sub(days_ahead.days()).ok()?)
+    }
+
+    /// Rule 3, in its order: on the grid, within opening hours, not on a closure.
+    fn verdict(&self, interval: Interval, first: LocalDate) -> Result<Grid, GridRefusal> {
+        if !self.is_on_lattice(interval) {
+            return Err(GridRefusal::OffGrid);
+        }
+        let dates = self.dates_from(first, interval.ends());
+        let slots = dates.iter().flat_map(|date| self.cells(*date));
+        let run = slots.skip_while(|slot| slot.starts() != interval.starts());
+        let mut covered = 0_u16;
+        let mut ends = interval.starts();
+        for slot in run.take_while(|slot| slot.ends() <= interval.ends()) {
+            if slot.starts() != ends {
+                return Err(GridRefusal::OutsideOpeningHours);
+            }
+            ends = slot.ends();
+            covered = covered.saturating_add(1);
+        }
+        if ends != interval.ends() {
+            return Err(GridRefusal::OutsideOpeningHours);
+        }
+        if dates.iter().any(|date| self.is_closure(*date)) {
+            return Err(GridRefusal::Closed);
+        }
+        Ok(Grid { slots: covered })
+    }
+
+    /// Whether both ends lie on slots' edges, if those went on through the hours when the space is closed.
+    fn is_on_lattice(&self, interval: Interval) -> bool {
+        interval.length_ms().is_multiple_of(self.slot_ms())
+            && self.date_of(interval.starts()).is_some_and(|date| {
+                let openings = self.openings(date);
+                let mut anchors: Vec<Instant> = openings
+                    .iter()
+                    .filter_map(|opening| self.span(date, *opening))
+                    .map(Interval::starts)
+                    .collect();
+                if anchors.is_empty() {
+                    anchors.extend(self.day(date).map(Interval::starts));
+                }
+                let distance = |anchor: Instant| anchor.as_ms().abs_diff(interval.starts().as_ms());
+                // The last opening before the start rules; before the first one, that one does.
+                let before = anchors
+                    .iter()
+                    .rev()
+                    .find(|anchor| **anchor <= interval.starts());
+                before
+                    .or(anchors.first())
+                    .is_some_and(|anchor| distance(*anchor).is_multiple_of(self.slot_ms()))
+            })
+    }
+
+    /// The local dates from `first` up to the one before `ends`, bounded.
+    fn dates_from(&self, first: LocalDate, ends: Instant) -> Vec<LocalDate> {
+        let last = self.date_of(ends.minus_ms(1)).unwrap_or(first);
+        let mut dates = Vec::new();
+        let mut next = civil(first);
+        while let Some(date) = next.and_then(local_date) {
+            if date > last || dates.len() == DAYS_PER_BOOKING {
+                break;
+            }
+            dates.push(date);
+            next = next.and_then(|date| date.tomorrow().ok());
+        }
+        dates
+    }
+
+    fn regular_slots(&self, date: LocalDate) -> Vec<Slot> {
+        let named = |interval: Interval| {
+            let local_minute = minute_of_day(self.local(interval.starts())?.time())?;
+            Some(Slot {
+                interval,
+                local_minute,
+            })
+        };
+        self.cells(date).filter_map(named).collect()
+    }
+
+    /// When the slots of a date are, closure or not.
+    fn cells(&self, date: LocalDate) -> impl Iterator<Item = Interval> {
+        let length_ms = self.slot_ms();
+        let openings = self.openings(date).iter();
+        let spans = openings.filter_map(move |opening| self.span(date, *opening));
+        spans.flat_map(move |span| {
+            (0..span.length_ms() / length_ms).filter_map(move |number| {
+                let starts = span.starts().plus_ms(number * length_ms);
+                Interval::new(starts, starts.plus_ms(length_ms)).ok()
+            })
+        })
+    }
+
+    fn openings(&self, date: LocalDate) -> &[Opening] {
+        let weekday = civil(date).map_or(7, |date| {
+            usize::from(days_from_monday(date.weekday()).unsigned_abs())
+        });
+        self.space.details.opening_hours.of_weekday(weekday)
+    }
+
+    fn is_closure(&self, date: LocalDate) -> bool {
+        self.space
+            .details
+            .closures
+            .iter()
+            .any(|closure| closure.date == date)
+    }
+
+    /// The real time that an opening covers; nothing where all of it lies in an hour that does not exist.
+    fn span(&self, date: LocalDate, opening: Opening) -> Option<Interval> {
+        let date = civil(date)?;
+        let starts = self.instant(date, opening.opens_minute())?;
+        let ends = self.instant(date, opening.closes_minute())?;
+        Interval::new(starts, ends).ok()
+    }
+
+    fn slot_ms(&self) -> u64 {
+        u64::from(self.space.details.slot_minutes.max(1)) * MINUTE_MS
+    }
+
+    fn local(&self, at: Instant) -> Option<jiff::civil::DateTime> {
+        let ms = i64::try_from(at.as_ms()).ok()?;
+        Some(self.zone.to_datetime(Timestamp::from_millisecond(ms).ok()?))
+    }
+
+    fn midnight(&self, date: Date) -> Option<Instant> {
+        self.instant(date, 0)
+    }
+
+    /// The instant of a local minute of a date; 1440 is the next midnight.
+    fn instant(&self, date: Date, minute: u16) -> Option<Instant> {
+        let (date, minute) = if minute >= 1440 {
+            (date.tomorrow().ok()?, minute - 1440)
+        } else {
+            (date, minute)
+        };
+        let hour = i8::try_from(minute / 60).ok()?;
+        let time = Time::new(hour, i8::try_from(minute % 60).ok()?, 0, 0).ok()?;
+        let local = date.to_datetime(time);
+        let timestamp = match self.zone.to_ambiguous_timestamp(local).offset() {
+            AmbiguousOffset::Unambiguous { offset } => offset.to_timestamp(local).ok()?,
+            // Of two, the earlier.
+            AmbiguousOffset::Fold { before, .. } => before.to_timestamp(local).ok()?,
+            // The end of the hour that does not exist: read with the offset from before it, the local time lies at or
+            // after the change, so the last change up to then is the one.
+            AmbiguousOffset::Gap { before, .. } => {
+                let shifted = before.to_timestamp(local).ok()?;
+                let after = shifted.checked_add(1.nanoseconds()).ok()?;
+                self.zone.preceding(after).next()?.timestamp()
+            }
+        };
+        u64::try_from(timestamp.as_millisecond())
+            .ok()
+            .map(Instant::from_ms)
+    }
+}
+
+fn days_from_monday(weekday: Weekday) -> i8 {
+    weekday.to_monday_zero_offset()
+}
+
+fn civil(date: LocalDate) -> Option<Date> {
+    let year = i16::try_from(date.year()).ok()?;
+    Date::new(
+        year,
+        i8::try_from(date.month()).ok()?,
+        i8::try_from(date.day()).ok()?,
+    )
+    .ok()
+}
+
+fn minute_of_day(time: Time) -> Option<u16> {
+    u16::try_from(i32::from(time.hour()) * 60 + i32::from(time.minute())).ok()
+}
+
+fn local_date(date: Date) -> Option<LocalDate> {
+    let year = u16::try_from(date.year()).ok()?;
+    LocalDate::new(year, date.month().unsigned_abs(), date.day().unsigned_abs()).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use mesto_booking::{
+        ids::SpaceId,
+        spaces::{
+            calendar::{Closure, OpeningHours},
+            layout::{Rules, SpaceDetails},
+        },
+    };
+
+    fn space(zone: &str, openings: &[(u16, u16)], slot_minutes: u16, closures: &[&str]) -> Space {
+        let openings: Vec<Opening> = openings
+            .iter()
+            .map(|(from, to)| Opening::new(*from, *to).expect("in order"))
+            .collect();
+        let closures = closures.iter().map(|date| Closure {
+            date: date.parse().expect("a date"),
+            reason: None,
+        });
+        Space {
+            id: SpaceId::from_number(1),
+            details: SpaceDetails {
+                slug: "nevsky".parse().expect("a slug"),
+                name: "Nevsky".parse().expect("a name"),
+                time_zone: zone.parse().expect("a zone"),
+                opening_hours: OpeningHours::daily(&openings).expect("in order"),
+                closures: closures.collect(),
+                slot_minutes,
+                rules: Rules::default(),
+                open: true,
+            },
+            schedule_revision: 3,
+            created_at: Instant::EPOCH,
+        }
+    }
+
+    fn at(text: &str) -> Instant {
+        let timestamp: Timestamp = text.parse().expect("a timestamp");
+        Instant::from_ms(u64::try_from(timestamp.as_millisecond()).expect("after 1970"))
+    }
+
+    fn date(text: &str) -> LocalDate {
+        text.parse().expect("a date")
+    }
+
+    fn verdict(space: &Space, from: &str, to: &str) -> Result<u16, GridRefusal> {
+        let interval = Interval::new(at(from), at(to)).expect("in order");
+        let placement = Schedule::of(space)
+            .expect("a known zone")
+            .place(interval)
+            .expect("in the calendar");
+        placement.grid.map(|grid| grid.slots)
+    }
+
+    #[test]
+    fn a_day_is_cut_into_whole_slots_from_its_opening() {
+        let space = space(
+            "Europe/Moscow",
+            &[(8 * 60, 12 * 60 + 30), (13 * 60, 15 * 60)],
+            60,
+            &["2026-11-04"],
+        );
+        let schedule = Schedule::of(&space).expect("a known zone");
+        let slots = schedule.slots(date("2026-11-23"));
+        let locals: Vec<String> = slots.iter().map(Slot::local).collect();
+        assert_eq!(
+            locals,
+            ["08:00", "09:00", "10:00", "11:00", "13:00", "14:00"]
+        );
+        assert_eq!(slots[0].interval.starts(), at("2026-11-23T05:00:00Z"));
+        assert!(schedule.slots(date("2026-11-04")).is_empty(), "a closure");
+    }
+
+    #[test]
+    fn open_throughout_is_within_the_hours_whatever_the_slots() {
+        let night = [(0, 6 * 60), (9 * 60, 17 * 60), (20 * 60, 1440)];
+        let space = space("UTC", &night, 60, &["2026-11-04"]);
+        let schedule = Schedule::of(&space).expect("a known zone");
+        let is_open = |from: &str, to: &str| {
+            let interval = Interval::new(at(from), at(to)).expect("in order");
+            schedule.is_open_throughout(interval)
+        };
+        assert!(is_open("2026-11-01T09:20:00Z", "2026-11-01T17:00:00Z"));
+        assert!(is_open("2026-11-01T22:00:00Z", "2026-11-02T06:00:00Z"));
+        assert!(!is_open("2026-11-01T22:00:00Z", "2026-11-02T06:30:00Z"));
+        assert!(!is_open("2026-11-01T16:00:00Z", "2026-11-01T21:00:00Z"));
+        assert!(!is_open("2026-11-01T07:00:00Z", "2026-11-01T08:00:00Z"));
+        assert!(!is_open("2026-11-03T22:00:00Z", "2026-11-04T01:00:00Z"));
+    }
+
+    #[test]
+    fn a_night_when_clocks_go_back_has_one_slot_more_and_forward_one_less() {
+        let space = space("Europe/Berlin", &[(0, 1440)], 60, &[]);
+        let schedule = Schedule::of(&space).expect("a known zone");
+        let spring = schedule.slots(date("2026-03-29"));
+        assert_eq!(spring.len(), 23);
+        assert_eq!(
+            (spring[1].local(), spring[2].local()),
+            ("01:00".to_owned(), "03:00".to_owned())
+        );
+        let autumn = schedule.slots(date("2026-10-25"));
+        assert_eq!(autumn.len(), 25);
+        assert_eq!(
+            (autumn[2].local(), autumn[3].local()),
+            ("02:00".to_owned(), "02:00".to_owned())
+        );
+        for day in [&spring, &autumn] {
+            assert!(
+                day.windows(2)
+                    .all(|pair| pair[0].interval.ends() == pair[1].interval.starts())
+            );
+            assert!(
+                day.iter()
+                    .all(|slot| slot.interval.length_ms() == 3_600_000)
+            );
+        }
+        assert_eq!(
+            schedule.day(date("2026-03-29")).map(Interval::length_ms),
+            Some(23 * 3_600_000)
+        );
+    }
+
+    #[test]
+    fn an_opening_in_an_hour_that_does_not_exist_begins_after_it() {
+        let space = space("Europe/Berlin", &[(2 * 60 + 30, 5 * 60)], 60, &[]);
+        let slots = Schedule::of(&space)
+            .expect("a known zone")
+            .slots(date("2026-03-29"));
+        let locals: Vec<String> = slots.iter().map(Slot::local).collect();
+        assert_eq!(locals, ["03:00", "04:00"]);
+        let space = self::space("Europe/Berlin", &[(2 * 60, 3 * 60)], 60, &[]);
+        assert!(
+            Schedule::of(&space)
+                .expect("a known zone")
+                .slots(date("2026-03-29"))
+                .is_empty()
+        );
+    }
+
+    #[test]
+    fn rule_three_is_decided_in_its_order() {
+        let space = space("Europe/Moscow", &[(8 * 60, 22 * 60)], 60, &["2026-11-24"]);
+        // Moscow is three hours ahead of UTC all year.
+        assert_eq!(
+            verdict(&space, "2026-11-23T05:00:00Z", "2026-11-23T08:00:00Z"),
+            Ok(3)
+        );
+        assert_eq!(
+            verdict(&space, "2026-11-23T05:30:00Z", "2026-11-23T06:30:00Z"),
+            Err(GridRefusal::OffGrid)
+        );
+        assert_eq!(
+            verdict(&space, "2026-11-23T05:00:00Z", "2026-11-23T05:30:00Z"),
+            Err(GridRefusal::OffGrid)
+        );
+        assert_eq!(
+            verdict(&space, "2026-11-23T00:30:00Z", "2026-11-23T01:30:00Z"),
+            Err(GridRefusal::OffGrid)
+        );
+        let outside = Err(GridRefusal::OutsideOpeningHours);
+        assert_eq!(
+            verdict(&space, "2026-11-23T04:00:00Z", "2026-11-23T06:00:00Z"),
+            outside
+        );
+        assert_eq!(
+            verdict(&space, "2026-11-23T18:00:00Z", "2026-11-23T20:00:00Z"),
+            outside
+        );
+        assert_eq!(
+            verdict(&space, "2026-11-24T00:00:00Z", "2026-11-24T01:00:00Z"),
+            outside,
+            "on a closure too"
+        );
+        assert_eq!(
+            verdict(&space, "2026-11-22T18:00:00Z", "2026-11-23T06:00:00Z"),
+            outside,
+            "over a night"
+        );
+        assert_eq!(
+            verdict(&space, "2026-11-24T05:00:00Z", "2026-11-24T06:00:00Z"),
+            Err(GridRefusal::Closed)
+        );
+    }
+
+    #[test]
+    fn a_space_that_never_closes_takes_bookings_over_midnight() {
+        let space = space("Europe/Moscow", &[(0, 1440)], 60, &["2026-11-25"]);
+        assert_eq!(
+            verdict(&space, "2026-11-22T20:00:00Z", "2026-11-22T22:00:00Z"),
+            Ok(2)
+        );
+        assert_eq!(
+            verdict(&space, "2026-11-24T20:00:00Z", "2026-11-24T22:00:00Z"),
+            Err(GridRefusal::Closed)
+        );
+    }
+
+    #[test]
+    fn the_window_and_the_week_begin_at_local_midnights() {
+        let space = space("Europe/Moscow", &[(0, 1440)], 60, &[]);
+        let interval = Interval::new(at("2026-11-25T21:00:00Z"), at("2026-11-25T22:00:00Z"))
+            .expect("in order");
+        let placement = Schedule::of(&space)
+            .expect("a known zone")
+            .place(interval)
+            .expect("in the calendar");
+        assert_eq!(placement.schedule_revision, 3);
+        // It starts on Thursday the 26th, local time.
+        assert_eq!(placement.bookable_from, at("2026-10-26T21:00:00Z"));
+        assert_eq!(
+            (placement.week.starts(), placement.week.ends()),
+            (at("2026-11-22T21:00:00Z"), at("2026-11-29T21:00:00Z"))
+        );
+    }
+
+    #[test]
+    fn an_end_that_is_left_out_is_that_of_the_slot() {
+        let space = space("Europe/Moscow", &[(8 * 60, 22 * 60)], 90, &[]);
+        let schedule = Schedule::of(&space).expect("a known zone");
+        assert_eq!(
+            schedule.slot_end(at("2026-11-23T05:00:00Z")),
+            at("2026-11-23T06:30:00Z")
+        );
+        assert_eq!(
+            schedule.slot_end(at("2026-11-23T05:01:00Z")),
+            at("2026-11-23T06:31:00Z")
+        );
+    }
+
+    #[test]
+    fn the_clock_shows_the_same_on_another_date() {
+        for (zone, moment, on, expected) in [
+            (
+                "Europe/Moscow",
+                "2026-03-02T06:30:00Z",
+                "2026-11-02",
+                Some("2026-11-02T06:30:00Z"),
+            ),
+            (
+                "Europe/Berlin",
+                "2026-03-02T08:30:00Z",
+                "2026-03-30",
+                Some("2026-03-30T07:30:00Z"),
+            ),
+            (
+                "Europe/Berlin",
+                "2026-10-01T07:30:00Z",
+                "2026-10-26",
+                Some("2026-10-26T08:30:00Z"),
+            ),
+            // Half past two does not exist, half past two is there twice, and the second of the two is itself.
+            (
+                "Europe/Berlin",
+                "2026-03-02T01:30:00Z",
+                "2026-03-29",
+                Some("2026-03-29T01:00:00Z"),
+            ),
+            (
+                "Europe/Berlin",
+                "2026-10-01T00:30:00Z",
+                "2026-10-25",
+                Some("2026-10-25T00:30:00Z"),
+            ),
+            (
+                "Europe/Berlin",
+                "2026-10-25T01:30:00Z",
+                "2026-10-25",
+                Some("2026-10-25T01:30:00Z"),
+            ),
+            (
+                "America/New_York",
+                "2026-03-02T14:00:00Z",
+                "2026-03-09",
+                Some("2026-03-09T13:00:00Z"),
+            ),
+            // Half an hour only: ten past two is not there, and the clock goes on at half past.
+            (
+                "Australia/Lord_Howe",
+                "2026-09-01T15:40:00Z",
+                "2026-10-04",
+                Some("2026-10-03T15:30:00Z"),
+            ),
+            (
+                "Australia/Lord_Howe",
+                "2026-03-01T22:00:00Z",
+                "2026-04-06",
+                Some("2026-04-05T22:30:00Z"),
+            ),
+            // 30 December 2011 did not exist there.
+            ("Pacific/Apia", "2011-12-28T20:00:00Z", "2011-12-30", None),
+            (
+                "Pacific/Apia",
+                "2011-12-28T20:00:00Z",
+                "2011-12-31",
+                Some("2011-12-30T20:00:00Z"),
+            ),
+        ] {
+            let space = space(zone, &[(0, 1440)], 30, &[]);
+            let schedule = Schedule::of(&space).expect("a known zone");
+            let same = schedule.same_time_on(date(on), at(moment));
+            assert_eq!(same, expected.map(at), "{zone} {moment} on {on}");
+        }
+    }
+
+    #[test]
+    fn an_interval_ends_when_the_clock_shows_the_same() {
+        for (zone, (starts, ends), on, expected) in [
+            // Midnight to six, on the nights of both changes and between them.
+            (
+                "Europe/Berlin",
+                ("2027-03-25T23:00:00Z", "2027-03-26T05:00:00Z"),
+                "2027-03-28",
+                "2027-03-28T04:00:00Z",
+            ),
+            (
+                "Europe/Berlin",
+                ("2027-03-25T23:00:00Z", "2027-03-26T05:00:00Z"),
+                "2027-03-29",
+                "2027-03-29T04:00:00Z",
+            ),
+            (
+                "Europe/Berlin",
+                ("2027-10-28T22:00:00Z", "2027-10-29T04:00:00Z"),
+                "2027-10-31",
+                "2027-10-31T05:00:00Z",
+            ),
+            // Whole days, the last of which has 23 hours.
+            (
+                "Europe/Berlin",
+                ("2027-03-26T23:00:00Z", "2027-03-27T23:00:00Z"),
+                "2027-03-28",
+                "2027-03-28T22:00:00Z",
+            ),
+            // Two to three, which does not exist: as long, after it.
+            (
+                "Europe/Berlin",
+                ("2027-03-26T01:00:00Z", "2027-03-26T02:00:00Z"),
+                "2027-03-28",
+                "2027-03-28T02:00:00Z",
+            ),
+        ] {
+            let space = space(zone, &[(0, 1440)], 60, &[]);
+            let schedule = Schedule::of(&space).expect("a known zone");
+            let span = Interval::new(at(starts), at(ends)).expect("in order");
+            let starts_at = schedule.same_time_on(date(on), span.starts());
+            let ends_at = schedule.same_end(span, starts_at.expect("a date that exists"));
+            assert_eq!(ends_at, at(expected), "{starts} to {ends} on {on}");
+        }
+    }
+
+    #[test]
+    fn only_zones_that_exist_are_known_and_by_their_own_spelling() {
+        let known = |name: &str| {
+            let zone = known_zone(&name.parse().expect("well formed"));
+            zone.map(|zone| zone.to_string())
+        };
+        for name in ["Asia/Yekaterinburg", "asia/yekaterinburg"] {
+            assert_eq!(known(name).as_deref(), Some("Asia/Yekaterinburg"));
+        }
+        assert_eq!(known("Europe/Nevsky"), None);
+    }
+}

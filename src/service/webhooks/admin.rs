@@ -1,0 +1,457 @@
+//! Webhooks: what administrators do about them, and what a courier finds to deliver.
+//!
+//! The loop that delivers is [`Courier`](super::dispatcher::Courier); here are the looks at the state and the proposals that it is
+//! made of.
+
+use std::collections::BTreeMap;
+
+use mesto_booking::{
+    Actor, Outcome,
+    ids::{MessageId, SpaceId, UserId, WebhookId},
+    instant::HOUR_MS,
+    ledger::{Event, EventKind},
+    query::{self, Page},
+    webhooks::{Kinds, Progress, SigningSecret, Webhook, WebhookCommand, WebhookUrl},
+};
+use url::Url;
+
+use super::ssrf::could_ever_call;
+use crate::{
+    Admin, Consistency, Context, Failure, Proposed, Seen, Service, Sight, Write,
+    failure::unexpected,
+};
+
+/// A webhook to be made.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewWebhook {
+    /// Of which space, by id or slug; `None` for all of them.
+    pub space: Option<String>,
+    /// Where to.
+    pub url: WebhookUrl,
+    /// What of; `None` for everything.
+    pub kinds: Option<Kinds>,
+}
+
+/// A change of a webhook. What is `None` stays.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WebhookChange {
+    /// Where to.
+    pub url: Option<WebhookUrl>,
+    /// What of.
+    pub kinds: Option<Option<Kinds>>,
+    /// Whether it delivers.
+    pub enabled: Option<bool>,
+    /// Only if it still has this version.
+    pub expected_version: Option<u32>,
+}
+
+/// What there is to deliver for one webhook.
+#[derive(Debug, Clone)]
+pub struct Due {
+    /// Which.
+    pub webhook: WebhookId,
+    /// Where to.
+    pub url: WebhookUrl,
+    /// What signs.
+    pub secrets: Vec<SigningSecret>,
+    /// How often the first of these was tried in vain.
+    pub attempts: u16,
+    /// Its version when this was found.
+    pub version: u32,
+    /// Where the cursor stands.
+    pub from: u64,
+    /// Where it is to stand once all is delivered.
+    pub to: u64,
+    /// What is to be delivered once more; `None` where the ledger has no such record for it any more.
+    pub again: Vec<(MessageId, Option<Message>)>,
+    /// What the ledger has for it, in its order.
+    pub new: Vec<Message>,
+}
+
+/// Something that a webhook is told of.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Message {
+    /// Its name.
+    pub id: MessageId,
+    /// What was done.
+    pub event: Event,
+    /// Whom it concerns, if it concerns somebody.
+    pub user: Option<UserId>,
+}
+
+/// Up to where a courier has found before that there is nothing for a webhook.
+pub type Looked = BTreeMap<WebhookId, Reach>;
+
+/// Where a courier need not look for messages again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Reach {
+    /// For the webhook as it was: since it was changed, or told to begin anew, it may want what it did not.
+    pub version: u32,
+    /// While its cursor stands here.
+    pub cursor: u64,
+    /// Up to here.
+    pub upto: u64,
+}
+
+impl Service {
+    /// Makes a webhook; its secret is shown this once, and again to who asks again under the same key.
+    ///
+    /// # Errors
+    /// Where the space is not known, there are too many webhooks, or it could not be decided.
+    pub async fn create_webhook(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        wanted: NewWebhook,
+    ) -> Result<Seen<(Webhook, SigningSecret)>, Failure> {
+        // What secrets follow from follows from a key that signs access tokens, so there must be one.
+        self.newest_key(&write.context).await?;
+        let space = self.space_of_webhook(admin, wanted.space.as_deref());
+        let ready = match self.check_callable(&wanted.url) {
+            Ok(()) => space.await,
+            Err(failure) => Err(failure),
+        };
+        let proposed = match ready {
+            Ok(space) => {
+                let (url, kinds) = (wanted.url, wanted.kinds);
+                let command = WebhookCommand::Create { space, url, kinds };
+                self.propose(admin.actor(), write, command.into()).await?
+            }
+            Err(failure) => self.original(admin.actor(), write, failure).await?,
+        };
+        self.with_secret(proposed.outcome, proposed.index).await
+    }
+
+    /// Gives a webhook a new secret, shown as at first; the old one signs too for as long as asked.
+    ///
+    /// # Errors
+    /// Where there is none, or it could not be decided.
+    pub async fn rotate_webhook_secret(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        webhook: WebhookId,
+        overlap_hours: u16,
+    ) -> Result<Seen<(Webhook, SigningSecret)>, Failure> {
+        let command = WebhookCommand::RotateSecret {
+            webhook,
+            overlap_ms: u64::from(overlap_hours) * HOUR_MS,
+        };
+        let proposed = self.propose(admin.actor(), write, command.into()).await?;
+        self.with_secret(proposed.outcome, proposed.index).await
+    }
+
+    /// The webhook with its secret, which follows from what is in the state since the first webhook was made.
+    async fn with_secret(
+        &self,
+        outcome: Outcome,
+        index: u64,
+    ) -> Result<Seen<(Webhook, SigningSecret)>, Failure> {
+        let Outcome::Webhook(webhook) = outcome else {
+            return Err(unexpected());
+        };
+        // This node may not have applied yet what another one decided.
+        let deadline = self.read_deadline();
+        let applied = self.replica.wait_applied(index, deadline).await;
+        applied.map_err(|error| Failure::from(error).after())?;
+        let secret = self
+            .look(|sight| query::webhook_secret(sight.store, webhook.id, webhook.generation))?
+            .value;
+        let no_key = || Failure::Internal("there is no key for secrets of webhooks").after();
+        let value = (webhook, secret.ok_or_else(no_key)?);
+        Ok(Seen { value, index })
+    }
+
+    /// Changes a webhook.
+    ///
+    /// # Errors
+    /// Where there is none, it has another version, or it could not be decided.
+    pub async fn change_webhook(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        webhook: WebhookId,
+        change: WebhookChange,
+    ) -> Result<Seen<Webhook>, Failure> {
+        if let Some(Err(failure)) = change.url.as_ref().map(|url| self.check_callable(url)) {
+            let first = self.original(admin.actor(), write, failure).await?;
+            return changed(first);
+        }
+        let command = WebhookCommand::Change {
+            webhook,
+            url: change.url,
+            kinds: change.kinds,
+            enabled: change.enabled,
+            expected_version: change.expected_version,
+        };
+        self.decide_webhook(admin, write, command).await
+    }
+
+    /// Has a webhook go on from a log index.
+    ///
+    /// # Errors
+    /// Where there is none, or it could not be decided.
+    pub async fn replay_webhook(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        webhook: WebhookId,
+        index: u64,
+    ) -> Result<Seen<Webhook>, Failure> {
+        let command = WebhookCommand::ReplayFrom { webhook, index };
+        self.decide_webhook(admin, write, command).await
+    }
+
+    /// Has a webhook deliver something once more.
+    ///
+    /// # Errors
+    /// Where there is no such webhook or message, too many wait, or it could not be decided.
+    pub async fn replay_message(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        webhook: WebhookId,
+        message: MessageId,
+    ) -> Result<Seen<Webhook>, Failure> {
+        let command = WebhookCommand::ReplayOne { webhook, message };
+        self.decide_webhook(admin, write, command).await
+    }
+
+    async fn decide_webhook(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        command: WebhookCommand,
+    ) -> Result<Seen<Webhook>, Failure> {
+        let proposed = self.propose(admin.actor(), write, command.into()).await?;
+        changed(proposed)
+    }
+
+    /// Refuses an address that no delivery could ever go to.
+    fn check_callable(&self, url: &WebhookUrl) -> Result<(), Failure> {
+        let parsed = Url::parse(url.as_str()).ok();
+        if parsed.is_some_and(|url| could_ever_call(&self.callable_networks, &url)) {
+            return Ok(());
+        }
+        let why = "webhooks may not call this address: only the public Internet by https, and networks that the operator has \
+                   named";
+        Err(Failure::field("/url", "address_forbidden", why))
+    }
+
+    /// Has a webhook deliver something that means nothing; answers its name.
+    ///
+    /// # Errors
+    /// Where there is none, it is switched off, or it could not be decided.
+    pub async fn ping_webhook(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        webhook: WebhookId,
+    ) -> Result<Seen<MessageId>, Failure> {
+        let command = WebhookCommand::Ping { webhook };
+        let proposed = self.propose(admin.actor(), write, command.into()).await?;
+        let Outcome::Message(value) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        let index = proposed.index;
+        Ok(Seen { value, index })
+    }
+
+    /// Removes a webhook.
+    ///
+    /// # Errors
+    /// Where there is none, or it could not be decided.
+    pub async fn delete_webhook(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        webhook: WebhookId,
+    ) -> Result<u64, Failure> {
+        let command = WebhookCommand::Delete { webhook };
+        let proposed = self.propose(admin.actor(), write, command.into());
+        Ok(proposed.await?.index)
+    }
+
+    /// Webhooks, oldest first.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh.
+    pub async fn webhooks(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        after: Option<WebhookId>,
+        limit: usize,
+    ) -> Result<Seen<Page<Webhook, WebhookId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |sight| {
+            query::webhooks_page(sight.store, after, limit)
+        })
+        .await
+    }
+
+    /// A webhook.
+    ///
+    /// # Errors
+    /// Where there is none, or the state cannot be had that fresh.
+    pub async fn webhook(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        id: WebhookId,
+    ) -> Result<Seen<Webhook>, Failure> {
+        let seen =
+            self.read_as_admin_at(admin, consistency, |sight| query::webhook(sight.store, id));
+        seen.await?.found_or(Failure::NotFound("webhook"))
+    }
+
+    /// The space that is meant.
+    async fn space_of_webhook(
+        &self,
+        admin: &Admin,
+        name: Option<&str>,
+    ) -> Result<Option<SpaceId>, Failure> {
+        let Some(name) = name else {
+            return Ok(None);
+        };
+        let found = self.read_as_admin(admin, |sight| {
+            query::space_by_id_or_slug(sight.store, name).map(|space| space.id)
+        });
+        let found = found.await?.value;
+        let unknown = || Failure::field("/space", "not_found", "there is no such space");
+        found.map(Some).ok_or_else(unknown)
+    }
+
+    /// What there is to deliver now, one item a webhook: at most `messages` messages, found among at most `records` records
+    /// behind its cursor, or behind where it was looked before.
+    pub(crate) fn due_webhooks(
+        &self,
+        looked: &Looked,
+        (records, messages): (usize, usize),
+    ) -> Result<Vec<Due>, Failure> {
+        let seen = self.look(|sight| {
+            let hooks = query::webhooks(sight.store).into_iter();
+            let ready = hooks.filter(|hook| hook.is_ready(sight.now));
+            ready
+                .filter_map(|hook| due(sight, &hook, looked, (records, messages)))
+                .collect()
+        })?;
+        Ok(seen.value)
+    }
+
+    /// Whether there are webhooks at all.
+    pub(crate) fn has_webhooks(&self) -> Result<bool, Failure> {
+        let seen = self.look(|sight| !query::webhooks(sight.store).is_empty())?;
+        Ok(seen.value)
+    }
+
+    /// Says how far a webhook has come; answers where its cursor is then.
+    pub(crate) async fn advance_webhook(
+        &self,
+        context: &Context,
+        webhook: WebhookId,
+        progress: Progress,
+    ) -> Result<Seen<u64>, Failure> {
+        let command = WebhookCommand::Advance { webhook, progress };
+        let proposed = self
+            .propose(Actor::System, &Write::unkeyed(context), command.into())
+            .await?;
+        let Outcome::Cursor(value) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        let index = proposed.index;
+        Ok(Seen { value, index })
+    }
+}
+
+fn due(
+    sight: &Sight<'_>,
+    hook: &Webhook,
+    looked: &Looked,
+    (records, messages): (usize, usize),
+) -> Option<Due> {
+    let is_as_it_was =
+        |reach: &&Reach| (reach.version, reach.cursor) == (hook.version, hook.cursor);
+    let looked = looked.get(&hook.id).filter(is_as_it_was);
+    let begin = looked.map_or(hook.cursor, |reach| reach.upto);
+    let found = query::ledger(sight.store, MessageId::from_number(begin).origin(), records);
+    let (mut to, mut new) = (begin, Vec::new());
+    for record in found {
+        let event = record.event;
+        let id = MessageId::assigned(event.index, event.ordinal);
+        if hook.wants(&event) {
+            if new.len() == messages {
+                break;
+            }
+            new.push(message(sight, id, event));
+        }
+        to = id.number() + 1;
+    }
+    let again = hook.again.iter().map(|id| {
+        let event = query::event_of_message(sight.store, *id).filter(|event| hook.wants(event));
+        (*id, event.map(|event| message(sight, *id, event)))
+    });
+    let is_new = to > begin || !hook.again.is_empty();
+    is_new.then(|| Due {
+        webhook: hook.id,
+        url: hook.url.clone(),
+        secrets: query::webhook_secrets(sight.store, hook, sight.now),
+        attempts: hook.failing.map_or(0, |failing| failing.attempts),
+        version: hook.version,
+        from: hook.cursor,
+        to,
+        again: again.collect(),
+        new,
+    })
+}
+
+/// A webhook as a command has left it.
+fn changed(Proposed { index, outcome }: Proposed) -> Result<Seen<Webhook>, Failure> {
+    match outcome {
+        Outcome::Webhook(value) => Ok(Seen { value, index }),
+        _ => Err(unexpected()),
+    }
+}
+
+fn message(sight: &Sight<'_>, id: MessageId, event: Event) -> Message {
+    let user = match &event.kind {
+        EventKind::WaitJoined { user, .. }
+        | EventKind::WaitLeft { user, .. }
+        | EventKind::WaitEnded { user, .. }
+        | EventKind::Promoted { user, .. }
+        | EventKind::HeldFor { user, .. }
+        | EventKind::HoldConfirmed { user, .. }
+        | EventKind::HoldExpired { user, .. } => Some(*user),
+        kind => kind
+            .booking()
+            .and_then(|booking| query::booking(sight.store, booking))
+            .map(|booking| booking.user),
+    };
+    Message { id, event, user }
+}
+
+/// After how long to try again: five seconds, then three times as long each time, with up to a quarter more by chance.
+pub(crate) fn retry_in_ms(attempts: u16, chance: u8) -> u64 {
+    let wait_ms = 5_000 * 3_u64.pow(u32::from(attempts.min(10)));
+    let wait_ms = wait_ms + wait_ms / 4 * u64::from(chance) / 255;
+    wait_ms.min(mesto_booking::webhooks::MAX_RETRY_MS)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use mesto_booking::webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS};
+
+    #[test]
+    fn each_try_waits_longer_than_the_one_before_and_all_of_them_more_than_a_day() {
+        let waits: Vec<u64> = (0..MAX_ATTEMPTS - 1)
+            .map(|tries| retry_in_ms(tries, 0))
+            .collect();
+        assert!(waits.is_sorted(), "{waits:?}");
+        assert_eq!(
+            (waits[0], waits[1], waits[10]),
+            (5_000, 15_000, MAX_RETRY_MS)
+        );
+        assert!(waits.iter().sum::<u64>() > 24 * HOUR_MS, "{waits:?}");
+        assert_eq!(retry_in_ms(0, 255), 6_250);
+    }
+}

@@ -1,0 +1,275 @@
+//! The courier: delivers what webhooks are told, on the node that leads.
+//!
+//! ```text
+//! look: which webhooks, what behind their cursors ─ a round for each, at once ─ propose how far it has come ─ again
+//! ```
+//!
+//! Rounds of different webhooks know nothing of each other, so a receiver that hangs holds up its own webhook alone. Within a
+//! round one message goes after the other, and the first that is not taken ends it: so a webhook's messages arrive in the
+//! order of the ledger. At most one round of a webhook is under way on a node, and there are few webhooks, which bounds what
+//! is under way at all.
+//!
+//! Everything is delivered at least once: the cursor moves on only behind what was taken. It is delivered twice when a leader
+//! dies after a receiver took something and before that was decided, at most `ROUND_MESSAGES` of each webhook, under the
+//! same `webhook-id`. The other order would lose them, and nobody would know.
+//!
+//! How often something was tried is in the state, so a new leader does not begin anew; only that a round could not be decided
+//! is a node's own knowledge, after which it waits `UNDECIDED` before the next.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    time::Duration,
+};
+
+use mesto_booking::{
+    ids::{WebhookId, index_of},
+    webhooks::{Progress, Trouble},
+};
+use tokio::{sync::watch, task::JoinSet, time::Instant};
+
+use super::{
+    Messenger, Post,
+    admin::{Due, Looked, Message, Reach, retry_in_ms},
+    sign, write,
+};
+use crate::{Context, Failure, Service, entropy::random};
+
+/// The most messages that go before that is decided.
+const ROUND_MESSAGES: usize = 16;
+/// The most records that are looked at for them.
+const ROUND_RECORDS: usize = 256;
+/// The longest that a round goes on delivering.
+const ROUND_TIME: Duration = Duration::from_secs(2);
+/// How many log entries that hold nothing for a webhook are passed before that is worth an entry of the log.
+const QUIET_ENTRIES: u64 = 4_096;
+/// How long a new leader waits for what the old one has done.
+const TAKEOVER: Duration = Duration::from_secs(1);
+/// How often a node looks whether it leads, and whether it is time to try something again.
+const LOOK: Duration = Duration::from_millis(500);
+/// The least time between two looks.
+const PAUSE: Duration = Duration::from_millis(50);
+/// How long to wait with a webhook after it could not be decided how far it has come.
+const UNDECIDED: Duration = Duration::from_secs(1);
+
+/// Delivers what webhooks are told.
+pub struct Courier {
+    /// The node's service.
+    pub service: Arc<Service>,
+    /// Who delivers.
+    pub messenger: Arc<dyn Messenger>,
+}
+
+/// A round that has ended: whose, and up to where there is nothing for a cursor that stands there; `None` if it could not
+/// be decided.
+type Ended = (WebhookId, Option<Reach>);
+
+/// What a courier remembers while its node leads.
+#[derive(Default)]
+struct Memory {
+    looked: Looked,
+    under_way: BTreeSet<WebhookId>,
+    rests: BTreeMap<WebhookId, Instant>,
+}
+
+impl Courier {
+    /// Goes on until told to stop; what is under way then is finished first.
+    pub async fn run(self, mut stop: watch::Receiver<bool>) {
+        let mut applied = self.service.replica().applied();
+        let mut rounds = JoinSet::<Ended>::new();
+        let (mut leading_since, mut memory) = (None::<Instant>, Memory::default());
+        while !*stop.borrow() {
+            if self.service.replica().leads() {
+                let since = *leading_since.get_or_insert_with(|| {
+                    memory.looked.clear();
+                    Instant::now()
+                });
+                if since.elapsed() >= TAKEOVER
+                    && let Err(failure) = self.begin(&mut rounds, &mut memory, &stop).await
+                {
+                    // Leadership has gone, or the cluster is busy: the next look tells.
+                    tracing::debug!(?failure, "no webhook was looked at");
+                }
+            } else {
+                leading_since = None;
+            }
+            let go_on = tokio::select! {
+                Some(ended) = rounds.join_next() => { memory.note(ended.ok()); true }
+                changed = applied.changed() => changed.is_ok(),
+                stopped = stop.changed() => stopped.is_ok(),
+                () = tokio::time::sleep(LOOK) => true,
+            };
+            if !go_on {
+                return;
+            }
+            tokio::select! {
+                () = tokio::time::sleep(PAUSE) => {}
+                _ = stop.changed() => {}
+            }
+        }
+        // What was delivered must be decided by the one who knows it.
+        while rounds.join_next().await.is_some() {}
+    }
+
+    /// Begins a round for each webhook that has something to deliver and no round under way.
+    async fn begin(
+        &self,
+        rounds: &mut JoinSet<Ended>,
+        memory: &mut Memory,
+        stop: &watch::Receiver<bool>,
+    ) -> Result<(), Failure> {
+        if !self.service.has_webhooks()? {
+            return Ok(());
+        }
+        // What another leader has decided must be in what is looked at.
+        let deadline = Duration::from_millis(self.service.limits().read_ms);
+        self.service.replica().read_barrier(deadline).await?;
+        memory.rests.retain(|_, until| *until > Instant::now());
+        let bounds = (ROUND_RECORDS, ROUND_MESSAGES);
+        for due in self.service.due_webhooks(&memory.looked, bounds)? {
+            let hook = due.webhook;
+            if memory.rests.contains_key(&hook) || !memory.under_way.insert(hook) {
+                continue;
+            }
+            let service = Arc::clone(&self.service);
+            let messenger = Arc::clone(&self.messenger);
+            let stop = stop.clone();
+            rounds.spawn(async move {
+                let ended = round(&service, messenger.as_ref(), due, &stop).await;
+                if let Err(failure) = &ended {
+                    tracing::debug!(webhook = %hook, ?failure, "how far it has come was not decided");
+                }
+                (hook, ended.ok())
+            });
+        }
+        Ok(())
+    }
+}
+
+impl Memory {
+    /// Notes how a round ended; `None` where it panicked.
+    fn note(&mut self, ended: Option<Ended>) {
+        let Some((hook, came)) = ended else {
+            // A round that panicked names no webhook: begin all anew, but not at once.
+            let until = Instant::now() + UNDECIDED;
+            let broken = std::mem::take(&mut self.under_way);
+            self.rests
+                .extend(broken.into_iter().map(|hook| (hook, until)));
+            return;
+        };
+        self.under_way.remove(&hook);
+        match came {
+            Some(looked) => {
+                self.looked.insert(hook, looked);
+            }
+            None => {
+                self.looked.remove(&hook);
+                self.rests.insert(hook, Instant::now() + UNDECIDED);
+            }
+        }
+    }
+}
+
+/// Delivers what is due for one webhook, in order, and says how far it has come.
+async fn round(
+    service: &Service,
+    messenger: &dyn Messenger,
+    due: Due,
+    stop: &watch::Receiver<bool>,
+) -> Result<Reach, Failure> {
+    let began = Instant::now();
+    let is_over = || *stop.borrow() || began.elapsed() > ROUND_TIME;
+    let reach = |cursor, upto| Reach {
+        version: due.version,
+        cursor,
+        upto,
+    };
+    let mut progress = Progress {
+        version: due.version,
+        from: due.from,
+        to: due.from,
+        again: Vec::new(),
+        delivered: 0,
+        failed: None,
+    };
+    let mut complete = true;
+    for (id, message) in &due.again {
+        if is_over() {
+            complete = false;
+            break;
+        }
+        if let Some(message) = message {
+            if let Err(trouble) = deliver(service, messenger, &due, message).await {
+                progress.failed = Some(failed(service, &due, progress.delivered, trouble));
+                complete = false;
+                break;
+            }
+            progress.delivered += 1;
+        }
+        progress.again.push(*id);
+    }
+    let new = if complete { due.new.as_slice() } else { &[] };
+    for message in new {
+        if is_over() {
+            complete = false;
+            break;
+        }
+        if let Err(trouble) = deliver(service, messenger, &due, message).await {
+            progress.to = message.id.number();
+            progress.failed = Some(failed(service, &due, progress.delivered, trouble));
+            complete = false;
+            break;
+        }
+        progress.delivered += 1;
+        progress.to = message.id.number() + 1;
+    }
+    if complete {
+        progress.to = due.to;
+    }
+    let passed = index_of(progress.to).saturating_sub(index_of(due.from));
+    let is_quiet =
+        progress.delivered == 0 && progress.again.is_empty() && progress.failed.is_none();
+    if is_quiet && passed < QUIET_ENTRIES {
+        return Ok(reach(due.from, progress.to));
+    }
+    let to = progress.to;
+    let context = Context::new("courier");
+    let advanced = service
+        .advance_webhook(&context, due.webhook, progress)
+        .await?;
+    let deadline = Duration::from_millis(service.limits().read_ms);
+    service
+        .replica()
+        .wait_applied(advanced.index, deadline)
+        .await?;
+    Ok(reach(to, to))
+}
+
+async fn deliver(
+    service: &Service,
+    messenger: &dyn Messenger,
+    due: &Due,
+    message: &Message,
+) -> Result<(), Trouble> {
+    let body = write(&message.event, message.user);
+    let post = Post {
+        id: message.id,
+        url: due.url.clone(),
+        signed: sign(&due.secrets, message.id, service.now_ms() / 1_000, &body),
+        body,
+    };
+    let result = messenger.deliver(&post).await;
+    let (webhook, message) = (due.webhook, message.id);
+    match &result {
+        Ok(()) => tracing::debug!(%webhook, %message, "delivered"),
+        Err(trouble) => tracing::info!(%webhook, %message, ?trouble, "not delivered"),
+    }
+    result
+}
+
+/// Why a message was not delivered, and after how long to try it again.
+fn failed(service: &Service, due: &Due, delivered: u16, trouble: Trouble) -> (Trouble, u64) {
+    let [chance] = random::<1>(service.entropy());
+    let attempts = if delivered > 0 { 0 } else { due.attempts };
+    (trouble, retry_in_ms(attempts, chance))
+}

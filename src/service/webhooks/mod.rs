@@ -1,0 +1,51 @@
+//! Webhooks: what is delivered, how it is signed, and who carries it out of the cluster.
+//!
+//! A [`Post`] is complete: addressed, written and signed by the Standard Webhooks convention
+//! (<https://github.com/standard-webhooks/standard-webhooks/blob/main/spec/standard-webhooks.md>). A [`Messenger`] delivers it
+//! or says why not. [`HttpMessenger`] is the real one, and the one place from which a node calls addresses that its users
+//! chose: see [`addresses`] for which it calls.
+//!
+//! No error holds an address, a secret or what a receiver said: errors get into logs.
+
+pub mod admin;
+mod client;
+pub mod dispatcher;
+mod message;
+pub mod ssrf;
+
+use std::fmt;
+
+use futures_util::future::BoxFuture;
+
+pub use client::{HttpMessenger, HttpMessengerOptions, Resolve, SystemResolver};
+pub use message::{Signed, secret_text, sign, write};
+
+use mesto_booking::{
+    ids::MessageId,
+    webhooks::{Trouble, WebhookUrl},
+};
+
+/// What is delivered, ready to go.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Post {
+    /// Its name: the same at every try, from every node.
+    pub id: MessageId,
+    /// Where to.
+    pub url: WebhookUrl,
+    /// The body, as JSON.
+    pub body: String,
+    /// When it goes, and what vouches for that and for the body.
+    pub signed: Signed,
+}
+
+impl fmt::Debug for Post {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Post({})", self.id)
+    }
+}
+
+/// Delivers what webhooks are told.
+pub trait Messenger: Send + Sync + fmt::Debug + 'static {
+    /// Delivers one, within a bounded time.
+    fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), Trouble>>;
+}

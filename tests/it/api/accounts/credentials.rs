@@ -1,0 +1,565 @@
+//! Sessions, API tokens and the second factor, over HTTP.
+
+use axum::http::StatusCode;
+use hmac::{Hmac, KeyInit, Mac};
+use mesto_service::limits::Limits;
+use serde_json::{Value, json};
+use sha1::Sha1;
+
+use crate::api::fixture::{
+    Answer, OPERATOR, PASSWORD, World, booking, delete, get, other, patch, post, put,
+};
+
+const MINUTE_MS: u64 = 60_000;
+
+fn credentials(code: Option<&str>) -> Value {
+    let mut body = json!({"email": "anna@example.com", "password": PASSWORD});
+    if let Some(code) = code {
+        body["code"] = code.into();
+    }
+    body
+}
+
+async fn sign_in(world: &World, code: Option<&str>) -> Answer {
+    world
+        .send(post("/api/v1/sessions").json(&credentials(code)))
+        .await
+}
+
+/// What an authenticator app shows now, written down once more: base 32, then RFC 4226.
+pub(crate) fn code(world: &World, secret: &str) -> String {
+    use mesto_service::clock::Clock;
+    let mut bits = String::new();
+    for symbol in secret.bytes() {
+        let value = match symbol {
+            b'A'..=b'Z' => symbol - b'A',
+            b'2'..=b'7' => symbol - b'2' + 26,
+            other => panic!("not base 32: {other}"),
+        };
+        bits += &format!("{value:05b}");
+    }
+    let bytes: Vec<u8> = bits
+        .as_bytes()
+        .chunks(8)
+        .map(|byte| byte.iter().fold(0, |number, bit| number * 2 + (bit - b'0')))
+        .collect();
+    let step = world.clock.now_ms() / 30_000;
+    let mut mac: Hmac<Sha1> = Hmac::new_from_slice(&bytes).expect("a key of any length");
+    mac.update(&step.to_be_bytes());
+    let hash = mac.finalize().into_bytes();
+    let at = usize::from(hash[19] & 15);
+    let number = u32::from_be_bytes([hash[at] & 127, hash[at + 1], hash[at + 2], hash[at + 3]]);
+    format!("{:06}", number % 1_000_000)
+}
+
+/// Turns the second factor on; answers its secret and the codes to recover with.
+pub(crate) async fn turn_on(world: &World, token: &str) -> (String, Vec<String>) {
+    let set_up = world.send(post("/api/v1/me/totp").token(token)).await;
+    assert_eq!(set_up.status, StatusCode::CREATED, "{set_up:?}");
+    let secret = set_up.body["secret"].as_str().expect("a secret").to_owned();
+    let body = json!({"code": code(world, &secret)});
+    let confirmed = world
+        .send(post("/api/v1/me/totp/confirm").token(token).json(&body))
+        .await;
+    assert_eq!(confirmed.status, StatusCode::OK, "{confirmed:?}");
+    let codes = confirmed.body["recovery_codes"]
+        .as_array()
+        .expect("codes")
+        .iter();
+    let codes = codes.map(|code| code.as_str().expect("a code").to_owned());
+    (secret, codes.collect())
+}
+
+#[tokio::test]
+async fn sessions_are_listed_with_who_opened_them_and_closed_one_by_one() {
+    let world = World::new();
+    world.register("anna@example.com").await;
+    let open = |agent: &str| {
+        let call = post("/api/v1/sessions").header("user-agent", agent);
+        world.send(call.json(&credentials(None)))
+    };
+    let first = open("Firefox/140").await.body;
+    world.clock.advance_ms(MINUTE_MS);
+    let second = open(&"x".repeat(500)).await.body;
+    let token = |session: &Value| {
+        session["access_token"]
+            .as_str()
+            .expect("a token")
+            .to_owned()
+    };
+    let list = world
+        .send(get("/api/v1/me/sessions").token(&token(&first)))
+        .await;
+    let items = list.body["items"].as_array().expect("items");
+    assert_eq!(items.len(), 2, "{list:?}");
+    assert_eq!(
+        (&items[0]["user_agent"], &items[0]["current"]),
+        (&json!("Firefox/140"), &json!(true))
+    );
+    assert_eq!(items[0]["created_at"], "2026-03-02T06:30:00Z");
+    assert_eq!(items[1]["current"], false);
+    assert_eq!(items[1]["user_agent"].as_str().map(str::len), Some(120));
+
+    let boris = world.member("boris@example.com").await;
+    let path = format!(
+        "/api/v1/me/sessions/{}",
+        items[1]["id"].as_str().expect("an id")
+    );
+    world
+        .send(delete(&path).token(&boris))
+        .await
+        .is_problem(404, "not_found");
+    let admin = world.admin("admin@example.com").await;
+    world
+        .send(delete(&path).token(&admin))
+        .await
+        .is_problem(404, "not_found");
+    let close = || delete(&path).token(&token(&first)).key("close-1");
+    assert_eq!(world.send(close()).await.status, StatusCode::NO_CONTENT);
+    assert_eq!(
+        world.send(close()).await.status,
+        StatusCode::NO_CONTENT,
+        "a retry"
+    );
+    world
+        .send(get("/api/v1/me").token(&token(&second)))
+        .await
+        .is_problem(401, "unauthenticated");
+    world
+        .send(delete(&path).token(&token(&first)))
+        .await
+        .is_problem(404, "not_found");
+    world
+        .send(delete("/api/v1/me/sessions/nonsense").token(&token(&first)))
+        .await
+        .is_problem(404, "not_found");
+}
+
+#[tokio::test]
+async fn an_api_token_opens_what_it_says_until_it_is_revoked() {
+    let world = World::furnished().await;
+    let session = world.member("anna@example.com").await;
+    let wanted = json!({"name": "report", "scopes": ["read", "read"], "expires_in_days": 2});
+    let make = || {
+        post("/api/v1/me/tokens")
+            .token(&session)
+            .key("token-1")
+            .json(&wanted)
+    };
+    let made = world.send(make()).await;
+    assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
+    let token = made.body["token"].as_str().expect("a token").to_owned();
+    assert!(token.starts_with("mesto_"));
+    assert_eq!(made.body["last_four"], token[token.len() - 4..]);
+    assert_eq!(
+        (&made.body["scopes"], &made.body["expires_at"]),
+        (&json!(["read"]), &json!("2026-03-04T06:30:00Z"))
+    );
+    assert_eq!(
+        world.send(make()).await.body,
+        made.body,
+        "a retry is told the same"
+    );
+    let list = world.send(get("/api/v1/me/tokens").token(&token)).await;
+    assert_eq!(list.body["items"].as_array().map(Vec::len), Some(1));
+    assert!(!list.text.contains(&token));
+    let head = world.send(other("HEAD", "/api/v1/me").token(&token)).await;
+    assert_eq!(
+        head.status,
+        StatusCode::OK,
+        "who may read it may ask for its header"
+    );
+
+    let desks = world.desks().await;
+    let refused = world.book(&token, &desks[0], "10:00", "11:00").await;
+    refused.is_problem(403, "insufficient_scope");
+    assert_eq!(refused.body["scope"], "book");
+    let wanted = json!({"name": "robot", "scopes": ["book"]});
+    let robot = world
+        .send(post("/api/v1/me/tokens").token(&session).json(&wanted))
+        .await;
+    assert_eq!(
+        robot.body["expires_at"], "2026-05-31T06:30:00Z",
+        "ninety days"
+    );
+    let robot = robot.body["token"].as_str().expect("a token").to_owned();
+    let booked = world.book(&robot, &desks[0], "10:00", "11:00").await;
+    assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
+    world
+        .send(get("/api/v1/me").token(&robot))
+        .await
+        .is_problem(403, "insufficient_scope");
+
+    // A changed character, another's id, no secret: none of it opens anything.
+    let (head, last) = token.split_at(token.len() - 1);
+    let other = if last == "A" { "B" } else { "A" };
+    for bad in [
+        format!("{head}{other}"),
+        token.replacen("mesto_0", "mesto_1", 1),
+        "mesto_".to_owned(),
+        format!("{}{}", &token[..20], &robot[20..]),
+    ] {
+        world
+            .send(get("/api/v1/me").token(&bad))
+            .await
+            .is_problem(401, "unauthenticated");
+    }
+    let id = made.body["id"].as_str().expect("an id");
+    let path = format!("/api/v1/me/tokens/{id}");
+    let boris = world.member("boris@example.com").await;
+    world
+        .send(delete(&path).token(&boris))
+        .await
+        .is_problem(404, "not_found");
+    assert_eq!(
+        world.send(delete(&path).token(&session)).await.status,
+        StatusCode::NO_CONTENT
+    );
+    world
+        .send(get("/api/v1/me").token(&token))
+        .await
+        .is_problem(401, "unauthenticated");
+}
+
+#[tokio::test]
+async fn api_tokens_end_with_their_time_and_their_user() {
+    let world = World::furnished().await;
+    let make = |session: &str, days: u16| {
+        let wanted = json!({"name": "t", "scopes": ["read", "admin"], "expires_in_days": days});
+        world.send(post("/api/v1/me/tokens").token(session).json(&wanted))
+    };
+    let text = |answer: Answer| answer.body["token"].as_str().expect("a token").to_owned();
+    let anna = world.member("anna@example.com").await;
+    let (short, long) = (text(make(&anna, 1).await), text(make(&anna, 5).await));
+    let boris = world.admin("boris@example.com").await;
+    let managing = text(make(&boris, 5).await);
+    assert_eq!(
+        world
+            .send(get("/api/v1/admin/settings").token(&managing))
+            .await
+            .status,
+        StatusCode::OK
+    );
+    world
+        .send(get("/api/v1/admin/settings").token(&long))
+        .await
+        .is_problem(403, "forbidden");
+    world.clock.advance_ms(24 * 60 * MINUTE_MS);
+    world
+        .send(get("/api/v1/me").token(&short))
+        .await
+        .is_problem(401, "unauthenticated");
+    assert_eq!(
+        world.send(get("/api/v1/me").token(&long)).await.status,
+        StatusCode::OK
+    );
+    // A role that was taken away is gone for the token too.
+    let member = json!({"role": "member"});
+    world
+        .send(
+            put("/api/v1/admin/users/boris@example.com/role")
+                .token(OPERATOR)
+                .json(&member),
+        )
+        .await;
+    world
+        .send(get("/api/v1/admin/settings").token(&managing))
+        .await
+        .is_problem(403, "forbidden");
+    let again = world.access("anna@example.com").await;
+    assert_eq!(
+        world.send(delete("/api/v1/me").token(&again)).await.status,
+        StatusCode::NO_CONTENT
+    );
+    world
+        .send(get("/api/v1/me").token(&long))
+        .await
+        .is_problem(401, "unauthenticated");
+    for (bad, pointer) in [
+        (json!({"name": "", "scopes": ["read"]}), "/name"),
+        (json!({"name": "t", "scopes": []}), "/scopes"),
+        (json!({"name": "t", "scopes": ["write"]}), "/scopes/0"),
+        (
+            json!({"name": "t", "scopes": ["read"], "expires_in_days": 367}),
+            "/expires_in_days",
+        ),
+    ] {
+        let boris = world.access("boris@example.com").await;
+        let answer = world
+            .send(post("/api/v1/me/tokens").token(&boris).json(&bad))
+            .await;
+        answer.is_problem(422, "invalid_fields");
+        assert_eq!(answer.body["errors"][0]["pointer"], pointer, "{bad}");
+    }
+}
+
+#[tokio::test]
+async fn a_second_factor_is_asked_for_once_it_was_confirmed() {
+    let world = World::new();
+    let token = world.member("anna@example.com").await;
+    let none = world.send(get("/api/v1/me/totp").token(&token)).await;
+    assert_eq!(
+        none.body,
+        json!({"enabled": false, "enabled_at": null, "pending": false, "recovery_codes_left": 0})
+    );
+    world
+        .send(
+            post("/api/v1/me/totp/confirm")
+                .token(&token)
+                .json(&json!({"code": "123456"})),
+        )
+        .await
+        .is_problem(404, "not_found");
+    let set_up = || post("/api/v1/me/totp").token(&token).key("totp-1");
+    let first = world.send(set_up()).await;
+    assert_eq!(first.status, StatusCode::CREATED, "{first:?}");
+    assert_eq!(
+        world.send(set_up()).await.body,
+        first.body,
+        "a retry is told the same secret"
+    );
+    let secret = first.body["secret"].as_str().expect("a secret").to_owned();
+    assert_eq!(
+        first.body["otpauth_uri"],
+        format!(
+            "otpauth://totp/Mesto:anna%40example.com?secret={secret}&issuer=Mesto&algorithm=SHA1&digits=6&period=30"
+        )
+    );
+    assert_eq!(
+        sign_in(&world, None).await.status,
+        StatusCode::CREATED,
+        "not asked for yet"
+    );
+    world
+        .send(
+            post("/api/v1/me/totp/confirm")
+                .token(&token)
+                .json(&json!({"code": "000000"})),
+        )
+        .await
+        .is_problem(401, "code_rejected");
+    let now = code(&world, &secret);
+    let confirm = || {
+        let call = post("/api/v1/me/totp/confirm")
+            .token(&token)
+            .key("confirm-1");
+        call.json(&json!({"code": now}))
+    };
+    let codes = world.send(confirm()).await;
+    assert_eq!(codes.status, StatusCode::OK, "{codes:?}");
+    assert_eq!(
+        codes.body["recovery_codes"].as_array().map(Vec::len),
+        Some(10)
+    );
+    // Much later still the same answer: the code is long over, and was used.
+    world.clock.advance_ms(10 * MINUTE_MS);
+    assert_eq!(world.send(confirm()).await.body, codes.body);
+    world
+        .send(post("/api/v1/me/totp").token(&token))
+        .await
+        .is_problem(409, "second_factor_on");
+
+    sign_in(&world, None)
+        .await
+        .is_problem(401, "second_factor_required");
+    sign_in(&world, Some(&now))
+        .await
+        .is_problem(401, "code_rejected");
+    let fresh = code(&world, &secret);
+    assert_eq!(
+        sign_in(&world, Some(&fresh)).await.status,
+        StatusCode::CREATED
+    );
+    sign_in(&world, Some(&fresh))
+        .await
+        .is_problem(401, "code_rejected");
+    let wrong_password =
+        json!({"email": "anna@example.com", "password": "not her password", "code": fresh});
+    world
+        .send(post("/api/v1/sessions").json(&wrong_password))
+        .await
+        .is_problem(401, "bad_credentials");
+    let recovery = codes.body["recovery_codes"][3].as_str().expect("a code");
+    assert_eq!(
+        sign_in(&world, Some(&recovery.to_lowercase())).await.status,
+        StatusCode::CREATED
+    );
+    sign_in(&world, Some(recovery))
+        .await
+        .is_problem(401, "code_rejected");
+    let left = world.send(get("/api/v1/me/totp").token(&token)).await;
+    assert_eq!(
+        (&left.body["enabled"], &left.body["recovery_codes_left"]),
+        (&json!(true), &json!(9))
+    );
+}
+
+#[tokio::test]
+async fn codes_are_guessed_no_more_often_than_passwords() {
+    let world = World::with(Limits {
+        failed_sign_ins_per_account: 3,
+        ..Limits::default()
+    });
+    let token = world.member("anna@example.com").await;
+    let (secret, _) = turn_on(&world, &token).await;
+    world.clock.advance_ms(MINUTE_MS);
+    for _ in 0..3 {
+        // That the password is right in between resets nothing.
+        sign_in(&world, None)
+            .await
+            .is_problem(401, "second_factor_required");
+        sign_in(&world, Some("000000"))
+            .await
+            .is_problem(401, "code_rejected");
+    }
+    let right = code(&world, &secret);
+    sign_in(&world, Some(&right))
+        .await
+        .is_problem(429, "too_many_attempts");
+    world.clock.advance_ms(15 * MINUTE_MS);
+    let right = code(&world, &secret);
+    assert_eq!(
+        sign_in(&world, Some(&right)).await.status,
+        StatusCode::CREATED
+    );
+
+    let boris = world.member("boris@example.com").await;
+    assert_eq!(
+        world
+            .send(post("/api/v1/me/totp").token(&boris))
+            .await
+            .status,
+        StatusCode::CREATED
+    );
+    let guess = || {
+        post("/api/v1/me/totp/confirm")
+            .token(&boris)
+            .json(&json!({"code": "000000"}))
+    };
+    for _ in 0..3 {
+        world.send(guess()).await.is_problem(401, "code_rejected");
+    }
+    world
+        .send(guess())
+        .await
+        .is_problem(429, "too_many_attempts");
+}
+
+#[tokio::test]
+async fn a_second_factor_is_turned_off_by_who_has_just_shown_it() {
+    let world = World::new();
+    let token = world.member("anna@example.com").await;
+    let (secret, _) = turn_on(&world, &token).await;
+    world.clock.advance_ms(14 * MINUTE_MS);
+    let fresh = sign_in(&world, Some(&code(&world, &secret))).await;
+    let fresh = fresh.body["access_token"]
+        .as_str()
+        .expect("a token")
+        .to_owned();
+    world.clock.advance_ms(MINUTE_MS + 1_000);
+    let refreshed = world.send(delete("/api/v1/me/totp").token(&token)).await;
+    refreshed.is_problem(401, "token_expired");
+    world.clock.advance_ms(13 * MINUTE_MS);
+    let off = || delete("/api/v1/me/totp").token(&fresh).key("off-1");
+    assert_eq!(world.send(off()).await.status, StatusCode::NO_CONTENT);
+    assert_eq!(
+        world.send(off()).await.status,
+        StatusCode::NO_CONTENT,
+        "a retry"
+    );
+    world
+        .send(delete("/api/v1/me/totp").token(&fresh))
+        .await
+        .is_problem(404, "not_found");
+    assert_eq!(sign_in(&world, None).await.status, StatusCode::CREATED);
+
+    // Too long after the sign-in it takes a new one; an administrator helps who can't.
+    let session = world.sign_in("anna@example.com").await;
+    let token = session["access_token"].as_str().expect("a token");
+    turn_on(&world, token).await;
+    world.clock.advance_ms(16 * MINUTE_MS);
+    let refresh = json!({"refresh_token": session["refresh_token"]});
+    let later = world
+        .send(post("/api/v1/sessions/refresh").json(&refresh))
+        .await
+        .body;
+    let later = later["access_token"].as_str().expect("a token");
+    for call in [
+        delete("/api/v1/me/totp"),
+        post("/api/v1/me/totp"),
+        delete("/api/v1/me"),
+    ] {
+        let answer = world.send(call.token(later)).await;
+        answer.is_problem(403, "sign_in_too_old");
+    }
+    let id = session["user"]["id"].as_str().expect("an id");
+    let path = format!("/api/v1/admin/users/{id}/totp");
+    world
+        .send(delete(&path).token(later))
+        .await
+        .is_problem(403, "forbidden");
+    assert_eq!(
+        world.send(delete(&path).token(OPERATOR)).await.status,
+        StatusCode::NO_CONTENT
+    );
+    assert_eq!(sign_in(&world, None).await.status, StatusCode::CREATED);
+}
+
+#[tokio::test]
+async fn the_export_tells_all_of_it_and_the_erasure_leaves_none() {
+    let world = World::furnished().await;
+    let token = world.member("anna@example.com").await;
+    let (_, codes) = turn_on(&world, &token).await;
+    let wanted = json!({"name": "report", "scopes": ["read", "book"]});
+    let made = world
+        .send(post("/api/v1/me/tokens").token(&token).json(&wanted))
+        .await;
+    assert_eq!(
+        world
+            .send(post("/api/v1/me/email/verification").token(&token))
+            .await
+            .status,
+        StatusCode::ACCEPTED
+    );
+    let invite = json!({"email": "anna@example.com"});
+    world
+        .send(post("/api/v1/admin/invites").token(OPERATOR).json(&invite))
+        .await;
+    let desks = world.desks().await;
+    world
+        .send(
+            post("/api/v1/bookings")
+                .token(&token)
+                .json(&booking(&desks[0], "10:00", "11:00")),
+        )
+        .await;
+    let export = world.send(get("/api/v1/me/export").token(&token)).await;
+    assert_eq!(export.body["api_tokens"][0]["name"], "report");
+    assert_eq!(export.body["second_factor"]["enabled"], true);
+    assert_eq!(export.body["letters"][0]["purpose"], "email_verification");
+    assert_eq!(export.body["invites"][0]["email"], "anna@example.com");
+    assert_eq!(export.body["sessions"].as_array().map(Vec::len), Some(1));
+    let secrets = [
+        made.body["token"].as_str().expect("a token"),
+        &codes[0],
+        "secret",
+    ];
+    for secret in secrets {
+        assert!(!export.text.contains(secret), "{secret} is in the export");
+    }
+    assert_eq!(
+        world.send(delete("/api/v1/me").token(&token)).await.status,
+        StatusCode::NO_CONTENT
+    );
+    let invites = world
+        .send(get("/api/v1/admin/invites").token(OPERATOR))
+        .await;
+    assert_eq!(invites.body["items"], json!([]));
+    let rename = json!({"display_name": "Anna"});
+    for gone in [made.body["token"].as_str().expect("a token"), &token] {
+        world
+            .send(patch("/api/v1/me").token(gone).json(&rename))
+            .await
+            .is_problem(401, "unauthenticated");
+    }
+}

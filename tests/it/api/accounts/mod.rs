@@ -1,0 +1,7 @@
+//! API tests of accounts: users, sessions, tokens and invitations.
+
+mod account;
+pub(crate) mod credentials;
+mod email_links;
+mod one_time_secrets;
+mod settings;

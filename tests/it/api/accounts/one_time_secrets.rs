@@ -1,0 +1,222 @@
+//! What is shown once: to whom, how often, and never again.
+//!
+//! Each call that tells a secret is asked the same three questions: is a retry told the same, wherever it asks; do tries that
+//! race agree; and does a key that is used again days later bring something new.
+
+use axum::http::StatusCode;
+use mesto_booking::{instant::DAY_MS, query};
+use mesto_service::{
+    accounts::passwords::PasswordCost, clock::ManualClock, limits::Limits, replica::Replica,
+};
+use serde_json::{Value, json};
+
+use super::credentials::code;
+use crate::api::fixture::{Answer, Call, OPERATOR, PASSWORD, START_MS, World, delete, get, post};
+
+const ANNA: &str = "anna@example.com";
+/// Answers are remembered for two days at most.
+const FORGOTTEN_MS: u64 = 2 * DAY_MS + 1;
+
+/// The calls whose answers tell a secret, and where it stands in them. All of them can be made again.
+const TELLING: [(&str, &str); 5] = [
+    ("/api/v1/me/tokens", "/token"),
+    ("/api/v1/me/calendar-token", "/token"),
+    ("/api/v1/me/totp", "/secret"),
+    ("/api/v1/admin/invites", "/token"),
+    ("/api/v1/sessions", "/refresh_token"),
+];
+
+fn call(path: &str, token: &str) -> Call {
+    // A key is one request's.
+    let call = post(path).key(path);
+    match path {
+        "/api/v1/me/tokens" => call
+            .token(token)
+            .json(&json!({"name": "nightly", "scopes": ["read"]})),
+        "/api/v1/admin/invites" => call.token(OPERATOR).json(&json!({})),
+        "/api/v1/sessions" => call.json(&json!({"email": ANNA, "password": PASSWORD})),
+        _ => call.token(token),
+    }
+}
+
+#[track_caller]
+fn secret(answer: &Answer, pointer: &str) -> String {
+    assert_eq!(answer.status, StatusCode::CREATED, "{answer:?}");
+    let secret = answer.body.pointer(pointer).and_then(Value::as_str);
+    secret.expect("a secret").to_owned()
+}
+
+/// The log index of the last entry.
+fn applied(world: &World) -> u64 {
+    let mut index = 0;
+    let view = world.replica.view(&mut |_, viewed| index = viewed.index);
+    view.expect("the state can be read");
+    index
+}
+
+#[tokio::test]
+async fn a_retry_is_told_the_same_secret_on_any_node_and_a_key_of_days_ago_brings_another() {
+    let world = World::new();
+    let other = world.beside();
+    let mut token = world.member(ANNA).await;
+    let mut first = Vec::new();
+    for (path, pointer) in TELLING {
+        let told = secret(&world.send(call(path, &token)).await, pointer);
+        for node in [&world, &other] {
+            let again = secret(&node.send(call(path, &token)).await, pointer);
+            assert_eq!(again, told, "{path}: a retry");
+        }
+        assert!(!world.state().contains(&told), "{path}: it is stored");
+        first.push(told);
+    }
+    world.clock.advance_ms(FORGOTTEN_MS);
+    token = world.access(ANNA).await;
+    for ((path, pointer), first) in TELLING.into_iter().zip(first) {
+        let told = secret(&other.send(call(path, &token)).await, pointer);
+        assert_ne!(told, first, "{path}: the same secret after days");
+        let again = secret(&world.send(call(path, &token)).await, pointer);
+        assert_eq!(again, told, "{path}: a retry of the new one");
+    }
+}
+
+#[tokio::test]
+async fn tries_that_race_under_one_key_are_told_one_secret() {
+    let world = World::new();
+    let other = world.beside();
+    let token = world.member(ANNA).await;
+    for (path, pointer) in TELLING {
+        let send = |node| World::send(node, call(path, &token));
+        let (a, b, c, d) = tokio::join!(send(&world), send(&other), send(&world), send(&other));
+        let told = secret(&a, pointer);
+        for answer in [&b, &c, &d] {
+            assert_eq!(secret(answer, pointer), told, "{path}");
+        }
+    }
+    let tokens = world.send(get("/api/v1/me/tokens").token(&token)).await;
+    assert_eq!(tokens.body["items"].as_array().map(Vec::len), Some(1));
+}
+
+#[tokio::test]
+async fn a_revoked_token_never_comes_back() {
+    let world = World::new();
+    let token = world.member(ANNA).await;
+    let (path, pointer) = TELLING[0];
+    let made = world.send(call(path, &token)).await;
+    let revoked = secret(&made, pointer);
+    let id = made.body["id"].as_str().expect("an id");
+    let gone = delete(&format!("{path}/{id}")).token(&token);
+    assert_eq!(world.send(gone).await.status, StatusCode::NO_CONTENT);
+    let is_dead = async || {
+        world
+            .send(get("/api/v1/me").token(&revoked))
+            .await
+            .is_problem(401, "unauthenticated");
+    };
+    is_dead().await;
+    assert_eq!(
+        secret(&world.send(call(path, &token)).await, pointer),
+        revoked,
+        "a retry gets the first answer, and nothing is made"
+    );
+    is_dead().await;
+    world.clock.advance_ms(FORGOTTEN_MS);
+    let token = world.access(ANNA).await;
+    let new = secret(&world.send(call(path, &token)).await, pointer);
+    // Only the secret counts, which stands behind the id.
+    assert_ne!(new[20..], revoked[20..]);
+    is_dead().await;
+    let me = world.send(get("/api/v1/me").token(&new)).await;
+    assert_eq!(me.status, StatusCode::OK, "{me:?}");
+}
+
+#[tokio::test]
+async fn codes_to_recover_with_are_told_again_and_never_come_back() {
+    let world = World::new();
+    let other = world.beside();
+    let mut told = Vec::new();
+    for _ in 0..2 {
+        if told.is_empty() {
+            world.register(ANNA).await;
+        }
+        let token = world.access(ANNA).await;
+        let set_up = world.send(post("/api/v1/me/totp").token(&token)).await;
+        let now = code(&world, &secret(&set_up, "/secret"));
+        let confirm = post("/api/v1/me/totp/confirm").token(&token).key("once");
+        let confirm = confirm.json(&json!({"code": now}));
+        let codes = world.send(confirm.clone()).await;
+        assert_eq!(codes.status, StatusCode::OK, "{codes:?}");
+        assert_eq!(other.send(confirm).await.body, codes.body);
+        told.push(codes.body["recovery_codes"].clone());
+        let off = delete("/api/v1/me/totp").token(&token);
+        assert_eq!(world.send(off).await.status, StatusCode::NO_CONTENT);
+        world.clock.advance_ms(FORGOTTEN_MS);
+    }
+    assert_ne!(told[0], told[1]);
+}
+
+#[tokio::test]
+async fn a_letter_that_is_asked_for_again_brings_the_same_token_and_days_later_another() {
+    let world = World::new();
+    let other = world.beside();
+    world.register(ANNA).await;
+    let forgot = || {
+        let call = post("/api/v1/password-resets").key("once");
+        call.json(&json!({"email": ANNA}))
+    };
+    let ask = async |node: &World| {
+        let asked = node.send(forgot()).await;
+        assert_eq!(asked.status, StatusCode::ACCEPTED, "{asked:?}");
+        node.letter().expect("a letter").1
+    };
+    let first = ask(&world).await;
+    assert_eq!(ask(&other).await, first);
+    let reset = |token: &str| {
+        post("/api/v1/password-resets/confirm").json(&json!({"token": token, "password": PASSWORD}))
+    };
+    let done = world.send(reset(&first)).await;
+    assert_eq!(done.status, StatusCode::NO_CONTENT, "{done:?}");
+    world.clock.advance_ms(FORGOTTEN_MS);
+    let second = ask(&world).await;
+    assert_ne!(second, first);
+    world
+        .send(reset(&first))
+        .await
+        .is_problem(422, "token_invalid");
+}
+
+/// The node's clock and the leader's stand on two sides of the midnight at which answers are forgotten, either way round.
+#[tokio::test]
+async fn a_sign_in_that_is_retried_around_the_hour_of_forgetting_ends_with_a_session_that_stands() {
+    // The midnight that ends the day after the one of the start: until then, and no longer, the answer is remembered.
+    let forgotten_at = (START_MS / DAY_MS + 2) * DAY_MS;
+    for (leader_ms, node_ms) in [(0, 0), (-1, 1), (1, -1), (-1, -1), (1, 1)] {
+        let (leader, clock) = (ManualClock::new(START_MS), ManualClock::new(START_MS));
+        let cost = PasswordCost::LEAST;
+        let world = World::led_by(&leader, clock, Limits::default(), cost);
+        world.register(ANNA).await;
+        let (path, pointer) = TELLING[4];
+        let first = secret(&world.send(call(path, "")).await, pointer);
+        let until = |by_ms: i64| (forgotten_at - START_MS).saturating_add_signed(by_ms * 5);
+        leader.advance_ms(until(leader_ms));
+        world.clock.advance_ms(until(node_ms));
+        let before = applied(&world);
+        let told = secret(&world.send(call(path, "")).await, pointer);
+        assert_eq!(told == first, leader_ms < 0, "{leader_ms} {node_ms}");
+        assert!(applied(&world) - before <= 2, "tries are bounded");
+
+        // The session goes on, so the next one who signs in under the key gets a session of their own.
+        let refresh =
+            |token: &str| post("/api/v1/sessions/refresh").json(&json!({"refresh_token": token}));
+        assert_eq!(world.send(refresh(&told)).await.status, StatusCode::CREATED);
+        let before = applied(&world);
+        let anew = secret(&world.send(call(path, "")).await, pointer);
+        assert_ne!(anew, told);
+        assert!(applied(&world) - before <= 2, "tries are bounded");
+        assert_eq!(world.send(refresh(&anew)).await.status, StatusCode::CREATED);
+        let open = world.look(|store| {
+            let user = query::user_by_email(store, &ANNA.parse().expect("an address"));
+            query::sessions_of_user(store, user.expect("a user").id).len()
+        });
+        assert!(open <= 3, "{open} sessions");
+    }
+}

@@ -1,0 +1,11 @@
+//! API tests of bookings: single, group and recurring bookings, check-in and waitlists.
+
+mod check_in;
+mod dry_run;
+mod feeds;
+mod groups;
+mod rules;
+mod series;
+mod suggestions;
+mod time_zones;
+mod waitlist;

@@ -1,0 +1,317 @@
+//! Waiting lists as clients meet them.
+
+use axum::http::StatusCode;
+use mesto_booking::{
+    Actor, Command, DedupKey, Envelope, Fingerprint, query, spaces::layout::Space,
+};
+use mesto_service::replica::Replica;
+use serde_json::{Value, json};
+
+use crate::api::fixture::{Answer, OPERATOR, START_MS, World, at, delete, get, post};
+
+fn wish(desk: &str, from: &str, to: &str) -> Value {
+    json!({"space": "nevsky", "desk": desk, "starts_at": at(from), "ends_at": at(to)})
+}
+
+async fn wait(world: &World, token: &str, body: &Value) -> Answer {
+    world
+        .send(post("/api/v1/waitlist").token(token).json(body))
+        .await
+}
+
+async fn cancel(world: &World, token: &str, booking: &Value) -> Answer {
+    let id = booking.as_str().expect("an id");
+    let uri = format!("/api/v1/bookings/{id}/cancel");
+    world.send(post(&uri).token(token)).await
+}
+
+async fn active(world: &World, token: &str) -> Vec<Value> {
+    let uri = "/api/v1/bookings?status=active";
+    let list = world.send(get(uri).token(token)).await;
+    list.body["items"].as_array().expect("items").clone()
+}
+
+#[tokio::test]
+async fn the_first_who_waits_gets_what_is_cancelled() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let vera = world.member("vera@example.com").await;
+    let desk = &world.desks().await[0];
+    let body = wish(desk, "12:00", "14:00");
+    let free = wait(&world, &boris, &body).await;
+    free.is_problem(409, "slot_free");
+    assert_eq!(free.body["desk"], **desk);
+    let booked = world.book(&anna, desk, "12:00", "13:00").await;
+    let first = wait(&world, &boris, &body).await;
+    assert_eq!(first.status, StatusCode::CREATED, "{first:?}");
+    assert_eq!(
+        (&first.body["position"], &first.body["status"]),
+        (&json!(1), &json!("waiting"))
+    );
+    let second = wait(&world, &vera, &wish(desk, "12:00", "13:00")).await;
+    assert_eq!(second.body["position"], 2, "{second:?}");
+    let uri = format!(
+        "/api/v1/waitlist/{}",
+        second.body["id"].as_str().expect("an id")
+    );
+    let hidden = world.send(get(&uri).token(&boris)).await;
+    hidden.is_problem(404, "not_found");
+
+    let cancelled = cancel(&world, &anna, &booked.body["id"]).await;
+    assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
+    let got = active(&world, &boris).await;
+    assert_eq!(got.len(), 1);
+    assert_eq!(
+        (&got[0]["desk"], &got[0]["starts_at"]),
+        (&json!(desk), &json!(at("12:00")))
+    );
+    assert_eq!(
+        got[0]["index"], cancelled.body["index"],
+        "in the very same entry"
+    );
+    let left = world.send(get("/api/v1/waitlist").token(&boris)).await;
+    assert_eq!(left.body["items"], json!([]));
+    let shown = world.send(get(&uri).token(&vera)).await;
+    assert_eq!(shown.body["position"], 1);
+    let gone = world.send(delete(&uri).token(&vera)).await;
+    assert_eq!(gone.status, StatusCode::NO_CONTENT, "{gone:?}");
+    world
+        .send(delete(&uri).token(&vera))
+        .await
+        .is_problem(404, "not_found");
+}
+
+#[tokio::test]
+async fn nobody_stands_on_the_list_twice_for_the_same() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let desk = &world.desks().await[0];
+    let booked = world.book(&anna, desk, "12:00", "16:00").await;
+    let first = wait(&world, &boris, &wish(desk, "12:00", "14:00")).await;
+    assert_eq!(first.status, StatusCode::CREATED, "{first:?}");
+    let mut with_features = wish(desk, "13:00", "15:00");
+    with_features["features"] = json!(["monitor"]);
+    for same in [wish(desk, "12:00", "14:00"), with_features] {
+        let refused = wait(&world, &boris, &same).await;
+        refused.is_problem(409, "already_waiting");
+        assert_eq!(refused.body["wait"], first.body["id"]);
+    }
+    let later = wait(&world, &boris, &wish(desk, "14:00", "15:00")).await;
+    assert_eq!(later.status, StatusCode::CREATED, "{later:?}");
+
+    cancel(&world, &anna, &booked.body["id"]).await;
+    let served = active(&world, &boris).await;
+    assert_eq!(served.len(), 2);
+    for booking in &served {
+        cancel(&world, &boris, &booking["id"]).await;
+    }
+    assert!(active(&world, &boris).await.is_empty(), "served once");
+}
+
+#[tokio::test]
+async fn a_hold_is_confirmed_in_time_or_goes_to_the_next() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let vera = world.member("vera@example.com").await;
+    let desk = &world.desks().await[0];
+    let booked = world.book(&anna, desk, "12:00", "13:00").await;
+    let mut body = wish(desk, "12:00", "13:00");
+    body["hold"] = true.into();
+    let first = wait(&world, &boris, &body).await;
+    let second = wait(&world, &vera, &body).await;
+    let confirm = |wait: &Answer| {
+        let id = wait.body["id"].as_str().expect("an id");
+        post(&format!("/api/v1/waitlist/{id}/confirm"))
+    };
+    let early = world.send(confirm(&first).token(&boris)).await;
+    early.is_problem(409, "nothing_held");
+    cancel(&world, &anna, &booked.body["id"]).await;
+    let held = world.send(get("/api/v1/waitlist").token(&boris)).await;
+    assert_eq!(held.body["items"][0]["status"], "held");
+    assert_eq!(
+        active(&world, &boris).await[0]["hold"]["wait"],
+        first.body["id"]
+    );
+
+    world.clock.set_ms(START_MS + 15 * 60_000);
+    world.service.do_what_is_due().await;
+    // A token is good for a quarter of an hour too.
+    let boris = world.access("boris@example.com").await;
+    let vera = world.access("vera@example.com").await;
+    let late = world.send(confirm(&first).token(&boris)).await;
+    late.is_problem(404, "not_found");
+    let taken = world.send(confirm(&second).token(&vera)).await;
+    assert_eq!(taken.status, StatusCode::OK, "{taken:?}");
+    assert_eq!(taken.body["hold"], Value::Null);
+    assert_eq!(active(&world, &boris).await.len(), 0);
+    assert_eq!(active(&world, &vera).await.len(), 1);
+}
+
+#[tokio::test]
+async fn what_one_waits_for_is_named_once_and_well() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let desk = &world.desks().await[0];
+    let mut both = wish(desk, "12:00", "13:00");
+    both["hall"] = "hal_0000000002000".into();
+    wait(&world, &anna, &both)
+        .await
+        .is_problem(422, "invalid_fields");
+    let mut none = wish(desk, "12:00", "13:00");
+    none["desk"] = Value::Null;
+    wait(&world, &anna, &none)
+        .await
+        .is_problem(422, "invalid_fields");
+    let unknown = wish("dsk_0000000000000", "12:00", "13:00");
+    wait(&world, &anna, &unknown)
+        .await
+        .is_problem(404, "not_found");
+    let nobody = post("/api/v1/waitlist").json(&wish(desk, "12:00", "13:00"));
+    world.send(nobody).await.is_problem(401, "unauthenticated");
+}
+
+/// A desk, a zone and a hall are each in one space, so it need not be named; if it is, it must be that one.
+#[tokio::test]
+async fn the_space_follows_from_what_one_waits_for() {
+    let world = World::furnished().await;
+    let mut other = crate::api::fixture::nevsky();
+    other["slug"] = "moika".into();
+    let other = post("/api/v1/admin/spaces").token(OPERATOR).json(&other);
+    let other = world.send(other).await.body;
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let quiet = &other["halls"][0];
+    let desk = quiet["desks"][0]["id"].as_str().expect("an id");
+    let booked = world.book(&anna, desk, "12:00", "13:00").await;
+    assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
+    let wish = |what: &str, id: &Value, from: &str, to: &str| {
+        let mut body = json!({"starts_at": at(from), "ends_at": at(to)});
+        body[what] = id.clone();
+        body
+    };
+    let of_desk = wish("desk", &quiet["desks"][0]["id"], "12:00", "13:00");
+    let waits = wait(&world, &boris, &of_desk).await;
+    assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
+    assert_eq!(waits.body["space"], other["id"]);
+    // Desks are free there: what matters is that they are found.
+    for (what, id) in [("zone", &quiet["zones"][0]["id"]), ("hall", &quiet["id"])] {
+        let free = wait(&world, &boris, &wish(what, id, "15:00", "16:00")).await;
+        free.is_problem(409, "slot_free");
+        let mut elsewhere = wish(what, id, "15:00", "16:00");
+        elsewhere["space"] = "nevsky".into();
+        let refused = wait(&world, &boris, &elsewhere).await;
+        refused.is_problem(404, "not_found");
+    }
+    let nowhere = wish("zone", &json!("zon_0000000000000"), "15:00", "16:00");
+    let refused = wait(&world, &boris, &nowhere).await;
+    refused.is_problem(404, "not_found");
+}
+
+#[tokio::test]
+async fn a_list_is_placed_anew_when_the_schedule_changes() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let desk = &world.desks().await[0];
+    let booked = world.book(&anna, desk, "12:00", "13:00").await;
+    wait(&world, &boris, &wish(desk, "12:00", "13:00")).await;
+    let mut document = crate::api::fixture::nevsky();
+    document["rules"]["longest_slots"] = 5.into();
+    let call = crate::api::fixture::put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
+    let changed = world.send(call.json(&document)).await;
+    assert!(changed.status.is_success(), "{changed:?}");
+    cancel(&world, &anna, &booked.body["id"]).await;
+    assert_eq!(
+        active(&world, &boris).await.len(),
+        0,
+        "passed over until placed anew"
+    );
+    world.service.place_lists_anew().await;
+    assert_eq!(active(&world, &boris).await.len(), 1);
+}
+
+#[tokio::test]
+async fn nobody_waits_for_a_time_at_which_the_space_is_closed_now() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let desk = &world.desks().await[0];
+    world.book(&anna, desk, "12:00", "13:00").await;
+    let waits = wait(&world, &boris, &wish(desk, "12:00", "13:00")).await;
+    assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
+    let mut document = crate::api::fixture::nevsky();
+    document["closures"] = json!([{"date": at("12:00")[..10], "reason": "Repairs"}]);
+    let call = crate::api::fixture::put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
+    let changed = world.send(call.json(&document)).await;
+    assert!(changed.status.is_success(), "{changed:?}");
+    world.service.place_lists_anew().await;
+    let left = world.send(get("/api/v1/waitlist").token(&boris)).await;
+    assert_eq!(left.body["items"], json!([]), "told at once, not at noon");
+    assert_eq!(
+        active(&world, &anna).await.len(),
+        1,
+        "what is booked stands"
+    );
+}
+
+/// A list of a space whose time zone this node does not know, as where another release leads by now.
+#[tokio::test]
+async fn what_this_node_cannot_place_goes_on_waiting() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let desk = &world.desks().await[0];
+    world.book(&anna, desk, "12:00", "13:00").await;
+    wait(&world, &boris, &wish(desk, "12:00", "13:00")).await;
+    let space = space_of(&world);
+    let known = space.details.clone();
+    for (time_zone, waits) in [("Mars/Olympus", 1), ("Europe/Moscow", 1)] {
+        let mut details = known.clone();
+        details.time_zone = time_zone.parse().expect("the form of a time zone");
+        details.rules.longest_slots = Some(5 + waits);
+        propose(
+            &world,
+            Command::PutSpace {
+                space: Some(space.id),
+                details,
+                expected_revision: None,
+            },
+        )
+        .await;
+        world.service.place_lists_anew().await;
+        let waiting = world.send(get("/api/v1/waitlist").token(&boris)).await;
+        assert_eq!(
+            waiting.body["items"].as_array().map(Vec::len),
+            Some(usize::from(waits)),
+            "{time_zone}: {waiting:?}"
+        );
+    }
+    let outdated = world.look(|store| query::outdated_lists(store).len());
+    assert_eq!(outdated, 0, "placed as soon as it could be");
+}
+
+fn space_of(world: &World) -> Space {
+    let nevsky = world.look(|store| query::space_by_id_or_slug(store, "nevsky"));
+    nevsky.expect("the space is there")
+}
+
+/// Proposes what no call of this node's would.
+async fn propose(world: &World, command: Command) {
+    let revision = space_of(world).schedule_revision;
+    let key = [u8::try_from(revision).expect("few revisions"); 16];
+    let envelope = Envelope {
+        dedup: DedupKey::Node(key),
+        fingerprint: Fingerprint::of(&[]),
+        actor: Actor::Operator,
+        command,
+        draw: None,
+    };
+    let bytes = envelope.encode().into();
+    let deadline = std::time::Duration::from_secs(1);
+    let decided = world.replica.propose(bytes, deadline, "test").await;
+    decided.expect("it is decided");
+    assert_eq!(space_of(world).schedule_revision, revision + 1);
+}

@@ -1,0 +1,651 @@
+//! Letters about bookings: from the ledger to whoever carries them, over leaders that come and go; and a mail server.
+
+use std::{
+    collections::{BTreeMap, VecDeque},
+    sync::Arc,
+    time::Duration,
+};
+
+use axum::http::StatusCode;
+use futures_util::{FutureExt, future::BoxFuture};
+use mesto_booking::{Instant, mail::Trouble};
+use mesto_service::{
+    mail::{Carrier, Mail, SmtpCarrier, SmtpOptions, SmtpTls, Undelivered, mailer::Mailer},
+    replica::Fault,
+};
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use tokio::{
+    io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
+    net::{TcpListener, TcpStream},
+    sync::watch,
+    task::JoinHandle,
+};
+
+use super::fixture::{
+    OPERATOR, PASSWORD, START_MS, World, at, delete, get, nevsky, patch, post, put,
+};
+use crate::pages::admin::admin;
+
+/// Takes letters, but for what it is told to answer first.
+#[derive(Debug, Default)]
+struct Post {
+    taken: Mutex<Vec<Mail>>,
+    answers: Mutex<VecDeque<Undelivered>>,
+    /// How many letters are taken before one is taken and no answer is ever given.
+    hang_after: Mutex<Option<usize>>,
+}
+
+impl Carrier for Post {
+    fn carry<'a>(&'a self, mail: &'a Mail) -> BoxFuture<'a, Result<(), Undelivered>> {
+        async move {
+            if let Some(answer) = self.answers.lock().pop_front() {
+                return Err(answer);
+            }
+            self.taken.lock().push(mail.clone());
+            let hangs = *self.hang_after.lock() == Some(self.taken.lock().len());
+            if hangs {
+                std::future::pending::<()>().await;
+            }
+            Ok(())
+        }
+        .boxed()
+    }
+}
+
+/// A node that leads, as far as mail goes.
+struct Leader {
+    stop: watch::Sender<bool>,
+    task: JoinHandle<()>,
+}
+
+impl Leader {
+    fn begin(world: &World, carrier: Arc<dyn Carrier>) -> Self {
+        let (stop, stopped) = watch::channel(false);
+        let mailer = Mailer {
+            service: Arc::clone(&world.service),
+            carrier,
+            sender: "mesto@example.com".to_owned(),
+            letters_per_second: 10_000,
+        };
+        let task = tokio::spawn(mailer.run(stopped));
+        Self { stop, task }
+    }
+
+    /// As a signal stops it: what is under way is finished.
+    async fn end(self) {
+        self.stop.send_replace(true);
+        self.task.await.expect("a mailer ends by itself");
+    }
+
+    /// As a power cut does.
+    async fn die(self) {
+        self.task.abort();
+        assert!(self.task.await.expect_err("it was aborted").is_cancelled());
+    }
+}
+
+/// Waits for something, with a deadline.
+async fn until(what: &str, mut holds: impl FnMut() -> bool) {
+    for _ in 0..1_000 {
+        if holds() {
+            return;
+        }
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    panic!("{what} did not come about");
+}
+
+async fn outbox(world: &World) -> Value {
+    let answer = world
+        .send(get("/api/v1/admin/outbox").token(OPERATOR))
+        .await;
+    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
+    answer.body
+}
+
+/// Waits until the mail has been worked off, and so many letters wait and are dead.
+async fn settled(world: &World, waiting: u64, dead: u64) -> Value {
+    for _ in 0..1_000 {
+        let state = outbox(world).await;
+        if (&state["waiting"], &state["dead"]) == (&json!(waiting), &json!(dead)) {
+            return state;
+        }
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    panic!("{:?}", outbox(world).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let russian = put("/api/v1/me/notifications").token(&anna);
+    let chosen = world
+        .send(russian.json(&json!({"language": "ru", "changed": false})))
+        .await;
+    assert_eq!(chosen.status, StatusCode::OK, "{chosen:?}");
+    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let id = booked.body["id"].as_str().expect("an id").to_owned();
+    let post_office = Arc::new(Post::default());
+    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    until("the first letter", || post_office.taken.lock().len() == 1).await;
+
+    let uri = format!("/api/v1/bookings/{id}");
+    let moved = patch(&uri)
+        .token(&anna)
+        .json(&json!({"starts_at": at("15:00")}));
+    assert_eq!(world.send(moved).await.status, StatusCode::OK);
+    let admin = world.admin("root@example.com").await;
+    let all = json!({
+        "space": "nevsky", "starts_at": at("08:00"), "ends_at": at("22:00"), "notice": "Протекла крыша.",
+    });
+    let cancel = post("/api/v1/admin/bookings/cancel").token(&admin);
+    let cancelled = world.send(cancel.json(&all)).await;
+    assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
+    until("the second letter", || post_office.taken.lock().len() == 2).await;
+    leader.end().await;
+    // Whoever leads next has nothing to do.
+    let next = Leader::begin(&world, Arc::clone(&post_office) as _);
+    tokio::time::sleep(Duration::from_secs(60)).await;
+    next.end().await;
+
+    let letters = post_office.taken.lock().clone();
+    let subjects: Vec<&str> = letters.iter().map(|mail| mail.subject.as_str()).collect();
+    assert_eq!(
+        subjects,
+        [
+            "Стол забронирован: A-1, Nevsky, 3 марта 2026, 10:00–12:00 (Europe/Moscow)",
+            "Бронь отменена: A-1, Nevsky, 3 марта 2026, 15:00–17:00 (Europe/Moscow)"
+        ]
+    );
+    assert!(letters.iter().all(|mail| mail.to == "anna@example.com"));
+    for said in ["Вашу бронь отменили.", "Причина: Протекла крыша."]
+    {
+        assert!(letters[1].text.contains(said), "{}", letters[1].text);
+    }
+    let (calendar, method) = letters[1].calendar.clone().expect("an attachment");
+    assert_eq!(method, "CANCEL");
+    assert!(
+        calendar.contains(&format!("UID:{id}.{START_MS}@mesto")),
+        "{calendar}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_turn_that_a_booking_takes_has_a_letter_of_its_own() {
+    let world = World::new();
+    let mut space = nevsky();
+    space["rules"]["check_in"] = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
+    let made = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
+    let made = world.send(made.json(&space)).await;
+    assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let vera = world.member("vera@example.com").await;
+    let desk = world.desks().await[0].clone();
+    let post_office = Arc::new(Post::default());
+    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    let count = || post_office.taken.lock().len();
+
+    let booked = world.book(&anna, &desk, "10:00", "11:00").await;
+    until("the letter about the booking", || count() == 1).await;
+    let uri = format!(
+        "/api/v1/bookings/{}",
+        booked.body["id"].as_str().expect("an id")
+    );
+    let later = json!({"starts_at": at("12:00")});
+    let moved = world.send(patch(&uri).token(&anna).json(&later)).await;
+    assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
+    until("the letter about the move", || count() == 2).await;
+    for (who, hold) in [(&boris, true), (&vera, false)] {
+        let wish =
+            json!({"desk": desk, "starts_at": at("12:00"), "ends_at": at("13:00"), "hold": hold});
+        let waits = world
+            .send(post("/api/v1/waitlist").token(who).json(&wish))
+            .await;
+        assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
+    }
+    let cancel = post(&format!("{uri}/cancel")).token(&anna);
+    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
+    until("the letters about who has it now", || count() == 4).await;
+    // Boris takes longer than a quarter of an hour, so it is Vera's. At ten past noon of the next day she has not come.
+    for (minutes, letters) in [(15, 6), (24 * 60 + 150 + 10, 7)] {
+        world.clock.set_ms(START_MS + minutes * 60_000);
+        world.service.do_what_is_due().await;
+        until("the letters about what was due", || count() == letters).await;
+    }
+    leader.end().await;
+
+    let letters = post_office.taken.lock().clone();
+    let mut said: Vec<(&str, &str)> = letters
+        .iter()
+        .map(|mail| {
+            (
+                mail.to.as_str(),
+                mail.subject.split(':').next().expect("a part"),
+            )
+        })
+        .collect();
+    // Who lost a desk and who got it are told of the same step in no order that anybody is promised.
+    said[2..4].sort_unstable();
+    said[4..6].sort_unstable();
+    assert_eq!(
+        said,
+        [
+            ("anna@example.com", "Booking confirmed"),
+            ("anna@example.com", "Booking changed"),
+            ("anna@example.com", "Booking cancelled"),
+            ("boris@example.com", "Confirm your desk"),
+            ("boris@example.com", "Hold expired"),
+            ("vera@example.com", "Booked from waitlist"),
+            ("vera@example.com", "Desk released"),
+        ]
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leader_that_dies_between_letters_loses_none_and_doubles_few_under_the_same_id() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let hours = ["10", "11", "12", "13", "14", "15", "16", "17", "18"];
+    for hour in hours {
+        let next = format!("{}:00", hour.parse::<u8>().expect("an hour") + 1);
+        let booked = world
+            .book(&anna, &desks[0], &format!("{hour}:00"), &next)
+            .await;
+        assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
+    }
+    let post_office = Arc::new(Post::default());
+    for death_after in [2, 5] {
+        *post_office.hang_after.lock() = Some(death_after);
+        let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+        until("a letter on its way", || {
+            post_office.taken.lock().len() == death_after
+        })
+        .await;
+        leader.die().await;
+    }
+    // One whose proposals are lost cannot know what was decided, and goes on from what it sees.
+    *post_office.hang_after.lock() = None;
+    world.fail(Some(Fault::CommandLost));
+    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    until("a batch", || post_office.taken.lock().len() >= 14).await;
+    world.fail(None);
+    let all = |post: &Post| {
+        let mut ids: BTreeMap<String, Vec<Mail>> = BTreeMap::new();
+        for mail in post.taken.lock().iter() {
+            ids.entry(mail.id.clone()).or_default().push(mail.clone());
+        }
+        ids
+    };
+    tokio::time::sleep(Duration::from_secs(10)).await;
+    leader.end().await;
+    let letters = all(&post_office);
+    assert_eq!(letters.len(), hours.len(), "{:?}", letters.keys());
+    for copies in letters.values() {
+        assert!(copies.windows(2).all(|pair| pair[0].text == pair[1].text));
+    }
+    let sent = post_office.taken.lock().len();
+    let next = Leader::begin(&world, Arc::clone(&post_office) as _);
+    tokio::time::sleep(Duration::from_secs(10)).await;
+    next.end().await;
+    assert_eq!(post_office.taken.lock().len(), sent, "something went again");
+}
+
+/// Anybody can register anybody's address.
+#[tokio::test(start_paused = true)]
+async fn an_address_that_nobody_has_verified_gets_few_letters_and_no_name() {
+    let world = World::furnished().await;
+    let person = json!({"email": "anna@example.com", "password": PASSWORD, "display_name": "Pay at evil.example"});
+    let made = world.send(post("/api/v1/users").json(&person)).await;
+    assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
+    let (anna, desks) = (world.access("anna@example.com").await, world.desks().await);
+    let post_office = Arc::new(Post::default());
+    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    for _ in 0..20 {
+        let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+        let id = booked.body["id"].as_str().expect("an id");
+        let cancel = post(&format!("/api/v1/bookings/{id}/cancel")).token(&anna);
+        assert_eq!(world.send(cancel).await.status, StatusCode::OK);
+    }
+    let count = || post_office.taken.lock().len();
+    until("as many letters as may go", || count() == 30).await;
+    tokio::time::sleep(Duration::from_secs(30)).await;
+    assert_eq!(count(), 30);
+    let letters = post_office.taken.lock().clone();
+    assert!(
+        letters
+            .iter()
+            .all(|mail| !mail.text.contains("evil") && !mail.html.contains("evil"))
+    );
+    world.clock.advance_ms(15 * 60_000);
+    let anna = world.access("anna@example.com").await;
+    world.book(&anna, &desks[0], "10:00", "12:00").await;
+    until("another one later", || count() == 31).await;
+    leader.end().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_outage_stops_the_mail_and_a_bad_letter_does_not() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    world.book(&anna, &desks[0], "10:00", "11:00").await;
+    world.book(&anna, &desks[0], "11:00", "12:00").await;
+    world.book(&anna, &desks[0], "12:00", "13:00").await;
+    let post_office = Arc::new(Post::default());
+    let down = Undelivered::Carrier("down");
+    let refused = Undelivered::Letter(Trouble::Refused { code: 550 });
+    let postponed = Undelivered::Letter(Trouble::Postponed { code: 451 });
+    post_office
+        .answers
+        .lock()
+        .extend([down, down, down, refused, postponed]);
+    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    until("the third letter", || post_office.taken.lock().len() == 1).await;
+    let state = settled(&world, 1, 1).await;
+    assert_eq!(state["items"][0]["trouble"], "refused", "{state}");
+    assert_eq!(state["items"][0]["smtp_code"], 550);
+    assert_eq!(state["items"][0]["topic"], "booked");
+    assert!(state["items"][0]["retry_at"].is_null());
+    assert_eq!(state["items"][1]["trouble"], "postponed");
+
+    // What was postponed goes when its time has come; what was given up when an administrator says so.
+    world.clock.advance_ms(80_000);
+    settled(&world, 0, 1).await;
+    assert_eq!(post_office.taken.lock().len(), 2);
+    let id = state["items"][0]["id"].as_str().expect("an id");
+    let one = format!("/api/v1/admin/outbox/{id}");
+    let again = post(&format!("{one}/retry")).token(OPERATOR);
+    assert_eq!(world.send(again).await.status, StatusCode::NO_CONTENT);
+    settled(&world, 0, 0).await;
+    assert_eq!(post_office.taken.lock().len(), 3);
+    let gone = world.send(delete(&one).token(OPERATOR)).await;
+    gone.is_problem(404, "not_found");
+    let refused = world.send(get("/api/v1/admin/outbox").token(&anna)).await;
+    refused.is_problem(403, "forbidden");
+    leader.end().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stuck_letter_is_seen_in_a_browser_tried_again_and_dropped() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    world.book(&anna, &desks[0], "10:00", "11:00").await;
+    world.book(&anna, &desks[0], "11:00", "12:00").await;
+    let post_office = Arc::new(Post::default());
+    let refused = Undelivered::Letter(Trouble::Refused { code: 550 });
+    post_office.answers.lock().extend([refused, refused]);
+    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    let state = settled(&world, 0, 2).await;
+    let id = |number: usize| state["items"][number]["id"].as_str().expect("an id");
+    let mut root = admin(&world).await;
+    let page = root.open("/admin/letters").await;
+    let said = "Rejected by the mail server (550)";
+    assert_eq!(page.text.matches(said).count(), 2, "{}", page.text);
+    let retry = page.form(&format!("/admin/letters/{}/retry", id(0)));
+    let retried = root.submit(&retry).await;
+    let page = root.follow(&retried).await;
+    assert!(page.text.contains("Retrying now."), "{}", page.text);
+    settled(&world, 0, 1).await;
+    assert_eq!(post_office.taken.lock().len(), 1);
+    let drop = page.form(&format!("/admin/letters/{}/drop", id(1)));
+    let dropped = root.submit(&drop).await;
+    let page = root.follow(&dropped).await;
+    assert!(
+        page.text.contains("No undelivered emails."),
+        "{}",
+        page.text
+    );
+    settled(&world, 0, 0).await;
+    assert_eq!(post_office.taken.lock().len(), 1, "it is not sent");
+    leader.end().await;
+}
+
+/// A mail server of one thread that refuses one address and is busy for another once.
+async fn serve_mail(listener: TcpListener, taken: Arc<Mutex<Vec<String>>>) {
+    let busy = Arc::new(Mutex::new(true));
+    while let Ok((stream, _)) = listener.accept().await {
+        tokio::spawn(converse(stream, Arc::clone(&taken), Arc::clone(&busy)));
+    }
+}
+
+async fn converse(stream: TcpStream, taken: Arc<Mutex<Vec<String>>>, busy: Arc<Mutex<bool>>) {
+    let (read, mut write) = stream.into_split();
+    let mut lines = BufReader::new(read).lines();
+    let _ = write.write_all(b"220 mail.example ESMTP\r\n").await;
+    while let Ok(Some(line)) = lines.next_line().await {
+        let line = line.to_ascii_lowercase();
+        let answer: &str = if line.starts_with("ehlo") {
+            "250-mail.example\r\n250 8BITMIME\r\n"
+        } else if line.starts_with("rcpt") && line.contains("refused@") {
+            "550 no such user\r\n"
+        } else if line.starts_with("rcpt") && line.contains("outside@") {
+            "454 4.7.1 relay access denied\r\n"
+        } else if line.starts_with("rcpt") && line.contains("<-") {
+            "501 5.1.3 bad recipient address syntax\r\n"
+        } else if line.starts_with("rcpt")
+            && line.contains("busy@")
+            && std::mem::take(&mut *busy.lock())
+        {
+            "451 later\r\n"
+        } else if line.starts_with("data") {
+            let _ = write.write_all(b"354 go on\r\n").await;
+            let mut text = String::new();
+            while let Ok(Some(line)) = lines.next_line().await {
+                if line == "." {
+                    break;
+                }
+                text.push_str(&line);
+                text.push('\n');
+            }
+            taken.lock().push(text);
+            "250 taken\r\n"
+        } else if line.starts_with("quit") {
+            let _ = write.write_all(b"221 bye\r\n").await;
+            return;
+        } else {
+            "250 ok\r\n"
+        };
+        let _ = write.write_all(answer.as_bytes()).await;
+    }
+}
+
+/// Hands letters to the server at a port of this machine.
+fn carrier_to(port: u16) -> SmtpCarrier {
+    let options = SmtpOptions {
+        host: "127.0.0.1".to_owned(),
+        port,
+        tls: SmtpTls::None,
+        credentials: None,
+    };
+    let from = "Mesto <mesto@example.com>".parse().expect("an address");
+    SmtpCarrier::new(options, from).expect("a carrier")
+}
+
+#[tokio::test]
+async fn a_mail_server_gets_whole_letters_and_what_it_refuses_is_stuck() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    // One address that the server does not relay to holds up nobody behind it.
+    let outside = world.member("outside@example.com").await;
+    world.book(&outside, &desks[0], "13:00", "14:00").await;
+    for (name, desk) in ["anna", "refused", "-odd", "busy"].iter().zip(&desks) {
+        let token = world.member(&format!("{name}@example.com")).await;
+        let booked = world.book(&token, desk, "10:00", "12:00").await;
+        assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
+    }
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let port = listener.local_addr().expect("an address").port();
+    let taken = Arc::new(Mutex::new(Vec::new()));
+    let server = tokio::spawn(serve_mail(listener, Arc::clone(&taken)));
+    let carrier = carrier_to(port);
+    let leader = Leader::begin(&world, Arc::new(carrier));
+    let state = settled(&world, 2, 2).await;
+    for (number, code) in [454, 550, 501, 451].into_iter().enumerate() {
+        assert_eq!(state["items"][number]["smtp_code"], code, "{state}");
+    }
+    world.clock.advance_ms(80_000);
+    settled(&world, 1, 2).await;
+    leader.end().await;
+    // Without a server nothing is stuck: the ledger waits.
+    server.abort();
+    let letters = taken.lock().clone();
+    assert_eq!(letters.len(), 2, "{letters:?}");
+    let letter = &letters[0];
+    for part in [
+        "To: anna@example.com",
+        "Subject: Booking confirmed: A-1, Nevsky, 3 March 2026",
+        "Message-ID: <ltr_",
+        "Content-Type: multipart/mixed",
+        "Content-Type: text/html",
+        "method=REQUEST",
+        "Auto-Submitted: auto-generated",
+    ] {
+        assert!(letter.contains(part), "{part} in {letter}");
+    }
+}
+
+#[tokio::test]
+async fn a_mail_server_that_refuses_the_greeting_or_the_sender_says_nothing_of_the_letter() {
+    for (greeted, then) in [
+        ("501 bad name\r\n", "501 bad name\r\n"),
+        (
+            "250 mail.example\r\n",
+            "501 5.1.7 bad sender address syntax\r\n",
+        ),
+        (
+            "250 mail.example\r\n",
+            "553 5.7.1 <mesto@example.com>: Sender address rejected: not owned by user\r\n",
+        ),
+        ("554 no service here\r\n", "554 no service here\r\n"),
+    ] {
+        let answer = answer_to_a_letter(greeted, then).await;
+        assert!(matches!(answer, Err(Undelivered::Carrier(_))), "{answer:?}");
+    }
+}
+
+/// What comes of a letter for which a server has one answer to greetings and one to everything else.
+async fn answer_to_a_letter(greeted: &'static str, then: &'static str) -> Result<(), Undelivered> {
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let port = listener.local_addr().expect("an address").port();
+    tokio::spawn(async move {
+        while let Ok((stream, _)) = listener.accept().await {
+            let (read, mut write) = stream.into_split();
+            let mut lines = BufReader::new(read).lines();
+            let _ = write.write_all(b"220 mail.example ESMTP\r\n").await;
+            while let Ok(Some(line)) = lines.next_line().await {
+                let is_greeting = line.starts_with("EHLO") || line.starts_with("HELO");
+                let answer = if is_greeting { greeted } else { then };
+                let _ = write.write_all(answer.as_bytes()).await;
+            }
+        }
+    });
+    let carrier = carrier_to(port);
+    let mail = Mail {
+        id: "id1@mesto".to_owned(),
+        to: "anna@example.com".to_owned(),
+        language: "en",
+        subject: "Hello".to_owned(),
+        text: "Hello".to_owned(),
+        html: "Hello".to_owned(),
+        calendar: None,
+        at: Instant::from_ms(START_MS),
+    };
+    carrier.carry(&mail).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    let anna = world.member("anna@example.com").await;
+    let boris = world.member("boris@example.com").await;
+    let reminded = json!({"booked": false, "reminder_minutes": 90});
+    let chosen = world
+        .send(put("/api/v1/me/notifications").token(&anna).json(&reminded))
+        .await;
+    assert_eq!(chosen.body["reminder_minutes"], 90, "{chosen:?}");
+    world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let russian = put("/api/v1/me/notifications").token(&boris);
+    world.send(russian.json(&json!({"language": "ru"}))).await;
+    let wanted = json!({"space": "nevsky", "desk": desks[0], "starts_at": at("10:00"), "ends_at": at("11:00")});
+    let waits = world
+        .send(post("/api/v1/waitlist").token(&boris).json(&wanted))
+        .await;
+    assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
+
+    let post_office = Arc::new(Post::default());
+    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    let timekeeper = tokio::spawn(Arc::clone(&world.service).keep_time());
+    tokio::time::sleep(Duration::from_secs(5)).await;
+    assert_eq!(post_office.taken.lock().len(), 0, "it is not time yet");
+    let taken_at = |local: &str| {
+        let at: jiff::Timestamp = at(local).parse().expect("a time");
+        u64::try_from(at.as_millisecond()).expect("after 1970")
+    };
+    world.clock.set_ms(taken_at("08:30"));
+    until("a reminder", || post_office.taken.lock().len() == 1).await;
+    tokio::time::sleep(Duration::from_secs(5)).await;
+    world.clock.set_ms(taken_at("10:00"));
+    until("the end of the wait", || {
+        post_office.taken.lock().len() == 2
+    })
+    .await;
+    tokio::time::sleep(Duration::from_secs(5)).await;
+    leader.end().await;
+    timekeeper.abort();
+
+    let letters = post_office.taken.lock().clone();
+    let subjects: Vec<(&str, &str)> = letters
+        .iter()
+        .map(|mail| (mail.to.as_str(), mail.subject.as_str()))
+        .collect();
+    assert_eq!(
+        subjects,
+        [
+            (
+                "anna@example.com",
+                "Reminder: A-1, Nevsky, 3 March 2026, 10:00–12:00 (Europe/Moscow)"
+            ),
+            (
+                "boris@example.com",
+                "Ожидание закончилось: A-1, Nevsky, 3 марта 2026, 10:00–11:00 (Europe/Moscow)"
+            ),
+        ]
+    );
+    assert!(letters[0].calendar.is_some() && letters[1].calendar.is_none());
+    assert!(letters[1].html.contains("ни один не освободился"));
+}
+
+#[tokio::test]
+async fn what_one_is_written_about_is_ones_own_choice() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    const URI: &str = "/api/v1/me/notifications";
+    let before = world.send(get(URI).token(&anna)).await;
+    let all = json!({"language": null, "booked": true, "changed": true, "cancelled": true, "no_show": true,
+                     "promoted": true, "held": true, "hold_expired": true, "wait_ended": true,
+                     "reminder_minutes": null});
+    assert_eq!(before.body, all, "{before:?}");
+    let chosen = world
+        .send(put(URI).token(&anna).json(&json!({"booked": false})))
+        .await;
+    assert_eq!(chosen.body["booked"], false, "{chosen:?}");
+    let after = world.send(get(URI).token(&anna)).await;
+    assert_eq!(after.body, chosen.body);
+    for bad in [
+        json!({"language": "de"}),
+        json!({"booked": 1}),
+        json!({"reminder_minutes": 4}),
+        json!({"reminder_minutes": 10_081}),
+        json!({"spam": true}),
+    ] {
+        let refused = world.send(put(URI).token(&anna).json(&bad)).await;
+        refused.is_problem(422, "invalid_fields");
+    }
+    world
+        .send(get(URI))
+        .await
+        .is_problem(401, "unauthenticated");
+}

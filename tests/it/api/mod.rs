@@ -1,0 +1,18 @@
+//! Tests of the JSON API, against a node in one process.
+
+pub(crate) mod accounts;
+mod admin;
+mod bad_input;
+mod bookings;
+mod connections;
+mod contract;
+mod conventions;
+pub(crate) mod fixture;
+mod idempotency;
+mod lagging_node;
+mod mail;
+mod permissions;
+mod reports;
+mod spaces;
+mod upgrade;
+mod webhooks;

@@ -1,0 +1,386 @@
+//! Who may make which call: every route of the document, with everyone there is, row by row.
+//!
+//! A call that gets past its gate may fail for any other reason; one that does not answers 401 or 403, and nothing else. So the
+//! table says, for each method and path, who gets past. A route that is not in it fails the test, as does a row of a route that
+//! is not there any more.
+
+use std::collections::BTreeSet;
+
+use axum::http::StatusCode;
+use mesto_api::openapi_document;
+use serde_json::{Value, json};
+
+use super::fixture::{Answer, OPERATOR, World, at, nevsky, other, post, put};
+
+/// Everyone there is, in the order of the columns below.
+const EVERYONE: [&str; 9] = [
+    "anonymous",
+    "member",
+    "desk here",
+    "desk elsewhere",
+    "admin",
+    "operator",
+    "read token",
+    "book token",
+    "admin token",
+];
+
+/// Who gets past the gate: a letter each, in the order of [`EVERYONE`], and `-` for who does not. The tokens are an
+/// administrator's, so that only their scopes stop them.
+const TABLE: &[(&str, &str, &str)] = &[
+    // Registering, signing in and out.
+    ("POST", "/api/v1/users", "xxxxxxxxx"),
+    ("POST", "/api/v1/sessions", "xxxxxxxxx"),
+    ("DELETE", "/api/v1/sessions", "-xxxx----"),
+    ("POST", "/api/v1/sessions/refresh", "xxxxxxxxx"),
+    ("DELETE", "/api/v1/sessions/current", "-xxxx----"),
+    ("POST", "/api/v1/password-resets", "xxxxxxxxx"),
+    ("POST", "/api/v1/password-resets/confirm", "xxxxxxxxx"),
+    ("POST", "/api/v1/email-verifications/confirm", "xxxxxxxxx"),
+    // Oneself.
+    ("GET", "/api/v1/me", "-xxxx-x--"),
+    ("PATCH", "/api/v1/me", "-xxxx----"),
+    ("DELETE", "/api/v1/me", "-xxxx----"),
+    ("POST", "/api/v1/me/password", "-xxxx----"),
+    ("GET", "/api/v1/me/export", "-xxxx-x--"),
+    ("POST", "/api/v1/me/email/verification", "-xxxx----"),
+    ("GET", "/api/v1/me/sessions", "-xxxx-x--"),
+    ("DELETE", "/api/v1/me/sessions/{id}", "-xxxx----"),
+    ("GET", "/api/v1/me/tokens", "-xxxx-x--"),
+    ("POST", "/api/v1/me/tokens", "-xxxx----"),
+    ("DELETE", "/api/v1/me/tokens/{id}", "-xxxx----"),
+    ("POST", "/api/v1/me/calendar-token", "-xxxx----"),
+    ("DELETE", "/api/v1/me/calendar-token", "-xxxx----"),
+    ("GET", "/api/v1/me/calendar.ics", "xxxxxxxxx"),
+    ("GET", "/api/v1/me/notifications", "-xxxx-x--"),
+    ("PUT", "/api/v1/me/notifications", "-xxxx----"),
+    ("GET", "/api/v1/desks/{desk}/calendar.ics", "----xx--x"),
+    ("GET", "/api/v1/me/totp", "-xxxx-x--"),
+    ("POST", "/api/v1/me/totp", "-xxxx----"),
+    ("DELETE", "/api/v1/me/totp", "-xxxx----"),
+    ("POST", "/api/v1/me/totp/confirm", "-xxxx----"),
+    // Spaces.
+    ("GET", "/api/v1/spaces", "xxxxxxxxx"),
+    ("GET", "/api/v1/spaces/{space}", "xxxxxxxxx"),
+    ("GET", "/api/v1/spaces/{space}/availability", "xxxxxxxxx"),
+    ("GET", "/api/v1/spaces/{space}/events", "xxxxxxxxx"),
+    // Bookings.
+    ("POST", "/api/v1/bookings", "-xxxx--x-"),
+    ("GET", "/api/v1/bookings", "-xxxx-x--"),
+    ("POST", "/api/v1/bookings/check", "-xxxx-x--"),
+    ("GET", "/api/v1/bookings/{id}", "-xxxx-x--"),
+    ("PATCH", "/api/v1/bookings/{id}", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/{id}/cancel", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/{id}/check-in", "-xxxx--x-"),
+    ("POST", "/api/v1/desks/{id}/check-in", "-xxxx--x-"),
+    ("POST", "/api/v1/waitlist", "-xxxx--x-"),
+    ("GET", "/api/v1/waitlist", "-xxxx-x--"),
+    ("GET", "/api/v1/waitlist/{id}", "-xxxx-x--"),
+    ("DELETE", "/api/v1/waitlist/{id}", "-xxxx--x-"),
+    ("POST", "/api/v1/waitlist/{id}/confirm", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/group", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/suggest", "-xxxx-x--"),
+    ("GET", "/api/v1/bookings/groups/{id}", "-xxxx-x--"),
+    ("POST", "/api/v1/bookings/groups/{id}/cancel", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/series", "-xxxx--x-"),
+    ("GET", "/api/v1/bookings/series/{id}", "-xxxx-x--"),
+    ("POST", "/api/v1/bookings/series/{id}/cancel", "-xxxx--x-"),
+    // Administrators, and the front desk of the space.
+    ("GET", "/api/v1/admin/desks/{id}/check-in-code", "----xx--x"),
+    ("GET", "/api/v1/admin/desks/{id}/qr", "----xx--x"),
+    ("GET", "/api/v1/admin/spaces", "----xx--x"),
+    ("POST", "/api/v1/admin/spaces", "----xx--x"),
+    ("PUT", "/api/v1/admin/spaces/{slug}", "----xx--x"),
+    ("PATCH", "/api/v1/admin/spaces/{slug}", "----xx--x"),
+    ("GET", "/api/v1/admin/spaces/{slug}/export", "----xx--x"),
+    ("POST", "/api/v1/admin/spaces/{slug}/halls", "----xx--x"),
+    (
+        "GET",
+        "/api/v1/admin/spaces/{slug}/halls/{hall}",
+        "----xx--x",
+    ),
+    (
+        "PUT",
+        "/api/v1/admin/spaces/{slug}/halls/{hall}",
+        "----xx--x",
+    ),
+    ("GET", "/api/v1/admin/desks/{id}", "----xx--x"),
+    ("PATCH", "/api/v1/admin/desks/{id}", "----xx--x"),
+    ("POST", "/api/v1/admin/spaces/{slug}/blocks", "--x-xx--x"),
+    ("GET", "/api/v1/admin/spaces/{slug}/blocks", "--x-xx--x"),
+    (
+        "DELETE",
+        "/api/v1/admin/spaces/{slug}/blocks/{id}",
+        "--x-xx--x",
+    ),
+    ("GET", "/api/v1/admin/users", "----xx--x"),
+    ("GET", "/api/v1/admin/users/{user}", "----xx--x"),
+    ("PATCH", "/api/v1/admin/users/{user}", "----xx--x"),
+    ("PUT", "/api/v1/admin/users/{user}/role", "----xx--x"),
+    ("DELETE", "/api/v1/admin/users/{user}/totp", "----xx--x"),
+    ("GET", "/api/v1/admin/bookings", "--x-xx--x"),
+    ("POST", "/api/v1/admin/bookings/cancel", "--x-xx--x"),
+    ("POST", "/api/v1/admin/bookings/import", "----xx--x"),
+    ("GET", "/api/v1/admin/spaces/{slug}/analytics", "----xx--x"),
+    ("GET", "/api/v1/admin/audit", "----xx--x"),
+    ("GET", "/api/v1/admin/audit/proof", "----xx--x"),
+    ("GET", "/api/v1/admin/outbox", "----xx--x"),
+    ("POST", "/api/v1/admin/outbox/{id}/retry", "----xx--x"),
+    ("DELETE", "/api/v1/admin/outbox/{id}", "----xx--x"),
+    ("POST", "/api/v1/admin/webhooks", "----xx--x"),
+    ("GET", "/api/v1/admin/webhooks", "----xx--x"),
+    ("GET", "/api/v1/admin/webhooks/{id}", "----xx--x"),
+    ("PATCH", "/api/v1/admin/webhooks/{id}", "----xx--x"),
+    ("DELETE", "/api/v1/admin/webhooks/{id}", "----xx--x"),
+    (
+        "POST",
+        "/api/v1/admin/webhooks/{id}/rotate-secret",
+        "----xx--x",
+    ),
+    ("POST", "/api/v1/admin/webhooks/{id}/ping", "----xx--x"),
+    ("POST", "/api/v1/admin/webhooks/{id}/replay", "----xx--x"),
+    (
+        "POST",
+        "/api/v1/admin/webhooks/{id}/messages/{message}/replay",
+        "----xx--x",
+    ),
+    ("GET", "/api/v1/admin/settings", "----xx--x"),
+    ("PATCH", "/api/v1/admin/settings", "----xx--x"),
+    ("POST", "/api/v1/admin/invites", "----xx--x"),
+    ("GET", "/api/v1/admin/invites", "----xx--x"),
+    ("DELETE", "/api/v1/admin/invites/{id}", "----xx--x"),
+    // The cluster.
+    ("GET", "/api/v1/cluster", "----xx--x"),
+    ("GET", "/api/v1/cluster/backup", "-----x---"),
+    ("POST", "/api/v1/cluster/init", "----xx--x"),
+    ("POST", "/api/v1/cluster/transfer-leader", "----xx--x"),
+    ("POST", "/api/v1/cluster/snapshot", "----xx--x"),
+    ("POST", "/api/v1/cluster/upgrade", "----xx--x"),
+    ("POST", "/api/v1/cluster/nodes", "----xx--x"),
+    ("PATCH", "/api/v1/cluster/nodes/{id}", "----xx--x"),
+    ("DELETE", "/api/v1/cluster/nodes/{id}", "----xx--x"),
+    // Health, and what explains it all.
+    ("GET", "/livez", "xxxxxxxxx"),
+    ("GET", "/readyz", "xxxxxxxxx"),
+    ("GET", "/metrics", "xxxxxxxxx"),
+    ("GET", "/api/v1/openapi.json", "xxxxxxxxx"),
+    ("GET", "/api/docs/problems", "xxxxxxxxx"),
+];
+
+#[test]
+fn every_route_has_its_row() {
+    let document: Value = serde_json::from_str(openapi_document()).expect("JSON");
+    let paths = document["paths"].as_object().expect("paths");
+    let routes: BTreeSet<(String, &str)> = paths
+        .iter()
+        .flat_map(|(path, methods)| {
+            let methods = methods.as_object().expect("methods").keys();
+            methods.map(move |method| (method.to_uppercase(), path.as_str()))
+        })
+        .collect();
+    let rows: BTreeSet<(String, &str)> = TABLE
+        .iter()
+        .map(|(method, path, _)| ((*method).to_owned(), *path))
+        .collect();
+    let missing: Vec<_> = routes.difference(&rows).collect();
+    assert!(
+        missing.is_empty(),
+        "routes without a row in the table: {missing:?}"
+    );
+    let stale: Vec<_> = rows.difference(&routes).collect();
+    assert!(stale.is_empty(), "rows without a route: {stale:?}");
+    assert_eq!(rows.len(), TABLE.len(), "a route has two rows");
+}
+
+/// Generators of clients name their functions by these, and let one take the place of another where two are the same.
+#[test]
+fn every_operation_has_a_name_of_its_own() {
+    let document: Value = serde_json::from_str(openapi_document()).expect("JSON");
+    let paths = document["paths"].as_object().expect("paths");
+    let mut names = BTreeSet::new();
+    for (path, methods) in paths {
+        for (method, operation) in methods.as_object().expect("methods") {
+            let name = operation["operationId"].as_str().unwrap_or("");
+            let is_plain = name.starts_with(|first: char| first.is_ascii_lowercase())
+                && name
+                    .chars()
+                    .all(|one| one.is_ascii_lowercase() || one == '_')
+                && !name.ends_with('_')
+                && !name.contains("__");
+            assert!(is_plain, "{method} {path} is called {name:?}");
+            assert!(names.insert(name), "{method} {path} is not the only {name}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn everyone_gets_past_the_gates_that_are_theirs_and_no_others() {
+    let mut wrong = Vec::new();
+    for (method, path, row) in TABLE {
+        assert_eq!(row.len(), EVERYONE.len(), "{method} {path}");
+        // Some calls end the session that they are made with, or shut the caller out.
+        let town = Town::new().await;
+        for (who, expected) in EVERYONE.iter().zip(row.chars()) {
+            let token = town.token(who).await;
+            let answer = town.call(method, path, token.as_deref()).await;
+            let code = answer.body["code"].as_str().unwrap_or("");
+            let gates = ["unauthenticated", "forbidden", "insufficient_scope"];
+            let past = !gates.contains(&code);
+            if past != (expected == 'x') {
+                wrong.push(format!(
+                    "{method} {path}: {who} got {} {code}",
+                    answer.status
+                ));
+            }
+            let anonymous = *who == "anonymous" && !past;
+            if anonymous && answer.status != StatusCode::UNAUTHORIZED {
+                wrong.push(format!("{method} {path}: anonymous got {}", answer.status));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Two spaces and everyone there is.
+struct Town {
+    world: World,
+}
+
+impl Town {
+    async fn new() -> Self {
+        let world = World::furnished().await;
+        let mut moika = nevsky();
+        moika["slug"] = "moika".into();
+        let made = world
+            .send(
+                put("/api/v1/admin/spaces/moika")
+                    .token(OPERATOR)
+                    .json(&moika),
+            )
+            .await;
+        assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
+        Self { world }
+    }
+
+    /// A token of somebody who was not there before.
+    async fn token(&self, who: &str) -> Option<String> {
+        let email = format!("{}@example.com", who.replace(' ', "-"));
+        Some(match who {
+            "anonymous" => return None,
+            "operator" => OPERATOR.to_owned(),
+            "member" => self.world.member(&email).await,
+            "desk here" => self.world.front_desk(&email, "nevsky").await,
+            "desk elsewhere" => self.world.front_desk(&email, "moika").await,
+            "admin" => self.world.admin(&email).await,
+            _ => {
+                let scope = who.strip_suffix(" token").expect("a token");
+                let session = self.world.admin(&email).await;
+                let wanted = json!({"name": scope, "scopes": [scope]});
+                let made = self
+                    .world
+                    .send(post("/api/v1/me/tokens").token(&session).json(&wanted))
+                    .await;
+                made.body["token"].as_str().expect("a token").to_owned()
+            }
+        })
+    }
+
+    async fn call(&self, method: &str, path: &str, token: Option<&str>) -> Answer {
+        let kind = [
+            ("/blocks/", "blk"),
+            ("/sessions/", "ses"),
+            ("/tokens/", "tok"),
+            ("/invites/", "inv"),
+            ("/desks/", "dsk"),
+            ("/groups/", "grp"),
+            ("/series/", "srs"),
+            ("/webhooks/", "whk"),
+        ];
+        let kind = kind.iter().find(|(part, _)| path.contains(part));
+        let id = kind.map_or("bkg", |(_, prefix)| prefix);
+        let mut uri = path
+            .replace("{space}", "nevsky")
+            .replace("{slug}", "nevsky")
+            .replace("{hall}", "Main")
+            .replace("{desk}", "dsk_0000000000000")
+            .replace("{user}", "usr_0000000000000")
+            .replace("{message}", "msg_0000000000000")
+            .replace("{id}", &format!("{id}_0000000000000"));
+        if (method, path) == ("GET", "/api/v1/admin/bookings") {
+            uri += "?space=nevsky";
+        }
+        let mut call = other(method, &uri);
+        if let Some(token) = token {
+            call = call.token(token);
+        }
+        if matches!(method, "POST" | "PUT" | "PATCH") {
+            call = call.json(&body(path).unwrap_or_else(|| json!({})));
+        }
+        if path.ends_with("/events") {
+            // A stream does not end: that it begins is enough.
+            let answer =
+                tokio::time::timeout(std::time::Duration::from_millis(20), self.world.send(call));
+            return answer.await.unwrap_or_else(|_| Answer {
+                status: StatusCode::OK,
+                headers: axum::http::HeaderMap::new(),
+                body: Value::Null,
+                text: String::new(),
+            });
+        }
+        self.world.send(call).await
+    }
+}
+
+/// A body that gets as far as the question of who asks, where that is asked after the body was read.
+fn body(path: &str) -> Option<Value> {
+    let desks = json!(["dsk_0000000000000"]);
+    let (from, to) = ("2026-03-03T12:00:00+03:00", "2026-03-03T13:00:00+03:00");
+    match path {
+        "/api/v1/admin/spaces/{slug}/blocks" => {
+            Some(json!({"desks": desks, "starts_at": from, "ends_at": to}))
+        }
+        "/api/v1/admin/bookings/cancel" => {
+            Some(json!({"space": "nevsky", "starts_at": from, "ends_at": to}))
+        }
+        _ => None,
+    }
+}
+
+/// Whose entry of a waiting list one may end, that entry one may see, and nobody else may do either.
+#[tokio::test]
+async fn whoever_may_end_what_somebody_waits_for_may_see_it() {
+    for (who, may) in [
+        ("member", false),
+        ("desk here", true),
+        ("desk elsewhere", false),
+        ("admin", true),
+    ] {
+        let world = Town::new().await.world;
+        let anna = world.member("anna@example.com").await;
+        let boris = world.member("boris@example.com").await;
+        let desk = &world.desks().await[0];
+        world.book(&anna, desk, "12:00", "13:00").await;
+        let wish = json!({"space": "nevsky", "desk": desk, "starts_at": at("12:00"), "ends_at": at("13:00")});
+        let wait = post("/api/v1/waitlist").token(&boris).json(&wish);
+        let wait = world.send(wait).await;
+        assert_eq!(wait.status, StatusCode::CREATED, "{wait:?}");
+        let uri = format!(
+            "/api/v1/waitlist/{}",
+            wait.body["id"].as_str().expect("an id")
+        );
+        let town = Town { world };
+        let token = town.token(who).await.expect("a token");
+        let seen = town.world.send(other("GET", &uri).token(&token)).await;
+        let ended = town.world.send(other("DELETE", &uri).token(&token)).await;
+        let of = |status: StatusCode| status.is_success();
+        assert_eq!(
+            (of(seen.status), of(ended.status)),
+            (may, may),
+            "{who}: {seen:?} {ended:?}"
+        );
+        if !may {
+            seen.is_problem(404, "not_found");
+            ended.is_problem(404, "not_found");
+        }
+    }
+}

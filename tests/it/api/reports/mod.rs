@@ -1,0 +1,4 @@
+//! API tests of reports: usage statistics and the audit log.
+
+mod analytics;
+mod audit;

@@ -1,0 +1,4 @@
+//! API tests of spaces: halls, desks, opening hours and blocks.
+
+mod availability_cache;
+mod blocks;

@@ -1,0 +1,724 @@
+//! Webhooks: from the ledger to a receiver over HTTP, over leaders that come and go; and which addresses are called.
+
+use std::{
+    collections::{BTreeMap, VecDeque},
+    io,
+    net::{IpAddr, SocketAddr},
+    sync::{
+        Arc,
+        atomic::{AtomicUsize, Ordering},
+    },
+    time::Duration,
+};
+
+use axum::{
+    Router,
+    body::Bytes,
+    http::{HeaderMap, StatusCode},
+};
+use base64::{Engine, engine::general_purpose::STANDARD};
+use futures_util::{FutureExt, future::BoxFuture};
+use hmac::{Hmac, KeyInit, Mac};
+use mesto_booking::{
+    ids::MessageId,
+    webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS, Trouble},
+};
+use mesto_service::webhooks::{
+    HttpMessenger, HttpMessengerOptions, Messenger, Post, Resolve, Signed, SystemResolver,
+    dispatcher::Courier,
+};
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use sha2::Sha256;
+use tokio::{
+    net::{TcpListener, TcpSocket, TcpStream},
+    sync::watch,
+    task::JoinHandle,
+};
+
+use super::fixture::{Answer, OPERATOR, World, at, delete, get, patch, post};
+
+const HOOKS: &str = "/api/v1/admin/webhooks";
+
+/// A program of somebody else, which is told things.
+#[derive(Clone)]
+struct Receiver {
+    url: String,
+    taken: Arc<Mutex<Vec<Taken>>>,
+    /// What it answers first; then 204.
+    answers: Arc<Mutex<VecDeque<StatusCode>>>,
+    /// After how many messages it takes one and never answers.
+    hang_after: Arc<Mutex<Option<usize>>>,
+}
+
+/// What it was told.
+#[derive(Debug, Clone)]
+struct Taken {
+    headers: HeaderMap,
+    body: Vec<u8>,
+}
+
+impl Taken {
+    fn header(&self, name: &str) -> &str {
+        self.headers[name].to_str().expect("ASCII")
+    }
+
+    fn id(&self) -> String {
+        self.header("webhook-id").to_owned()
+    }
+
+    fn json(&self) -> Value {
+        serde_json::from_slice(&self.body).expect("JSON")
+    }
+
+    fn kind(&self) -> String {
+        self.json()["type"].as_str().expect("a type").to_owned()
+    }
+
+    /// As a receiver checks it who has read the convention and nothing of ours.
+    fn is_signed_with(&self, secret: &str) -> bool {
+        let key = STANDARD
+            .decode(secret.strip_prefix("whsec_").expect("the prefix"))
+            .expect("Base64");
+        let mut mac = Hmac::<Sha256>::new_from_slice(&key).expect("a key");
+        mac.update(self.id().as_bytes());
+        mac.update(b".");
+        mac.update(self.header("webhook-timestamp").as_bytes());
+        mac.update(b".");
+        mac.update(&self.body);
+        let expected = STANDARD.encode(mac.finalize().into_bytes());
+        let mut given = self.header("webhook-signature").split(' ');
+        given.any(|one| one.strip_prefix("v1,") == Some(expected.as_str()))
+    }
+}
+
+impl Receiver {
+    async fn start() -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let port = listener.local_addr().expect("an address").port();
+        let receiver = Self {
+            url: format!("http://127.0.0.1:{port}/in?from=mesto"),
+            taken: Arc::default(),
+            answers: Arc::default(),
+            hang_after: Arc::default(),
+        };
+        let inner = receiver.clone();
+        let router = Router::new().fallback(move |headers, body| inner.clone().take(headers, body));
+        tokio::spawn(async move { axum::serve(listener, router).await });
+        receiver
+    }
+
+    async fn take(self, headers: HeaderMap, body: Bytes) -> (StatusCode, HeaderMap) {
+        let mut answer = HeaderMap::new();
+        if let Some(status) = self.answers.lock().pop_front() {
+            if status.is_redirection() {
+                answer.insert("location", self.url.parse().expect("a header"));
+            }
+            return (status, answer);
+        }
+        let count = {
+            let mut taken = self.taken.lock();
+            let body = body.to_vec();
+            taken.push(Taken { headers, body });
+            taken.len()
+        };
+        let hangs = *self.hang_after.lock() == Some(count);
+        if hangs {
+            std::future::pending::<()>().await;
+        }
+        (StatusCode::NO_CONTENT, answer)
+    }
+
+    fn kinds(&self) -> Vec<String> {
+        self.taken.lock().iter().map(Taken::kind).collect()
+    }
+
+    async fn has_taken(&self, count: usize) {
+        until("a message", || self.taken.lock().len() >= count).await;
+    }
+}
+
+/// A node that leads, as far as webhooks go.
+struct Leader {
+    stop: watch::Sender<bool>,
+    task: JoinHandle<()>,
+}
+
+impl Leader {
+    fn begin(world: &World) -> Self {
+        Self::with(world, messenger(&["127.0.0.1"], Arc::new(SystemResolver)))
+    }
+
+    fn with(world: &World, messenger: HttpMessenger) -> Self {
+        let (stop, stopped) = watch::channel(false);
+        let courier = Courier {
+            service: Arc::clone(&world.service),
+            messenger: Arc::new(messenger),
+        };
+        let task = tokio::spawn(courier.run(stopped));
+        Self { stop, task }
+    }
+
+    /// As a signal stops it: what is under way is finished.
+    async fn end(self) {
+        self.stop.send_replace(true);
+        self.task.await.expect("a courier ends by itself");
+    }
+
+    /// As a power cut does.
+    async fn die(self) {
+        self.task.abort();
+        assert!(self.task.await.expect_err("it was aborted").is_cancelled());
+    }
+}
+
+fn messenger(allowed: &[&str], resolver: Arc<dyn Resolve>) -> HttpMessenger {
+    HttpMessenger::new(HttpMessengerOptions {
+        allowed: allowed
+            .iter()
+            .map(|text| text.parse().expect("a network"))
+            .collect(),
+        resolver,
+    })
+}
+
+/// Waits for something, with a deadline.
+async fn until(what: &str, mut holds: impl FnMut() -> bool) {
+    for _ in 0..1_000 {
+        if holds() {
+            return;
+        }
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    panic!("{what} did not come about");
+}
+
+async fn make(world: &World, wanted: Value) -> Answer {
+    let made = world.send(post(HOOKS).token(OPERATOR).json(&wanted)).await;
+    assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
+    made
+}
+
+fn text(answer: &Answer, field: &str) -> String {
+    answer.body[field].as_str().expect("a text").to_owned()
+}
+
+/// Waits until a webhook is as it should be.
+async fn settled(world: &World, id: &str, what: &str, holds: impl Fn(&Value) -> bool) -> Value {
+    let mut seen = Value::Null;
+    for _ in 0..1_000 {
+        let answer = world
+            .send(get(&format!("{HOOKS}/{id}")).token(OPERATOR))
+            .await;
+        assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
+        seen = answer.body;
+        if holds(&seen) {
+            return seen;
+        }
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    panic!("{what} did not come about: {seen}");
+}
+
+#[tokio::test]
+async fn what_happens_is_told_in_order_and_signed_by_the_convention() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let receiver = Receiver::start().await;
+    // What was before is not told.
+    world.book(&anna, &desks[1], "08:00", "09:00").await;
+    let wanted = json!({"url": receiver.url, "space": "nevsky"});
+    let made = make(&world, wanted).await;
+    let (id, secret) = (text(&made, "id"), text(&made, "secret"));
+    assert_eq!(made.header("location"), format!("{HOOKS}/{id}"));
+    let leader = Leader::begin(&world);
+    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let booking = text(&booked, "id");
+    let uri = format!("/api/v1/bookings/{booking}");
+    let to = json!({"starts_at": at("15:00")});
+    let moved = world.send(patch(&uri).token(&anna).json(&to)).await;
+    assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
+    world.register("boris@example.com").await;
+    let cancel = post(&format!("{uri}/cancel")).token(&anna);
+    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
+    receiver.has_taken(3).await;
+    let state = settled(&world, &id, "three", |hook| hook["delivered"] == 3).await;
+    leader.end().await;
+
+    assert_eq!(receiver.kinds(), ["booked", "moved", "cancelled"]);
+    let taken = receiver.taken.lock().clone();
+    for message in &taken {
+        assert!(message.is_signed_with(&secret), "{message:?}");
+        assert_eq!(message.header("content-type"), "application/json");
+        let id: MessageId = message.id().parse().expect("an id");
+        let data = &message.json()["data"];
+        assert_eq!(data["index"], id.origin().0, "{data}");
+        assert_eq!(data["booking"], booking);
+        assert_eq!(data["user"], booked.body["user"]);
+        assert_eq!(data["space"], booked.body["space"]);
+    }
+    let mut forged = taken[0].clone();
+    forged.body[0] = b' ';
+    assert!(!forged.is_signed_with(&secret));
+    assert!(state["failing"].is_null(), "{state}");
+    // A secret is shown once, and not in what is looked at later.
+    let seen = world.send(get(HOOKS).token(OPERATOR)).await;
+    assert!(!seen.text.contains("whsec_"), "{seen:?}");
+}
+
+#[tokio::test]
+async fn a_leader_that_dies_loses_nothing_and_repeats_under_the_same_id() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let receiver = Receiver::start().await;
+    let id = text(&make(&world, json!({"url": receiver.url})).await, "id");
+    let mut wanted = Vec::new();
+    for hour in 10..19 {
+        let (from, to) = (format!("{hour}:00"), format!("{}:00", hour + 1));
+        let booked = world.book(&anna, &desks[0], &from, &to).await;
+        assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
+        wanted.push(text(&booked, "id"));
+    }
+    for death_after in [2, 5] {
+        *receiver.hang_after.lock() = Some(death_after);
+        let leader = Leader::begin(&world);
+        receiver.has_taken(death_after).await;
+        leader.die().await;
+    }
+    *receiver.hang_after.lock() = None;
+    let leader = Leader::begin(&world);
+    settled(&world, &id, "all", |hook| hook["delivered"] == 9).await;
+    leader.end().await;
+    let next = Leader::begin(&world);
+    let before = receiver.taken.lock().len();
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    next.end().await;
+    let taken = receiver.taken.lock().clone();
+    assert_eq!(taken.len(), before, "something went again");
+
+    let mut bodies: BTreeMap<String, Vec<Taken>> = BTreeMap::new();
+    let mut first = Vec::new();
+    for message in taken {
+        let copies = bodies.entry(message.id()).or_default();
+        if copies.is_empty() {
+            first.push(message.json()["data"]["booking"].clone());
+        }
+        copies.push(message);
+    }
+    assert_eq!(first, wanted, "each, and in order");
+    assert_eq!(
+        before,
+        9 + 2 + 3,
+        "the first five went before they were decided"
+    );
+    for copies in bodies.values() {
+        assert!(copies.windows(2).all(|pair| pair[0].body == pair[1].body));
+    }
+}
+
+#[tokio::test]
+async fn a_receiver_that_takes_nothing_is_tried_again_and_then_no_more() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let receiver = Receiver::start().await;
+    let fine = Receiver::start().await;
+    let id = text(&make(&world, json!({"url": receiver.url})).await, "id");
+    make(&world, json!({"url": fine.url})).await;
+    let unavailable = StatusCode::SERVICE_UNAVAILABLE;
+    receiver.answers.lock().extend([unavailable; 2]);
+    world.book(&anna, &desks[0], "10:00", "11:00").await;
+    let leader = Leader::begin(&world);
+    let failing = |tries: u16| move |hook: &Value| hook["failing"]["attempts"] == tries;
+    let seen = settled(&world, &id, "a failure", failing(1)).await;
+    assert_eq!(seen["failing"]["trouble"], "answered", "{seen}");
+    assert_eq!(seen["failing"]["status"], 503);
+    // Others are not held up.
+    fine.has_taken(1).await;
+    let outbox = world
+        .send(get("/api/v1/admin/outbox").token(OPERATOR))
+        .await;
+    assert_eq!(outbox.body["webhooks"][0]["id"], id, "{outbox:?}");
+    assert_eq!(outbox.body["webhooks"].as_array().map(Vec::len), Some(1));
+    world.clock.advance_ms(7_000);
+    settled(&world, &id, "another", failing(2)).await;
+    assert!(receiver.taken.lock().is_empty());
+    world.clock.advance_ms(20_000);
+    receiver.has_taken(1).await;
+    let seen = settled(&world, &id, "success", |hook| hook["delivered"] == 1).await;
+    assert!(seen["failing"].is_null(), "{seen}");
+
+    // Too many tries: it is disabled, and goes on there once it is switched on.
+    receiver
+        .answers
+        .lock()
+        .extend([unavailable; MAX_ATTEMPTS as usize]);
+    world.book(&anna, &desks[0], "11:00", "12:00").await;
+    world.book(&anna, &desks[0], "12:00", "13:00").await;
+    for tries in 1..MAX_ATTEMPTS {
+        settled(&world, &id, "a failure", failing(tries)).await;
+        world.clock.advance_ms(MAX_RETRY_MS);
+    }
+    let is_off = |hook: &Value| hook["state"] == "disabled";
+    let seen = settled(&world, &id, "its end", is_off).await;
+    assert!(seen["failing"]["retry_at"].is_null(), "{seen}");
+    let uri = format!("{HOOKS}/{id}");
+    let ping = world
+        .send(post(&format!("{uri}/ping")).token(OPERATOR))
+        .await;
+    ping.is_problem(409, "webhook_off");
+    world.clock.advance_ms(MAX_RETRY_MS);
+    assert_eq!(receiver.taken.lock().len(), 1);
+    let on = patch(&uri).token(OPERATOR).json(&json!({"enabled": true}));
+    assert_eq!(world.send(on).await.body["state"], "active");
+    receiver.has_taken(3).await;
+    // Gone for good is gone at once.
+    receiver.answers.lock().push_back(StatusCode::GONE);
+    let ping = world
+        .send(post(&format!("{uri}/ping")).token(OPERATOR))
+        .await;
+    assert_eq!(ping.status, StatusCode::ACCEPTED, "{ping:?}");
+    settled(&world, &id, "its end", is_off).await;
+    leader.end().await;
+}
+
+#[tokio::test]
+async fn what_was_delivered_can_be_had_again_and_a_ping_at_any_time() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let receiver = Receiver::start().await;
+    let wanted = json!({"url": receiver.url, "events": ["booked"]});
+    let id = text(&make(&world, wanted).await, "id");
+    let uri = format!("{HOOKS}/{id}");
+    let leader = Leader::begin(&world);
+    world.book(&anna, &desks[0], "10:00", "11:00").await;
+    world.book(&anna, &desks[0], "11:00", "12:00").await;
+    receiver.has_taken(2).await;
+    settled(&world, &id, "two", |hook| hook["delivered"] == 2).await;
+    let ids: Vec<String> = receiver.taken.lock().iter().map(Taken::id).collect();
+
+    let pinged = world
+        .send(post(&format!("{uri}/ping")).token(OPERATOR))
+        .await;
+    assert_eq!(pinged.status, StatusCode::ACCEPTED, "{pinged:?}");
+    receiver.has_taken(3).await;
+    let ping = receiver.taken.lock()[2].clone();
+    assert_eq!(
+        (ping.kind(), ping.id()),
+        ("ping".to_owned(), text(&pinged, "message"))
+    );
+    assert_eq!(ping.json()["data"]["webhook"], id);
+    settled(&world, &id, "three", |hook| hook["delivered"] == 3).await;
+
+    let one = format!("{uri}/messages/{}/replay", ids[1]);
+    let again = world.send(post(&one).token(OPERATOR)).await;
+    assert_eq!(again.status, StatusCode::ACCEPTED, "{again:?}");
+    receiver.has_taken(4).await;
+    assert_eq!(receiver.taken.lock()[3].id(), ids[1]);
+    settled(&world, &id, "four", |hook| hook["delivered"] == 4).await;
+
+    let from = receiver.taken.lock()[0].json()["data"]["index"].clone();
+    let back = post(&format!("{uri}/replay")).token(OPERATOR);
+    let back = world.send(back.json(&json!({"from_index": from}))).await;
+    assert_eq!(back.status, StatusCode::ACCEPTED, "{back:?}");
+    receiver.has_taken(7).await;
+    let all: Vec<String> = receiver.taken.lock().iter().map(Taken::id).collect();
+    assert_eq!(all[4..6], ids[..]);
+    assert_eq!(all[6], ping.id());
+    leader.end().await;
+
+    let absurd = post(&format!("{uri}/replay")).token(OPERATOR);
+    let absurd = absurd.json(&json!({"from_index": u64::MAX}));
+    world.send(absurd).await.is_problem(422, "invalid_fields");
+    let unknown = format!("{uri}/messages/msg_0000000000000/replay");
+    let unknown = world.send(post(&unknown).token(OPERATOR)).await;
+    unknown.is_problem(404, "not_found");
+}
+
+#[tokio::test]
+async fn a_new_secret_takes_over_while_the_old_one_still_signs() {
+    let world = World::furnished().await;
+    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let receiver = Receiver::start().await;
+    let call = post(HOOKS)
+        .token(OPERATOR)
+        .json(&json!({"url": receiver.url}));
+    let made = world.send(call.clone().key("once")).await;
+    let again = world.send(call.clone().key("once")).await;
+    assert_eq!(made.body, again.body, "a retry is told the same");
+    let (id, old) = (text(&made, "id"), text(&made, "secret"));
+    let uri = format!("{HOOKS}/{id}");
+    let rotate = post(&format!("{uri}/rotate-secret")).token(OPERATOR);
+    let rotated = world
+        .send(rotate.clone().json(&json!({"overlap_hours": 2})))
+        .await;
+    assert_eq!(rotated.status, StatusCode::OK, "{rotated:?}");
+    let new = text(&rotated, "secret");
+    assert_ne!(old, new);
+    let leader = Leader::begin(&world);
+    world.book(&anna, &desks[0], "10:00", "11:00").await;
+    receiver.has_taken(1).await;
+    let message = receiver.taken.lock()[0].clone();
+    assert!(message.is_signed_with(&old) && message.is_signed_with(&new));
+    world.clock.advance_ms(2 * 60 * 60 * 1_000);
+    let anna = world.access("anna@example.com").await;
+    world.book(&anna, &desks[0], "14:00", "15:00").await;
+    receiver.has_taken(2).await;
+    let message = receiver.taken.lock()[1].clone();
+    assert!(!message.is_signed_with(&old) && message.is_signed_with(&new));
+    leader.end().await;
+    let too_long = world
+        .send(rotate.json(&json!({"overlap_hours": 169})))
+        .await;
+    too_long.is_problem(422, "invalid_fields");
+}
+
+#[tokio::test]
+async fn webhooks_are_made_changed_and_removed_by_administrators() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let refused = post(HOOKS)
+        .token(&anna)
+        .json(&json!({"url": "https://example.com"}));
+    world.send(refused).await.is_problem(403, "forbidden");
+    for (body, pointer) in [
+        (json!({"url": "example.com"}), "/url"),
+        (json!({"url": "https://a:b@example.com"}), "/url"),
+        (json!({"url": "https://exa\u{430}mple.com"}), "/url"),
+        (json!({"url": "ftp://example.com"}), "/url"),
+        (json!({"url": "https:///in"}), "/url"),
+        (
+            json!({"url": "https://example.com", "events": ["registered"]}),
+            "/events",
+        ),
+        (
+            json!({"url": "https://example.com", "events": []}),
+            "/events",
+        ),
+        (
+            json!({"url": "https://example.com", "space": "nowhere"}),
+            "/space",
+        ),
+        (
+            json!({"url": "https://example.com", "secret": "mine"}),
+            "/secret",
+        ),
+    ] {
+        let answer = world.send(post(HOOKS).token(OPERATOR).json(&body)).await;
+        answer.is_problem(422, "invalid_fields");
+        assert_eq!(answer.body["errors"][0]["pointer"], pointer, "{answer:?}");
+    }
+    // The operator has named this machine, and nothing else of what is not public.
+    let never = [
+        "https://10.0.0.1/",
+        "https://[::1]:8443/in",
+        "https://2852039166/latest",
+        "http://1.1.1.1/",
+    ];
+    for url in never {
+        let call = post(HOOKS).token(OPERATOR).json(&json!({"url": url}));
+        let answer = world.send(call).await;
+        answer.is_problem(422, "invalid_fields");
+        let error = &answer.body["errors"][0];
+        assert_eq!(error["pointer"], "/url", "{url}");
+        assert_eq!(error["code"], "address_forbidden", "{url}");
+    }
+    let wanted = json!({"url": "https://EXAMPLE.com:443", "events": ["moved", "booked"]});
+    let made = make(&world, wanted).await;
+    assert_eq!(made.body["url"], "https://example.com/", "{made:?}");
+    assert_eq!(made.body["events"], json!(["booked", "moved"]));
+    let uri = format!("{HOOKS}/{}", text(&made, "id"));
+    let elsewhere = patch(&uri).token(OPERATOR).json(&json!({"url": never[0]}));
+    let elsewhere = world.send(elsewhere).await;
+    elsewhere.is_problem(422, "invalid_fields");
+    assert_eq!(elsewhere.body["errors"][0]["code"], "address_forbidden");
+    let change = |body: Value| patch(&uri).token(OPERATOR).json(&body);
+    let stale = change(json!({"enabled": false})).header("if-match", "\"v7\"");
+    world.send(stale).await.is_problem(412, "version_mismatch");
+    let changed = world
+        .send(change(json!({"enabled": false, "events": null})))
+        .await;
+    assert_eq!(changed.body["state"], "paused", "{changed:?}");
+    assert!(changed.body["events"].is_null());
+    assert_eq!(changed.header("etag"), "\"v2\"");
+    let nothing = world.send(change(json!({}))).await;
+    assert_eq!(nothing.body["state"], "paused", "{nothing:?}");
+    for number in 1..32 {
+        make(
+            &world,
+            json!({"url": format!("https://example.com/{number}")}),
+        )
+        .await;
+    }
+    let more = post(HOOKS)
+        .token(OPERATOR)
+        .json(&json!({"url": "https://example.com"}));
+    world.send(more).await.is_problem(409, "full");
+    let page = world
+        .send(get(&format!("{HOOKS}?limit=30")).token(OPERATOR))
+        .await;
+    let next = page.body["next_cursor"].as_str().expect("more");
+    let rest = world
+        .send(get(&format!("{HOOKS}?cursor={next}")).token(OPERATOR))
+        .await;
+    assert_eq!(
+        rest.body["items"].as_array().map(Vec::len),
+        Some(2),
+        "{rest:?}"
+    );
+    let gone = world.send(delete(&uri).token(OPERATOR)).await;
+    assert_eq!(gone.status, StatusCode::NO_CONTENT, "{gone:?}");
+    world
+        .send(get(&uri).token(OPERATOR))
+        .await
+        .is_problem(404, "not_found");
+    let audit = world
+        .send(get("/api/v1/admin/audit?kind=webhook_removed").token(OPERATOR))
+        .await;
+    assert_eq!(
+        audit.body["items"].as_array().map(Vec::len),
+        Some(1),
+        "{audit:?}"
+    );
+}
+
+/// Answers one list of addresses after the other.
+#[derive(Debug)]
+struct Fickle {
+    answers: Mutex<VecDeque<Vec<&'static str>>>,
+    asked: AtomicUsize,
+}
+
+impl Fickle {
+    fn new(answers: &[&[&'static str]]) -> Arc<Self> {
+        Arc::new(Self {
+            answers: Mutex::new(answers.iter().map(|list| list.to_vec()).collect()),
+            asked: AtomicUsize::new(0),
+        })
+    }
+}
+
+impl Resolve for Fickle {
+    fn resolve<'a>(&'a self, _host: &'a str) -> BoxFuture<'a, io::Result<Vec<IpAddr>>> {
+        self.asked.fetch_add(1, Ordering::Relaxed);
+        let next = self.answers.lock().pop_front();
+        let next = next.ok_or_else(|| io::Error::from(io::ErrorKind::NotFound));
+        let parsed = next.map(|list| {
+            let parse = |text: &str| text.parse().expect("an address");
+            list.into_iter().map(parse).collect()
+        });
+        async move { parsed }.boxed()
+    }
+}
+
+fn to(url: &str) -> Post {
+    Post {
+        id: MessageId::assigned(1, 0),
+        url: url.parse().expect("a URL"),
+        body: "{}".to_owned(),
+        signed: Signed {
+            at_s: 1,
+            signature: "v1,".to_owned(),
+        },
+    }
+}
+
+#[tokio::test]
+async fn no_address_is_called_that_was_not_judged() {
+    let receiver = Receiver::start().await;
+    let port = receiver
+        .url
+        .split([':', '/'])
+        .nth(4)
+        .expect("a port")
+        .to_owned();
+    // However an address of this machine is written, nobody calls it who was not told to.
+    let strict = messenger(&[], Arc::new(SystemResolver));
+    for host in [
+        "127.0.0.1",
+        "localhost",
+        "127.1",
+        "0x7f000001",
+        "2130706433",
+        "0177.0.0.1",
+        "0.0.0.0",
+        "[::1]",
+        "[::ffff:127.0.0.1]",
+        "[::ffff:7f00:1]",
+        "[::]",
+        "169.254.169.254",
+        "10.0.0.1",
+        "[fd00:ec2::254]",
+    ] {
+        for scheme in ["http", "https"] {
+            let post = to(&format!("{scheme}://{host}:{port}/"));
+            let answer = strict.deliver(&post).await;
+            assert_eq!(answer, Err(Trouble::Forbidden), "{scheme}://{host}");
+        }
+    }
+    // Nor over plain HTTP what is public.
+    let plain = strict.deliver(&to("http://1.1.1.1/")).await;
+    assert_eq!(plain, Err(Trouble::Forbidden));
+    // A name is as good as what it leads to, at the moment of the call and not before: it is asked for once.
+    let rebinding = Fickle::new(&[&["10.0.0.1", "::1"], &["127.0.0.1"]]);
+    let only_one = messenger(&["127.0.0.2"], Arc::clone(&rebinding) as _);
+    let url = format!("http://rebind.example:{port}/");
+    assert_eq!(only_one.deliver(&to(&url)).await, Err(Trouble::Forbidden));
+    assert_eq!(rebinding.asked.load(Ordering::Relaxed), 1);
+    assert_eq!(only_one.deliver(&to(&url)).await, Err(Trouble::Forbidden));
+    let unknown = only_one.deliver(&to(&url)).await;
+    assert_eq!(unknown, Err(Trouble::Unresolved));
+    assert!(receiver.taken.lock().is_empty());
+    // Of several addresses that one is called that may be.
+    let several = Fickle::new(&[&["10.0.0.1", "127.0.0.1"]]);
+    let loopback = messenger(&["127.0.0.0/8"], several);
+    assert_eq!(loopback.deliver(&to(&url)).await, Ok(()));
+    assert_eq!(
+        receiver.taken.lock()[0].header("host"),
+        format!("rebind.example:{port}")
+    );
+}
+
+#[tokio::test]
+async fn an_address_that_says_nothing_leaves_time_for_the_next() {
+    let receiver = Receiver::start().await;
+    let url = receiver.url.parse::<url::Url>().expect("a URL");
+    let port = url.port().expect("a port");
+    // Who accepts nothing and has a full queue lets whoever calls wait.
+    let silent = TcpSocket::new_v4().expect("a socket");
+    let address = SocketAddr::from(([127, 0, 0, 2], port));
+    silent.bind(address).expect("the same port");
+    let _silent = silent.listen(0).expect("a listener");
+    let mut queue = Vec::new();
+    let moment = Duration::from_millis(200);
+    while let Ok(called) = tokio::time::timeout(moment, TcpStream::connect(address)).await {
+        queue.push(called.expect("a place in the queue"));
+    }
+    let both = Fickle::new(&[&["127.0.0.2", "127.0.0.1"]]);
+    let messenger = messenger(&["127.0.0.0/8"], both);
+    let post = to(&format!("http://two.example:{port}/"));
+    assert_eq!(messenger.deliver(&post).await, Ok(()));
+}
+
+#[tokio::test]
+async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
+    let receiver = Receiver::start().await;
+    let messenger = messenger(&["127.0.0.1"], Arc::new(SystemResolver));
+    for status in [StatusCode::FOUND, StatusCode::PERMANENT_REDIRECT] {
+        receiver.answers.lock().push_back(status);
+        let answer = messenger.deliver(&to(&receiver.url)).await;
+        let status = status.as_u16();
+        assert_eq!(answer, Err(Trouble::Answered { status }));
+        assert!(receiver.taken.lock().is_empty());
+    }
+    let free = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let port = free.local_addr().expect("an address").port();
+    drop(free);
+    let nobody = messenger
+        .deliver(&to(&format!("http://127.0.0.1:{port}/")))
+        .await;
+    assert_eq!(nobody, Err(Trouble::Unreachable));
+    // Who speaks no TLS is not spoken to without it.
+    let bare = receiver.url.replace("http://", "https://");
+    assert_eq!(messenger.deliver(&to(&bare)).await, Err(Trouble::Tls));
+    assert_eq!(messenger.deliver(&to(&receiver.url)).await, Ok(()));
+}

@@ -1,0 +1,479 @@
+//! The pages of those who run a space where it is not the usual case: two who change one thing at a time, more spaces and blocks than a
+//! page holds, a desk that somebody sits at, a form whose answer is no page to come back to, a booking that is somebody else's.
+
+use axum::http::StatusCode;
+use serde_json::{Value, json};
+
+use super::{admin::admin, browser::Browser, times_and_places::says};
+use crate::api::{
+    accounts::credentials::turn_on,
+    fixture::{Answer, OPERATOR, TOMORROW, World, at, get, nevsky, patch, post, put},
+};
+
+const NEVSKY: &str = "/admin/spaces/nevsky";
+const CLOSURES: &str = "2026-03-06 Repairs";
+const HOUR_MS: u64 = 3_600_000;
+
+/// What somebody else changes meanwhile.
+async fn theirs(world: &World, path: &str, change: &Value) {
+    let answer = world.send(patch(path).token(OPERATOR).json(change)).await;
+    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
+}
+
+/// Whether an option, or a box, of a page is chosen.
+fn is_chosen(page: &Answer, value: &str) -> bool {
+    [" selected", " checked"].iter().any(|chosen| {
+        let chosen = format!("value=\"{value}\"{chosen}");
+        page.text.contains(&chosen)
+    })
+}
+
+#[tokio::test]
+async fn a_limit_that_is_left_empty_limits_nothing() {
+    let world = World::furnished().await;
+    let mut root = admin(&world).await;
+    let form = root.open(NEVSKY).await.form(NEVSKY);
+    let form = form.fill("open", "yes").fill("closures", CLOSURES);
+    let saved = root.submit(&form.fill("rules/days_ahead", "")).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    assert_eq!(space["rules"]["days_ahead"], 366);
+}
+
+#[tokio::test]
+async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it() {
+    let world = World::furnished().await;
+    let mut root = admin(&world).await;
+    let form = root.open(NEVSKY).await.form(NEVSKY);
+    let change = json!({"open": false, "name": "Theirs", "slot_minutes": 30});
+    theirs(&world, "/api/v1/admin/spaces/nevsky", &change).await;
+    let mine = form
+        .fill("open", "yes")
+        .fill("closures", CLOSURES)
+        .fill("slot_minutes", "120")
+        .fill("rules/longest_slots", "4");
+    let late = root.submit(&mine).await;
+    assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
+    assert!(!is_chosen(&late, "yes"), "the space is shut: {}", late.text);
+    let form = late.form(NEVSKY);
+    assert_eq!(form.value("name"), "Theirs");
+    assert_eq!(form.value("slot_minutes"), "120");
+    assert!(late.text.contains("Current value: 30"), "{}", late.text);
+    assert_eq!(
+        late.text.matches("Current value").count(),
+        1,
+        "{}",
+        late.text
+    );
+    // Another mistake, and what was first shown is still known.
+    let bad = form.fill("closures", CLOSURES).fill("slug", "Not A Slug");
+    let bad = root.submit(&bad).await;
+    assert_eq!(bad.status, StatusCode::UNPROCESSABLE_ENTITY);
+    theirs(
+        &world,
+        "/api/v1/admin/spaces/nevsky",
+        &json!({"name": "Anew"}),
+    )
+    .await;
+    let form = bad.form(NEVSKY).fill("closures", CLOSURES);
+    let late = root.submit(&form.fill("slug", "nevsky")).await;
+    assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
+    let form = late.form(NEVSKY).fill("closures", CLOSURES);
+    let saved = root.submit(&form).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    let now = [&space["open"], &space["name"], &space["slot_minutes"]];
+    assert_eq!(now, [&json!(false), &json!("Anew"), &json!(120)]);
+    assert_eq!(space["rules"]["longest_slots"], 4);
+}
+
+#[tokio::test]
+async fn after_a_clash_choices_are_theirs_too_or_say_what_theirs_is() {
+    let world = World::furnished().await;
+    let mut root = admin(&world).await;
+    let path = "/admin/settings";
+    let form = root.open(path).await.form(path).fill("policy", "open");
+    let change = json!({"registration": {"policy": "invitation"}, "verify_email": true});
+    theirs(&world, "/api/v1/admin/settings", &change).await;
+    let late = root.submit(&form.clone().fill("language", "ru")).await;
+    assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
+    for theirs_or_mine in ["invitation", "yes", "ru"] {
+        assert!(is_chosen(&late, theirs_or_mine), "{}", late.text);
+    }
+    let both = form.fill("language", "en").fill("policy", "domains");
+    let both = both.fill("registration/domains", "example.org");
+    let late = root.submit(&both).await;
+    assert!(is_chosen(&late, "domains"), "{}", late.text);
+    let said = "Current value: Invited people only";
+    assert!(late.text.contains(said), "{}", late.text);
+
+    let path = "/admin/webhooks";
+    let form = root.open(path).await.form(path).fill("which", "some");
+    let form = form.fill("url", "https://example.com/in");
+    let made = root.submit(&form.fill("events", "moved")).await;
+    let id = made.text.split("action=\"/admin/webhooks/").nth(1);
+    let id = id.and_then(|rest| rest.split('"').next()).expect("its id");
+    let own = format!("{path}/{id}");
+    let form = root.open(&own).await.form(&own);
+    let api = format!("/api/v1/admin/webhooks/{id}");
+    theirs(&world, &api, &json!({"events": ["booked"]})).await;
+    let mine = form.fill("which", "some").fill("events", "moved");
+    let late = root
+        .submit(&mine.fill("url", "https://example.com/mine"))
+        .await;
+    assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
+    assert!(is_chosen(&late, "booked") && !is_chosen(&late, "moved"));
+    assert_eq!(late.form(&own).value("url"), "https://example.com/mine");
+}
+
+#[tokio::test]
+async fn every_space_is_known_however_many_there_are() {
+    let world = World::furnished().await;
+    for number in 0..101 {
+        let mut space = nevsky();
+        space["slug"] = format!("space-{number}").into();
+        space["name"] = format!("Space {number}").into();
+        space["halls"] = json!([]);
+        let call = put(&format!("/api/v1/admin/spaces/space-{number}")).token(OPERATOR);
+        assert!(world.send(call.json(&space)).await.status.is_success());
+    }
+    world.front_desk("desk@example.com", "space-100").await;
+    let mut clerk = Browser::signed_in_as(&world, "desk@example.com").await;
+    let list = clerk.open("/admin/bookings").await;
+    assert_eq!(list.status, StatusCode::OK, "{}", list.text);
+    assert!(list.text.contains("/admin/spaces/space-100/book"));
+
+    let mut root = admin(&world).await;
+    let people = root.open("/admin/users?email=desk@").await;
+    let own = people
+        .text
+        .split(" selected>Front desk: Space 100<")
+        .count();
+    assert_eq!(own, 2, "who presses “Change” changes nothing by it");
+    for path in [
+        "/find",
+        "/admin/bookings",
+        "/admin/invites",
+        "/admin/webhooks",
+    ] {
+        let page = root.open(path).await;
+        assert!(page.text.contains("Space 100<"), "{path}");
+    }
+    let first = root.open("/admin/spaces").await;
+    assert!(!first.text.contains("Space 100<"));
+    let more = first.links("/admin/spaces?after=").remove(0);
+    assert!(root.open(&more).await.text.contains("Space 100<"));
+}
+
+#[tokio::test]
+async fn blocks_that_have_not_ended_are_listed_page_by_page() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    let block = async |number: usize, from: String, to: String| {
+        let reason = format!("reason {number}");
+        let body = json!({"desks": [desks[number % 4]], "starts_at": from, "ends_at": to, "reason": reason});
+        let call = post("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR);
+        let made = world.send(call.json(&body)).await;
+        assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
+    };
+    let today = |time: &str| at(time).replace(TOMORROW, "2026-03-02");
+    block(1_000, today("10:00"), today("11:00")).await;
+    world.clock.advance_ms(2 * HOUR_MS);
+    // The first one made is the last to end.
+    for number in 0..101 {
+        let to = format!("{:02}:{:02}", 22 - number / 60, 59 - number % 60);
+        block(number, at("08:00"), at(&to)).await;
+    }
+    let mut root = admin(&world).await;
+    let path = format!("{NEVSKY}/blocks");
+    let first = root.open(&path).await;
+    assert!(first.text.contains("reason 100<") && !first.text.contains("reason 0<"));
+    assert!(!first.text.contains("reason 1000<"), "it has ended");
+    let more = first.links(&format!("{path}?after=")).remove(0);
+    let rest = root.open(&more).await;
+    assert!(rest.text.contains("reason 0<") && !rest.text.contains("reason 1<"));
+    assert!(rest.links(&format!("{path}?after=")).is_empty());
+}
+
+#[tokio::test]
+async fn who_blocks_a_desk_in_use_is_told_by_whom_and_from_when_on_it_can_be() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    let anna = world.member("anna@example.com").await;
+    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let id = booked.body["id"].as_str().expect("an id");
+    // Tomorrow, at half past ten.
+    world.clock.advance_ms(25 * HOUR_MS);
+    let mut root = admin(&world).await;
+    let path = format!("{NEVSKY}/blocks");
+    let form = root.open(&path).await.form(&path);
+    let form = form.fill("desks", &desks[0]).fill("cancel", "yes");
+    let refused = root.submit(&form).await;
+    assert_eq!(refused.status, StatusCode::CONFLICT, "{}", refused.text);
+    let said = format!("<a href=\"/bookings/{id}\">A-1, Tue, 3\u{a0}Mar, 10:00–\u{2060}12:00</a>");
+    assert!(refused.text.contains(&said), "{}", refused.text);
+    let from = "The block can start at 12:00";
+    assert!(refused.text.contains(from), "{}", refused.text);
+    let later = refused.form(&path).fill("desks", &desks[0]);
+    let blocked = root.submit(&later.fill("starts_time", "12:00")).await;
+    assert_eq!(blocked.status, StatusCode::SEE_OTHER, "{}", blocked.text);
+}
+
+#[tokio::test]
+async fn any_state_is_any_and_who_comes_is_what_is_shown_first() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    let anna = world.member("anna@example.com").await;
+    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let id = booked.body["id"].as_str().expect("an id");
+    let cancel = post(&format!("/api/v1/bookings/{id}/cancel")).token(&anna);
+    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
+    let mut root = admin(&world).await;
+    let list = root.open("/admin/bookings?space=nevsky").await;
+    assert!(!list.text.contains(id) && is_chosen(&list, "active"));
+    for query in ["status=", "user=anna@example.com", "status=cancelled"] {
+        let path = format!("/admin/bookings?space=nevsky&{query}");
+        let list = root.open(&path).await;
+        assert!(list.text.contains(id), "{path}: {}", list.text);
+    }
+}
+
+#[tokio::test]
+async fn who_changes_the_language_of_an_answer_comes_back_to_a_page() {
+    let world = World::furnished().await;
+    let mut root = admin(&world).await;
+    let page = "/admin/cluster";
+    let form = root.open(page).await.form("/admin/cluster/transfer");
+    let refused = root.submit(&form).await;
+    assert_eq!(refused.status, StatusCode::CONFLICT, "{}", refused.text);
+    let choice = refused.form("/preferences").fill("language", "ru");
+    let back = root.submit(&choice).await;
+    assert_eq!(back.header("location"), page);
+    assert_eq!(root.follow(&back).await.status, StatusCode::OK);
+
+    // The second answer comes of a form in the first one, whose address is no page.
+    let page = "/profile/security";
+    let mut answer = root.open(page).await;
+    for _ in 0..2 {
+        let form = answer.form("/profile/tokens").fill("name", " ");
+        answer = root.submit(&form).await;
+        assert_eq!(answer.status, StatusCode::UNPROCESSABLE_ENTITY);
+        assert_eq!(answer.form("/preferences").value("back"), page);
+    }
+}
+
+#[tokio::test]
+async fn nothing_beside_a_secret_that_is_shown_once_takes_it_away() {
+    let world = World::furnished().await;
+    let mut root = admin(&world).await;
+    let path = "/admin/webhooks";
+    let form = root.open(path).await.form(path).fill("which", "all");
+    let form = form.fill("url", "https://example.com/in");
+    let made = root.submit(&form).await;
+    let invited = root.open("/admin/invites").await.form("/admin/invites");
+    let invited = root.submit(&invited).await;
+    let calendar = root.open("/profile").await.form("/profile/calendar");
+    let calendar = root.submit(&calendar).await;
+    let factor = root.open("/profile/security").await.form("/profile/factor");
+    let factor = root.submit(&factor).await;
+    for page in [made, invited, calendar, factor] {
+        assert_eq!(page.status, StatusCode::OK, "{}", page.text);
+        assert!(page.forms("/preferences").is_empty(), "{}", page.text);
+    }
+}
+
+#[tokio::test]
+async fn a_space_without_a_hall_has_a_page_of_codes_without_any() {
+    let world = World::furnished().await;
+    let mut space = nevsky();
+    space["slug"] = json!("moika");
+    space["halls"] = json!([]);
+    let call = put("/api/v1/admin/spaces/moika").token(OPERATOR);
+    assert!(world.send(call.json(&space)).await.status.is_success());
+    let mut root = admin(&world).await;
+    let codes = root.open("/admin/spaces/moika/codes").await;
+    assert_eq!(codes.status, StatusCode::OK, "{}", codes.text);
+}
+
+#[tokio::test]
+async fn who_closes_a_day_is_told_which_bookings_stand_on_it() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    let anna = world.member("anna@example.com").await;
+    for (desk, from, to) in [(0, "09:00", "10:00"), (1, "18:00", "20:00")] {
+        let booked = world.book(&anna, &desks[desk], from, to).await;
+        assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
+    }
+    let mut root = admin(&world).await;
+    let page = root.open(NEVSKY).await;
+    assert!(!page.text.contains("on a closed day"), "{}", page.text);
+    // What ends early leaves those standing that went on for longer.
+    let form = page.form(NEVSKY).fill("open", "yes");
+    let early = form.fill("opening_hours/tue", "08:00–19:00");
+    let saved = root.submit(&early).await;
+    let page = root.follow(&saved).await;
+    assert!(page.text.contains(">1 booking falls"), "{}", page.text);
+    let list = root.open(&page.links("/admin/bookings?space=")[0]).await;
+    assert!(list.text.contains("anna@example.com"), "{}", list.text);
+    assert!(page.links(&format!("{NEVSKY}/clear?date=")).is_empty());
+    // Closed all day, there is nothing left of it.
+    let form = page.form(NEVSKY).fill("open", "yes");
+    let closed = form.fill("closures", &format!("{TOMORROW} Repairs"));
+    let saved = root.submit(&closed).await;
+    let page = root.follow(&saved).await;
+    assert!(page.text.contains("2 bookings fall"), "{}", page.text);
+    let clear = page.links(&format!("{NEVSKY}/clear?date=")).remove(0);
+    let clear = root.open(&clear).await.form(&format!("{NEVSKY}/clear"));
+    assert_eq!(clear.value("starts_at"), TOMORROW);
+    let cleared = root.submit(&clear.fill("sure", "yes")).await;
+    assert!(
+        cleared.text.contains("2 bookings cancelled"),
+        "{}",
+        cleared.text
+    );
+    let page = root.open(NEVSKY).await;
+    assert!(!page.text.contains("closed days"), "{}", page.text);
+}
+
+#[tokio::test]
+async fn the_list_of_bookings_says_the_order_that_it_has_and_whose_space_each_is_in() {
+    let world = World::furnished().await;
+    let mut other = nevsky();
+    other["slug"] = json!("moika");
+    other["name"] = json!("On the Moika");
+    let made = put("/api/v1/admin/spaces/moika").token(OPERATOR);
+    let made = world.send(made.json(&other)).await;
+    assert!(made.status.is_success(), "{made:?}");
+    let anna = world.member("anna@example.com").await;
+    let desks = world.desks().await;
+    world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let mut root = admin(&world).await;
+    let list = root.open("/admin/bookings").await;
+    assert!(!list.text.contains("Start time<"), "{}", list.text);
+    let row = list.text.split("<tbody>").nth(1).expect("a row");
+    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    assert!(
+        row.contains(space["name"].as_str().expect("a name")),
+        "{row}"
+    );
+    let list = root.open("/admin/bookings?space=nevsky&order=").await;
+    assert!(is_chosen(&list, "start"), "{}", list.text);
+    let any = root.open("/admin/bookings?space=nevsky&status=").await;
+    assert!(!any.text.contains("Start time<"), "{}", any.text);
+}
+
+#[tokio::test]
+async fn what_is_wrong_with_a_space_is_said_at_the_field_and_by_its_name() {
+    let world = World::furnished().await;
+    let mut root = admin(&world).await;
+    let form = root.open(NEVSKY).await.form(NEVSKY);
+    let wrong = form
+        .fill("slug", "Not A Slug")
+        .fill("opening_hours/fri", "20:00-06:00")
+        .fill("closures", "2026-03-06 Repairs\nsoon");
+    let wrong = root.submit(&wrong).await;
+    assert_eq!(wrong.status, StatusCode::UNPROCESSABLE_ENTITY);
+    for said in [
+        "Friday: Each period must end after it starts",
+        "20:00–24:00, then 00:00–06:00",
+        "URL slug: Use only lowercase letters",
+        "Closures: Line 2: Start with a date",
+        // The hint stays: it says how to mend it.
+        "Used in links. Lowercase letters",
+    ] {
+        assert!(wrong.text.contains(said), "{said}: {}", wrong.text);
+    }
+    for pointer in ["/opening_hours/fri/0", "/closures/1", "<code>/slug"] {
+        assert!(!wrong.text.contains(pointer), "{pointer}: {}", wrong.text);
+    }
+    assert_eq!(wrong.text.matches("aria-invalid").count(), 3);
+}
+
+#[tokio::test]
+async fn who_lost_phone_and_codes_is_let_in_without_the_second_factor() {
+    let world = World::furnished().await;
+    let anna = world.member("anna@example.com").await;
+    let mut root = admin(&world).await;
+    let people = "/admin/users?email=anna";
+    let list = root.open(people).await;
+    assert!(!list.text.contains("second-factor"), "{}", list.text);
+    turn_on(&world, &anna).await;
+    let list = root.open(people).await;
+    let action = list.text.split("action=\"").find_map(|rest| {
+        let action = rest.split('"').next()?;
+        action.ends_with("/second-factor").then_some(action)
+    });
+    let form = list.form(action.expect("a form that turns it off"));
+    let off = root.submit(&form).await;
+    let page = root.follow(&off).await;
+    assert!(page.text.contains("Two-factor authentication is off"));
+    let signed_in = world.sign_in("anna@example.com").await;
+    assert!(signed_in["access_token"].is_string(), "{signed_in}");
+    let audit = root.open("/admin/audit?kind=second_factor_off").await;
+    let row = audit.text.split("<tbody>").nth(1).expect("a row");
+    assert!(row.contains("root@example.com") && row.contains("anna@example.com"));
+}
+
+#[tokio::test]
+async fn the_audit_trail_says_who_and_what_it_was_about() {
+    let world = World::furnished().await;
+    let mut root = admin(&world).await;
+    world.member("anna@example.com").await;
+    let desk = world.desks().await.remove(0);
+    theirs(
+        &world,
+        &format!("/api/v1/admin/desks/{desk}"),
+        &json!({"active": false}),
+    )
+    .await;
+    theirs(
+        &world,
+        "/api/v1/admin/settings",
+        &json!({"verify_email": true}),
+    )
+    .await;
+    for (kind, told) in [
+        ("session_opened", "anna@example.com"),
+        ("desk_changed", ">A-1</a>"),
+        ("space_changed", "href=\"/admin/spaces/nevsky\""),
+        ("settings_changed", "href=\"/admin/settings\">version "),
+    ] {
+        let page = root.open(&format!("/admin/audit?kind={kind}")).await;
+        assert!(is_chosen(&page, kind), "{kind}: {}", page.text);
+        let row = page.text.split("<tbody>").nth(1).expect("a row");
+        assert!(row.contains(told), "{kind}: {row}");
+    }
+    let hers = root.open("/admin/audit?account=anna@example.com").await;
+    assert!(hers.text.contains("Registered"), "{}", hers.text);
+    assert!(!hers.text.contains(">A-1</a>"), "{}", hers.text);
+}
+
+#[tokio::test]
+async fn somebody_elses_booking_is_not_spoken_of_as_ones_own() {
+    let world = World::furnished().await;
+    let desk = world.desks().await.remove(0);
+    let token = world.member("anna@example.com").await;
+    let booked = world.book(&token, &desk, "10:00", "12:00").await;
+    let id = booked.body["id"].as_str().expect("an id");
+    let path = format!("/bookings/{id}");
+    world.front_desk("desk@example.com", "nevsky").await;
+    let mut clerk = Browser::signed_in_as(&world, "desk@example.com").await;
+    let page = clerk.open(&path).await;
+    says(&page, "<dt>Member</dt>");
+    says(&page, "anna@example.com");
+    let way = clerk.open(&format!("{path}/move")).await;
+    let plan = clerk.follow(&way).await;
+    says(&plan, "A-1: Current desk · Quiet");
+    says(&plan, "They keep it until the change is confirmed");
+    let form = page.form(&format!("{path}/cancel"));
+    let cancelled = clerk.submit(&form).await;
+    let gone = clerk.follow(&cancelled).await;
+    says(&gone, "Member's booking cancelled");
+    let back = clerk.submit(&gone.form(&format!("{path}/undo"))).await;
+    says(&clerk.follow(&back).await, "Member's booking restored");
+
+    let mut anna = Browser::signed_in_as(&world, "anna@example.com").await;
+    let own = anna.open(back.header("location")).await;
+    says(&own, "Booking restored");
+    assert!(!own.text.contains("<dt>Member</dt>"), "{}", own.text);
+}

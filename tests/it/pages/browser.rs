@@ -1,0 +1,169 @@
+//! A browser without scripts, over the node in one process: it keeps cookies and fills in forms.
+
+use std::collections::BTreeMap;
+
+use axum::http::{HeaderMap, StatusCode};
+
+use crate::api::fixture::{Answer, Call, PASSWORD, World, get, post};
+
+pub(crate) const HOST: &str = "desks.example";
+
+/// One browser.
+pub(crate) struct Browser<'a> {
+    pub(crate) world: &'a World,
+    pub(crate) cookies: BTreeMap<String, String>,
+    pub(crate) language: &'static str,
+}
+
+/// A form of a page, as it stands there.
+#[derive(Debug, Clone)]
+pub(crate) struct Form {
+    pub(crate) action: String,
+    pub(crate) fields: Vec<(String, String)>,
+}
+
+impl<'a> Browser<'a> {
+    pub(crate) fn new(world: &'a World) -> Self {
+        Self {
+            world,
+            cookies: BTreeMap::new(),
+            language: "en-GB,en",
+        }
+    }
+
+    /// A browser in which somebody new is signed in.
+    pub(crate) async fn signed_in(world: &'a World, email: &str) -> Self {
+        world.register(email).await;
+        Self::signed_in_as(world, email).await
+    }
+
+    /// A browser in which somebody who has an account is signed in.
+    pub(crate) async fn signed_in_as(world: &'a World, email: &str) -> Self {
+        let mut browser = Self::new(world);
+        let page = browser.open("/sign-in").await;
+        let form = page.form("/sign-in");
+        let form = form.fill("email", email).fill("password", PASSWORD);
+        let answer = browser.submit(&form).await;
+        assert_eq!(answer.status, StatusCode::SEE_OTHER, "{}", answer.text);
+        browser
+    }
+
+    pub(crate) fn dressed(&self, call: Call) -> Call {
+        let cookies: Vec<String> = self
+            .cookies
+            .iter()
+            .map(|(name, value)| format!("{name}={value}"))
+            .collect();
+        call.header("host", HOST)
+            .header("accept", "text/html,application/xhtml+xml")
+            .header("accept-language", self.language)
+            .header("cookie", &cookies.join("; "))
+    }
+
+    pub(crate) async fn send(&mut self, call: Call) -> Answer {
+        let answer = self.world.send(self.dressed(call)).await;
+        self.keep(&answer.headers);
+        answer
+    }
+
+    pub(crate) async fn open(&mut self, path: &str) -> Answer {
+        self.send(get(path)).await
+    }
+
+    pub(crate) async fn submit(&mut self, form: &Form) -> Answer {
+        let call = post(&form.action)
+            .header("origin", &format!("http://{HOST}"))
+            .header("content-type", "application/x-www-form-urlencoded")
+            .bare_body(form.body().as_bytes());
+        self.send(call).await
+    }
+
+    /// Opens where an answer points.
+    pub(crate) async fn follow(&mut self, answer: &Answer) -> Answer {
+        assert_eq!(answer.status, StatusCode::SEE_OTHER, "{}", answer.text);
+        let to = answer.header("location").to_owned();
+        self.open(&to).await
+    }
+
+    fn keep(&mut self, headers: &HeaderMap) {
+        for line in headers.get_all("set-cookie") {
+            let line = line.to_str().expect("a cookie is text");
+            let (pair, rest) = line.split_once(';').expect("a cookie has attributes");
+            let (name, value) = pair.split_once('=').expect("a cookie has a value");
+            if rest.contains("Max-Age=0") {
+                self.cookies.remove(name);
+            } else {
+                self.cookies.insert(name.to_owned(), value.to_owned());
+            }
+        }
+    }
+}
+
+impl Form {
+    pub(crate) fn fill(mut self, name: &str, value: &str) -> Self {
+        self.fields.retain(|(own, _)| own != name);
+        self.fields.push((name.to_owned(), value.to_owned()));
+        self
+    }
+
+    pub(crate) fn value(&self, name: &str) -> &str {
+        let mut own = self.fields.iter().filter(|(own, _)| own == name);
+        own.next().map_or("", |(_, value)| value)
+    }
+
+    pub(crate) fn body(&self) -> String {
+        let mut body = form_urlencoded::Serializer::new(String::new());
+        for (name, value) in &self.fields {
+            body.append_pair(name, value);
+        }
+        body.finish()
+    }
+}
+
+impl Answer {
+    /// The forms of a page that go to this address.
+    pub(crate) fn forms(&self, action: &str) -> Vec<Form> {
+        let start = format!("action=\"{action}\"");
+        let forms = self.text.split("<form").skip(1);
+        let ours = forms.filter(|form| {
+            form.split('>')
+                .next()
+                .is_some_and(|tag| tag.contains(&start))
+        });
+        ours.map(|form| {
+            let form = form.split("</form>").next().unwrap_or("");
+            Form {
+                action: action.to_owned(),
+                fields: form.split("<input").skip(1).filter_map(field).collect(),
+            }
+        })
+        .collect()
+    }
+
+    #[track_caller]
+    pub(crate) fn form(&self, action: &str) -> Form {
+        let mut forms = self.forms(action);
+        assert!(!forms.is_empty(), "no form goes to {action}: {}", self.text);
+        forms.remove(0)
+    }
+
+    /// The links of a page that begin like this.
+    pub(crate) fn links(&self, start: &str) -> Vec<String> {
+        let links = self.text.split("href=\"").skip(1);
+        let links = links.filter_map(|rest| rest.split('"').next());
+        let ours = links.filter(|link| link.starts_with(start));
+        ours.map(|link| link.replace("&amp;", "&")).collect()
+    }
+}
+
+fn field(tag: &str) -> Option<(String, String)> {
+    let tag = tag.split('>').next()?;
+    let attribute = |name: &str| {
+        let rest = tag.split_once(&format!(" {name}=\""))?.1;
+        Some(rest.split('"').next()?.replace("&amp;", "&"))
+    };
+    if attribute("type").as_deref() == Some("checkbox") {
+        return None;
+    }
+    Some((attribute("name")?, attribute("value").unwrap_or_default()))
+}

@@ -1,0 +1,180 @@
+//! What members' pages lead to, without scripts: the time that a desk is booked for, the same time at another desk, what becomes
+//! free while one looks, the way back after signing in.
+
+use axum::http::StatusCode;
+use serde_json::json;
+
+use super::{browser::Browser, times_and_places::says, waitlist_groups_series::asking};
+use crate::api::fixture::{Answer, OPERATOR, PASSWORD, TOMORROW, World, nevsky, put};
+
+/// Books a desk for tomorrow; answers the booking.
+async fn booked(world: &World, token: &str, desk: &str, from: &str, to: &str) -> String {
+    let answer = world.book(token, desk, from, to).await;
+    assert_eq!(answer.status, StatusCode::CREATED, "{answer:?}");
+    answer.body["id"].as_str().expect("an id").to_owned()
+}
+
+#[tokio::test]
+async fn a_desk_says_for_when_its_link_books_it() {
+    let world = World::furnished().await;
+    let desk = world.desks().await.remove(0);
+    let other = world.member("other@example.com").await;
+    booked(&world, &other, &desk, "10:00", "14:00").await;
+    booked(&world, &other, &desk, "16:00", "18:00").await;
+    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let asked = format!("date={TOMORROW}&from=14:00&to=18:00");
+    let page = anna.open(&format!("/spaces/nevsky?{asked}")).await;
+    says(&page, "data-when=\"14:00–\u{2060}16:00\"");
+    let live = anna.open(&format!("/spaces/nevsky/day.json?{asked}")).await;
+    let now = &live.body["desks"][&desk];
+    assert_eq!(now["when"], "14:00–\u{2060}16:00", "{now}");
+    // In UTC, three hours behind the space.
+    let link = now["link"].as_str().expect("it can be had");
+    assert!(link.contains("T11%3A00%3A00Z&ends_at=") && link.ends_with("T13%3A00%3A00Z"));
+}
+
+#[tokio::test]
+async fn another_desk_is_for_the_same_time_and_the_same_booking() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let token = world.access("anna@example.com").await;
+    let id = booked(&world, &token, &desks[0], "10:00", "12:00").await;
+    let leads = |page: &Answer, moving: &str| {
+        let links = page.links("/spaces/nevsky");
+        let time = format!("?date={TOMORROW}&from=15%3A00&to=17%3A00");
+        let same = |link: &&String| link.contains(&time) && link.contains(moving);
+        assert!(links.iter().any(|link| same(&link)), "{links:?}");
+    };
+    let later = format!("/spaces/nevsky?date={TOMORROW}&from=15:00&to=17:00&moving={id}");
+    let plan = anna.open(&later).await;
+    let link = plan.links("/spaces/nevsky/book").pop().expect("a desk");
+    let confirm = anna.open(&link).await;
+    let moving = format!("&moving={id}");
+    leads(&confirm, &moving);
+    says(&confirm, "<dt>Replaces</dt>");
+    says(&confirm, "10:00–\u{2060}12:00");
+    let other = world.member("other@example.com").await;
+    booked(&world, &other, &desks[3], "15:00", "17:00").await;
+    let form = confirm.form(&format!("/bookings/{id}/move"));
+    let conflict = anna.submit(&form).await;
+    assert_eq!(conflict.status, StatusCode::CONFLICT, "{}", conflict.text);
+    leads(&conflict, &moving);
+
+    for way in ["wait", "again", "together"] {
+        let asked = asking(way, &desks[1], "15:00", "17:00");
+        leads(&anna.open(&asked).await, "");
+    }
+    let none = format!("/spaces/nevsky/book?date={TOMORROW}&moving={id}");
+    let none = anna.open(&none).await;
+    assert_eq!(none.status, StatusCode::UNPROCESSABLE_ENTITY);
+    let back = format!("/spaces/nevsky?date={TOMORROW}{moving}&view=timeline");
+    assert_eq!(none.links("/spaces/nevsky"), [back]);
+}
+
+#[tokio::test]
+async fn slots_follow_each_other_whatever_other_zones_have_in_between() {
+    let world = World::new();
+    let mut document = nevsky();
+    document["halls"][0]["zones"][1]["rules"] =
+        json!({"opening_hours": {"tue": [["08:30", "21:30"]]}});
+    let made = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
+    let made = world.send(made.json(&document)).await;
+    assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
+    let desk = world.desks().await.remove(0);
+    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let picked = |hours: [u32; 2]| {
+        let cells = hours.map(|hour| format!("c={desk}.{TOMORROW}T{:02}:00:00Z", hour - 3));
+        format!("/spaces/nevsky/book?{}", cells.join("&"))
+    };
+    says(&anna.open(&picked([10, 11])).await, "10:00–\u{2060}12:00");
+    let apart = anna.open(&picked([10, 12])).await;
+    assert_eq!(apart.status, StatusCode::UNPROCESSABLE_ENTITY);
+}
+
+#[tokio::test]
+async fn what_is_taken_has_its_place_for_when_it_is_free() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    let other = world.member("other@example.com").await;
+    booked(&world, &other, &desks[0], "10:00", "12:00").await;
+    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let asked = format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00");
+    let table = anna.open(&format!("{asked}&view=table")).await;
+    assert_eq!(table.links("/spaces/nevsky/wait?").len(), 1);
+    assert_eq!(table.links("/spaces/nevsky/book?").len(), 3);
+    says(&table, "data-book=\"Book\"");
+    let timeline = anna.open(&format!("{asked}&view=timeline")).await;
+    let count = |text: &str| timeline.text.matches(text).count();
+    assert_eq!(count("type=\"checkbox\" name=\"c\""), 4 * 14);
+    assert_eq!(
+        count("disabled hidden><span class=\"vh\">Booked</span>"),
+        2,
+        "{}",
+        timeline.text
+    );
+}
+
+#[tokio::test]
+async fn who_signs_in_comes_back_to_where_that_was_wanted() {
+    let world = World::furnished().await;
+    let plan = format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00");
+    let sign_in = |page: &str| {
+        let next: String = form_urlencoded::byte_serialize(page.as_bytes()).collect();
+        format!("/sign-in?next={next}")
+    };
+    let mut stranger = Browser::new(&world);
+    let page = stranger.open(&plan).await;
+    assert_eq!(page.links("/sign-in")[0], sign_in(&plan));
+    for path in ["/sign-in", "/offline"] {
+        let page = stranger.open(path).await;
+        assert_eq!(page.links("/sign-in?").len(), 0, "{path}: {}", page.text);
+    }
+
+    // Signed out in another window, and then a form of this one is sent.
+    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let link = anna
+        .open(&plan)
+        .await
+        .links("/spaces/nevsky/book")
+        .remove(0);
+    let form = anna.open(&link).await.form("/bookings");
+    let out = anna.open("/profile").await.form("/sign-out");
+    let session = anna.cookies.clone();
+    anna.submit(&out).await;
+    let refused = anna.submit(&form).await;
+    assert_eq!(refused.status, StatusCode::FORBIDDEN, "{}", refused.text);
+    assert!(refused.links("/sign-in").contains(&sign_in(&link)));
+    // Who is signed in anew goes back to the page itself.
+    let mut again = Browser::signed_in_as(&world, "anna@example.com").await;
+    again
+        .cookies
+        .insert("mesto_form".to_owned(), session["mesto_form"].clone());
+    let refused = again.submit(&form).await;
+    assert_eq!(refused.status, StatusCode::FORBIDDEN, "{}", refused.text);
+    assert!(refused.links("/spaces/nevsky/book").contains(&link));
+}
+
+#[tokio::test]
+async fn a_new_password_shakes_off_who_has_a_copy_of_the_browser_s_session() {
+    let world = World::furnished().await;
+    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let mut copy = Browser::new(&world);
+    copy.cookies = anna.cookies.clone();
+    let form = anna.open("/profile").await.form("/profile/password");
+    let form = form.fill("current_password", PASSWORD);
+    let form = form.fill("new_password", "another long password");
+    let changed = anna.submit(&form).await;
+    assert_eq!(changed.status, StatusCode::SEE_OTHER, "{}", changed.text);
+    assert_eq!(anna.open("/bookings").await.status, StatusCode::OK);
+    // Minutes later, when its access token has run out.
+    copy.cookies.remove("mesto_access");
+    let stopped = copy.open("/bookings").await;
+    assert_eq!(stopped.status, StatusCode::SEE_OTHER, "{}", stopped.text);
+    let closed = anna.open("/bookings").await;
+    assert_eq!(
+        closed.status,
+        StatusCode::SEE_OTHER,
+        "nobody knows who is who"
+    );
+}

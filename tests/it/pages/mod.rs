@@ -1,0 +1,11 @@
+//! Tests of the pages, with a simulated browser that runs no scripts.
+
+pub(crate) mod admin;
+mod admin_edge_cases;
+pub(crate) mod browser;
+mod email_links;
+mod links;
+mod members;
+mod times_and_places;
+mod waitlist_groups_series;
+mod webhooks;

@@ -1,0 +1,227 @@
+//! What members' pages say of times, places and people where that is not plain: spaces in several time zones, days that cannot be
+//! booked yet, desks that are blocked, times at which one has a desk already.
+
+use axum::http::StatusCode;
+use serde_json::json;
+
+use super::browser::Browser;
+use crate::api::{
+    accounts::credentials::{code, turn_on},
+    fixture::{Answer, OPERATOR, PASSWORD, TOMORROW, World, at, get, nevsky, post, put},
+};
+
+const BOOKED: &str = "/spaces/nevsky?date=2026-03-03&from=10:00&to=12:00";
+
+/// Books a desk from one hour of today to another.
+async fn book_today(world: &World, token: &str, desk: &str, (from, to): (&str, &str)) -> String {
+    let ends = [from, to].map(|hour| format!("2026-03-02T{hour}:00:00+03:00"));
+    let body = json!({"desk": desk, "starts_at": ends[0], "ends_at": ends[1]});
+    let booked = world.send(post("/api/v1/bookings").token(token).json(&body));
+    let booked = booked.await;
+    assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
+    booked.body["id"].as_str().expect("an id").to_owned()
+}
+
+#[track_caller]
+pub(crate) fn says(page: &Answer, text: &str) {
+    assert!(page.text.contains(text), "no “{text}” in {}", page.text);
+}
+
+#[tokio::test]
+async fn a_code_is_asked_for_without_a_password_in_the_page() {
+    let world = World::new();
+    let token = world.member("anna@example.com").await;
+    let (secret, _) = turn_on(&world, &token).await;
+    world.clock.advance_ms(60_000);
+    let mut browser = Browser::new(&world);
+    let form = browser.open("/sign-in").await.form("/sign-in");
+    let form = form
+        .fill("email", "anna@example.com")
+        .fill("password", PASSWORD);
+    let asked = browser.submit(&form).await;
+    assert!(!asked.text.contains(PASSWORD), "{}", asked.text);
+    says(&asked, "please enter your password again");
+    says(
+        &asked,
+        "autocomplete=\"current-password\" required autofocus",
+    );
+    let again = asked.form("/sign-in");
+    assert_eq!(again.value("email"), "anna@example.com");
+    let again = again
+        .fill("password", PASSWORD)
+        .fill("code", &code(&world, &secret));
+    let opened = browser.submit(&again).await;
+    assert_eq!(opened.status, StatusCode::SEE_OTHER, "{}", opened.text);
+}
+
+#[tokio::test]
+async fn the_key_of_a_second_factor_can_be_scanned_and_outlives_a_wrong_code() {
+    let world = World::new();
+    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let page = browser.open("/profile/security").await;
+    let shown = browser.submit(&page.form("/profile/factor")).await;
+    let key = |page: &Answer| {
+        let rest = page.text.split("class=\"secret\">").nth(1);
+        let key = rest.and_then(|rest| rest.split('<').next());
+        key.expect("a key").to_owned()
+    };
+    let secret = key(&shown);
+    let groups: Vec<&str> = secret.split(' ').collect();
+    assert!(groups.len() == 8 && groups.iter().all(|group| group.len() == 4));
+    says(&shown, "class=\"qr\"");
+    says(&shown, "Restart setup");
+    let form = shown.form("/profile/factor/confirm");
+    let wrong = browser.submit(&form.fill("code", "000000")).await;
+    assert!(wrong.status.is_client_error(), "{}", wrong.text);
+    assert_eq!(key(&wrong), secret);
+    says(&wrong, "class=\"qr\"");
+    let form = wrong.form("/profile/factor/confirm");
+    let form = form.fill("code", &code(&world, &secret.replace(' ', "")));
+    let on = browser.submit(&form).await;
+    says(&on, "Two-factor authentication is on.");
+    // Once it guards the account, nobody is told the key again.
+    let late = browser.submit(&form.fill("key", "another")).await;
+    assert!(!late.text.contains("class=\"secret\""), "{}", late.text);
+}
+
+#[tokio::test]
+async fn times_name_their_city_only_where_spaces_keep_different_time() {
+    let world = World::furnished().await;
+    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let token = world.access("anna@example.com").await;
+    let desk = world.desks().await.remove(0);
+    let booked = world.book(&token, &desk, "10:00", "12:00").await;
+    let id = booked.body["id"].as_str().expect("an id");
+    let pages = [
+        "/".to_owned(),
+        "/bookings".to_owned(),
+        format!("/bookings/{id}"),
+    ];
+    for path in &pages {
+        let page = browser.open(path).await;
+        says(&page, "10:00–\u{2060}12:00");
+        assert!(!page.text.contains("(Moscow)"), "{}", page.text);
+    }
+    let mut other = nevsky();
+    other["slug"] = json!("broadway");
+    other["time_zone"] = json!("America/New_York");
+    let made = put("/api/v1/admin/spaces/broadway").token(OPERATOR);
+    let made = world.send(made.json(&other)).await;
+    assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
+    for path in &pages {
+        says(&browser.open(path).await, "10:00–\u{2060}12:00 (Moscow)");
+    }
+    says(&browser.open("/").await, "(New\u{a0}York)");
+    says(&browser.open("/find").await, "<span>New\u{a0}York</span>");
+}
+
+#[tokio::test]
+async fn a_day_beyond_the_window_says_from_when_on_it_can_be_booked() {
+    let world = World::furnished().await;
+    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let page = browser.open("/spaces/nevsky?date=2026-04-06").await;
+    says(
+        &page,
+        "Booking for this date opens on Saturday, 7\u{a0}March (30 days in advance).",
+    );
+    says(&page, "A-1: Not open yet");
+    let page = browser.open(BOOKED).await;
+    assert!(
+        !page.text.contains("Booking for this date opens"),
+        "{}",
+        page.text
+    );
+}
+
+#[tokio::test]
+async fn members_are_told_why_a_desk_is_blocked() {
+    let world = World::furnished().await;
+    let desk = world.desks().await.remove(0);
+    let body = json!({"desks": [desk], "starts_at": at("08:00"), "ends_at": at("13:00"), "reason": "new floor"});
+    let blocked = post("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR);
+    let blocked = world.send(blocked.json(&body)).await;
+    assert_eq!(blocked.status, StatusCode::CREATED, "{blocked:?}");
+    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    says(
+        &browser.open(BOOKED).await,
+        "A-1: Blocked: new floor · Quiet",
+    );
+    let table = browser.open(&format!("{BOOKED}&view=table")).await;
+    says(&table, "data-why>new floor</span>");
+    let timeline = browser.open(&format!("{BOOKED}&view=timeline")).await;
+    says(&timeline, "title=\"new floor\"");
+    let live = browser.open(&BOOKED.replace('?', "/day.json?")).await;
+    assert_eq!(live.body["desks"][&desk]["why"], "new floor", "{live:?}");
+    let page = Browser::new(&world).open(BOOKED).await;
+    says(&page, "A-1: Blocked · Quiet");
+}
+
+#[tokio::test]
+async fn the_start_page_offers_desks_for_when_one_has_none() {
+    let world = World::furnished().await;
+    let desks = world.desks().await;
+    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let token = world.access("anna@example.com").await;
+    let offered = |page: &Answer| {
+        let links = page.links("/spaces/nevsky/book?");
+        links.first().map(|link| {
+            let hour = |name: &str| {
+                let at = link.split_once(&format!("{name}=2026-03-02T"));
+                at.map(|(_, rest)| rest[..2].to_owned()).expect("today")
+            };
+            (hour("starts_at"), hour("ends_at"))
+        })
+    };
+    let hours = |from: &str, to: &str| Some((from.to_owned(), to.to_owned()));
+    // In UTC, three hours behind the space.
+    assert_eq!(offered(&browser.open("/").await), hours("07", "11"));
+    let id = book_today(&world, &token, &desks[0], ("11", "14")).await;
+    assert_eq!(offered(&browser.open("/").await), hours("07", "08"));
+    book_today(&world, &token, &desks[0], ("10", "11")).await;
+    assert_eq!(offered(&browser.open("/").await), hours("11", "15"));
+    book_today(&world, &token, &desks[0], ("14", "22")).await;
+    let full = browser.open("/").await;
+    assert_eq!(offered(&full), None);
+    says(
+        &full,
+        "You already have a booking for the rest of that day.",
+    );
+
+    // Who asks for another desk at that time all the same finds the way to the one that they have.
+    let ask = format!(
+        "/spaces/nevsky/book?desk={}&starts_at=2026-03-02T08:00:00Z&ends_at=2026-03-02T10:00:00Z",
+        desks[1]
+    );
+    let told = browser.open(&ask).await;
+    says(&told, "You already have a booking at this time");
+    assert_eq!(told.links("/bookings/"), [format!("/bookings/{id}")]);
+}
+
+#[tokio::test]
+async fn the_usual_desk_of_no_zone_is_followed_by_nothing() {
+    let world = World::furnished().await;
+    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    let attic = space["halls"][1]["desks"][0]["id"].as_str();
+    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let token = world.access("anna@example.com").await;
+    let booked = world.book(&token, attic.expect("an id"), "10:00", "12:00");
+    assert_eq!(booked.await.status, StatusCode::CREATED);
+    says(&browser.open("/").await, "<span>Your usual desk</span>");
+}
+
+#[tokio::test]
+async fn the_desk_that_one_moves_from_is_ones_own() {
+    let world = World::furnished().await;
+    let desk = world.desks().await.remove(0);
+    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let token = world.access("anna@example.com").await;
+    let booked = world.book(&token, &desk, "10:00", "12:00").await;
+    let id = booked.body["id"].as_str().expect("an id");
+    let way = browser.open(&format!("/bookings/{id}/move")).await;
+    says(&browser.follow(&way).await, "A-1: Yours · Quiet");
+    let live = format!("/spaces/nevsky/day.json?date={TOMORROW}&from=10:00&to=12:00&moving={id}");
+    let live = browser.open(&live).await;
+    assert_eq!(live.body["desks"][&desk]["state"], "mine", "{live:?}");
+    let later = format!("/spaces/nevsky?date={TOMORROW}&from=12:00&to=14:00&moving={id}");
+    says(&browser.open(&later).await, "A-1: Available · Quiet");
+}
