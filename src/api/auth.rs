@@ -14,7 +14,7 @@ use mesto_service::{Admin, Caller, Staff, network::Network};
 
 use crate::{
     App, READS_BY_POST,
-    middleware::{Asker, is_read},
+    middleware::{Principal, is_read},
     problem::{Code, Problem},
 };
 
@@ -183,8 +183,8 @@ fn check_scope(parts: &Parts, caller: &Caller) -> Result<(), Problem> {
 }
 
 fn note(parts: &Parts, who: &dyn std::fmt::Display) {
-    if let Some(asker) = parts.extensions.get::<Asker>() {
-        asker.note(who);
+    if let Some(principal) = parts.extensions.get::<Principal>() {
+        principal.note(who);
     }
 }
 

@@ -138,7 +138,7 @@ pub fn router(
         .merge(app.pages.routes(&app))
         .layer(axum::middleware::from_fn_with_state(
             Arc::clone(&app),
-            middleware::surround,
+            middleware::handle,
         ))
         .with_state(app)
 }

@@ -5,7 +5,7 @@ use axum::{
     http::{HeaderValue, Response, StatusCode, header},
     response::IntoResponse,
 };
-use mesto_service::Seen;
+use mesto_service::Indexed;
 use serde::Serialize;
 
 use crate::middleware::AnswerIndex;
@@ -42,7 +42,7 @@ pub struct File {
 
 impl<T> Answer<T> {
     /// 200, made from what was seen.
-    pub fn ok<S>(seen: Seen<S>, show: impl FnOnce(S) -> T) -> Self {
+    pub fn ok<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::OK,
             index: seen.index,
@@ -53,7 +53,7 @@ impl<T> Answer<T> {
     }
 
     /// 201, made from what was seen.
-    pub fn created<S>(seen: Seen<S>, show: impl FnOnce(S) -> T) -> Self {
+    pub fn created<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::CREATED,
             ..Self::ok(seen, show)
@@ -61,7 +61,7 @@ impl<T> Answer<T> {
     }
 
     /// 202, made from what was seen.
-    pub fn accepted<S>(seen: Seen<S>, show: impl FnOnce(S) -> T) -> Self {
+    pub fn accepted<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::ACCEPTED,
             ..Self::ok(seen, show)

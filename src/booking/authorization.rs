@@ -72,7 +72,7 @@ pub(crate) fn authority(store: &dyn Store, actor: Actor) -> Result<Authority, Re
 }
 
 /// Only the operator and admins.
-pub(crate) fn require_manager(store: &dyn Store, actor: Actor) -> Result<(), Refusal> {
+pub(crate) fn require_admin(store: &dyn Store, actor: Actor) -> Result<(), Refusal> {
     match (actor, authority(store, actor)?) {
         (Actor::Member(_) | Actor::Operator, Authority::All) => Ok(()),
         _ => Err(Refusal::Forbidden),
@@ -80,7 +80,7 @@ pub(crate) fn require_manager(store: &dyn Store, actor: Actor) -> Result<(), Ref
 }
 
 /// Only the operator, admins, and the front desk of that space.
-pub(crate) fn require_manager_of(
+pub(crate) fn require_staff_of(
     store: &dyn Store,
     actor: Actor,
     space: SpaceId,

@@ -6,7 +6,7 @@
 use crate::{
     accounts::{access::AccessCommand, account::Role, second_factor::FactorProof},
     bookings::{
-        bulk_cancel::Clearing,
+        bulk_cancel::BulkCancel,
         desk_code::DeskCode,
         group_and_series::Seat,
         recurrence::Recurrence,
@@ -444,12 +444,12 @@ pub enum Command {
         expected_version: Option<u32>,
     },
     /// Cancels bookings that haven't started, at most
-    /// [`MAX_CLEARED_AT_ONCE`](crate::bookings::bulk_cancel::MAX_CLEARED_AT_ONCE). Operator and admins.
+    /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::bookings::bulk_cancel::MAX_CLEARED_AT_ONCE). Operator and admins.
     ClearBookings {
         /// Where.
         space: SpaceId,
         /// Which, and what their users are told.
-        clearing: Clearing,
+        bulk_cancel: BulkCancel,
     },
     /// Opens the asker's calendar feed to a new token. The user only.
     OpenFeed {
@@ -497,7 +497,7 @@ pub enum Command {
         wait: WaitId,
     },
     /// Places entries of a waiting list by the schedule that is in force now; those that cannot be placed end. System only.
-    ReplaceWaits {
+    ResolveWaitlist {
         /// Whose list.
         space: SpaceId,
         /// At most [`MAX_REPLACED`](crate::bookings::waitlist::MAX_REPLACED).

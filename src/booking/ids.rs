@@ -157,7 +157,7 @@ id!(
 );
 id!(
     /// A letter to somebody, named after the record of the ledger that demands it: `ltr_…`.
-    LetterId,
+    EmailId,
     "ltr_"
 );
 id!(
@@ -171,7 +171,7 @@ id!(
     "msg_"
 );
 
-impl LetterId {
+impl EmailId {
     /// The log index and the ordinal of that record.
     #[must_use]
     pub fn origin(self) -> (u64, u16) {

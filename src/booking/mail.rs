@@ -2,16 +2,16 @@
 //!
 //! There is no list of messages that wait. The ledger is that list: a cursor says up to where it has been worked off, and
 //! [`demand`] says of each record behind it who must be told of it. So a booking writes nothing for its message, none can be
-//! forgotten, and none can be made up. Only what could not be handed over is written down, as a [`StuckLetter`], so that the
+//! forgotten, and none can be made up. Only what could not be handed over is written down, as a [`FailedEmail`], so that the
 //! cursor can go on without it.
 //!
-//! A letter is named by the record that demands it: the same [`LetterId`] on every node, at every try.
+//! A letter is named by the record that demands it: the same [`EmailId`] on every node, at every try.
 
 use crate::{
     accounts::account::User,
     bookings::booking::Booking,
     command::Command,
-    ids::{BookingId, LetterId, UserId, WaitId},
+    ids::{BookingId, EmailId, UserId, WaitId},
     instant::{HOUR_MS, Instant},
     keys,
     ledger::{Event, EventKind},
@@ -24,9 +24,9 @@ use std::collections::BTreeSet;
 /// The most letters that can be reported stuck at once.
 pub const MAX_REPORTED: usize = 64;
 /// The most stuck letters that are tried again; more are given up at once.
-pub const MAX_WAITING_LETTERS: u16 = 256;
+pub const MAX_RETRYING_EMAILS: u16 = 256;
 /// The most letters that were given up and are kept; more push out the oldest.
-pub const MAX_DEAD_LETTERS: u16 = 256;
+pub const MAX_DEAD_EMAILS: u16 = 256;
 /// How often a letter is tried before it is given up.
 pub const MAX_ATTEMPTS: u16 = 10;
 /// The longest time between two tries, in milliseconds.
@@ -128,7 +128,7 @@ pub enum Subject {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Demand {
     /// The letter's name.
-    pub letter: LetterId,
+    pub letter: EmailId,
     /// What it is about.
     pub topic: Topic,
     /// Who.
@@ -142,7 +142,7 @@ pub struct Demand {
 /// How far the mail has worked off the ledger, and how many letters are stuck.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MailOutbox {
-    /// The first record that nobody has looked at yet has this number or a higher one: a number as of [`LetterId`].
+    /// The first record that nobody has looked at yet has this number or a higher one: a number as of [`EmailId`].
     pub cursor: u64,
     /// Letters that are tried again.
     pub waiting: u16,
@@ -152,9 +152,9 @@ pub struct MailOutbox {
 
 /// A letter that could not be handed over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct StuckLetter {
+pub struct FailedEmail {
     /// Which.
-    pub letter: LetterId,
+    pub letter: EmailId,
     /// How often it was tried.
     pub attempts: u16,
     /// When it was tried last.
@@ -194,7 +194,7 @@ impl Trouble {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tried {
     /// Of which letter.
-    pub letter: LetterId,
+    pub letter: EmailId,
     /// What was wrong; `None` if it was handed over, or is demanded no more.
     pub trouble: Option<Trouble>,
     /// After how long to try again, in milliseconds.
@@ -215,19 +215,19 @@ pub enum MessagesCommand {
         stuck: Vec<Tried>,
     },
     /// Says what became of stuck letters that were tried again. System only.
-    SettleLetters {
+    SettleEmails {
         /// At most [`MAX_REPORTED`]; letters that aren't stuck any more are passed over.
         letters: Vec<Tried>,
     },
     /// Has a stuck letter tried at once, as if for the first time. Operator and admins.
-    RetryLetter {
+    RetryEmail {
         /// Which.
-        letter: LetterId,
+        letter: EmailId,
     },
     /// Gives a stuck letter up for good. Operator and admins.
-    DropLetter {
+    DropEmail {
         /// Which.
-        letter: LetterId,
+        letter: EmailId,
     },
     /// Says what a user wants to be told. The user or an admin.
     SetPreferences {
@@ -270,7 +270,7 @@ pub fn demand_of_any_age(store: &dyn Store, event: &Event, now: Instant) -> Opti
         .email?;
     let preferences = keys::preferences::get(store, user);
     (!preferences.silent.contains(&topic)).then_some(Demand {
-        letter: LetterId::assigned(event.index, event.ordinal),
+        letter: EmailId::assigned(event.index, event.ordinal),
         topic,
         user,
         subject,

@@ -13,13 +13,13 @@ type Scan = (Vec<u8>, Vec<u8>, bool, usize);
 
 /// What was read. To be forgotten when something is written.
 #[derive(Default)]
-pub(crate) struct Memo {
+pub(crate) struct ReadCache {
     values: RefCell<BTreeMap<Vec<u8>, Option<Vec<u8>>>>,
     scans: RefCell<BTreeMap<Scan, Vec<Pair>>>,
     keys: Cell<usize>,
 }
 
-impl Memo {
+impl ReadCache {
     /// A store that is read through this memo.
     pub(crate) fn reader<'a>(&'a self, under: &'a dyn Store) -> Reader<'a> {
         Reader { memo: self, under }
@@ -35,9 +35,9 @@ impl Memo {
     }
 }
 
-/// See [`Memo::reader`].
+/// See [`ReadCache::reader`].
 pub(crate) struct Reader<'a> {
-    memo: &'a Memo,
+    memo: &'a ReadCache,
     under: &'a dyn Store,
 }
 
@@ -82,7 +82,7 @@ mod tests {
         for key in 0..3 {
             store.put(&[key], vec![key]);
         }
-        let memo = Memo::default();
+        let memo = ReadCache::default();
         for _ in 0..2 {
             let reader = memo.reader(&store);
             assert_eq!(reader.get(&[1]), Some(vec![1]));

@@ -120,7 +120,7 @@ pub enum Outcome {
         bookings_cancelled: u32,
     },
     /// Bookings are cancelled.
-    Cleared {
+    BulkCancelled {
         /// How many.
         cancelled: u32,
         /// From when on to clear again, where that was more than one entry may do.
@@ -636,10 +636,10 @@ pub enum Invalid {
     FloorDesks,
     /// More than 64.
     #[error("desks to clear are at most 64; name a hall or a zone instead")]
-    ClearedDesks,
+    BulkCancelDesks,
     /// More than 400 days.
     #[error("bookings are cancelled for at most 400 days at once")]
-    ClearedLength,
+    BulkCancelLength,
     /// None, or more than 20.
     #[error("registering is restricted to 1 to 20 domains")]
     Domains,
@@ -706,8 +706,8 @@ impl Invalid {
             Invalid::BufferMinutes => "buffer_minutes",
             Invalid::CancelNotice => "cancel_notice_minutes",
             Invalid::BlockDesks => "desks",
-            Invalid::BlockLength | Invalid::ClearedLength => "ends_at",
-            Invalid::FloorDesks | Invalid::ClearedDesks => "desks",
+            Invalid::BlockLength | Invalid::BulkCancelLength => "ends_at",
+            Invalid::FloorDesks | Invalid::BulkCancelDesks => "desks",
             Invalid::Domains => "domains",
             Invalid::InviteTtl | Invalid::ApiTokenTtl => "expires_in_days",
             Invalid::Scopes => "scopes",

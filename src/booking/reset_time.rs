@@ -18,7 +18,7 @@ use crate::{
         self,
         timer::{Timer, TimerKind},
     },
-    mail::StuckLetter,
+    mail::FailedEmail,
     store::{Order, StoreMut},
     webhooks::Webhook,
 };
@@ -45,7 +45,7 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
     update(
         store,
         keys::failed_email::KIND,
-        |email: &mut StuckLetter| {
+        |email: &mut FailedEmail| {
             email.retry_at = email.retry_at.map(|at| at.min(now));
         },
     );

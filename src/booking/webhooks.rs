@@ -312,12 +312,12 @@ pub struct WebhookEvent {
     /// Which.
     pub webhook: WebhookId,
     /// What was done.
-    pub what: WebhookDeed,
+    pub what: WebhookAction,
 }
 
 /// What was done to a webhook.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum WebhookDeed {
+pub enum WebhookAction {
     /// It was made.
     Made,
     /// It was changed, switched on or off.
@@ -334,14 +334,14 @@ pub enum WebhookDeed {
     Disabled,
 }
 
-named! { WebhookDeed:
-    WebhookDeed::Made => "webhook_made",
-    WebhookDeed::Changed => "webhook_changed",
-    WebhookDeed::Removed => "webhook_removed",
-    WebhookDeed::SecretRotated => "webhook_secret_rotated",
-    WebhookDeed::Pinged => "ping",
-    WebhookDeed::Replayed => "webhook_replayed",
-    WebhookDeed::Disabled => "webhook_disabled",
+named! { WebhookAction:
+    WebhookAction::Made => "webhook_made",
+    WebhookAction::Changed => "webhook_changed",
+    WebhookAction::Removed => "webhook_removed",
+    WebhookAction::SecretRotated => "webhook_secret_rotated",
+    WebhookAction::Pinged => "ping",
+    WebhookAction::Replayed => "webhook_replayed",
+    WebhookAction::Disabled => "webhook_disabled",
 }
 
 /// What is asked about webhooks. Operator and admins, but for the last.
@@ -438,7 +438,7 @@ impl Webhook {
     #[must_use]
     pub fn wants(&self, event: &Event) -> bool {
         if let EventKind::Webhook(it) = event.kind {
-            return it.webhook == self.id && it.what == WebhookDeed::Pinged;
+            return it.webhook == self.id && it.what == WebhookAction::Pinged;
         }
         let Some(space) = event.space else {
             return false;

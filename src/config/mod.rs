@@ -583,9 +583,9 @@ impl Config {
             failed_sign_ins_per_account: sign_in.max_failures_per_account,
             failed_sign_ins_per_address: sign_in.max_failures_per_address,
             failed_sign_ins_window_ms: sign_in.failure_window_s.saturating_mul(1_000),
-            letters_per_account: sign_in.max_letters_per_account,
-            letters_per_address: sign_in.max_letters_per_address,
-            letters_unproven: sign_in.max_letters_unverified,
+            emails_per_account: sign_in.max_letters_per_account,
+            emails_per_address: sign_in.max_letters_per_address,
+            emails_unverified: sign_in.max_letters_unverified,
             event_streams: http.max_event_streams,
             event_keep_alive_ms: http.event_keep_alive_ms,
         }

@@ -18,7 +18,7 @@ use mesto_service::{
     clock::{Clock, SystemClock},
     entropy::SystemEntropy,
     mail::mailer::Mailer,
-    webhooks::dispatcher::Courier,
+    webhooks::dispatcher::Dispatcher,
 };
 use mesto_storage::{DataDir, DataDirOptions, LogOptions, StateOptions};
 use prometheus_client::registry::Registry;
@@ -139,16 +139,16 @@ pub async fn serve(
             service: mailing_service,
             carrier,
             sender: letters.sender,
-            letters_per_second: config.mail.max_letters_per_second,
+            emails_per_second: config.mail.max_letters_per_second,
         };
         tokio::spawn(mailer.run(mail_stopped.clone()))
     });
     let delivering = super::webhooks::messenger(&config).map(|messenger| {
-        let courier = Courier {
+        let dispatcher = Dispatcher {
             service: delivering_service,
             messenger,
         };
-        tokio::spawn(courier.run(mail_stopped.clone()))
+        tokio::spawn(dispatcher.run(mail_stopped.clone()))
     });
     let ended = tokio::select! {
         name = told_to_stop => { tracing::info!(signal = name, "stopping"); Ok(()) }

@@ -14,7 +14,7 @@ use crate::{
     shared::{
         layout::{Page, Place, icon},
         links,
-        session::{Guest, Member},
+        session::{Member, PageContext},
     },
     spaces::{Ask, Chosen, DeskState, View, draw},
 };
@@ -25,56 +25,53 @@ const OFFERED: usize = 3;
 const SPACES: usize = 4;
 
 /// The page.
-pub(super) async fn show(guest: Guest, RawQuery(query): RawQuery) -> Shown {
-    let service = guest.service();
+pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+    let service = ctx.service();
     let spaces = read(|consistency| service.spaces(consistency, None, SPACES)).await?;
     let mut days = Vec::new();
     for space in &spaces.seen.value.items {
         let local = mesto_service::Consistency::LOCAL;
         let slug = space.details.slug.as_str();
-        let day = service.day(guest.caller(), local, slug, Which::Next, None);
+        let day = service.day(ctx.caller(), local, slug, Which::Next, None);
         days.push(day.await?.value);
     }
-    let reader = &guest.reader;
-    let main = match guest.member() {
-        Ok(member) => member_main(&guest, member, &days).await?,
-        Err(_) => stranger_main(&guest, &days, query.as_deref() == Some("done=erased")),
+    let locale = &ctx.locale;
+    let main = match ctx.member() {
+        Ok(member) => member_main(&ctx, member, &days).await?,
+        Err(_) => stranger_main(&ctx, &days, query.as_deref() == Some("done=erased")),
     };
-    let page = Page::new(reader.say("start-title"), Place::Elsewhere, main);
-    Ok(page
-        .seen(spaces.seen.index, spaces.stale)
-        .wide()
-        .show(&guest))
+    let page = Page::new(locale.say("start-title"), Place::Elsewhere, main);
+    Ok(page.seen(spaces.seen.index, spaces.stale).wide().show(&ctx))
 }
 
-fn stranger_main(guest: &Guest, days: &[Day], erased: bool) -> Markup {
-    let reader = &guest.reader;
+fn stranger_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
+    let locale = &ctx.locale;
     html! {
-        @if erased { div.banner.done role="status" { strong { (reader.say("done-erased")) } } }
+        @if erased { div.banner.done role="status" { strong { (locale.say("done-erased")) } } }
         div.hero {
             section {
-                h1 { (reader.say("hero")) }
-                p.lead { (reader.say("hero-why")) }
+                h1 { (locale.say("hero")) }
+                p.lead { (locale.say("hero-why")) }
                 div.actions {
-                    a.button.main href="/register" { (reader.say("register")) }
-                    a.button href="/sign-in" { (reader.say("sign-in")) }
+                    a.button.main href="/register" { (locale.say("register")) }
+                    a.button href="/sign-in" { (locale.say("sign-in")) }
                 }
-                p { a href="/find" { (reader.say("just-look")) } }
+                p { a href="/find" { (locale.say("just-look")) } }
             }
-            (right_now(guest, days))
+            (right_now(ctx, days))
         }
     }
 }
 
 /// The first hall as it is, for the next hours.
-fn right_now(guest: &Guest, days: &[Day]) -> Markup {
-    let reader = &guest.reader;
+fn right_now(ctx: &PageContext, days: &[Day]) -> Markup {
+    let locale = &ctx.locale;
     let ask = Ask::default();
     let Some(day) = days.first() else {
         return html! {};
     };
     let view = View {
-        guest,
+        ctx,
         day,
         ask: &ask,
         chosen: Chosen::of(&ask, day),
@@ -90,27 +87,27 @@ fn right_now(guest: &Guest, days: &[Day]) -> Markup {
     html! {
         figure.hero-plan {
             a.plan.picture href={ "/spaces/" (day.space.details.slug) } { (draw(&drawing)) }
-            figcaption { (day.space.details.name) " · " (reader.near_date(day.date, day.today))
-                @if let Some(chosen) = view.chosen { ", " (when(guest, day, chosen)) }
+            figcaption { (day.space.details.name) " · " (locale.near_date(day.date, day.today))
+                @if let Some(chosen) = view.chosen { ", " (when(ctx, day, chosen)) }
                 " · " (view.summary()) }
         }
     }
 }
 
 /// From when to when, by the clock of the space.
-fn when(guest: &Guest, day: &Day, time: Chosen) -> String {
+fn when(ctx: &PageContext, day: &Day, time: Chosen) -> String {
     let span = Interval::new(time.from, time.to);
     span.map_or_else(
         |_| String::new(),
-        |span| guest.span(span, &day.space.details.time_zone),
+        |span| ctx.span(span, &day.space.details.time_zone),
     )
 }
 
-async fn member_main(guest: &Guest, member: &Member, days: &[Day]) -> Result<Markup, Failure> {
-    let reader = &guest.reader;
+async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result<Markup, Failure> {
+    let locale = &ctx.locale;
     let caller = &member.caller;
-    let service = guest.service();
-    let active = bookings::upcoming(guest, caller).await?.seen.value;
+    let service = ctx.service();
+    let active = bookings::upcoming(ctx, caller).await?.seen.value;
     let newest = Listing {
         status: None,
         before: None,
@@ -124,27 +121,27 @@ async fn member_main(guest: &Guest, member: &Member, days: &[Day]) -> Result<Mar
         .collect();
     let now = Instant::from_ms(service.now_ms());
     Ok(html! {
-        h1 { (reader.say_with("hello", &[("name", member.name.clone().into())])) }
+        h1 { (locale.say_with("hello", &[("name", member.name.clone().into())])) }
         div.start {
             section.next {
-                h2 { (reader.say(if active.is_empty() { "nothing-next" } else { "next" })) }
-                @if active.is_empty() { p { (reader.say("nothing-next-why")) } }
-                ol.bookings { @for placed in active.iter().take(2) { (bookings::row(guest, placed, now)) } }
-                @if active.len() > 2 { p { a href="/bookings" { (reader.say_with("all-upcoming", &[("count", active.len().into())])) } } }
+                h2 { (locale.say(if active.is_empty() { "nothing-next" } else { "next" })) }
+                @if active.is_empty() { p { (locale.say("nothing-next-why")) } }
+                ol.bookings { @for placed in active.iter().take(2) { (bookings::row(ctx, placed, now)) } }
+                @if active.len() > 2 { p { a href="/bookings" { (locale.say_with("all-upcoming", &[("count", active.len().into())])) } } }
             }
-            div.offers-of { @for day in days { (offer(guest, day, &recent, &booked)) } }
-            (right_now(guest, days))
+            div.offers-of { @for day in days { (offer(ctx, day, &recent, &booked)) } }
+            (right_now(ctx, days))
         }
     })
 }
 
 /// A space with desks that are likely to be wanted: those that the user had before, then those that are free longest. Nobody can be
 /// at two desks at a time, so it is for when the user has none.
-fn offer(guest: &Guest, day: &Day, recent: &[Placed], booked: &[Interval]) -> Markup {
-    let reader = &guest.reader;
+fn offer(ctx: &PageContext, day: &Day, recent: &[Placed], booked: &[Interval]) -> Markup {
+    let locale = &ctx.locale;
     let ask = Ask::default();
     let view = View {
-        guest,
+        ctx,
         day,
         ask: &ask,
         chosen: Chosen::beside(day, booked),
@@ -158,7 +155,7 @@ fn offer(guest: &Guest, day: &Day, recent: &[Placed], booked: &[Interval]) -> Ma
         } else {
             "offer-booked"
         };
-        return html! { section.offer { h2 { (name) } p { (reader.say(why)) } a.button href=(path) { (reader.say("to-plan")) } } };
+        return html! { section.offer { h2 { (name) } p { (locale.say(why)) } a.button href=(path) { (locale.say("to-plan")) } } };
     };
     let rank = |desk: &Desk| {
         let before = recent.iter().filter(|placed| placed.desk.id == desk.id);
@@ -176,23 +173,23 @@ fn offer(guest: &Guest, day: &Day, recent: &[Placed], booked: &[Interval]) -> Ma
         section.offer {
             div.offer-head {
                 h2 { (name) }
-                p { (reader.near_date(day.date, day.today)) ", " (when(guest, day, chosen)) " · "
-                    (reader.say_with("free-count", &[("count", all.into())])) }
+                p { (locale.near_date(day.date, day.today)) ", " (when(ctx, day, chosen)) " · "
+                    (locale.say_with("free-count", &[("count", all.into())])) }
             }
             ul.offers {
                 @for (desk, cells) in free.iter().take(OFFERED) {
-                    @let usual = recent.iter().any(|placed| placed.desk.id == desk.id).then(|| reader.say("usual"));
+                    @let usual = recent.iter().any(|placed| placed.desk.id == desk.id).then(|| locale.say("usual"));
                     @let zone = view.zone_name(desk.zone).map(str::to_owned);
                     @let said: Vec<String> = usual.into_iter().chain(zone).collect();
                     li { a.offer-desk href=[view.book_link(desk, cells)] {
                         strong { (desk.label) }
                         span { (said.join(" · ")) }
                         span.feature-icons { @for feature in &desk.features { (icon(feature.as_str())) } }
-                        em { (reader.say("book")) }
+                        em { (locale.say("book")) }
                     } }
                 }
             }
-            p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (reader.say("to-plan")) } }
+            p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (locale.say("to-plan")) } }
         }
     }
 }

@@ -11,10 +11,10 @@
 //!     └── errors ◀── problem ◀───────┴──▶ frame (Page)
 //! ```
 //!
-//! - [`session`]: cookies, transparent refresh; [`shared::session::Guest`] is what handlers know of who looks.
+//! - [`session`]: cookies, transparent refresh; [`shared::session::PageContext`] is what handlers know of who looks.
 //! - [`form`]: forms, the defence against foreign ones, keys so that each counts once.
 //! - [`frame`]: what is around each page; [`errors`]: failures as pages.
-//! - [`reader`], [`words`], [`dates`]: language, messages, dates; [`unknown`]: what an address asks for in vain.
+//! - [`locale`], [`words`], [`dates`]: language, messages, dates; [`unknown`]: what an address asks for in vain.
 //! - `admin`: the pages of those who run a space.
 //! - [`assets`]: style, scripts, fonts, under names that hold their hash; `packed`: smaller on the line.
 //!
@@ -44,7 +44,7 @@ pub use self::shared::{cookies::SecureCookies, errors::Stop};
 use mesto_api::{App, ErrorPage, Pages, problem::Problem};
 use mesto_booking::{query::MAX_PAGE_ITEMS, spaces::layout::Space};
 use mesto_service::{
-    Consistency, Failure, Seen,
+    Consistency, Failure, Indexed,
     mail::postman::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH},
     replica::{ProposeError, ReadError},
 };
@@ -62,7 +62,7 @@ impl Pages for Site {
     }
 
     fn error_page(&self, request: &Parts) -> Option<Box<dyn ErrorPage>> {
-        Some(Box::new(shared::locale::Reader::of_page(request)?))
+        Some(Box::new(shared::locale::Locale::of_page(request)?))
     }
 }
 
@@ -170,7 +170,7 @@ fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Arc<App>> {
         .fallback(nothing_here)
         .layer(middleware::from_fn_with_state(
             (Arc::clone(app), secure_cookies),
-            shared::session::surround,
+            shared::session::middleware,
         ))
         .layer(middleware::from_fn(shared::compression::pack))
         .merge(assets::routes())
@@ -184,7 +184,7 @@ async fn nothing_here() -> Response<Body> {
 /// What was read, and whether it may be old.
 pub struct Read<T> {
     /// What was read, and its index.
-    pub seen: Seen<T>,
+    pub seen: Indexed<T>,
     /// Whether nobody vouches for its freshness, because nobody leads at present.
     pub stale: bool,
 }
@@ -195,7 +195,7 @@ pub struct Read<T> {
 /// What else is wrong.
 pub async fn read<T, F>(look: impl Fn(Consistency) -> F) -> Result<Read<T>, Failure>
 where
-    F: Future<Output = Result<Seen<T>, Failure>>,
+    F: Future<Output = Result<Indexed<T>, Failure>>,
 {
     match look(Consistency::Linearizable).await {
         Err(Failure::Read(ReadError::NoLeader)) => {
@@ -211,8 +211,8 @@ where
 }
 
 /// All spaces, oldest first, a page of the service at a time.
-async fn all_spaces(guest: &shared::session::Guest) -> Result<Read<Vec<Space>>, Failure> {
-    let service = guest.service();
+async fn all_spaces(ctx: &shared::session::PageContext) -> Result<Read<Vec<Space>>, Failure> {
+    let service = ctx.service();
     let (mut all, mut after) = (Vec::new(), None);
     loop {
         let look = |consistency| service.spaces(consistency, after, MAX_PAGE_ITEMS);
@@ -221,7 +221,7 @@ async fn all_spaces(guest: &shared::session::Guest) -> Result<Read<Vec<Space>>, 
         after = seen.value.next;
         if after.is_none() {
             let index = seen.index;
-            let seen = Seen { value: all, index };
+            let seen = Indexed { value: all, index };
             return Ok(Read { seen, stale });
         }
     }

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use mesto_booking::{Instant, Interval, ids::SpaceId, query};
 
-use crate::Sight;
+use crate::ReadView;
 
 /// An answer as it is sent.
 #[derive(Debug, Clone)]
@@ -33,7 +33,7 @@ impl From<Vec<u8>> for Text {
 
 /// An answer, and what it rests on.
 #[derive(Debug, Clone)]
-pub(super) struct Kept {
+pub(super) struct Cached {
     pub(super) text: Text,
     pub(super) basis: Basis,
 }
@@ -55,10 +55,10 @@ pub(super) struct Basis {
 
 impl Basis {
     /// Whether the answer would be the same now.
-    pub(super) fn holds(&self, sight: &Sight<'_>) -> bool {
-        sight.now >= self.since
-            && self.until.is_none_or(|until| sight.now < until)
-            && query::free_desks_changed_at(sight.store, self.space, self.around)
+    pub(super) fn holds(&self, view: &ReadView<'_>) -> bool {
+        view.now >= self.since
+            && self.until.is_none_or(|until| view.now < until)
+            && query::free_desks_changed_at(view.store, self.space, self.around)
                 .is_some_and(|changed| changed <= self.index)
     }
 }

@@ -56,15 +56,15 @@ use self::{
         tokens::KnownTokens,
     },
     clock::Clock,
-    concurrency_quota::Shares,
+    concurrency_quota::ConcurrencyQuota,
     entropy::{Entropy, random},
     limits::{
-        ATTEMPT_ENTRIES, FAILURES_FROM_ANYWHERE, KEPT_ANSWERS_BYTES, KNOWN_TOKENS, Limits,
-        PASSWORDS_OF_ONE_ACCOUNT,
+        AVAILABILITY_CACHE_BYTES, FAILURES_FROM_ANYWHERE, KNOWN_TOKENS, Limits,
+        PASSWORDS_OF_ONE_ACCOUNT, RATE_LIMITER_ENTRIES,
     },
     mail::postman::Postman,
     network::Network,
-    rate_limiter::Attempts,
+    rate_limiter::RateLimiter,
     replica::{ReadError, Replica, Viewed},
     spaces::{availability::Answers, events::Events, layout::Layouts},
 };
@@ -96,13 +96,13 @@ pub struct Service {
     entropy: Arc<dyn Entropy>,
     limits: Limits,
     passwords: Passwords,
-    by_account: Attempts,
-    by_account_anywhere: Attempts,
-    letters_unproven: Attempts,
-    passwords_asked: Shares<String>,
-    by_address: Attempts,
-    letters_by_account: Attempts,
-    letters_by_address: Attempts,
+    by_account: RateLimiter,
+    by_account_anywhere: RateLimiter,
+    emails_unverified: RateLimiter,
+    passwords_asked: ConcurrencyQuota<String>,
+    by_address: RateLimiter,
+    emails_by_account: RateLimiter,
+    emails_by_address: RateLimiter,
     postman: Arc<dyn Postman>,
     callable_networks: Vec<Network>,
     operator_token: RwLock<Option<[u8; 32]>>,
@@ -214,29 +214,29 @@ impl Admin {
 
 /// What was read, and the index that it reflects.
 #[derive(Debug, Clone)]
-pub struct Seen<T> {
+pub struct Indexed<T> {
     /// What was read.
     pub value: T,
     /// The log index that it reflects.
     pub index: u64,
 }
 
-impl<T> Seen<Option<T>> {
+impl<T> Indexed<Option<T>> {
     /// What was looked for; `missing` where there is none.
-    pub(crate) fn found_or(self, missing: Failure) -> Result<Seen<T>, Failure> {
+    pub(crate) fn found_or(self, missing: Failure) -> Result<Indexed<T>, Failure> {
         let value = self.value.ok_or(missing)?;
-        Ok(Seen {
+        Ok(Indexed {
             value,
             index: self.index,
         })
     }
 }
 
-impl<T> Seen<Result<T, Failure>> {
+impl<T> Indexed<Result<T, Failure>> {
     /// What was looked for, or what the look itself found wrong.
-    pub(crate) fn transpose(self) -> Result<Seen<T>, Failure> {
+    pub(crate) fn transpose(self) -> Result<Indexed<T>, Failure> {
         let value = self.value?;
-        Ok(Seen {
+        Ok(Indexed {
             value,
             index: self.index,
         })
@@ -244,7 +244,7 @@ impl<T> Seen<Result<T, Failure>> {
 }
 
 /// What a read sees: one consistent state and the time.
-pub struct Sight<'a> {
+pub struct ReadView<'a> {
     /// The state.
     pub store: &'a dyn Store,
     /// The later of replicated and local time.
@@ -298,7 +298,7 @@ impl From<Admin> for Staff {
     }
 }
 
-impl Sight<'_> {
+impl ReadView<'_> {
     /// The stamp of the last entry.
     fn stamp(&self) -> Stamp {
         Stamp {
@@ -327,40 +327,44 @@ impl Service {
         let window_ms = limits.failed_sign_ins_window_ms;
         let passwords = Passwords::new(password_cost, &limits, random(entropy.as_ref()));
         Arc::new(Self {
-            by_account: Attempts::new(
+            by_account: RateLimiter::new(
                 limits.failed_sign_ins_per_account,
                 window_ms,
-                ATTEMPT_ENTRIES,
+                RATE_LIMITER_ENTRIES,
             ),
-            by_account_anywhere: Attempts::new(
+            by_account_anywhere: RateLimiter::new(
                 limits
                     .failed_sign_ins_per_account
                     .saturating_mul(FAILURES_FROM_ANYWHERE),
                 window_ms,
-                ATTEMPT_ENTRIES,
+                RATE_LIMITER_ENTRIES,
             ),
-            letters_unproven: Attempts::new(limits.letters_unproven, window_ms, ATTEMPT_ENTRIES),
-            passwords_asked: Shares::new(PASSWORDS_OF_ONE_ACCOUNT),
-            by_address: Attempts::new(
+            emails_unverified: RateLimiter::new(
+                limits.emails_unverified,
+                window_ms,
+                RATE_LIMITER_ENTRIES,
+            ),
+            passwords_asked: ConcurrencyQuota::new(PASSWORDS_OF_ONE_ACCOUNT),
+            by_address: RateLimiter::new(
                 limits.failed_sign_ins_per_address,
                 window_ms,
-                ATTEMPT_ENTRIES,
+                RATE_LIMITER_ENTRIES,
             ),
-            letters_by_account: Attempts::new(
-                limits.letters_per_account,
+            emails_by_account: RateLimiter::new(
+                limits.emails_per_account,
                 window_ms,
-                ATTEMPT_ENTRIES,
+                RATE_LIMITER_ENTRIES,
             ),
-            letters_by_address: Attempts::new(
-                limits.letters_per_address,
+            emails_by_address: RateLimiter::new(
+                limits.emails_per_address,
                 window_ms,
-                ATTEMPT_ENTRIES,
+                RATE_LIMITER_ENTRIES,
             ),
             postman,
             callable_networks,
             operator_token: RwLock::new(operator_token.map(|token| token_digest(&token))),
             known_tokens: KnownTokens::new(KNOWN_TOKENS),
-            free: Answers::new(KEPT_ANSWERS_BYTES),
+            free: Answers::new(AVAILABILITY_CACHE_BYTES),
             layouts: Layouts::default(),
             events: Events::new(limits.event_streams),
             replica,
@@ -421,16 +425,16 @@ impl Service {
         &self,
         caller: Option<&Caller>,
         consistency: Consistency,
-        look: impl FnOnce(&Sight<'_>) -> T,
-    ) -> Result<Seen<T>, Failure> {
+        look: impl FnOnce(&ReadView<'_>) -> T,
+    ) -> Result<Indexed<T>, Failure> {
         self.freshen(consistency).await?;
-        let seen = self.look(|sight| match caller {
-            None => Some(look(sight)),
+        let seen = self.look(|view| match caller {
+            None => Some(look(view)),
             Some(caller) => {
-                let caller = sight.admitted(caller.by)?;
-                Some(look(&Sight {
+                let caller = view.admitted(caller.by)?;
+                Some(look(&ReadView {
                     caller: Some(caller),
-                    ..*sight
+                    ..*view
                 }))
             }
         })?;
@@ -462,8 +466,8 @@ impl Service {
     pub(crate) async fn read_as_admin<T>(
         &self,
         admin: &Admin,
-        look: impl FnOnce(&Sight<'_>) -> T,
-    ) -> Result<Seen<T>, Failure> {
+        look: impl FnOnce(&ReadView<'_>) -> T,
+    ) -> Result<Indexed<T>, Failure> {
         self.read_as_admin_at(admin, Consistency::Linearizable, look)
             .await
     }
@@ -473,11 +477,11 @@ impl Service {
         &self,
         admin: &Admin,
         consistency: Consistency,
-        look: impl FnOnce(&Sight<'_>) -> T,
-    ) -> Result<Seen<T>, Failure> {
-        let seen = self.read(admin.caller(), consistency, |sight| {
-            let may = sight.caller.is_none_or(|caller| caller.role == Role::Admin);
-            may.then(|| look(sight))
+        look: impl FnOnce(&ReadView<'_>) -> T,
+    ) -> Result<Indexed<T>, Failure> {
+        let seen = self.read(admin.caller(), consistency, |view| {
+            let may = view.caller.is_none_or(|caller| caller.role == Role::Admin);
+            may.then(|| look(view))
         });
         seen.await?.found_or(Failure::Forbidden)
     }
@@ -488,29 +492,29 @@ impl Service {
         staff: &Staff,
         consistency: Consistency,
         space: &str,
-        look: impl FnOnce(&Sight<'_>, &Space) -> T,
-    ) -> Result<Seen<T>, Failure> {
-        let seen = self.read(staff.caller(), consistency, |sight| {
-            let space = query::space_by_id_or_slug(sight.store, space);
+        look: impl FnOnce(&ReadView<'_>, &Space) -> T,
+    ) -> Result<Indexed<T>, Failure> {
+        let seen = self.read(staff.caller(), consistency, |view| {
+            let space = query::space_by_id_or_slug(view.store, space);
             let space = space.ok_or(Failure::NotFound("space"))?;
-            let manages = sight.caller.is_none_or(|caller| caller.manages(space.id));
+            let manages = view.caller.is_none_or(|caller| caller.manages(space.id));
             manages
-                .then(|| look(sight, &space))
+                .then(|| look(view, &space))
                 .ok_or(Failure::Forbidden)
         });
         seen.await?.transpose()
     }
 
     /// Looks at the local state as it is.
-    pub fn look<T>(&self, look: impl FnOnce(&Sight<'_>) -> T) -> Result<Seen<T>, Failure> {
+    pub fn look<T>(&self, look: impl FnOnce(&ReadView<'_>) -> T) -> Result<Indexed<T>, Failure> {
         let clock_ms = self.clock.now_ms();
         let mut look = Some(look);
         let mut seen = None;
         self.replica.view(&mut |store, Viewed { index, now_ms }| {
             if let Some(look) = look.take() {
                 let now = Instant::from_ms(now_ms.max(clock_ms));
-                seen = Some(Seen {
-                    value: look(&Sight {
+                seen = Some(Indexed {
+                    value: look(&ReadView {
                         store,
                         now,
                         stamped: Instant::from_ms(now_ms),

@@ -45,11 +45,11 @@ pub struct Limits {
     /// The window in which failed sign-ins, and letters, are counted.
     pub failed_sign_ins_window_ms: u64,
     /// Letters that one account may be sent, because somebody asked for them, within the window.
-    pub letters_per_account: u32,
+    pub emails_per_account: u32,
     /// Letters that may be asked for from one address within the window.
-    pub letters_per_address: u32,
+    pub emails_per_address: u32,
     /// Letters about bookings that an address which nobody has verified is sent within the window.
-    pub letters_unproven: u32,
+    pub emails_unverified: u32,
     /// Open event streams.
     pub event_streams: usize,
     /// The silence after which an event stream gets a comment, so that proxies keep it open.
@@ -57,7 +57,7 @@ pub struct Limits {
 }
 
 /// So many bookings are looked at, and the rest of their day, to tell an administrator which stand where a space is closed.
-pub const STRANDED_LOOKED_MAX: usize = 10_000;
+pub const OUTSIDE_HOURS_SCAN_MAX: usize = 10_000;
 /// How often the leader looks whether a timer is due, in milliseconds: what is due happens about so late while nobody
 /// writes.
 pub const TIMER_LOOK_MS: u64 = 250;
@@ -84,9 +84,9 @@ impl Default for Limits {
             failed_sign_ins_per_account: 10,
             failed_sign_ins_per_address: 300,
             failed_sign_ins_window_ms: 15 * 60 * 1_000,
-            letters_per_account: 5,
-            letters_per_address: 100,
-            letters_unproven: 30,
+            emails_per_account: 5,
+            emails_per_address: 100,
+            emails_unverified: 30,
             event_streams: 1_024,
             event_keep_alive_ms: 15_000,
         }
@@ -122,9 +122,9 @@ pub const TOKEN_BYTES: usize = 2 * 1024;
 /// Access tokens whose signature is remembered as right; each takes a kilobyte at the most, mostly half of that.
 pub const KNOWN_TOKENS: usize = 10_000;
 /// What answers about free desks may take that are kept until something changes, in bytes.
-pub const KEPT_ANSWERS_BYTES: u64 = 16 * 1024 * 1024;
+pub const AVAILABILITY_CACHE_BYTES: u64 = 16 * 1024 * 1024;
 /// What the layouts of spaces may take that are kept until one changes, in bytes.
-pub const KEPT_LAYOUTS_BYTES: u64 = 16 * 1024 * 1024;
+pub const LAYOUT_CACHE_BYTES: u64 = 16 * 1024 * 1024;
 /// The codes to recover with that go with a second factor.
 pub const RECOVERY_CODES: usize = 10;
 /// A body that is not there after so long, in milliseconds, is a slow one.
@@ -156,7 +156,7 @@ pub const PASSWORD_CHARS_MAX: usize = 128;
 /// How often a proposer recomputes a placement whose schedule has changed meanwhile.
 pub const SCHEDULE_RETRIES: usize = 4;
 /// Accounts, and addresses, whose failed sign-ins are remembered at once.
-pub const ATTEMPT_ENTRIES: usize = 16 * 1024;
+pub const RATE_LIMITER_ENTRIES: usize = 16 * 1024;
 /// Records of the ledger that are looked at for events at once.
 pub const EVENT_PAGE_ITEMS: usize = 256;
 /// How many log entries a stream of events may resume behind the newest one: reading what more have done is more work than looking

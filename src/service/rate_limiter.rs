@@ -12,7 +12,7 @@ use parking_lot::Mutex;
 
 /// A bounded table of counters, each within a window of its own.
 #[derive(Debug)]
-pub struct Attempts {
+pub struct RateLimiter {
     limit: u32,
     window_ms: u64,
     entries_max: usize,
@@ -32,7 +32,7 @@ struct Counter {
     failures: u32,
 }
 
-impl Attempts {
+impl RateLimiter {
     /// Allows `limit` failures of one key within `window_ms`, and remembers up to `entries_max` keys.
     #[must_use]
     pub fn new(limit: u32, window_ms: u64, entries_max: usize) -> Self {
@@ -123,7 +123,7 @@ mod tests {
 
     #[test]
     fn the_limit_holds_for_the_window_and_not_longer() {
-        let attempts = Attempts::new(2, 10_000, 8);
+        let attempts = RateLimiter::new(2, 10_000, 8);
         assert_eq!(attempts.check("a", 0), Ok(()));
         attempts.failed("a", 0);
         assert_eq!(attempts.check("a", 1), Ok(()));
@@ -142,7 +142,7 @@ mod tests {
 
     #[test]
     fn a_success_forgets() {
-        let attempts = Attempts::new(1, 10_000, 8);
+        let attempts = RateLimiter::new(1, 10_000, 8);
         attempts.failed("a", 0);
         assert!(attempts.check("a", 1).is_err());
         attempts.succeeded("a");
@@ -151,7 +151,7 @@ mod tests {
 
     #[test]
     fn a_full_table_drops_its_oldest_entry() {
-        let attempts = Attempts::new(1, 10_000, 2);
+        let attempts = RateLimiter::new(1, 10_000, 2);
         attempts.failed("a", 0);
         attempts.failed("b", 1);
         attempts.failed("c", 2);
@@ -163,7 +163,7 @@ mod tests {
 
     #[test]
     fn a_clock_that_is_set_back_locks_nobody_out() {
-        let attempts = Attempts::new(1, 10_000, 2);
+        let attempts = RateLimiter::new(1, 10_000, 2);
         attempts.failed("a", 1_000_000);
         assert_eq!(attempts.check("a", 5), Ok(()));
     }

@@ -140,7 +140,7 @@ impl Service {
                 "an answer that tells a secret has no seed",
             ));
         };
-        let signing = self.find(index, |sight| query::signing_key(sight.store, signing));
+        let signing = self.find(index, |view| query::signing_key(view.store, signing));
         Ok(follow(&signing.await?.secret, &seed, key, label))
     }
 }

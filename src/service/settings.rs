@@ -7,7 +7,7 @@ use mesto_booking::{
     settings::{Language, Registration, Settings},
 };
 
-use crate::{Admin, Consistency, Failure, Seen, Service, Write, failure::unexpected};
+use crate::{Admin, Consistency, Failure, Indexed, Service, Write, failure::unexpected};
 
 /// A change of settings. What is left out stays.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,8 +31,8 @@ impl Service {
         &self,
         admin: &Admin,
         consistency: Consistency,
-    ) -> Result<Seen<Settings>, Failure> {
-        self.read_as_admin_at(admin, consistency, |sight| query::settings(sight.store))
+    ) -> Result<Indexed<Settings>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| query::settings(view.store))
             .await
     }
 
@@ -45,7 +45,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         change: SettingsChange,
-    ) -> Result<Seen<Settings>, Failure> {
+    ) -> Result<Indexed<Settings>, Failure> {
         let command = AccessCommand::ChangeSettings {
             registration: change.registration,
             verify_email: change.verify_email,
@@ -56,7 +56,7 @@ impl Service {
         let Outcome::Settings(value) = proposed.outcome else {
             return Err(unexpected());
         };
-        Ok(Seen {
+        Ok(Indexed {
             value,
             index: proposed.index,
         })

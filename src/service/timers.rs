@@ -9,7 +9,7 @@ use std::{sync::Arc, time::Duration};
 use mesto_booking::{Actor, Command, Instant, query};
 
 use crate::{
-    Context, Service, Sight, Write,
+    Context, ReadView, Service, Write,
     limits::{CATCH_UP_TRIES, TIMER_LOOK_MS},
 };
 
@@ -31,7 +31,7 @@ impl Service {
     /// The two are not the same where another node leads by now, and its clock is behind: then the entry brings nothing about,
     /// nor would hundreds more.
     pub async fn do_what_is_due(&self) {
-        let mut is_due = self.is_due_by(|sight| sight.now);
+        let mut is_due = self.is_due_by(|view| view.now);
         for _ in 0..CATCH_UP_TRIES {
             if !is_due {
                 return;
@@ -50,14 +50,14 @@ impl Service {
             if reached.await.is_err() {
                 return;
             }
-            is_due = self.is_due_by(|sight| sight.stamped);
+            is_due = self.is_due_by(|view| view.stamped);
         }
     }
 
-    fn is_due_by(&self, time: impl Fn(&Sight<'_>) -> Instant) -> bool {
-        let due = self.look(|sight| {
-            let next = query::head(sight.store).next_due;
-            next.is_some_and(|due| due <= time(sight))
+    fn is_due_by(&self, time: impl Fn(&ReadView<'_>) -> Instant) -> bool {
+        let due = self.look(|view| {
+            let next = query::head(view.store).next_due;
+            next.is_some_and(|due| due <= time(view))
         });
         due.is_ok_and(|seen| seen.value)
     }

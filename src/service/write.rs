@@ -259,9 +259,9 @@ impl Service {
         dedup: DedupKey,
         fingerprint: Fingerprint,
     ) -> Result<Option<Reply>, Failure> {
-        let given = self.read(None, Consistency::Linearizable, |sight| {
+        let given = self.read(None, Consistency::Linearizable, |view| {
             // By replicated time, as it is decided: by this node's clock the answer may be forgotten already.
-            query::answer(sight.store, dedup, fingerprint, sight.stamp())
+            query::answer(view.store, dedup, fingerprint, view.stamp())
         });
         Ok(given.await?.value)
     }

@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use reqwest::{Method, Response};
 use serde_json::{Value, json};
 
-use crate::checker::history::{Action, Id, Outcome, Refusal, Sight};
+use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
 use crate::nodes::{Cluster, OPERATOR};
 
 /// Somebody who is signed in.
@@ -165,21 +165,18 @@ impl Request<'_> {
         match self.action {
             Action::Availability { .. } => self.free(body),
             Action::List { .. } => {
-                let all: Option<Vec<Sight>> = body["items"].as_array()?.iter().map(sight).collect();
+                let all: Option<Vec<ReadView>> =
+                    body["items"].as_array()?.iter().map(view).collect();
                 // Earlier epochs have been on other days; their slots are in other histories.
-                let here = |sight: &Sight| {
-                    sight
-                        .slots
-                        .iter()
-                        .any(|slot| self.grid.slots.contains(slot))
-                };
+                let here =
+                    |view: &ReadView| view.slots.iter().any(|slot| self.grid.slots.contains(slot));
                 let items = all?.into_iter().filter(here).collect();
                 Some(Outcome::Bookings {
                     items,
                     whole: body["next_cursor"].is_null(),
                 })
             }
-            _ => sight(body).map(Outcome::Booking),
+            _ => view(body).map(Outcome::Booking),
         }
     }
 
@@ -219,9 +216,9 @@ impl Request<'_> {
     }
 }
 
-fn sight(body: &Value) -> Option<Sight> {
+fn view(body: &Value) -> Option<ReadView> {
     let (from, to) = (hour(&body["starts_at"])?, hour(&body["ends_at"])?);
-    Some(Sight {
+    Some(ReadView {
         booking: body["id"].as_str()?.into(),
         desk: body["desk"].as_str()?.into(),
         slots: (from..to).collect(),

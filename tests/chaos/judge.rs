@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use crate::checker::history::{Action, History, Id, Outcome, Refusal, Sight};
+use crate::checker::history::{Action, History, Id, Outcome, ReadView, Refusal};
 use crate::checker::{self, BUDGET, Verdict, text};
 use crate::plant::CHANGES;
 
@@ -90,8 +90,8 @@ fn planted(history: &History) -> Vec<(&'static str, Option<bool>)> {
 /// acknowledged. Gives how many.
 fn untouched(history: &History) -> Result<usize, String> {
     let mut touched: BTreeSet<&Id> = BTreeSet::new();
-    let mut made: BTreeMap<&Id, (u64, &Id, &Sight)> = BTreeMap::new();
-    let mut last: BTreeMap<&Id, (u64, &[Sight])> = BTreeMap::new();
+    let mut made: BTreeMap<&Id, (u64, &Id, &ReadView)> = BTreeMap::new();
+    let mut last: BTreeMap<&Id, (u64, &[ReadView])> = BTreeMap::new();
     for record in &history.records {
         let outcome = record.answer.as_ref().map(|answer| &answer.outcome);
         match (&record.action, outcome) {
@@ -102,12 +102,12 @@ fn untouched(history: &History) -> Result<usize, String> {
             (Action::Cancel { booking, .. } | Action::Move { booking, .. }, _) => {
                 touched.insert(booking);
             }
-            (Action::Create { user, .. }, Some(Outcome::Booking(sight))) => {
+            (Action::Create { user, .. }, Some(Outcome::Booking(view))) => {
                 let at = record
                     .answer
                     .as_ref()
                     .map_or(record.call, |answer| answer.at);
-                made.insert(&sight.booking, (at, user, sight));
+                made.insert(&view.booking, (at, user, view));
             }
             (
                 Action::List { local: false, user },
@@ -122,15 +122,15 @@ fn untouched(history: &History) -> Result<usize, String> {
         }
     }
     let mut kept = 0;
-    for (booking, (at, user, sight)) in made {
+    for (booking, (at, user, view)) in made {
         let listed = last.get(user).filter(|(asked, _)| *asked > at);
         // After a run that broke off there may have been no last look.
         let Some((_, items)) = listed.filter(|_| !touched.contains(booking)) else {
             continue;
         };
-        if !items.contains(sight) {
+        if !items.contains(view) {
             return Err(format!(
-                "{booking} of {user} was acknowledged, never touched again, and is lost: {sight:?}"
+                "{booking} of {user} was acknowledged, never touched again, and is lost: {view:?}"
             ));
         }
         kept += 1;

@@ -269,15 +269,15 @@ impl Client {
     fn learn(&mut self, action: &Action, index: Option<u64>, outcome: &Outcome) {
         self.seen = self.seen.max(index.unwrap_or_default());
         let mut known = self.known.lock();
-        for sight in outcome.sights() {
-            if sight.active {
+        for view in outcome.sights() {
+            if view.active {
                 known.insert(
-                    sight.booking.clone(),
-                    (sight.desk.clone(), sight.slots.clone()),
+                    view.booking.clone(),
+                    (view.desk.clone(), view.slots.clone()),
                 );
             } else if !self.random.one_in(8) {
                 // Some go on asking for what they have cancelled.
-                known.remove(&sight.booking);
+                known.remove(&view.booking);
             }
         }
         let gone = matches!(

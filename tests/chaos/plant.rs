@@ -6,7 +6,7 @@
 
 use clap::ValueEnum;
 
-use crate::checker::history::{Action, Answer, History, Id, Outcome, Record, Refusal, Sight};
+use crate::checker::history::{Action, Answer, History, Id, Outcome, ReadView, Record, Refusal};
 
 /// A bug in a whole run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -47,7 +47,7 @@ fn last_list(history: &History) -> Option<usize> {
         .map(|(number, _)| number)
 }
 
-fn items(history: &mut History, number: usize) -> &mut Vec<Sight> {
+fn items(history: &mut History, number: usize) -> &mut Vec<ReadView> {
     match history.records[number]
         .answer
         .as_mut()
@@ -67,7 +67,7 @@ fn lose(history: &History) -> Option<History> {
 fn twice(history: &History) -> Option<History> {
     let (number, mut history) = (last_list(history)?, history.clone());
     let items = items(&mut history, number);
-    let again = Sight {
+    let again = ReadView {
         booking: "bkg_twice".into(),
         ..items[0].clone()
     };
@@ -86,14 +86,14 @@ fn double(history: &History) -> Option<History> {
     let Action::Create { desk, slots, .. } = &record.action else {
         return None;
     };
-    let sight = Sight {
+    let view = ReadView {
         booking: "bkg_double".into(),
         desk: desk.clone(),
         slots: slots.clone(),
         active: true,
         version: 1,
     };
-    record.answer.as_mut()?.outcome = Outcome::Booking(sight);
+    record.answer.as_mut()?.outcome = Outcome::Booking(view);
     Some(history)
 }
 
@@ -149,9 +149,9 @@ fn applied(history: &History) -> Option<History> {
     let mut history = history.clone();
     let listed = items(&mut history, number).clone();
     let made = |record: &&Record| match record.answer.as_ref().map(|answer| &answer.outcome) {
-        Some(Outcome::Booking(sight)) => {
+        Some(Outcome::Booking(view)) => {
             matches!(record.action, Action::Create { .. })
-                && listed.iter().any(|item| item.booking == sight.booking)
+                && listed.iter().any(|item| item.booking == view.booking)
         }
         _ => false,
     };

@@ -468,8 +468,8 @@ impl World {
                     continue;
                 };
                 if node + 1 == self.cluster.ids().len() {
-                    for sight in items {
-                        self.give_up(&client.person, &sight.booking).await?;
+                    for view in items {
+                        self.give_up(&client.person, &view.booking).await?;
                     }
                 }
             }

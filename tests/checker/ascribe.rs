@@ -73,7 +73,7 @@ pub(crate) fn ascribe(operations: &mut [Operation]) -> Result<(), Violation> {
 /// The booking that a create was told of.
 fn told(operation: &Operation) -> Option<Id> {
     match (operation.action(), operation.outcome()) {
-        (Action::Create { .. }, Some(Outcome::Booking(sight))) => Some(sight.booking.clone()),
+        (Action::Create { .. }, Some(Outcome::Booking(view))) => Some(view.booking.clone()),
         _ => None,
     }
 }
@@ -91,14 +91,14 @@ fn strangers(operations: &[Operation], makers: &BTreeMap<Id, usize>) -> Vec<Stra
         let Some(answer) = &operation.answer else {
             continue;
         };
-        for sight in answer.outcome.sights() {
-            if makers.contains_key(&sight.booking) {
+        for view in answer.outcome.sights() {
+            if makers.contains_key(&view.booking) {
                 continue;
             }
             let stranger = found
-                .entry(sight.booking.clone())
+                .entry(view.booking.clone())
                 .or_insert_with(|| Stranger {
-                    booking: sight.booking.clone(),
+                    booking: view.booking.clone(),
                     user: operation.action().user().cloned(),
                     met: Met {
                         at: answer.at,
@@ -108,8 +108,8 @@ fn strangers(operations: &[Operation], makers: &BTreeMap<Id, usize>) -> Vec<Stra
                     witness: number,
                 });
             stranger.note(answer.at, answer.index);
-            if sight.version == 1 || !moved.contains(&sight.booking) {
-                stranger.as_made = Some((sight.desk.clone(), sight.slots.clone()));
+            if view.version == 1 || !moved.contains(&view.booking) {
+                stranger.as_made = Some((view.desk.clone(), view.slots.clone()));
             }
         }
     }

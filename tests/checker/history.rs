@@ -114,13 +114,13 @@ pub(crate) enum Action {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
     /// The booking that was made, cancelled, moved or asked for, as it is after that.
-    Booking(Sight),
+    Booking(ReadView),
     /// Each desk and slot that is free, of those asked about.
     Free(Vec<(Id, u64)>),
     /// The user's active bookings: all of them, seen at one moment (one page), if `whole`.
     Bookings {
         /// What was listed.
-        items: Vec<Sight>,
+        items: Vec<ReadView>,
         /// Whether there are no others.
         whole: bool,
     },
@@ -130,7 +130,7 @@ pub(crate) enum Outcome {
 
 /// A booking as somebody saw it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Sight {
+pub(crate) struct ReadView {
     /// Which.
     pub(crate) booking: Id,
     /// Of which desk.
@@ -216,9 +216,9 @@ impl Action {
 
 impl Outcome {
     /// The bookings that it shows.
-    pub(crate) fn sights(&self) -> &[Sight] {
+    pub(crate) fn sights(&self) -> &[ReadView] {
         match self {
-            Self::Booking(sight) => std::slice::from_ref(sight),
+            Self::Booking(view) => std::slice::from_ref(view),
             Self::Bookings { items, .. } => items,
             Self::Free(_) | Self::Refused(_) => &[],
         }

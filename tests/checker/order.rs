@@ -101,7 +101,7 @@ fn is_one_request(one: &Operation, other: &Operation) -> bool {
 /// The booking that an answer shows.
 fn tells_of(operation: &Operation) -> Option<&Id> {
     match operation.outcome()? {
-        Outcome::Booking(sight) => Some(&sight.booking),
+        Outcome::Booking(view) => Some(&view.booking),
         _ => None,
     }
 }

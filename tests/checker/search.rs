@@ -146,7 +146,7 @@ impl<'a, S: Step> Run<'a, S> {
             }
             // Nodes are numbered by time, so what is beyond the first return has a greater number.
             Turn::May if self.at == MAY || self.at > self.first_return => {
-                self.note_stuck();
+                self.note_failed();
                 return self.go_back();
             }
             turn => match self.possible(turn, item) {
@@ -197,7 +197,7 @@ impl<'a, S: Step> Run<'a, S> {
         }
     }
 
-    fn note_stuck(&mut self) {
+    fn note_failed(&mut self) {
         let item = self.list.nodes[self.first_return].item;
         let time = self.items[item].answer.expect("it has a return");
         if self

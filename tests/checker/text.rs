@@ -15,7 +15,7 @@
 use std::fmt::Write as _;
 use std::str::SplitWhitespace;
 
-use super::history::{Action, Answer, History, Id, Outcome, Record, Refusal, Sight};
+use super::history::{Action, Answer, History, Id, Outcome, ReadView, Record, Refusal};
 
 /// A history as text.
 pub(crate) fn write(history: &History) -> String {
@@ -120,15 +120,15 @@ fn write_answer(text: &mut String, answer: &Answer) -> std::fmt::Result {
             taken.iter().try_for_each(|slot| write!(text, " {slot}"))
         }
         Outcome::Refused(Refusal::Version(version)) => write!(text, " {version}"),
-        other => other.sights().iter().try_for_each(|sight| {
-            let end = if sight.active { "" } else { "!" };
-            let Sight {
+        other => other.sights().iter().try_for_each(|view| {
+            let end = if view.active { "" } else { "!" };
+            let ReadView {
                 booking,
                 desk,
                 slots,
                 version,
                 ..
-            } = sight;
+            } = view;
             write!(text, " {booking}@{desk}:{}/{version}{end}", joined(slots))
         }),
     }
@@ -262,13 +262,13 @@ fn read_answer(at: u64, told: &str) -> Option<Answer> {
     let rest: Vec<&str> = words.collect();
     let outcome = match verb {
         "booking" => match rest.as_slice() {
-            [sight] => Outcome::Booking(read_sight(sight)?),
+            [view] => Outcome::Booking(read_view(view)?),
             _ => return None,
         },
         "whole" | "part" => Outcome::Bookings {
             items: rest
                 .iter()
-                .map(|word| read_sight(word))
+                .map(|word| read_view(word))
                 .collect::<Option<_>>()?,
             whole: verb == "whole",
         },
@@ -302,7 +302,7 @@ fn read_refusal(name: &str, rest: &str) -> Option<Refusal> {
     rest.is_empty().then_some(refusal)
 }
 
-fn read_sight(word: &str) -> Option<Sight> {
+fn read_view(word: &str) -> Option<ReadView> {
     let (word, active) = match word.strip_suffix('!') {
         Some(word) => (word, false),
         None => (word, true),
@@ -310,7 +310,7 @@ fn read_sight(word: &str) -> Option<Sight> {
     let (booking, place) = word.split_once('@')?;
     let (desk, rest) = place.split_once(':')?;
     let (slots, version) = rest.split_once('/')?;
-    Some(Sight {
+    Some(ReadView {
         booking: booking.into(),
         desk: desk.into(),
         slots: numbers(slots)?,

@@ -339,7 +339,7 @@ impl Books {
 
     fn active(&self) -> impl Iterator<Item = &Booking> {
         let bookings = self.bookings.values();
-        bookings.filter(|booking| booking.is_held())
+        bookings.filter(|booking| booking.is_active())
     }
 
     /// No two bookings of one desk, nor of one user, overlap.
@@ -523,7 +523,7 @@ fn is_on_the_day(booking: &Booking) -> bool {
 /// The booking that a client was told of.
 fn acknowledged(record: &Record) -> Option<String> {
     match &record.answer.as_ref()?.outcome {
-        Outcome::Booking(sight) => Some(sight.booking.to_string()),
+        Outcome::Booking(view) => Some(view.booking.to_string()),
         _ => None,
     }
 }

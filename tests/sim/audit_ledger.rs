@@ -33,7 +33,7 @@ impl Ledger {
         self.check_chain()?;
         let told = self.follow()?;
         for (id, held) in &told.held {
-            let booking = bookings.get(id).filter(|booking| booking.is_held());
+            let booking = bookings.get(id).filter(|booking| booking.is_active());
             if booking.map(|booking| (booking.desk, booking.interval)) != Some(*held) {
                 return Err(format!("the ledger has {id} where it is not"));
             }
@@ -48,7 +48,7 @@ impl Ledger {
         }
         let told_and_held = bookings
             .values()
-            .filter(|booking| booking.is_held() && !untold(booking));
+            .filter(|booking| booking.is_active() && !untold(booking));
         if told_and_held.count() != told.held.len() {
             return Err("the ledger gives up bookings that are held".to_owned());
         }

@@ -29,7 +29,7 @@ struct Stay {
     interval: Interval,
     /// Since when it could be reminded of, by index and by time.
     since: (u64, Instant),
-    is_held: bool,
+    is_active: bool,
     is_over: bool,
 }
 
@@ -57,7 +57,8 @@ impl Reminders {
             let user = user(&id).ok_or(format!("{id} is told of and not there"))?;
             if let EventKind::ReminderDue { interval, .. } = event.kind {
                 let stay = stays.get_mut(&id);
-                let stay = stay.filter(|it| it.interval == interval && !it.is_held && !it.is_over);
+                let stay =
+                    stay.filter(|it| it.interval == interval && !it.is_active && !it.is_over);
                 let is_time = self.due(user, interval).is_some_and(|due| due <= event.at);
                 let stay = stay.filter(|_| is_time).ok_or(format!(
                     "at {} somebody was reminded of {id}, of which they should not be",
@@ -94,7 +95,7 @@ impl Reminders {
         let is_known = self.known.get(&user).is_some_and(|known| *known < index);
         let due = self.due(user, stay.interval).filter(|_| is_known);
         let is_missing = due.is_some_and(|due| since < due && due <= until);
-        if is_missing && !stay.is_held && !stay.is_over {
+        if is_missing && !stay.is_active && !stay.is_over {
             return Err(format!("{user} was never reminded of {id}"));
         }
         Ok(())
@@ -104,11 +105,11 @@ impl Reminders {
 /// What is left of a stay after something was done to the booking.
 fn follow(event: &Event, before: Option<Stay>) -> Option<Stay> {
     let since = (event.index, event.at);
-    let was_held = before.as_ref().is_some_and(|stay| stay.is_held);
-    let anew = |interval: Interval, is_held| Stay {
+    let was_held = before.as_ref().is_some_and(|stay| stay.is_active);
+    let anew = |interval: Interval, is_active| Stay {
         interval,
         since,
-        is_held,
+        is_active,
         is_over: false,
     };
     match event.kind {
@@ -118,7 +119,7 @@ fn follow(event: &Event, before: Option<Stay>) -> Option<Stay> {
         EventKind::HeldFor { .. } => before.map(|stay| anew(stay.interval, true)),
         EventKind::HoldConfirmed { .. } => before.map(|stay| Stay {
             since,
-            is_held: false,
+            is_active: false,
             ..stay
         }),
         EventKind::CheckedIn { .. } => before.map(|stay| Stay {

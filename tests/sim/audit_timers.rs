@@ -56,13 +56,13 @@ impl Timers {
         }
         for booking in bookings.values() {
             check_booking(booking)?;
-            let is_awaited = booking.is_held() && booking.checked_in_at.is_none();
+            let is_awaited = booking.is_active() && booking.checked_in_at.is_none();
             if let Some(window) = booking.check_in.filter(|_| is_awaited) {
                 wanted.insert((window.ends().as_ms(), NO_SHOW, booking.id.number()));
             }
             let due = reminders.due(booking.user, booking.interval);
             let due = due.map(Instant::as_ms).filter(|due_ms| *due_ms > now_ms);
-            if let Some(due_ms) = due.filter(|_| booking.is_held()) {
+            if let Some(due_ms) = due.filter(|_| booking.is_active()) {
                 wanted.insert((due_ms, REMINDER, booking.id.number()));
             }
         }

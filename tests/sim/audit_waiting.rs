@@ -96,7 +96,7 @@ impl Waits {
         let overlapping = || {
             bookings
                 .values()
-                .filter(|it| it.is_held() && it.interval.overlaps(interval))
+                .filter(|it| it.is_active() && it.interval.overlaps(interval))
         };
         if overlapping().any(|booking| booking.user == wait.user) {
             return Ok(());
@@ -128,7 +128,7 @@ fn check_held(
     let Some(held) = wait.held else { return Ok(()) };
     let booking = bookings
         .get(&held.booking)
-        .filter(|booking| booking.is_held());
+        .filter(|booking| booking.is_active());
     let hold = booking.and_then(|booking| booking.hold);
     if hold.is_some_and(|hold| hold.wait == id && hold.until == held.until) {
         Ok(())

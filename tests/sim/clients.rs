@@ -22,7 +22,7 @@ use std::time::Duration;
 use mesto_raft::NodeId;
 use serde_json::{Value, json};
 
-use self::answers::{instant, instant_ms, sight};
+use self::answers::{instant, instant_ms, view};
 use crate::checker::history::Id;
 use crate::dice::Dice;
 use crate::front::Response;

@@ -34,7 +34,7 @@ kinds! {
         OpenSession RotateRefreshToken CloseSession CloseAllSessions OpenFeed CloseFeed
         PutSpace PutHall PutDesks PutFloor SetDeskActive CreateBlock DeleteBlock
         CreateBooking MoveBooking CancelBooking ImportBookings ClearBookings CheckIn CheckInAtDesk
-        JoinWaitlist LeaveWaitlist ConfirmHold ReplaceWaits
+        JoinWaitlist LeaveWaitlist ConfirmHold ResolveWaitlist
         CreateGroup CancelGroup CreateSeries CancelSeries
     ]
     Access(AccessCommand) [
@@ -42,6 +42,6 @@ kinds! {
         SetUpSecondFactor ConfirmSecondFactor RemoveSecondFactor
         RequestPasswordReset ResetPassword RequestEmailVerification VerifyEmail
     ]
-    Messages(MessagesCommand) [AdvanceMail SettleLetters RetryLetter DropLetter SetPreferences]
+    Messages(MessagesCommand) [AdvanceMail SettleEmails RetryEmail DropEmail SetPreferences]
     Webhook(WebhookCommand) [Create Change Delete RotateSecret Ping ReplayFrom ReplayOne Advance]
 }

@@ -123,7 +123,7 @@ events! {
     Blocked = "block: made";
     BlockInTheWay = "block: refused, bookings in the way";
     Unblocked = "block: removed";
-    Cleared = "admin: cancelled many at once";
+    BulkCancelled = "admin: cancelled many at once";
     Redrawn = "admin: redrew a hall";
     RedrawnElsewhere = "admin: redrawing refused, changed meanwhile";
     RedrawnOld = "admin: redrawing refused, from a second window";

@@ -27,7 +27,7 @@ use mesto_service::{
     limits::Limits,
     mail::mailer::Mailer,
     replica::{Control, Replica},
-    webhooks::dispatcher::Courier,
+    webhooks::dispatcher::Dispatcher,
 };
 use mesto_storage::{LogOptions, MemoryDisk, PowerLoss, StateOptions, Transaction};
 use parking_lot::Mutex;
@@ -470,9 +470,9 @@ impl Life {
                 read_ms: self.site.tuning.read_ms,
                 failed_sign_ins_per_account: 1_000,
                 failed_sign_ins_per_address: 100_000,
-                letters_per_account: 1_000,
-                letters_per_address: 100_000,
-                letters_unproven: 100_000,
+                emails_per_account: 1_000,
+                emails_per_address: 100_000,
+                emails_unverified: 100_000,
                 ..Limits::default()
             },
             password_cost: PasswordCost::LEAST,
@@ -488,13 +488,13 @@ impl Life {
             service: Arc::clone(&service),
             carrier: Arc::clone(&self.site.shared.post_office) as _,
             sender: "mesto@example.com".to_owned(),
-            letters_per_second: 1_000,
+            emails_per_second: 1_000,
         };
-        let courier = Courier {
+        let dispatcher = Dispatcher {
             service: Arc::clone(&service),
             messenger: Arc::clone(&self.site.shared.receiver) as _,
         };
-        tokio::spawn(courier.run(mail_stopped.clone()));
+        tokio::spawn(dispatcher.run(mail_stopped.clone()));
         tokio::spawn(mailer.run(mail_stopped));
         let router = mesto_api::router(
             service,

@@ -12,7 +12,7 @@ use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use mesto_booking::{
     Instant, MemoryStore, StoreMut,
-    ids::LetterId,
+    ids::EmailId,
     mail::{self, Trouble},
     query,
 };
@@ -98,7 +98,7 @@ pub(crate) fn check(
         let taken = letters
             .get(&demand.letter.to_string())
             .is_some_and(|(_, taken)| *taken > 0);
-        let is_stuck = query::stuck_letter(&store, demand.letter).is_some();
+        let is_stuck = query::failed_email(&store, demand.letter).is_some();
         stuck += usize::from(is_stuck);
         if demand.letter.number() >= cursor {
             return Err(Wrong::NotYet(format!("{demand:?} is ahead of the cursor")));
@@ -110,8 +110,8 @@ pub(crate) fn check(
         }
     }
     for (name, (_, taken)) in letters.iter().filter(|(_, (_, taken))| *taken > 0) {
-        let id: Option<LetterId> = name.parse().ok();
-        let event = id.and_then(|id| query::event_of_letter(&store, id));
+        let id: Option<EmailId> = name.parse().ok();
+        let event = id.and_then(|id| query::event_of_email(&store, id));
         if event.is_none_or(|event| mail::subject(&event.kind).is_none()) {
             let what = format!("{name} went {taken} times, and no record speaks of it");
             return Err(Wrong::Never(what));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{Extension, extract::State};
-use mesto_service::{Context, Seen};
+use mesto_service::{Context, Indexed};
 
 use super::wire::credentials::{AcceptedBody, ForgottenBody, PasswordResetBody, VerificationBody};
 use crate::{
@@ -100,6 +100,6 @@ pub(crate) async fn verify_email(
 }
 
 fn accepted(index: u64) -> Answer<AcceptedBody> {
-    let seen = Seen { value: (), index };
+    let seen = Indexed { value: (), index };
     Answer::accepted(seen, |()| AcceptedBody::new())
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_booking::{ids::BookingId, query::StartCursor};
-use mesto_service::bookings::booking_list::{Next, Order, Overview};
+use mesto_service::bookings::booking_list::{BookingList, Next, Order};
 
 use super::wire::booking::parse_status;
 use crate::{
@@ -40,7 +40,7 @@ use crate::{
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Staffed(staff): Staffed,
-    query: Query<Overview>,
+    query: Query<BookingList>,
 ) -> Result<Answer<ListBody<ListedBookingBody>>, Problem> {
     let seen = app
         .service
@@ -55,7 +55,7 @@ pub(crate) async fn list(
     }))
 }
 
-impl Parameters for Overview {
+impl Parameters for BookingList {
     const NAMES: &'static [(&'static str, bool)] = &[
         ("space", false),
         ("hall", false),

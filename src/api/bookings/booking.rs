@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{extract::State, http::HeaderMap};
 use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId};
 use mesto_service::{
-    Seen,
+    Indexed,
     bookings::booking::{Listing, Shown},
 };
 
@@ -194,7 +194,7 @@ pub(crate) async fn cancel(
     Ok(shown(seen))
 }
 
-fn shown(seen: Seen<Shown>) -> Answer<BookingBody> {
+fn shown(seen: Indexed<Shown>) -> Answer<BookingBody> {
     answer(Answer::ok(seen, |shown| BookingBody::show(&shown)))
 }
 

@@ -9,7 +9,7 @@ use axum::{
     response::IntoResponse,
 };
 use mesto_service::{
-    Failure, Seen,
+    Failure, Indexed,
     bookings::{feeds::FeedToken, ical::Calendar},
 };
 
@@ -125,7 +125,7 @@ pub(crate) async fn of_desk(
 
 /// The calendar, unless it is what the client has already. A program that fetches a feed every quarter of an hour gets the
 /// same text until something changes.
-fn calendar(headers: &HeaderMap, seen: &Seen<Calendar>) -> Response<Body> {
+fn calendar(headers: &HeaderMap, seen: &Indexed<Calendar>) -> Response<Body> {
     let text = seen.value.render();
     let hash = blake3::hash(text.as_bytes()).to_hex();
     let tag = format!("\"{}\"", &hash[..32]);

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use axum::{extract::State, http::StatusCode};
 use mesto_service::{
-    Seen,
+    Indexed,
     replica::{Control, NewNode},
 };
 use serde::{Deserialize, Serialize};
@@ -243,7 +243,7 @@ pub fn control(app: &App) -> Result<&Arc<dyn Control>, Problem> {
 
 fn answer<T>(app: &App, value: T) -> Answer<T> {
     Answer::ok(
-        Seen {
+        Indexed {
             value,
             index: *app.applied.borrow(),
         },

@@ -5,8 +5,8 @@ pub mod wire;
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::ids::LetterId;
-use mesto_service::Seen;
+use mesto_booking::ids::EmailId;
+use mesto_service::Indexed;
 
 use self::wire::{NotificationsBody, OutboxBody};
 use crate::{
@@ -46,7 +46,7 @@ pub(super) async fn set_preferences(
         .service
         .set_preferences(&caller, &request.write, wanted)
         .await?;
-    let seen = Seen { value, index };
+    let seen = Indexed { value, index };
     Ok(Answer::ok(seen, |wanted| NotificationsBody::show(&wanted)))
 }
 
@@ -63,7 +63,7 @@ pub(super) async fn set_preferences(
 pub(super) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    query: Query<PageOf<LetterId>>,
+    query: Query<PageOf<EmailId>>,
 ) -> Result<Answer<OutboxBody>, Problem> {
     let PageOf { cursor, limit } = query.value;
     let seen = app
@@ -88,7 +88,7 @@ pub(super) async fn retry(
     let letter = id_in_path(&id, "letter")?;
     let index = app
         .service
-        .decide_letter(&admin, &request.write, letter, true)
+        .decide_email(&admin, &request.write, letter, true)
         .await?;
     Ok(Done { index })
 }
@@ -106,7 +106,7 @@ pub(super) async fn drop(
     let letter = id_in_path(&id, "letter")?;
     let index = app
         .service
-        .decide_letter(&admin, &request.write, letter, false)
+        .decide_email(&admin, &request.write, letter, false)
         .await?;
     Ok(Done { index })
 }

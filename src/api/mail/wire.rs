@@ -5,7 +5,7 @@ use mesto_booking::{
     mail::{self, Preferences, Subject, Topic, Trouble},
     settings::Language,
 };
-use mesto_service::mail::outbox::{MailState, ShownLetter};
+use mesto_service::mail::outbox::{MailState, ShownEmail};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -172,7 +172,7 @@ impl OutboxBody {
 }
 
 impl StuckLetterBody {
-    fn show(shown: &ShownLetter) -> Self {
+    fn show(shown: &ShownEmail) -> Self {
         let stuck = &shown.stuck;
         let subject = shown.event.as_ref();
         let subject = subject.and_then(|event| mail::subject(&event.kind));

@@ -28,7 +28,7 @@ use axum::{
 };
 use futures_util::FutureExt;
 use mesto_service::{
-    Context, concurrency_quota::Shares, entropy::random, limits, replica::ReadError,
+    Context, concurrency_quota::ConcurrencyQuota, entropy::random, limits, replica::ReadError,
 };
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tracing::Instrument;
@@ -60,9 +60,9 @@ pub struct Rendered;
 
 /// Who asked, left by authentication for the log line.
 #[derive(Debug, Clone, Default)]
-pub struct Asker(Arc<OnceLock<String>>);
+pub struct Principal(Arc<OnceLock<String>>);
 
-impl Asker {
+impl Principal {
     /// Notes who asked; the first note stays.
     pub fn note(&self, who: &dyn std::fmt::Display) {
         self.0.get_or_init(|| who.to_string());
@@ -77,7 +77,7 @@ pub struct Admission {
     index_waits: Semaphore,
     slow_bodies: SlowBodies,
     /// Event streams, by the address of the client.
-    pub(super) streams: Shares<IpAddr>,
+    pub(super) streams: ConcurrencyQuota<IpAddr>,
 }
 
 /// Room for requests whose body does not come at once. They have a turn and do nothing with it: if each could, a thousand
@@ -95,7 +95,7 @@ impl Admission {
             slow_bodies: SlowBodies(Arc::new(Semaphore::new(
                 limit.div_ceil(limits::SLOW_BODIES_PART),
             ))),
-            streams: Shares::new(streams.div_ceil(2)),
+            streams: ConcurrencyQuota::new(streams.div_ceil(2)),
             index_waits: Semaphore::new(limits::INDEX_WAITS_MAX),
         }
     }
@@ -108,7 +108,7 @@ impl Admission {
 }
 
 /// The layer itself.
-pub async fn surround(State(app): State<Arc<App>>, request: Request, next: Next) -> Response<Body> {
+pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -> Response<Body> {
     // Taken apart, because a body cannot be looked at by two tasks and so must not be borrowed across a wait.
     let (mut head, body) = request.into_parts();
     let started = Instant::now();
@@ -118,10 +118,10 @@ pub async fn surround(State(app): State<Arc<App>>, request: Request, next: Next)
         .extensions
         .get::<MatchedPath>()
         .map_or("none".into(), |path| Arc::from(path.as_str()));
-    let asker = Asker::default();
+    let principal = Principal::default();
     let error_page = app.pages.error_page(&head);
     head.extensions.insert(Context::new(&request_id));
-    head.extensions.insert(asker.clone());
+    head.extensions.insert(principal.clone());
     head.extensions.insert(app.admission.slow_bodies.clone());
     // Whatever is logged while the request is worked on carries its id.
     let span = tracing::info_span!("request", request_id);
@@ -141,12 +141,12 @@ pub async fn surround(State(app): State<Arc<App>>, request: Request, next: Next)
     };
     let reads = is_read(&method) || READS_BY_POST.contains(&&*route);
     let response = finish(&app, response, &request_id, reads, error_page.as_deref());
-    let asker = asker.0.get().map_or("", String::as_str);
+    let principal = principal.0.get().map_or("", String::as_str);
     record(
         &app,
         (&method, &route),
         &response,
-        (&request_id, asker),
+        (&request_id, principal),
         started,
     );
     response

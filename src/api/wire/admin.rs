@@ -5,14 +5,14 @@ use std::{collections::BTreeSet, fmt, str::FromStr};
 use mesto_booking::{
     Instant, Interval,
     accounts::account::{RoleKind, UserStatus},
-    bookings::bulk_cancel::MAX_CLEARED_DESKS,
+    bookings::bulk_cancel::MAX_BULK_CANCEL_DESKS,
     ids::DeskId,
     query::UserCursor,
 };
 use mesto_service::{
     Failure,
     accounts::user_list::UserChange,
-    bookings::booking_list::{Cleared, Listed, NewClearing},
+    bookings::booking_list::{BulkCancelled, Listed, NewBulkCancel},
     spaces::floors::SpaceCounts,
 };
 use serde::{Deserialize, Serialize};
@@ -214,13 +214,13 @@ impl ClearingRequest {
     ///
     /// # Errors
     /// Names every field that is not what it should be.
-    pub fn parse(&self) -> Result<NewClearing, Failure> {
+    pub fn parse(&self) -> Result<NewBulkCancel, Failure> {
         let mut fields = Fields::new();
-        if self.desks.len() > MAX_CLEARED_DESKS {
-            let why = format!("name at most {MAX_CLEARED_DESKS} desks, or a hall or a zone");
+        if self.desks.len() > MAX_BULK_CANCEL_DESKS {
+            let why = format!("name at most {MAX_BULK_CANCEL_DESKS} desks, or a hall or a zone");
             fields.refuse("/desks", "out_of_range", why);
         }
-        let bounded = self.desks.iter().take(MAX_CLEARED_DESKS).enumerate();
+        let bounded = self.desks.iter().take(MAX_BULK_CANCEL_DESKS).enumerate();
         let desks: Option<BTreeSet<DeskId>> = bounded
             .map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk))
             .collect();
@@ -245,23 +245,23 @@ impl ClearingRequest {
             None => Some(None),
         };
         let all = desks.zip(interval).zip(hall.zip(zone)).zip(notice);
-        fields.finish(
-            all.map(|(((desks, interval), (hall, zone)), notice)| NewClearing {
+        fields.finish(all.map(
+            |(((desks, interval), (hall, zone)), notice)| NewBulkCancel {
                 space: self.space.clone(),
                 interval,
                 hall,
                 zone,
                 desks,
                 notice,
-            }),
-        )
+            },
+        ))
     }
 }
 
 impl ClearedBody {
     /// What became of it.
     #[must_use]
-    pub fn show(cleared: &Cleared) -> Self {
+    pub fn show(cleared: &BulkCancelled) -> Self {
         let resume_at = cleared.resume_at;
         Self {
             cancelled: cleared.cancelled,

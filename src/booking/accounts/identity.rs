@@ -30,7 +30,7 @@ pub enum Identity {
         role: Role,
     },
     /// A user was barred.
-    Barred {
+    Suspended {
         /// The account.
         user: UserId,
     },
@@ -125,7 +125,7 @@ named! { Identity:
     Identity::Registered { .. } => "registered",
     Identity::Renamed { .. } => "renamed",
     Identity::RoleSet { .. } => "role_set",
-    Identity::Barred { .. } => "barred",
+    Identity::Suspended { .. } => "barred",
     Identity::Admitted { .. } => "admitted",
     Identity::PasswordChanged { .. } => "password_changed",
     Identity::PasswordReset { .. } => "password_reset",
@@ -151,7 +151,7 @@ impl Identity {
             Identity::Registered { user, .. }
             | Identity::Renamed { user }
             | Identity::RoleSet { user, .. }
-            | Identity::Barred { user }
+            | Identity::Suspended { user }
             | Identity::Admitted { user }
             | Identity::PasswordChanged { user }
             | Identity::PasswordReset { user }

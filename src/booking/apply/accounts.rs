@@ -115,7 +115,7 @@ impl Entry<'_> {
         email: &Email,
         role: Role,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let id = keys::user_by_email::get(self.store, email);
         self.set_role(id.ok_or(Refusal::NotFound(Kind::User))?, role)
     }
@@ -149,7 +149,7 @@ impl Entry<'_> {
         disabled: Option<bool>,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let mut user = self.account(id)?;
         check_version(expected_version, user.version)?;
         let role = role.unwrap_or(user.role);
@@ -171,7 +171,7 @@ impl Entry<'_> {
         }
         match status {
             UserStatus::Disabled if gets_status => {
-                self.note(Identity::Barred { user: id });
+                self.note(Identity::Suspended { user: id });
                 self.drop_sessions_of(id, None);
                 self.drop_api_tokens_of(id);
                 self.leave_all_lists(id);
@@ -222,7 +222,7 @@ impl Entry<'_> {
         self.forget_feed(user.id);
         self.drop_api_tokens_of(user.id);
         self.withdraw_invitations_by(user.id);
-        self.forget_letters_to(user.id);
+        self.forget_emails_to(user.id);
         // Reminders are found by when they were wanted, so that stays until the last of the bookings is cancelled.
         let left = Preferences {
             reminder_minutes: keys::preferences::get(self.store, user.id).reminder_minutes,

@@ -27,7 +27,7 @@ impl Entry<'_> {
         draft: BlockDraft,
         cancel_bookings: bool,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager_of(space)?;
+        self.require_staff_of(space)?;
         keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         draft.validate().map_err(Refusal::Invalid)?;
         self.check_blockable(space, &draft)?;
@@ -121,7 +121,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn delete_block(&mut self, space: SpaceId, id: BlockId) -> Result<Outcome, Refusal> {
-        self.require_manager_of(space)?;
+        self.require_staff_of(space)?;
         keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         let block =
             keys::block::get(self.store, space, id).ok_or(Refusal::NotFound(Kind::Block))?;

@@ -284,7 +284,7 @@ impl Entry<'_> {
         schedule_revision: u32,
         rows: &[ImportRow],
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let present = keys::space::get(self.store, space);
         let current = present
             .ok_or(Refusal::NotFound(Kind::Space))?

@@ -6,7 +6,7 @@
 
 use super::Entry;
 use crate::{
-    bookings::bulk_cancel::{Clearing, MAX_CLEARED_AT_ONCE, MAX_SHEETS_LOOKED_AT},
+    bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_SHEETS_LOOKED_AT},
     ids::{BookingId, DeskId, SpaceId},
     instant::{Instant, Interval, UtcDay},
     keys::{self, desk_sheet::Taken},
@@ -19,14 +19,14 @@ impl Entry<'_> {
     pub(super) fn clear(
         &mut self,
         space: SpaceId,
-        clearing: &Clearing,
+        bulk_cancel: &BulkCancel,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager_of(space)?;
+        self.require_staff_of(space)?;
         keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
-        clearing.validate().map_err(Refusal::Invalid)?;
-        let desks = self.desks_to_clear(space, clearing)?;
-        let starts = clearing.interval.starts().max(self.now());
-        let interval = Interval::new(starts, clearing.interval.ends());
+        bulk_cancel.validate().map_err(Refusal::Invalid)?;
+        let desks = self.desks_to_clear(space, bulk_cancel)?;
+        let starts = bulk_cancel.interval.starts().max(self.now());
+        let interval = Interval::new(starts, bulk_cancel.interval.ends());
         let interval = interval.map_err(|_| Refusal::InThePast)?;
         let (found, resume_at) = self.bookings_to_clear(space, desks.as_ref(), interval);
         for id in &found {
@@ -34,10 +34,10 @@ impl Entry<'_> {
             self.cancel(booking.expect("a sheet names bookings that exist"));
         }
         let cancelled = u32::try_from(found.len()).expect("a bounded number");
-        if let Some(notice) = clearing.notice.as_ref().filter(|_| !found.is_empty()) {
+        if let Some(notice) = bulk_cancel.notice.as_ref().filter(|_| !found.is_empty()) {
             keys::notice::put(self.store, self.stamp.index, notice, found);
         }
-        Ok(Outcome::Cleared {
+        Ok(Outcome::BulkCancelled {
             cancelled,
             resume_at,
         })
@@ -47,35 +47,36 @@ impl Entry<'_> {
     fn desks_to_clear(
         &self,
         space: SpaceId,
-        clearing: &Clearing,
+        bulk_cancel: &BulkCancel,
     ) -> Result<Option<BTreeSet<DeskId>>, Refusal> {
-        for desk in &clearing.desks {
+        for desk in &bulk_cancel.desks {
             let found = keys::desk::get(self.store, *desk).filter(|desk| desk.space == space);
             found.ok_or(Refusal::NotFound(Kind::Desk))?;
         }
         let halls = keys::hall::of_space(self.store, space);
-        if let Some(hall) = clearing.hall
+        if let Some(hall) = bulk_cancel.hall
             && halls.iter().all(|known| known.id != hall)
         {
             return Err(Refusal::NotFound(Kind::Hall));
         }
         let mut zones = halls.iter().flat_map(|hall| &hall.zones);
-        if let Some(zone) = clearing.zone
+        if let Some(zone) = bulk_cancel.zone
             && zones.all(|known| known.id != zone)
         {
             return Err(Refusal::NotFound(Kind::Zone));
         }
-        if clearing.hall.is_none() && clearing.zone.is_none() && clearing.desks.is_empty() {
+        if bulk_cancel.hall.is_none() && bulk_cancel.zone.is_none() && bulk_cancel.desks.is_empty()
+        {
             return Ok(None);
         }
-        let candidates: Vec<DeskId> = match clearing.hall {
-            _ if !clearing.desks.is_empty() => clearing.desks.iter().copied().collect(),
+        let candidates: Vec<DeskId> = match bulk_cancel.hall {
+            _ if !bulk_cancel.desks.is_empty() => bulk_cancel.desks.iter().copied().collect(),
             Some(hall) => keys::desk_of_space::of_hall(self.store, space, hall),
             None => keys::desk_of_space::of_space(self.store, space),
         };
         let meant = |desk: &Desk| {
-            clearing.hall.is_none_or(|hall| desk.hall == hall)
-                && clearing.zone.is_none_or(|zone| desk.zone == Some(zone))
+            bulk_cancel.hall.is_none_or(|hall| desk.hall == hall)
+                && bulk_cancel.zone.is_none_or(|zone| desk.zone == Some(zone))
         };
         let read = |id| keys::desk::get(self.store, id).expect("the index of desks names them");
         let desks = candidates.into_iter().map(read).filter(meant);
@@ -106,7 +107,7 @@ impl Entry<'_> {
                     if found.contains(&taken.booking) {
                         continue;
                     }
-                    if found.len() == MAX_CLEARED_AT_ONCE {
+                    if found.len() == MAX_BULK_CANCEL_BOOKINGS {
                         return (found, resume_at);
                     }
                     found.push(taken.booking);
@@ -124,7 +125,7 @@ impl Entry<'_> {
         desks: Option<&BTreeSet<DeskId>>,
     ) -> (usize, Vec<Vec<Taken>>) {
         match desks {
-            Some(desks) if desks.len() <= crate::bookings::bulk_cancel::MAX_CLEARED_DESKS => {
+            Some(desks) if desks.len() <= crate::bookings::bulk_cancel::MAX_BULK_CANCEL_DESKS => {
                 let get = |desk: &DeskId| {
                     keys::desk_sheet::get(self.store, space, day, *desk)
                         .lines()

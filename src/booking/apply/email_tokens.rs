@@ -28,7 +28,7 @@ impl Entry<'_> {
             .and_then(|id| keys::user::get(self.store, id))
             .filter(crate::accounts::account::User::is_active);
         match user {
-            Some(user) => self.note_letter(user.id, Purpose::PasswordReset, hash),
+            Some(user) => self.note_email(user.id, Purpose::PasswordReset, hash),
             None => Ok(Outcome::Done),
         }
     }
@@ -42,7 +42,7 @@ impl Entry<'_> {
         if self.account(user)?.email_verified_at.is_some() {
             return Err(Refusal::EmailAlreadyVerified);
         }
-        self.note_letter(user, Purpose::EmailVerification, hash)
+        self.note_email(user, Purpose::EmailVerification, hash)
     }
 
     pub(super) fn reset_password(
@@ -52,7 +52,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         let user = self.owner(token, Purpose::PasswordReset)?;
-        self.forget_letter(user, Purpose::PasswordReset);
+        self.forget_email(user, Purpose::PasswordReset);
         self.set_password(user, password_hash);
         self.note(Identity::PasswordReset { user });
         self.drop_sessions_of(user, None);
@@ -92,14 +92,14 @@ impl Entry<'_> {
         known.map(|user| user.id).ok_or(Refusal::TokenInvalid)
     }
 
-    fn note_letter(
+    fn note_email(
         &mut self,
         user: UserId,
         purpose: Purpose,
         hash: TokenHash,
     ) -> Result<Outcome, Refusal> {
         check_unknown(keys::one_time_token::get(self.store, hash).is_some())?;
-        self.forget_letter(user, purpose);
+        self.forget_email(user, purpose);
         let expires_at = self.now().plus_ms(purpose.ttl_ms());
         let token = OneTimeToken {
             user,
@@ -111,7 +111,7 @@ impl Entry<'_> {
         Ok(Outcome::OneTimeToken { user, expires_at })
     }
 
-    fn forget_letter(&mut self, user: UserId, purpose: Purpose) {
+    fn forget_email(&mut self, user: UserId, purpose: Purpose) {
         if let Some(hash) = keys::one_time_token_of_user::get(self.store, user, purpose) {
             keys::one_time_token::delete(self.store, hash);
             keys::one_time_token_of_user::delete(self.store, user, purpose);
@@ -119,14 +119,14 @@ impl Entry<'_> {
     }
 
     /// Forgets all tokens that went out to a user.
-    pub(super) fn forget_letters_to(&mut self, user: UserId) {
+    pub(super) fn forget_emails_to(&mut self, user: UserId) {
         for purpose in Purpose::ALL {
-            self.forget_letter(user, purpose);
+            self.forget_email(user, purpose);
         }
     }
 
     fn take_for_verified(&mut self, user: UserId) {
-        self.forget_letter(user, Purpose::EmailVerification);
+        self.forget_email(user, Purpose::EmailVerification);
         let mut user = keys::user::get(self.store, user).expect("accounts are never removed");
         if user.email_verified_at.is_none() {
             user.email_verified_at = Some(self.now());

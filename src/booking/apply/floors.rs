@@ -25,7 +25,7 @@ impl Entry<'_> {
         floor: FloorDraft,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let revision = self.schedule_revision(space)?;
         let old = match id {
             None => None,

@@ -28,7 +28,7 @@ impl Entry<'_> {
         hash: TokenHash,
         ttl_ms: u64,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         self.check_role(role)?;
         if !(1..=MAX_INVITE_TTL_MS).contains(&ttl_ms) {
             return Err(Refusal::Invalid(Invalid::InviteTtl));
@@ -70,7 +70,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn delete_invite(&mut self, id: InviteId) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let invite = keys::invite::get(self.store, id).ok_or(Refusal::NotFound(Kind::Invite))?;
         self.forget_invite(&invite);
         Ok(Outcome::Done)

@@ -26,7 +26,7 @@ impl Entry<'_> {
         details: SpaceDetails,
         expected_revision: Option<u32>,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let old = match id {
             None => None,
             Some(id) => {
@@ -98,7 +98,7 @@ impl Entry<'_> {
         draft: HallDraft,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         let old = match id {
             None => None,
@@ -236,7 +236,7 @@ impl Entry<'_> {
         hall: HallId,
         drafts: Vec<DeskDraft>,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let hall = keys::hall_by_id::get(self.store, hall)
             .and_then(|space| keys::hall::get(self.store, space, hall))
             .ok_or(Refusal::NotFound(Kind::Hall))?;
@@ -320,7 +320,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn set_desk_active(&mut self, id: DeskId, active: bool) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let mut desk = keys::desk::get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
         if desk.active != active {
             let old = desk.clone();

@@ -2,11 +2,11 @@
 
 use super::Entry;
 use crate::{
-    ids::{LetterId, UserId},
+    ids::{EmailId, UserId},
     keys,
     mail::{
-        MAX_ATTEMPTS, MAX_DEAD_LETTERS, MAX_REPORTED, MAX_RETRY_MS, MAX_WAITING_LETTERS,
-        MailOutbox, MessagesCommand, Preferences, StuckLetter, Tried,
+        FailedEmail, MAX_ATTEMPTS, MAX_DEAD_EMAILS, MAX_REPORTED, MAX_RETRY_MS,
+        MAX_RETRYING_EMAILS, MailOutbox, MessagesCommand, Preferences, Tried,
     },
     reply::{Invalid, Kind, Outcome, Refusal},
 };
@@ -15,9 +15,9 @@ impl Entry<'_> {
     pub(super) fn messages(&mut self, command: MessagesCommand) -> Result<Outcome, Refusal> {
         match command {
             MessagesCommand::AdvanceMail { from, to, stuck } => self.advance_mail(from, to, &stuck),
-            MessagesCommand::SettleLetters { letters } => self.settle_letters(&letters),
-            MessagesCommand::RetryLetter { letter } => self.retry_letter(letter),
-            MessagesCommand::DropLetter { letter } => self.drop_letter(letter),
+            MessagesCommand::SettleEmails { letters } => self.settle_emails(&letters),
+            MessagesCommand::RetryEmail { letter } => self.retry_email(letter),
+            MessagesCommand::DropEmail { letter } => self.drop_email(letter),
             MessagesCommand::SetPreferences { user, preferences } => {
                 self.set_preferences(user, &preferences)
             }
@@ -28,7 +28,7 @@ impl Entry<'_> {
         self.require_system()?;
         let within = |tried: &Tried| (from..to).contains(&tried.letter.number());
         // No cursor goes beyond this very entry: what it skipped would never be looked at.
-        let bound = LetterId::assigned(self.stamp.index, 0).number();
+        let bound = EmailId::assigned(self.stamp.index, 0).number();
         if to < from || to > bound || stuck.len() > MAX_REPORTED || !stuck.iter().all(within) {
             return Err(Refusal::BadCommand);
         }
@@ -47,7 +47,7 @@ impl Entry<'_> {
         Ok(Outcome::Cursor(to))
     }
 
-    fn settle_letters(&mut self, letters: &[Tried]) -> Result<Outcome, Refusal> {
+    fn settle_emails(&mut self, letters: &[Tried]) -> Result<Outcome, Refusal> {
         self.require_system()?;
         if letters.len() > MAX_REPORTED {
             return Err(Refusal::BadCommand);
@@ -55,7 +55,7 @@ impl Entry<'_> {
         let mut outbox = keys::mail_outbox::get(self.store);
         for tried in letters {
             if let Some(letter) = keys::failed_email::get(self.store, tried.letter) {
-                self.forget_stuck(&mut outbox, &letter);
+                self.forget_failed(&mut outbox, &letter);
                 self.note_try(&mut outbox, tried, letter.attempts);
             }
         }
@@ -64,11 +64,11 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    fn retry_letter(&mut self, letter: LetterId) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
-        let mut stuck = self.stuck_letter(letter)?;
+    fn retry_email(&mut self, letter: EmailId) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let mut stuck = self.failed_email(letter)?;
         let mut outbox = keys::mail_outbox::get(self.store);
-        self.forget_stuck(&mut outbox, &stuck);
+        self.forget_failed(&mut outbox, &stuck);
         stuck.attempts = 0;
         stuck.retry_at = Some(self.now());
         outbox.waiting += 1;
@@ -77,16 +77,16 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    fn drop_letter(&mut self, letter: LetterId) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
-        let stuck = self.stuck_letter(letter)?;
+    fn drop_email(&mut self, letter: EmailId) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let stuck = self.failed_email(letter)?;
         let mut outbox = keys::mail_outbox::get(self.store);
-        self.forget_stuck(&mut outbox, &stuck);
+        self.forget_failed(&mut outbox, &stuck);
         keys::mail_outbox::put(self.store, &outbox);
         Ok(Outcome::Done)
     }
 
-    fn stuck_letter(&self, letter: LetterId) -> Result<StuckLetter, Refusal> {
+    fn failed_email(&self, letter: EmailId) -> Result<FailedEmail, Refusal> {
         let stuck = keys::failed_email::get(self.store, letter);
         stuck.ok_or(Refusal::NotFound(Kind::Letter))
     }
@@ -113,9 +113,9 @@ impl Entry<'_> {
         };
         let attempts = before.saturating_add(1);
         let again =
-            !trouble.is_final() && attempts < MAX_ATTEMPTS && outbox.waiting < MAX_WAITING_LETTERS;
+            !trouble.is_final() && attempts < MAX_ATTEMPTS && outbox.waiting < MAX_RETRYING_EMAILS;
         let retry_in_ms = tried.retry_in_ms.min(MAX_RETRY_MS);
-        let letter = StuckLetter {
+        let letter = FailedEmail {
             letter: tried.letter,
             attempts,
             tried_at: self.now(),
@@ -126,27 +126,27 @@ impl Entry<'_> {
         *count(outbox, &letter) += 1;
     }
 
-    fn forget_stuck(&mut self, outbox: &mut MailOutbox, letter: &StuckLetter) {
+    fn forget_failed(&mut self, outbox: &mut MailOutbox, letter: &FailedEmail) {
         keys::failed_email::delete(self.store, letter.letter);
         *count(outbox, letter) -= 1;
     }
 
     /// Removes the oldest letters that were given up, where there are more than are kept.
     fn bury(&mut self, outbox: &mut MailOutbox) {
-        if outbox.dead <= MAX_DEAD_LETTERS {
+        if outbox.dead <= MAX_DEAD_EMAILS {
             return;
         }
         let all = keys::failed_email::list(self.store, None, usize::MAX);
         let dead = all.iter().filter(|letter| letter.retry_at.is_none());
-        let too_many = usize::from(outbox.dead - MAX_DEAD_LETTERS);
+        let too_many = usize::from(outbox.dead - MAX_DEAD_EMAILS);
         for letter in dead.take(too_many) {
-            self.forget_stuck(outbox, letter);
+            self.forget_failed(outbox, letter);
         }
     }
 }
 
 /// The count that a letter belongs to.
-fn count<'a>(outbox: &'a mut MailOutbox, letter: &StuckLetter) -> &'a mut u16 {
+fn count<'a>(outbox: &'a mut MailOutbox, letter: &FailedEmail) -> &'a mut u16 {
     match letter.retry_at {
         Some(_) => &mut outbox.waiting,
         None => &mut outbox.dead,

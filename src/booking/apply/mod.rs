@@ -58,7 +58,7 @@ use crate::{
 };
 use keys::answer::Answer;
 use sessions::Opening;
-use waitlist_promotion::Serving;
+use waitlist_promotion::Promotion;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
 const SWEEP_EVERY_ENTRIES: u64 = 8;
@@ -83,7 +83,7 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
         next_ordinal: 0,
         next_event: 0,
         head: None,
-        serving: Serving::default(),
+        serving: Promotion::default(),
     };
     let caught_up = entry.fire_due();
     // A build of the active format could not read a newer command, so no build may.
@@ -111,7 +111,7 @@ struct Entry<'a> {
     /// As it was and as it is: read when it is first needed, written when the entry is done, if it has changed.
     head: Option<(Head, Head)>,
     /// What is to be done for those who wait.
-    serving: Serving,
+    serving: Promotion,
 }
 
 impl Entry<'_> {
@@ -134,7 +134,7 @@ impl Entry<'_> {
             Err(refusal) if !is_empty => Err(refusal),
             _ => self.decide(command),
         };
-        self.serve_waiting();
+        self.promote_waitlist();
         // A refusal tells no secrets.
         let draw = draw.filter(|_| result.is_ok());
         let is_passing = result.as_ref().is_err_and(Refusal::is_passing);
@@ -164,14 +164,14 @@ impl Entry<'_> {
         authorization::authority(self.store, self.actor)
     }
 
-    /// See [`authorization::require_manager`].
-    fn require_manager(&self) -> Result<(), Refusal> {
-        authorization::require_manager(self.store, self.actor)
+    /// See [`authorization::require_admin`].
+    fn require_admin(&self) -> Result<(), Refusal> {
+        authorization::require_admin(self.store, self.actor)
     }
 
-    /// See [`authorization::require_manager_of`].
-    fn require_manager_of(&self, space: SpaceId) -> Result<(), Refusal> {
-        authorization::require_manager_of(self.store, self.actor, space)
+    /// See [`authorization::require_staff_of`].
+    fn require_staff_of(&self, space: SpaceId) -> Result<(), Refusal> {
+        authorization::require_staff_of(self.store, self.actor, space)
     }
 
     /// See [`authorization::account`].
@@ -287,7 +287,7 @@ impl Entry<'_> {
                 floor,
                 expected_version,
             } => self.put_floor(space, hall, floor, expected_version),
-            Command::ClearBookings { space, clearing } => self.clear(space, &clearing),
+            Command::ClearBookings { space, bulk_cancel } => self.clear(space, &bulk_cancel),
             Command::OpenFeed { token_hash } => self.open_feed(token_hash),
             Command::CloseFeed { user } => self.close_feed(user),
             Command::Access(command) => self.decide_access(command),
@@ -300,7 +300,7 @@ impl Entry<'_> {
             } => self.join_waitlist(for_user, wanted, placements, hold),
             Command::LeaveWaitlist { wait } => self.leave_waitlist(wait),
             Command::ConfirmHold { wait } => self.confirm_hold(wait),
-            Command::ReplaceWaits { space, waits } => self.replace_waits(space, waits),
+            Command::ResolveWaitlist { space, waits } => self.resolve_waitlist(space, waits),
             Command::CheckInAtDesk { desk, code } => self.check_in_at_desk(desk, code),
             Command::CreateGroup { seats } => self.create_group(&seats),
             Command::CancelGroup { group } => self.cancel_group(group),

@@ -16,7 +16,7 @@ impl Entry<'_> {
         language: Option<Language>,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
-        self.require_manager()?;
+        self.require_admin()?;
         let old = keys::settings::get(self.store);
         check_version(expected_version, old.version)?;
         let registration = registration.map(Registration::normalized).transpose();

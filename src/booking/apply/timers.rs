@@ -34,7 +34,7 @@ impl Entry<'_> {
         if self.head_so_far().next_due.is_none_or(is_later) {
             return Ok(());
         }
-        let asker = std::mem::replace(&mut self.actor, Actor::System);
+        let principal = std::mem::replace(&mut self.actor, Actor::System);
         for _ in 0..MAX_FIRED_PER_ENTRY {
             if self.serving.is_exhausted() {
                 break;
@@ -46,8 +46,8 @@ impl Entry<'_> {
             keys::timer::delete(self.store, timer);
             self.fire(timer);
         }
-        self.serve_waiting();
-        self.actor = asker;
+        self.promote_waitlist();
+        self.actor = principal;
         let next = keys::timer::first(self.store).map(|timer| timer.due);
         self.head().next_due = next;
         if next.is_none_or(is_later) {

@@ -1,7 +1,7 @@
 //! The waiting list: joining, leaving, confirming. How those on it get their desks is in `serving.rs`.
 //!
 //! An entry rests on the schedule by which it was placed. When that changes, its leader places the list anew
-//! ([`Command::ReplaceWaits`](crate::Command::ReplaceWaits)); until then such entries are passed over.
+//! ([`Command::ResolveWaitlist`](crate::Command::ReplaceWaits)); until then such entries are passed over.
 
 use super::{
     Entry, full,
@@ -166,7 +166,7 @@ impl Entry<'_> {
         if let Some(held) = wait.held {
             let mut booking = self.held_booking(held.booking);
             booking.hold = None;
-            if booking.is_held() {
+            if booking.is_active() {
                 self.cancel(booking);
             } else {
                 // It was released in the very entry that ends the hold: its desk is free already.
@@ -335,7 +335,7 @@ impl Entry<'_> {
     }
 
     /// Places entries of a list by the schedule that is in force; those that have no place in it end.
-    pub(super) fn replace_waits(
+    pub(super) fn resolve_waitlist(
         &mut self,
         space: SpaceId,
         rows: Vec<(WaitId, Option<ZonePlacements>)>,

@@ -7,7 +7,7 @@
 //! whoever gives up a booking ──▶ Serving::given_up ──▶ retry, if passed over ──▶ seat
 //! ```
 //!
-//! Everything that makes a desk free notes it in [`Serving::freed`]; when the entry has done its own work, the lists of the
+//! Everything that makes a desk free notes it in [`Promotion::freed`]; when the entry has done its own work, the lists of the
 //! spaces are gone through in order, and the first whom all rules let have a desk gets it, in the same entry.
 //!
 //! An entry of the list is *passed over* if a desk could be had but for what its user has booked. That is written down, and
@@ -34,7 +34,7 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
-    read_cache::Memo,
+    read_cache::ReadCache,
     reply::Refusal,
     spaces::layout::Desk,
     store::Store,
@@ -53,7 +53,7 @@ const FREED_PER_RECORD: usize = 64;
 pub(super) type Freed = (SpaceId, DeskId, Interval);
 
 /// What an entry has to do for those who wait.
-pub(super) struct Serving {
+pub(super) struct Promotion {
     /// Desks that became free.
     pub(super) freed: Vec<Freed>,
     /// What users gave up: where, and for when.
@@ -66,9 +66,9 @@ pub(super) struct Serving {
     looks_left: usize,
 }
 
-impl Default for Serving {
-    fn default() -> Serving {
-        Serving {
+impl Default for Promotion {
+    fn default() -> Promotion {
+        Promotion {
             freed: Vec::new(),
             given_up: BTreeSet::new(),
             placed_anew: Vec::new(),
@@ -78,7 +78,7 @@ impl Default for Serving {
     }
 }
 
-impl Serving {
+impl Promotion {
     /// Whether no more can be looked at in this entry.
     pub(super) fn is_exhausted(&self) -> bool {
         self.looks_left == 0
@@ -160,14 +160,14 @@ impl Entry<'_> {
         desks: &[Desk],
         known: &mut Known,
     ) -> Look {
-        self.look_through(&Memo::default(), user, placements, desks, known)
+        self.look_through(&ReadCache::default(), user, placements, desks, known)
     }
 
     /// The same, with what was read already. What is about the user and the interval is judged once a zone, and read
     /// once altogether.
     fn look_through(
         &self,
-        memo: &Memo,
+        memo: &ReadCache,
         user: UserId,
         placements: &ZonePlacements,
         desks: &[Desk],
@@ -237,14 +237,14 @@ impl Entry<'_> {
     }
 
     /// Gives what this entry has freed to those who wait for it.
-    pub(super) fn serve_waiting(&mut self) {
+    pub(super) fn promote_waitlist(&mut self) {
         let freed = std::mem::take(&mut self.serving.freed);
         let given_up = std::mem::take(&mut self.serving.given_up);
         let mut retries = std::mem::take(&mut self.serving.placed_anew);
         if freed.is_empty() && given_up.is_empty() && retries.is_empty() {
             return;
         }
-        let asker = std::mem::replace(&mut self.actor, Actor::System);
+        let principal = std::mem::replace(&mut self.actor, Actor::System);
         let mut known = Known::default();
         let mut spaces: BTreeMap<SpaceId, Vec<(DeskId, Interval)>> = BTreeMap::new();
         for (space, desk, interval) in freed {
@@ -262,7 +262,7 @@ impl Entry<'_> {
         for wait in retries {
             self.retry(wait, &mut known);
         }
-        self.actor = asker;
+        self.actor = principal;
     }
 
     /// The entries that were passed over, perhaps because of what their users have given up now.
@@ -334,7 +334,7 @@ impl Entry<'_> {
                 is_fresh && listed.wanted.takes(desk) && around.overlaps(listed.interval)
             };
             let (mut wait, mut is_hindered) = (None, false);
-            let memo = Memo::default();
+            let memo = ReadCache::default();
             for (desk, _, ground) in desks.iter().filter(wants).filter(|_| !listed.held) {
                 if self.serving.is_exhausted() {
                     let after = last;
@@ -397,7 +397,7 @@ impl Entry<'_> {
             // It is to be placed anew, and is looked at again then.
             return self.serving.take_looks(1, 0);
         }
-        let memo = Memo::default();
+        let memo = ReadCache::default();
         let look = self.look_through(&memo, wait.user, &wait.placements, &desks, known);
         self.serving.take_looks(look.looks, memo.keys());
         if let Some(free) = look.free
@@ -419,7 +419,7 @@ impl Entry<'_> {
 
     /// Gives a desk to who waits for it, if all rules let them have it. What `memo` knows must still be so, and is not after a
     /// desk was given.
-    fn seat(&mut self, wait: &Wait, desk: &Desk, ground: &Ground, memo: &Memo) -> Seating {
+    fn seat(&mut self, wait: &Wait, desk: &Desk, ground: &Ground, memo: &ReadCache) -> Seating {
         let user = keys::user::get(self.store, wait.user);
         if !user.is_some_and(|user| user.is_active()) {
             return Seating::No;

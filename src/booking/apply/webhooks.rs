@@ -9,7 +9,8 @@ use crate::{
     reply::{Invalid, Kind, Outcome, Refusal},
     webhooks::{
         Failing, Kinds, MAX_AGAIN, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_RETRY_MS, MAX_WEBHOOKS,
-        Progress, State, Webhook, WebhookCommand, WebhookDeed, WebhookEvent, WebhookUrl, key_from,
+        Progress, State, Webhook, WebhookAction, WebhookCommand, WebhookEvent, WebhookUrl,
+        key_from,
     },
 };
 
@@ -18,7 +19,7 @@ impl Entry<'_> {
         if let WebhookCommand::Advance { webhook, progress } = command {
             return self.advance_webhook(webhook, &progress);
         }
-        self.require_manager()?;
+        self.require_admin()?;
         match command {
             WebhookCommand::Create { space, url, kinds } => self.create_webhook(space, url, kinds),
             WebhookCommand::Change {
@@ -35,12 +36,12 @@ impl Entry<'_> {
                 if let Some(enabled) = enabled {
                     switch(&mut hook, enabled);
                 }
-                self.changed_webhook(hook, WebhookDeed::Changed)
+                self.changed_webhook(hook, WebhookAction::Changed)
             }
             WebhookCommand::Delete { webhook } => {
                 self.existing_webhook(webhook)?;
                 keys::webhook::delete(self.store, webhook);
-                self.record_webhook(webhook, WebhookDeed::Removed);
+                self.record_webhook(webhook, WebhookAction::Removed);
                 Ok(Outcome::Done)
             }
             WebhookCommand::RotateSecret {
@@ -53,7 +54,7 @@ impl Entry<'_> {
                 }
                 hook.generation = hook.generation.checked_add(1).ok_or(full(MAX_ROTATIONS))?;
                 hook.old_secret_until = (overlap_ms > 0).then(|| self.now().plus_ms(overlap_ms));
-                self.changed_webhook(hook, WebhookDeed::SecretRotated)
+                self.changed_webhook(hook, WebhookAction::SecretRotated)
             }
             WebhookCommand::Ping { webhook } => {
                 let hook = self.existing_webhook(webhook)?;
@@ -61,7 +62,7 @@ impl Entry<'_> {
                     return Err(Refusal::WebhookOff);
                 }
                 let message = MessageId::assigned(self.stamp.index, self.next_event);
-                self.record_webhook(webhook, WebhookDeed::Pinged);
+                self.record_webhook(webhook, WebhookAction::Pinged);
                 Ok(Outcome::Message(message))
             }
             WebhookCommand::ReplayFrom { webhook, index } => {
@@ -69,7 +70,7 @@ impl Entry<'_> {
                 let index = index.min(self.stamp.index);
                 hook.cursor = MessageId::assigned(index, 0).number();
                 hook.failing = hook.failing.filter(|_| hook.state == State::Disabled);
-                self.changed_webhook(hook, WebhookDeed::Replayed)
+                self.changed_webhook(hook, WebhookAction::Replayed)
             }
             WebhookCommand::ReplayOne { webhook, message } => self.replay_one(webhook, message),
             WebhookCommand::Advance { .. } => unreachable!("it was answered above"),
@@ -114,7 +115,7 @@ impl Entry<'_> {
             created_at: self.now(),
             version: 0,
         };
-        self.changed_webhook(hook, WebhookDeed::Made)
+        self.changed_webhook(hook, WebhookAction::Made)
     }
 
     fn replay_one(&mut self, webhook: WebhookId, message: MessageId) -> Result<Outcome, Refusal> {
@@ -134,7 +135,7 @@ impl Entry<'_> {
             return Err(full(MAX_AGAIN));
         }
         hook.again.push(message);
-        self.changed_webhook(hook, WebhookDeed::Replayed)
+        self.changed_webhook(hook, WebhookAction::Replayed)
     }
 
     fn advance_webhook(&mut self, id: WebhookId, told: &Progress) -> Result<Outcome, Refusal> {
@@ -169,7 +170,7 @@ impl Entry<'_> {
             });
             if gives_up {
                 hook.state = State::Disabled;
-                self.record_webhook(id, WebhookDeed::Disabled);
+                self.record_webhook(id, WebhookAction::Disabled);
             }
         }
         keys::webhook::put(self.store, &hook);
@@ -184,7 +185,7 @@ impl Entry<'_> {
     fn changed_webhook(
         &mut self,
         mut hook: Webhook,
-        what: WebhookDeed,
+        what: WebhookAction,
     ) -> Result<Outcome, Refusal> {
         hook.version += 1;
         keys::webhook::put(self.store, &hook);
@@ -192,7 +193,7 @@ impl Entry<'_> {
         Ok(Outcome::Webhook(hook))
     }
 
-    fn record_webhook(&mut self, webhook: WebhookId, what: WebhookDeed) {
+    fn record_webhook(&mut self, webhook: WebhookId, what: WebhookAction) {
         self.record(None, EventKind::Webhook(WebhookEvent { webhook, what }));
     }
 }

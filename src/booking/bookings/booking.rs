@@ -73,7 +73,7 @@ pub enum BookingStatus {
 impl Booking {
     /// Whether it has its desk, or has had it until its end: it was neither cancelled nor released.
     #[must_use]
-    pub fn is_held(&self) -> bool {
+    pub fn is_active(&self) -> bool {
         self.cancelled_at.is_none() && self.released_at.is_none()
     }
 

@@ -10,17 +10,17 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// The most desks that a clearing can name; a hall, a zone or the whole space can have more.
-pub const MAX_CLEARED_DESKS: usize = 64;
+pub const MAX_BULK_CANCEL_DESKS: usize = 64;
 /// The most UTC days that one clearing can span.
-pub const MAX_CLEARED_DAYS: u64 = 400;
+pub const MAX_BULK_CANCEL_DAYS: u64 = 400;
 /// The most bookings that one entry cancels.
-pub const MAX_CLEARED_AT_ONCE: usize = 100;
+pub const MAX_BULK_CANCEL_BOOKINGS: usize = 100;
 /// After how many sheets of desks an entry stops looking, once the day it is at is through.
 pub const MAX_SHEETS_LOOKED_AT: usize = 2_048;
 
 /// Which bookings of a space are to be cancelled, and what their users are told.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Clearing {
+pub struct BulkCancel {
     /// Those that overlap this and haven't started.
     pub interval: Interval,
     /// Only in this hall.
@@ -33,17 +33,17 @@ pub struct Clearing {
     pub notice: Option<Notice>,
 }
 
-impl Clearing {
+impl BulkCancel {
     /// Checks the bounds that the fields' types don't.
     ///
     /// # Errors
     /// The first field out of bounds.
     pub fn validate(&self) -> Result<(), Invalid> {
-        if self.desks.len() > MAX_CLEARED_DESKS {
-            return Err(Invalid::ClearedDesks);
+        if self.desks.len() > MAX_BULK_CANCEL_DESKS {
+            return Err(Invalid::BulkCancelDesks);
         }
-        if self.interval.length_ms() > MAX_CLEARED_DAYS * DAY_MS {
-            return Err(Invalid::ClearedLength);
+        if self.interval.length_ms() > MAX_BULK_CANCEL_DAYS * DAY_MS {
+            return Err(Invalid::BulkCancelLength);
         }
         Ok(())
     }

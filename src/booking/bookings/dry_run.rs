@@ -138,7 +138,7 @@ impl<'a> Sieve<'a> {
         let ground = &*ground.or_insert_with(|| Ground::of_desk(self.store, desk));
         let wish = self.sitter.wish(desk.id, placement);
         let case = Case::on(self.store, self.now, wish, (desk, ground));
-        let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Kept;
+        let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Satisfied;
         check_coherent(placement).is_ok() && Rule::ALL.iter().all(is_kept)
     }
 }

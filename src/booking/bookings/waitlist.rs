@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 pub const MAX_WAITS_PER_USER: usize = 20;
 /// The most entries on the waiting list of a space.
 pub const MAX_WAITS_PER_SPACE: usize = 1_000;
-/// The most entries that one [`Command::ReplaceWaits`](crate::Command::ReplaceWaits) places anew.
+/// The most entries that one [`Command::ResolveWaitlist`](crate::Command::ReplaceWaits) places anew.
 pub const MAX_REPLACED: usize = 16;
 /// How long a desk is held for somebody who has to confirm it, in milliseconds; until the interval starts at the most.
 pub const HOLD_MS: u64 = 15 * MINUTE_MS;

@@ -1,36 +1,36 @@
 //! Letters that could not be handed over, oldest first.
 //!
-//! Key: `0x64`, letter 8. Value: [`StuckLetter`].
+//! Key: `0x64`, letter 8. Value: [`FailedEmail`].
 
 use crate::{
-    ids::LetterId,
-    mail::StuckLetter,
+    ids::EmailId,
+    mail::FailedEmail,
     store::{Order, Store, StoreMut},
 };
 
 pub(crate) const KIND: u8 = 0x64;
 
-fn key(letter: LetterId) -> Vec<u8> {
+fn key(letter: EmailId) -> Vec<u8> {
     super::key(KIND, &[&letter.number().to_be_bytes()])
 }
 
 /// Writes a letter under its own id.
-pub(crate) fn put(store: &mut dyn StoreMut, letter: &StuckLetter) {
+pub(crate) fn put(store: &mut dyn StoreMut, letter: &FailedEmail) {
     super::put(store, &key(letter.letter), letter);
 }
 
 /// Removes a letter.
-pub(crate) fn delete(store: &mut dyn StoreMut, letter: LetterId) {
+pub(crate) fn delete(store: &mut dyn StoreMut, letter: EmailId) {
     store.delete(&key(letter));
 }
 
 /// Reads one.
-pub(crate) fn get(store: &dyn Store, letter: LetterId) -> Option<StuckLetter> {
+pub(crate) fn get(store: &dyn Store, letter: EmailId) -> Option<FailedEmail> {
     super::get(store, &key(letter))
 }
 
 /// At most `limit` letters, oldest first, those after `after`.
-pub(crate) fn list(store: &dyn Store, after: Option<LetterId>, limit: usize) -> Vec<StuckLetter> {
+pub(crate) fn list(store: &dyn Store, after: Option<EmailId>, limit: usize) -> Vec<FailedEmail> {
     let mut from = after.map_or_else(|| vec![KIND], key);
     if after.is_some() {
         from.push(0);

@@ -51,7 +51,7 @@
 //! | `0x62` | [`feed_by_token`] | token hash 32 |
 //! | `0x60` | [`timer`] | due 8, kind 1, id 8 |
 //! | `0x63` | [`mail_outbox`] | |
-//! | `0x64` | [`stuck_letter`] | letter 8 |
+//! | `0x64` | [`failed_email`] | letter 8 |
 //! | `0x65` | [`webhook`] | webhook 8 |
 //! | `0x66` | [`webhook_key`] | |
 //! | `0x67` | [`preferences`] | user 8 |

@@ -7,7 +7,7 @@
 //! so the notice names the bookings that it is about.
 
 use crate::{
-    bookings::bulk_cancel::MAX_CLEARED_AT_ONCE,
+    bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS,
     ids::BookingId,
     store::{Store, StoreMut},
     text::Notice,
@@ -43,7 +43,7 @@ pub(crate) fn put(
     mut bookings: Vec<BookingId>,
 ) {
     assert!(
-        bookings.len() <= MAX_CLEARED_AT_ONCE,
+        bookings.len() <= MAX_BULK_CANCEL_BOOKINGS,
         "an entry cancels a bounded number of bookings"
     );
     bookings.sort_unstable();

@@ -17,7 +17,7 @@ use crate::{
     ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
     instant::{Instant, Interval},
     named::named,
-    webhooks::{WebhookDeed, WebhookEvent},
+    webhooks::{WebhookAction, WebhookEvent},
 };
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -353,7 +353,7 @@ impl EventKind {
 
     /// Everything that a record can be called.
     pub fn names() -> impl Iterator<Item = &'static str> {
-        let held = Identity::NAMES.iter().chain(WebhookDeed::NAMES);
+        let held = Identity::NAMES.iter().chain(WebhookAction::NAMES);
         Self::NAMES.iter().chain(held).copied()
     }
 

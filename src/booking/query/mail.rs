@@ -2,11 +2,11 @@
 
 use super::{Page, page};
 use crate::{
-    ids::{LetterId, MessageId, UserId, WaitId, WebhookId},
+    ids::{EmailId, MessageId, UserId, WaitId, WebhookId},
     instant::Instant,
     keys,
     ledger::{Event, EventKind},
-    mail::{MailOutbox, Preferences, StuckLetter},
+    mail::{FailedEmail, MailOutbox, Preferences},
     store::Store,
     webhooks::{MAX_WEBHOOKS, SigningSecret, Webhook},
 };
@@ -28,11 +28,11 @@ pub fn mail_outbox(store: &dyn Store) -> MailOutbox {
 
 /// Letters that could not be handed over, oldest first; `after` is the last one of the page before.
 #[must_use]
-pub fn stuck_letters(
+pub fn failed_emails(
     store: &dyn Store,
-    after: Option<LetterId>,
+    after: Option<EmailId>,
     limit: usize,
-) -> Page<StuckLetter, LetterId> {
+) -> Page<FailedEmail, EmailId> {
     page(
         limit,
         |limit| keys::failed_email::list(store, after, limit),
@@ -42,13 +42,13 @@ pub fn stuck_letters(
 
 /// A letter that could not be handed over.
 #[must_use]
-pub fn stuck_letter(store: &dyn Store, letter: LetterId) -> Option<StuckLetter> {
+pub fn failed_email(store: &dyn Store, letter: EmailId) -> Option<FailedEmail> {
     keys::failed_email::get(store, letter)
 }
 
 /// The event that demanded a letter.
 #[must_use]
-pub fn event_of_letter(store: &dyn Store, letter: LetterId) -> Option<Event> {
+pub fn event_of_email(store: &dyn Store, letter: EmailId) -> Option<Event> {
     event_at(store, letter.origin())
 }
 

@@ -22,8 +22,8 @@ pub use listing::{
     users_filtered,
 };
 pub use mail::{
-    event_of_letter, event_of_message, event_of_wait, mail_outbox, preferences, stuck_letter,
-    stuck_letters, webhook, webhook_secret, webhook_secrets, webhooks, webhooks_page,
+    event_of_email, event_of_message, event_of_wait, failed_email, failed_emails, mail_outbox,
+    preferences, webhook, webhook_secret, webhook_secrets, webhooks, webhooks_page,
 };
 pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,

@@ -21,7 +21,7 @@ use crate::{
     shared::{
         form::Form,
         layout::{Page, Place},
-        session::Guest,
+        session::PageContext,
     },
     write,
 };
@@ -34,18 +34,18 @@ fn token_of(query: Option<&str>) -> Option<String> {
 }
 
 /// A forgotten password: whose it is, or, with a letter's token, the new one.
-pub(crate) async fn password_form(guest: Guest, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let token = token_of(query.as_deref());
     let main = match &token {
-        None => forgotten(&guest, "", None),
-        Some(token) => new_password(&guest, token, None),
+        None => forgotten(&ctx, "", None),
+        Some(token) => new_password(&ctx, token, None),
     };
-    Ok(shown(&guest, main, None))
+    Ok(shown(&ctx, main, None))
 }
 
 /// Has a letter sent, or sets the new password.
 pub(crate) async fn password(
-    guest: Guest,
+    ctx: PageContext,
     ClientAddress(address): ClientAddress,
     form: Form,
 ) -> Shown {
@@ -58,16 +58,16 @@ pub(crate) async fn password(
         let set = match body.parse() {
             Ok((token, password)) => {
                 let ask = || {
-                    let (context, password) = (&guest.context, password.clone());
-                    let service = guest.service();
+                    let (context, password) = (&ctx.context, password.clone());
+                    let service = ctx.service();
                     service.reset_password(context, address, key.as_ref(), &token, password)
                 };
                 write(ask).await.0
             }
             Err(failure) => Err(failure),
         };
-        let again = |guest: &Guest, problem: &Problem| new_password(guest, &token, Some(problem));
-        return concluded(&guest, set, "password-reset-done", again);
+        let again = |ctx: &PageContext, problem: &Problem| new_password(ctx, &token, Some(problem));
+        return concluded(&ctx, set, "password-reset-done", again);
     }
     let email = form.text("email");
     let body = ForgottenBody {
@@ -76,62 +76,62 @@ pub(crate) async fn password(
     let sent = match body.parse() {
         Ok(email) => {
             let ask = || {
-                let service = guest.service();
-                service.request_password_reset(&guest.context, address, key.as_ref(), &email)
+                let service = ctx.service();
+                service.request_password_reset(&ctx.context, address, key.as_ref(), &email)
             };
             write(ask).await.0
         }
         Err(failure) => Err(failure),
     };
-    let again = |guest: &Guest, problem: &Problem| forgotten(guest, &email, Some(problem));
-    concluded(&guest, sent, "password-reset-sent", again)
+    let again = |ctx: &PageContext, problem: &Problem| forgotten(ctx, &email, Some(problem));
+    concluded(&ctx, sent, "password-reset-sent", again)
 }
 
 /// An address to be verified, with a letter's token.
-pub(crate) async fn address_form(guest: Guest, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let token = token_of(query.as_deref()).unwrap_or_default();
-    let main = verification(&guest, &token, None);
-    Ok(shown(&guest, main, None))
+    let main = verification(&ctx, &token, None);
+    Ok(shown(&ctx, main, None))
 }
 
 /// Verifies it.
 pub(crate) async fn address(
-    guest: Guest,
+    ctx: PageContext,
     ClientAddress(address): ClientAddress,
     form: Form,
 ) -> Shown {
     let (token, keyed) = (form.text("token"), form.write());
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.verify_email(address, &keyed, &token)
     };
     let verified = write(ask).await.0;
-    let again = |guest: &Guest, problem: &Problem| verification(guest, &token, Some(problem));
-    concluded(&guest, verified, "email-verification-done", again)
+    let again = |ctx: &PageContext, problem: &Problem| verification(ctx, &token, Some(problem));
+    concluded(&ctx, verified, "email-verification-done", again)
 }
 
 /// Has a letter sent that verifies the address of who is signed in.
-pub(crate) async fn ask_for_verification(guest: Guest, form: Form) -> Shown {
-    let (caller, keyed) = (guest.member()?.caller, form.write());
+pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> Shown {
+    let (caller, keyed) = (ctx.member()?.caller, form.write());
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.request_email_verification(&caller, &keyed)
     };
     let sent = write(ask).await.0;
-    let again = |guest: &Guest, problem: &Problem| {
-        html! { section.narrow { h1 { (guest.reader.say("email-verify")) } (alert(guest, Some(problem))) } }
+    let again = |ctx: &PageContext, problem: &Problem| {
+        html! { section.narrow { h1 { (ctx.locale.say("email-verify")) } (alert(ctx, Some(problem))) } }
     };
-    concluded(&guest, sent, "email-verification-sent", again)
+    concluded(&ctx, sent, "email-verification-sent", again)
 }
 
 fn concluded(
-    guest: &Guest,
+    ctx: &PageContext,
     outcome: Result<u64, Failure>,
     done: &str,
-    again: impl Fn(&Guest, &Problem) -> Markup,
+    again: impl Fn(&PageContext, &Problem) -> Markup,
 ) -> Shown {
     let problem = match outcome {
-        Ok(_) => return Ok(shown(guest, told(guest, done), None)),
+        Ok(_) => return Ok(shown(ctx, told(ctx, done), None)),
         Err(failure) => Problem::from(failure),
     };
     let is_about_the_form = matches!(
@@ -142,38 +142,38 @@ fn concluded(
             | Code::EmailAlreadyVerified
     );
     if is_about_the_form {
-        Ok(shown(guest, again(guest, &problem), Some(&problem)))
+        Ok(shown(ctx, again(ctx, &problem), Some(&problem)))
     } else {
         Err(problem.into())
     }
 }
 
 fn shown(
-    guest: &Guest,
+    ctx: &PageContext,
     main: Markup,
     problem: Option<&Problem>,
 ) -> axum::http::Response<axum::body::Body> {
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    let page = Page::new(guest.reader.say("letters"), Place::SignIn, main);
-    page.status(status).show(guest)
+    let page = Page::new(ctx.locale.say("letters"), Place::SignIn, main);
+    page.status(status).show(ctx)
 }
 
-fn told(guest: &Guest, message: &str) -> Markup {
-    let reader = &guest.reader;
+fn told(ctx: &PageContext, message: &str) -> Markup {
+    let locale = &ctx.locale;
     html! {
         section.narrow {
-            h1 { (reader.say("letters-done")) }
-            p role="status" { (reader.say(message)) }
-            p { a.button href="/sign-in" { (reader.say("sign-in")) } }
+            h1 { (locale.say("letters-done")) }
+            p role="status" { (locale.say(message)) }
+            p { a.button href="/sign-in" { (locale.say("sign-in")) } }
         }
     }
 }
 
-fn forgotten(guest: &Guest, email: &str, problem: Option<&Problem>) -> Markup {
-    let reader = &guest.reader;
+fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Markup {
+    let locale = &ctx.locale;
     let input = Input {
         name: "email",
-        label: reader.say("email"),
+        label: locale.say("email"),
         kind: "email",
         complete: "username",
         value: email.to_owned(),
@@ -182,24 +182,24 @@ fn forgotten(guest: &Guest, email: &str, problem: Option<&Problem>) -> Markup {
     };
     html! {
         section.narrow {
-            h1 { (reader.say("password-forgotten")) }
-            (alert(guest, problem))
-            p { (reader.say("password-forgotten-why")) }
+            h1 { (locale.say("password-forgotten")) }
+            (alert(ctx, problem))
+            p { (locale.say("password-forgotten-why")) }
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
-                (guest.hidden())
-                (input.show(guest, problem))
-                button.main { (reader.say("letter-send")) }
+                (ctx.hidden())
+                (input.show(ctx, problem))
+                button.main { (locale.say("letter-send")) }
             }
         }
     }
 }
 
-fn new_password(guest: &Guest, token: &str, problem: Option<&Problem>) -> Markup {
-    let reader = &guest.reader;
-    let hint = reader.say_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
+fn new_password(ctx: &PageContext, token: &str, problem: Option<&Problem>) -> Markup {
+    let locale = &ctx.locale;
+    let hint = locale.say_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
     let input = Input {
         name: "password",
-        label: reader.say("password-new"),
+        label: locale.say("password-new"),
         kind: "password",
         complete: "new-password",
         value: String::new(),
@@ -208,29 +208,29 @@ fn new_password(guest: &Guest, token: &str, problem: Option<&Problem>) -> Markup
     };
     html! {
         section.narrow {
-            h1 { (reader.say("password-new")) }
-            (alert(guest, problem))
+            h1 { (locale.say("password-new")) }
+            (alert(ctx, problem))
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
-                (guest.hidden())
+                (ctx.hidden())
                 input type="hidden" name="token" value=(token);
-                (input.show(guest, problem))
-                button.main { (reader.say("save")) }
+                (input.show(ctx, problem))
+                button.main { (locale.say("save")) }
             }
-            p { a href=(PASSWORD_RESET_PATH) { (reader.say("letter-again")) } }
+            p { a href=(PASSWORD_RESET_PATH) { (locale.say("letter-again")) } }
         }
     }
 }
 
-fn verification(guest: &Guest, token: &str, problem: Option<&Problem>) -> Markup {
-    let reader = &guest.reader;
+fn verification(ctx: &PageContext, token: &str, problem: Option<&Problem>) -> Markup {
+    let locale = &ctx.locale;
     html! {
         section.narrow {
-            h1 { (reader.say("email-verify")) }
-            (alert(guest, problem))
+            h1 { (locale.say("email-verify")) }
+            (alert(ctx, problem))
             form.stack method="post" action=(EMAIL_VERIFICATION_PATH) {
-                (guest.hidden())
+                (ctx.hidden())
                 input type="hidden" name="token" value=(token);
-                button.main { (reader.say("email-verify")) }
+                button.main { (locale.say("email-verify")) }
             }
         }
     }

@@ -7,44 +7,44 @@ use mesto_booking::mail::{Preferences, Topic};
 
 use crate::{
     Shown, Stop,
-    shared::{form::Form, layout::go, locale::Language, session::Guest},
+    shared::{form::Form, layout::go, locale::Language, session::PageContext},
     write,
 };
 
 /// The form, as a card of the profile.
-pub(crate) fn card(guest: &Guest, now: &Preferences) -> Markup {
-    let reader = &guest.reader;
+pub(crate) fn card(ctx: &PageContext, now: &Preferences) -> Markup {
+    let locale = &ctx.locale;
     let chosen = now.language.map(Language::from);
     html! {
         section.card {
-            h2 { (reader.say("notices")) }
+            h2 { (locale.say("notices")) }
             form.stack method="post" action="/profile/letters" data-send {
-                (guest.hidden())
-                fieldset { legend { (reader.say("notices-about")) }
+                (ctx.hidden())
+                fieldset { legend { (locale.say("notices-about")) }
                     @for topic in topics() {
                         label.check {
                             input type="checkbox" name="topic" value=(topic.name()) checked[!now.silent.contains(&topic)];
-                            span { (reader.say(&word(topic))) }
+                            span { (locale.say(&word(topic))) }
                         }
                     }
                 }
-                label.field { span { (reader.say("language")) }
+                label.field { span { (locale.say("language")) }
                     select name="language" {
-                        option value="" selected[chosen.is_none()] { (reader.say("notices-usual")) }
+                        option value="" selected[chosen.is_none()] { (locale.say("notices-usual")) }
                         @for language in Language::ALL {
                             option value=(language.tag()) lang=(language.tag()) selected[chosen == Some(language)] { (language.name()) }
                         }
                     }
                 }
-                label.field { span { (reader.say("notices-remind")) }
+                label.field { span { (locale.say("notices-remind")) }
                     select name="reminder_minutes" {
-                        option value="" selected[now.reminder_minutes.is_none()] { (reader.say("notices-remind-never")) }
+                        option value="" selected[now.reminder_minutes.is_none()] { (locale.say("notices-remind-never")) }
                         @for minutes in times(now.reminder_minutes) {
-                            option value=(minutes) selected[now.reminder_minutes == Some(minutes)] { (ahead(guest, minutes)) }
+                            option value=(minutes) selected[now.reminder_minutes == Some(minutes)] { (ahead(ctx, minutes)) }
                         }
                     }
                 }
-                button { (reader.say("save")) }
+                button { (locale.say("save")) }
             }
         }
     }
@@ -63,12 +63,12 @@ fn times(now: Option<u16>) -> BTreeSet<u16> {
 }
 
 /// So many minutes, in words: in hours where it is that many.
-fn ahead(guest: &Guest, minutes: u16) -> String {
-    let reader = &guest.reader;
+fn ahead(ctx: &PageContext, minutes: u16) -> String {
+    let locale = &ctx.locale;
     if minutes.is_multiple_of(60) {
-        reader.say_with("notices-remind-hours", &[("count", (minutes / 60).into())])
+        locale.say_with("notices-remind-hours", &[("count", (minutes / 60).into())])
     } else {
-        reader.say_with("notices-remind-minutes", &[("count", minutes.into())])
+        locale.say_with("notices-remind-minutes", &[("count", minutes.into())])
     }
 }
 
@@ -78,8 +78,8 @@ pub(crate) fn word(topic: Topic) -> String {
 }
 
 /// Keeps what was chosen.
-pub(crate) async fn save(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn save(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let wanted = form.all("topic");
     let is_silent = |topic: &Topic| !wanted.iter().any(|name| name == topic.name());
     let silent: BTreeSet<Topic> = topics().filter(is_silent).collect();
@@ -91,11 +91,11 @@ pub(crate) async fn save(guest: Guest, form: Form) -> Shown {
     };
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.set_preferences(&caller, &keyed, preferences.clone())
     };
     match write(ask).await.0 {
         Ok(_) => Ok(go("/profile?done=name", Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }

@@ -23,7 +23,7 @@ use crate::{
         dates,
         form::Form,
         layout::{Page, Place, go},
-        session::Guest,
+        session::PageContext,
     },
     write,
 };
@@ -44,71 +44,71 @@ struct Told<'a> {
 }
 
 /// The page.
-pub(crate) async fn show(guest: Guest, RawQuery(_): RawQuery) -> Shown {
-    page(&guest, Told::default()).await
+pub(crate) async fn show(ctx: PageContext, RawQuery(_): RawQuery) -> Shown {
+    page(&ctx, Told::default()).await
 }
 
-async fn page(guest: &Guest, told: Told<'_>) -> Shown {
-    let caller = guest.member()?.caller;
-    let service = guest.service();
+async fn page(ctx: &PageContext, told: Told<'_>) -> Shown {
+    let caller = ctx.member()?.caller;
+    let service = ctx.service();
     let factor = read(|consistency| service.second_factor(&caller, consistency)).await?;
     let tokens = read(|consistency| service.api_tokens(&caller, consistency)).await?;
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let problem = told.factor_problem.or(told.token_problem);
     let status = problem.map(|problem| problem.code().status());
     let main = html! {
         div.page-head {
-            h1 { (reader.say("security")) }
-            a.button.small href="/profile" { (reader.say("nav-profile")) }
+            h1 { (locale.say("security")) }
+            a.button.small href="/profile" { (locale.say("nav-profile")) }
         }
         div.cards {
-            (factor_card(guest, &TotpBody::show(factor.seen.value.as_ref()), &told))
-            (tokens_card(guest, &tokens.seen.value, &told))
+            (factor_card(ctx, &TotpBody::show(factor.seen.value.as_ref()), &told))
+            (tokens_card(ctx, &tokens.seen.value, &told))
         }
     };
     let secret = told.factor.is_some() || told.recovery.is_some() || told.token.is_some();
-    let page = Page::new(reader.say("security"), Place::Profile, main).once(secret);
+    let page = Page::new(locale.say("security"), Place::Profile, main).once(secret);
     let page = page.seen(factor.seen.index, factor.stale);
-    Ok(page.status(status.unwrap_or_default()).show(guest))
+    Ok(page.status(status.unwrap_or_default()).show(ctx))
 }
 
-fn factor_card(guest: &Guest, factor: &TotpBody, told: &Told<'_>) -> Markup {
-    let reader = &guest.reader;
+fn factor_card(ctx: &PageContext, factor: &TotpBody, told: &Told<'_>) -> Markup {
+    let locale = &ctx.locale;
     html! {
         section.card {
-            h2 { (reader.say("factor")) }
-            (alert(guest, told.factor_problem))
+            h2 { (locale.say("factor")) }
+            (alert(ctx, told.factor_problem))
             @if let Some(codes) = told.recovery {
                 div.banner.done role="status" {
-                    strong { (reader.say("factor-on-now")) }
-                    p { (reader.say("factor-recovery")) }
+                    strong { (locale.say("factor-on-now")) }
+                    p { (locale.say("factor-recovery")) }
                     ul.codes { @for code in codes { li { code { (code.reveal()) } } } }
                 }
             }
             @if factor.enabled {
-                p { (reader.say_with("factor-on", &[("count", factor.recovery_codes_left.into())])) }
-                form method="post" action="/profile/factor/remove" { (guest.hidden()) button.quiet { (reader.say("factor-remove")) } }
+                p { (locale.say_with("factor-on", &[("count", factor.recovery_codes_left.into())])) }
+                form method="post" action="/profile/factor/remove" { (ctx.hidden()) button.quiet { (locale.say("factor-remove")) } }
             } @else {
-                p { (reader.say("factor-why")) }
+                p { (locale.say("factor-why")) }
                 @if let Some(new) = told.factor {
-                    p { (reader.say("factor-secret")) }
+                    p { (locale.say("factor-secret")) }
                     div.factor-key {
-                        div.qr role="img" aria-label=(reader.say("factor-qr")) { (PreEscaped(qr_svg(new.uri.reveal()))) }
+                        div.qr role="img" aria-label=(locale.say("factor-qr")) { (PreEscaped(qr_svg(new.uri.reveal()))) }
                         div {
                             p { code.secret { (in_fours(new.secret.reveal())) } }
-                            p { a href=(new.uri.reveal()) { (reader.say("factor-open-app")) } }
+                            p { a href=(new.uri.reveal()) { (locale.say("factor-open-app")) } }
                         }
                     }
                 }
                 @if told.factor.is_some() || factor.pending {
                     form.stack method="post" action="/profile/factor/confirm" {
-                        (guest.hidden())
-                        (code_input(guest).show(guest, told.factor_problem))
-                        button.main { (reader.say("factor-confirm")) }
+                        (ctx.hidden())
+                        (code_input(ctx).show(ctx, told.factor_problem))
+                        button.main { (locale.say("factor-confirm")) }
                     }
                 }
-                form method="post" action="/profile/factor" { (guest.hidden())
-                    button { (reader.say(if told.factor.is_some() { "factor-anew" } else { "factor-set-up" })) } }
+                form method="post" action="/profile/factor" { (ctx.hidden())
+                    button { (locale.say(if told.factor.is_some() { "factor-anew" } else { "factor-set-up" })) } }
             }
         }
     }
@@ -126,10 +126,10 @@ fn in_fours(key: &str) -> String {
     said
 }
 
-fn code_input(guest: &Guest) -> Input<'static> {
+fn code_input(ctx: &PageContext) -> Input<'static> {
     Input {
         name: "code",
-        label: guest.reader.say("code"),
+        label: ctx.locale.say("code"),
         kind: "text",
         complete: "one-time-code",
         value: String::new(),
@@ -138,12 +138,12 @@ fn code_input(guest: &Guest) -> Input<'static> {
     }
 }
 
-fn tokens_card(guest: &Guest, tokens: &[ApiToken], told: &Told<'_>) -> Markup {
-    let reader = &guest.reader;
+fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], told: &Told<'_>) -> Markup {
+    let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let name = Input {
         name: "name",
-        label: reader.say("token-name"),
+        label: locale.say("token-name"),
         kind: "text",
         complete: "off",
         value: told
@@ -158,47 +158,47 @@ fn tokens_card(guest: &Guest, tokens: &[ApiToken], told: &Told<'_>) -> Markup {
     };
     html! {
         section.card {
-            h2 { (reader.say("tokens")) }
-            p { (reader.say("tokens-why")) }
-            (alert(guest, told.token_problem))
+            h2 { (locale.say("tokens")) }
+            p { (locale.say("tokens-why")) }
+            (alert(ctx, told.token_problem))
             @if let Some(token) = told.token {
                 div.banner.done role="status" {
-                    label.field { span { (reader.say("token-new")) } input type="text" readonly value=(token.reveal()); }
-                    p { (reader.say("token-once")) }
+                    label.field { span { (locale.say("token-new")) } input type="text" readonly value=(token.reveal()); }
+                    p { (locale.say("token-once")) }
                 }
             }
             ul.sessions {
                 @for token in tokens {
                     li {
                         strong { (token.name) " …" (token.last_four.as_str()) }
-                        span.fine { (reader.say_with("token-until", &[("date", reader.short_date(dates::local_date(token.expires_at, &utc)).into())])) }
+                        span.fine { (locale.say_with("token-until", &[("date", locale.short_date(dates::local_date(token.expires_at, &utc)).into())])) }
                         form method="post" action={ "/profile/tokens/" (token.id) "/revoke" } {
-                            (guest.hidden())
-                            button.quiet.small aria-label={ (reader.say("token-revoke")) " " (token.name) } { (reader.say("token-revoke")) }
+                            (ctx.hidden())
+                            button.quiet.small aria-label={ (locale.say("token-revoke")) " " (token.name) } { (locale.say("token-revoke")) }
                         }
                     }
                 }
             }
             form.stack method="post" action="/profile/tokens" {
-                (guest.hidden())
-                (name.show(guest, told.token_problem))
-                fieldset { legend { (reader.say("token-scopes")) }
+                (ctx.hidden())
+                (name.show(ctx, told.token_problem))
+                fieldset { legend { (locale.say("token-scopes")) }
                     @for (scope, _) in SCOPES {
-                        label.check { input type="checkbox" name="scope" value=(scope) checked[is_ticked(scope)]; span { (reader.say(&format!("scope-{scope}"))) } }
+                        label.check { input type="checkbox" name="scope" value=(scope) checked[is_ticked(scope)]; span { (locale.say(&format!("scope-{scope}"))) } }
                     }
                 }
-                button { (reader.say("token-make")) }
+                button { (locale.say("token-make")) }
             }
         }
     }
 }
 
 /// Sets a second factor up, and shows its secret.
-pub(crate) async fn set_up(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn set_up(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.set_up_second_factor(&caller, &keyed)
     };
     match write(ask).await.0 {
@@ -207,19 +207,19 @@ pub(crate) async fn set_up(guest: Guest, form: Form) -> Shown {
                 factor: Some(&seen.value),
                 ..Told::default()
             };
-            page(&guest, told).await
+            page(&ctx, told).await
         }
-        Err(failure) => factor_failed(&guest, &form, failure, None).await,
+        Err(failure) => factor_failed(&ctx, &form, failure, None).await,
     }
 }
 
 /// Turns it on, and shows the codes to recover with.
-pub(crate) async fn confirm(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn confirm(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let (keyed, code) = (form.write(), form.text("code"));
     let code = code.trim();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.confirm_second_factor(&caller, &keyed, code)
     };
     match write(ask).await.0 {
@@ -228,53 +228,53 @@ pub(crate) async fn confirm(guest: Guest, form: Form) -> Shown {
                 recovery: Some(&seen.value),
                 ..Told::default()
             };
-            page(&guest, told).await
+            page(&ctx, told).await
         }
         Err(failure) => {
             // Who has mistyped the code, or the key before it, still has the key before them. Where it cannot be told any more, it
             // is set up anew.
-            let shown = guest.service().unconfirmed_second_factor(&caller).await;
+            let shown = ctx.service().unconfirmed_second_factor(&caller).await;
             let shown = shown.ok().flatten();
-            factor_failed(&guest, &form, failure, shown.as_ref()).await
+            factor_failed(&ctx, &form, failure, shown.as_ref()).await
         }
     }
 }
 
 /// Turns it off.
-pub(crate) async fn remove(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn remove(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.remove_second_factor(&caller, &keyed)
     };
     match write(ask).await.0 {
         Ok(_) => Ok(go("/profile/security", Vec::new())),
-        Err(failure) => factor_failed(&guest, &form, failure, None).await,
+        Err(failure) => factor_failed(&ctx, &form, failure, None).await,
     }
 }
 
 async fn factor_failed(
-    guest: &Guest,
+    ctx: &PageContext,
     form: &Form,
     failure: Failure,
     factor: Option<&NewFactor>,
 ) -> Shown {
     let problem = Problem::from(failure.clone());
     if problem.code().retryable() && problem.code() != Code::TooManyAttempts {
-        return Err(Stop::of_form(failure, guest, form));
+        return Err(Stop::of_form(failure, ctx, form));
     }
     let told = Told {
         factor_problem: Some(&problem),
         factor,
         ..Told::default()
     };
-    page(guest, told).await
+    page(ctx, told).await
 }
 
 /// Makes a token for a program, and shows it.
-pub(crate) async fn make_token(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn make_token(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let scopes = form.all("scope").iter();
     let scopes = scopes.filter_map(|name| {
         let mut known = SCOPES.iter().filter(|(own, _)| own == name);
@@ -289,7 +289,7 @@ pub(crate) async fn make_token(guest: Guest, form: Form) -> Shown {
         Ok(wanted) => {
             let keyed = form.write();
             let ask = || {
-                let service = guest.service();
+                let service = ctx.service();
                 service.create_api_token(&caller, &keyed, wanted.clone())
             };
             write(ask).await.0
@@ -302,34 +302,34 @@ pub(crate) async fn make_token(guest: Guest, form: Form) -> Shown {
                 token: Some(&seen.value.1),
                 ..Told::default()
             };
-            page(&guest, told).await
+            page(&ctx, told).await
         }
         Err(failure) => {
             let problem = Problem::from(failure.clone());
             if problem.code().retryable() {
-                return Err(Stop::of_form(failure, &guest, &form));
+                return Err(Stop::of_form(failure, &ctx, &form));
             }
             let told = Told {
                 token_problem: Some(&problem),
                 refused: Some(&form),
                 ..Told::default()
             };
-            page(&guest, told).await
+            page(&ctx, told).await
         }
     }
 }
 
 /// Makes a token worthless.
-pub(crate) async fn revoke_token(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn revoke_token(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("token"))?;
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.delete_api_token(&caller, &keyed, id)
     };
     match write(ask).await.0 {
         Ok(_) => Ok(go("/profile/security", Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }

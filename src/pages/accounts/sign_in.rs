@@ -30,7 +30,7 @@ use crate::{
         form::Form,
         layout::{Page, Place, go},
         links,
-        session::Guest,
+        session::PageContext,
     },
     write,
 };
@@ -58,12 +58,12 @@ pub(crate) struct Input<'a> {
 }
 
 impl Input<'_> {
-    pub(crate) fn show(&self, guest: &Guest, problem: Option<&Problem>) -> Markup {
-        self.show_at(guest, problem, false)
+    pub(crate) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+        self.show_at(ctx, problem, false)
     }
 
     /// The same; `first` where typing begins here.
-    fn show_at(&self, guest: &Guest, problem: Option<&Problem>, first: bool) -> Markup {
+    fn show_at(&self, ctx: &PageContext, problem: Option<&Problem>, first: bool) -> Markup {
         let pointer = format!("/{}", self.name);
         let wrong = problem
             .and_then(|problem| {
@@ -72,7 +72,7 @@ impl Input<'_> {
                     .iter()
                     .find(|error| error.pointer == pointer)
             })
-            .map(|error| field(&guest.reader, error));
+            .map(|error| field(&ctx.locale, error));
         let is_password = self.kind == "password";
         let [wrong_id, hint_id] = ["wrong", "hint"].map(|what| format!("{}-{what}", self.name));
         let described = [
@@ -96,37 +96,37 @@ impl Input<'_> {
 }
 
 /// What went wrong with a form as a whole, above it.
-pub(crate) fn alert(guest: &Guest, problem: Option<&Problem>) -> Markup {
+pub(crate) fn alert(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     let Some(problem) = problem else {
         return html! {};
     };
     html! {
         div.alert role="alert" {
-            strong { (title(&guest.reader, problem)) }
-            p { (explained(&guest.reader, problem)) }
+            strong { (title(&ctx.locale, problem)) }
+            p { (explained(&ctx.locale, problem)) }
         }
     }
 }
 
 /// The page to sign in.
-pub(crate) async fn sign_in_form(guest: Guest, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn sign_in_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let next = next_of(query.as_deref());
-    if guest.caller().is_some() {
+    if ctx.caller().is_some() {
         return Ok(go(&next, Vec::new()));
     }
-    Ok(sign_in_page(&guest, &next, "", None))
+    Ok(sign_in_page(&ctx, &next, "", None))
 }
 
 fn sign_in_page(
-    guest: &Guest,
+    ctx: &PageContext,
     next: &str,
     email: &str,
     problem: Option<&Problem>,
 ) -> axum::http::Response<axum::body::Body> {
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let input = |name, label: &str, kind, complete| Input {
         name,
-        label: reader.say(label),
+        label: locale.say(label),
         kind,
         complete,
         value: email.to_owned(),
@@ -136,38 +136,38 @@ fn sign_in_page(
     let code_wanted = problem.is_some_and(|problem| wants_code(problem.code()));
     // What was typed is never in a page. A script that still has it puts it back and asks for the code alone.
     let known = html! {
-        (input("email", "email", "email", "username").show(guest, problem))
+        (input("email", "email", "email", "username").show(ctx, problem))
         (Input {
-            hint: code_wanted.then(|| reader.say("password-once-more")),
+            hint: code_wanted.then(|| locale.say("password-once-more")),
             ..input("password", "password", "password", "current-password")
-        }.show_at(guest, problem, code_wanted))
+        }.show_at(ctx, problem, code_wanted))
     };
     let main = html! {
         section.narrow {
-            h1 { (reader.say("sign-in")) }
-            (alert(guest, problem))
+            h1 { (locale.say("sign-in")) }
+            (alert(ctx, problem))
             form.stack method="post" action="/sign-in" data-send {
-                (guest.hidden())
+                (ctx.hidden())
                 input type="hidden" name="next" value=(next);
                 @if code_wanted { div.stack data-typed { (known) } } @else { (known) }
                 @if code_wanted {
-                    (Input { value: String::new(), hint: Some(reader.say("code-hint")), ..input("code", "code", "text", "one-time-code") }.show(guest, problem))
+                    (Input { value: String::new(), hint: Some(locale.say("code-hint")), ..input("code", "code", "text", "one-time-code") }.show(ctx, problem))
                 }
-                button.main { (reader.say("sign-in")) }
+                button.main { (locale.say("sign-in")) }
             }
-            p { a href=(PASSWORD_RESET_PATH) { (reader.say("password-forgotten")) } }
-            p { (reader.say("no-account")) " " a href={ "/register?next=" (links::encoded(next)) } { (reader.say("register")) } }
+            p { a href=(PASSWORD_RESET_PATH) { (locale.say("password-forgotten")) } }
+            p { (locale.say("no-account")) " " a href={ "/register?next=" (links::encoded(next)) } { (locale.say("register")) } }
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Page::new(reader.say("sign-in"), Place::SignIn, main)
+    Page::new(locale.say("sign-in"), Place::SignIn, main)
         .status(status)
-        .show(guest)
+        .show(ctx)
 }
 
 /// Signs in.
 pub(crate) async fn sign_in(
-    guest: Guest,
+    ctx: PageContext,
     ClientAddress(address): ClientAddress,
     ClientName(label): ClientName,
     form: Form,
@@ -184,19 +184,19 @@ pub(crate) async fn sign_in(
         Ok(wanted) => {
             let key = form.write().key;
             let ask = || {
-                let service = guest.service();
-                service.sign_in(&guest.context, key.as_ref(), address, wanted.clone())
+                let service = ctx.service();
+                service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone())
             };
             write(ask).await.0
         }
         Err(failure) => Err(failure),
     };
     match opened {
-        Ok(session) => Ok(opened_session(&guest, &session.value, next)),
+        Ok(session) => Ok(opened_session(&ctx, &session.value, next)),
         Err(failure) => {
             let problem = Problem::from(failure);
             if is_about_the_form(problem.code()) {
-                Ok(sign_in_page(&guest, next, &email, Some(&problem)))
+                Ok(sign_in_page(&ctx, next, &email, Some(&problem)))
             } else {
                 Err(problem.into())
             }
@@ -205,11 +205,11 @@ pub(crate) async fn sign_in(
 }
 
 fn opened_session(
-    guest: &Guest,
+    ctx: &PageContext,
     session: &SignedIn,
     next: &str,
 ) -> axum::http::Response<axum::body::Body> {
-    let cookies: Vec<HeaderValue> = guest.open(session);
+    let cookies: Vec<HeaderValue> = ctx.open(session);
     go(next, cookies)
 }
 
@@ -235,24 +235,24 @@ fn wants_code(code: Code) -> bool {
 }
 
 /// The page to register.
-pub(crate) async fn register_form(guest: Guest, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn register_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let next = next_of(query.as_deref());
-    if guest.caller().is_some() {
+    if ctx.caller().is_some() {
         return Ok(go(&next, Vec::new()));
     }
-    Ok(register_page(&guest, &next, ("", "", ""), None))
+    Ok(register_page(&ctx, &next, ("", "", ""), None))
 }
 
 fn register_page(
-    guest: &Guest,
+    ctx: &PageContext,
     next: &str,
     (email, name, invite): (&str, &str, &str),
     problem: Option<&Problem>,
 ) -> axum::http::Response<axum::body::Body> {
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let input = |name, label: &str, kind, complete, value: &str| Input {
         name,
-        label: reader.say(label),
+        label: locale.say(label),
         kind,
         complete,
         value: value.to_owned(),
@@ -261,36 +261,36 @@ fn register_page(
     };
     let name = Input {
         required: false,
-        hint: Some(reader.say("name-hint")),
+        hint: Some(locale.say("name-hint")),
         ..input("display_name", "name", "text", "name", name)
     };
     let password = Input {
-        hint: Some(reader.say_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())])),
+        hint: Some(locale.say_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())])),
         ..input("password", "password", "password", "new-password", "")
     };
     let main = html! {
         section.narrow {
-            h1 { (reader.say("register")) }
-            (alert(guest, problem))
+            h1 { (locale.say("register")) }
+            (alert(ctx, problem))
             form.stack method="post" action="/register" data-send {
-                (guest.hidden())
+                (ctx.hidden())
                 input type="hidden" name="next" value=(next);
-                (input("email", "email", "email", "email", email).show(guest, problem))
-                (name.show(guest, problem))
-                (password.show(guest, problem))
+                (input("email", "email", "email", "email", email).show(ctx, problem))
+                (name.show(ctx, problem))
+                (password.show(ctx, problem))
                 details open[!invite.is_empty() || problem.is_some_and(|problem| wants_invitation(problem.code()))] {
-                    summary { (reader.say("invite-have")) }
-                    (Input { required: false, ..input("invite", "invite", "text", "off", invite) }.show(guest, problem))
+                    summary { (locale.say("invite-have")) }
+                    (Input { required: false, ..input("invite", "invite", "text", "off", invite) }.show(ctx, problem))
                 }
-                button.main { (reader.say("register")) }
+                button.main { (locale.say("register")) }
             }
-            p { (reader.say("have-account")) " " a href={ "/sign-in?next=" (links::encoded(next)) } { (reader.say("sign-in")) } }
+            p { (locale.say("have-account")) " " a href={ "/sign-in?next=" (links::encoded(next)) } { (locale.say("sign-in")) } }
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Page::new(reader.say("register"), Place::SignIn, main)
+    Page::new(locale.say("register"), Place::SignIn, main)
         .status(status)
-        .show(guest)
+        .show(ctx)
 }
 
 /// Whether an invitation may be what is missing.
@@ -303,7 +303,7 @@ fn wants_invitation(code: Code) -> bool {
 
 /// Makes an account, and signs it in.
 pub(crate) async fn register(
-    guest: Guest,
+    ctx: PageContext,
     ClientAddress(address): ClientAddress,
     ClientName(label): ClientName,
     form: Form,
@@ -312,9 +312,9 @@ pub(crate) async fn register(
     let invite = form.text("invite");
     let next = form.text("next");
     let next = links::own(&next).unwrap_or("/");
-    match registered(&guest, address, &form).await {
+    match registered(&ctx, address, &form).await {
         Ok((email, password)) => {
-            let context: &Context = &guest.context;
+            let context: &Context = &ctx.context;
             let wanted = SigningIn {
                 email,
                 password,
@@ -323,17 +323,17 @@ pub(crate) async fn register(
             };
             let key = form.write().key;
             let ask = || {
-                let service = guest.service();
+                let service = ctx.service();
                 service.sign_in(context, key.as_ref(), address, wanted.clone())
             };
             let session = write(ask).await.0.map_err(Failure::after)?;
-            Ok(opened_session(&guest, &session.value, next))
+            Ok(opened_session(&ctx, &session.value, next))
         }
         Err(failure) => {
             let problem = Problem::from(failure);
             if is_about_the_form(problem.code()) {
                 let typed = (&*email, &*name, &*invite);
-                Ok(register_page(&guest, next, typed, Some(&problem)))
+                Ok(register_page(&ctx, next, typed, Some(&problem)))
             } else {
                 Err(problem.into())
             }
@@ -342,7 +342,7 @@ pub(crate) async fn register(
 }
 
 async fn registered(
-    guest: &Guest,
+    ctx: &PageContext,
     address: IpAddr,
     form: &Form,
 ) -> Result<(Email, Password), Failure> {
@@ -356,22 +356,21 @@ async fn registered(
     let (email, password) = (account.email.clone(), account.password.clone());
     let key = form.write().key;
     let ask = || {
-        guest
-            .service()
-            .register(&guest.context, key.as_ref(), address, account.clone())
+        ctx.service()
+            .register(&ctx.context, key.as_ref(), address, account.clone())
     };
     write(ask).await.0?;
     Ok((email, password))
 }
 
 /// Signs out. Where the cluster cannot be told, the browser forgets the session all the same.
-pub(crate) async fn sign_out(guest: Guest, form: Form) -> Shown {
-    if let Some(caller) = guest.caller() {
+pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> Shown {
+    if let Some(caller) = ctx.caller() {
         let keyed = form.write();
-        let ask = || guest.service().sign_out(caller, &keyed);
+        let ask = || ctx.service().sign_out(caller, &keyed);
         if let Err(failure) = write(ask).await.0 {
             tracing::warn!(?failure, "a session was left open at sign-out");
         }
     }
-    Ok(go("/", guest.close()))
+    Ok(go("/", ctx.close()))
 }

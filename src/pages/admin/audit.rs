@@ -16,10 +16,10 @@ use mesto_service::{
     reports::audit::{AuditWanted, Proof, ShownRecord, WantedActor},
 };
 
-use super::{Manager, Section, page};
+use super::{AdminContext, Section, page};
 use crate::{
     Shown, read,
-    shared::{dates, i18n, ignored_parameters::Unknown, links, session::Guest},
+    shared::{dates, i18n, ignored_parameters::Unknown, links, session::PageContext},
 };
 
 const PAGE: usize = 50;
@@ -93,11 +93,11 @@ impl Looked {
 }
 
 /// The list.
-pub(crate) async fn list(manager: Manager, RawQuery(query): RawQuery) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let looked = Looked::parse(query.as_deref().unwrap_or(""));
     let wanted = looked.wanted();
-    let service = guest.service();
+    let service = ctx.service();
     let proof = read(|consistency| service.prove(admin, consistency, Walked::START)).await?;
     let found = read(|consistency| service.audit(admin, consistency, &wanted)).await;
     let (records, next, nobody) = match found {
@@ -105,40 +105,38 @@ pub(crate) async fn list(manager: Manager, RawQuery(query): RawQuery) -> Shown {
         Err(Failure::NotFound("user")) => (Vec::new(), None, true),
         Err(failure) => return Err(failure.into()),
     };
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let main = html! {
-        div.page-head { h1 { (reader.say("admin-audit")) } }
-        (chain(guest, &proof.seen.value))
-        (filters(guest, &looked))
-        (looked.unknown.show(reader))
-        @if records.is_empty() { p.lead { (reader.say(if nobody { "user-unknown" } else { "none-there" })) } }
+        div.page-head { h1 { (locale.say("admin-audit")) } }
+        (chain(ctx, &proof.seen.value))
+        (filters(ctx, &looked))
+        (looked.unknown.show(locale))
+        @if records.is_empty() { p.lead { (locale.say(if nobody { "user-unknown" } else { "none-there" })) } }
         @else {
             div.scroll { table.list {
                 thead { tr {
-                    th scope="col" { (reader.say("audit-what")) } th scope="col" { (reader.say("audit-when")) } th scope="col" { (reader.say("audit-who")) }
-                    th scope="col" { (reader.say("audit-about")) } th scope="col" { (reader.say("audit-place")) } th scope="col" { (reader.say("audit-chain")) }
+                    th scope="col" { (locale.say("audit-what")) } th scope="col" { (locale.say("audit-when")) } th scope="col" { (locale.say("audit-who")) }
+                    th scope="col" { (locale.say("audit-about")) } th scope="col" { (locale.say("audit-place")) } th scope="col" { (locale.say("audit-chain")) }
                 } }
-                tbody { @for record in &records { (row(guest, record)) } }
+                tbody { @for record in &records { (row(ctx, record)) } }
             } }
         }
-        @if let Some(next) = next { p.actions { a.button href=(looked.link(next)) { (reader.say("more")) } } }
+        @if let Some(next) = next { p.actions { a.button href=(looked.link(next)) { (locale.say("more")) } } }
     };
-    Ok(
-        page(guest, Section::Audit, reader.say("admin-audit"), &main)
-            .seen(proof.seen.index, proof.stale)
-            .show(guest),
-    )
+    Ok(page(ctx, Section::Audit, locale.say("admin-audit"), &main)
+        .seen(proof.seen.index, proof.stale)
+        .show(ctx))
 }
 
 /// What a kind is called; one that has no word of ours is called by its name.
-fn kind(guest: &Guest, name: &str) -> String {
+fn kind(ctx: &PageContext, name: &str) -> String {
     let id = format!("kind-{}", name.replace('_', "-"));
-    i18n::say_if_known(guest.reader.language, &id).unwrap_or_else(|| name.replace('_', " "))
+    i18n::say_if_known(ctx.locale.language, &id).unwrap_or_else(|| name.replace('_', " "))
 }
 
 /// Where the chain ends, and whether what was recomputed of it holds.
-fn chain(guest: &Guest, proof: &Proof) -> Markup {
-    let reader = &guest.reader;
+fn chain(ctx: &PageContext, proof: &Proof) -> Markup {
+    let locale = &ctx.locale;
     let (id, records) = match &proof.walked {
         Err(_) => ("chain-broken", 0),
         Ok(walked) if proof.complete => ("chain-whole", walked.records),
@@ -147,24 +145,24 @@ fn chain(guest: &Guest, proof: &Proof) -> Markup {
     let with = [("count", records.into())];
     html! {
         div.verdict.bad[proof.walked.is_err()] {
-            strong { (reader.say_with(id, &with)) }
-            p { (reader.say("chain-head")) " " code.hash { (proof.head.chain) } }
-            p.fine { (reader.say("chain-why")) }
+            strong { (locale.say_with(id, &with)) }
+            p { (locale.say("chain-head")) " " code.hash { (proof.head.chain) } }
+            p.fine { (locale.say("chain-why")) }
         }
     }
 }
 
-fn filters(guest: &Guest, looked: &Looked) -> Markup {
-    let reader = &guest.reader;
-    let any = std::iter::once((String::new(), reader.say("any")));
-    let kinds = EventKind::names().map(|name| (name.to_owned(), kind(guest, name)));
+fn filters(ctx: &PageContext, looked: &Looked) -> Markup {
+    let locale = &ctx.locale;
+    let any = std::iter::once((String::new(), locale.say("any")));
+    let kinds = EventKind::names().map(|name| (name.to_owned(), kind(ctx, name)));
     html! {
         form.filter method="get" action="/admin/audit" {
-            (super::inputs::choice("kind", &reader.say("audit-what"), any.chain(kinds), &looked.kind))
-            label.field { span { (reader.say("audit-actor")) } input type="search" name="actor" value=(looked.actor) autocomplete="off"; }
-            label.field { span { (reader.say("audit-account")) } input type="search" name="account" value=(looked.account) autocomplete="off"; }
-            label.field { span { (reader.say("audit-booking")) } input type="search" name="booking" value=[looked.booking] autocomplete="off"; }
-            button { (reader.say("show")) }
+            (super::inputs::choice("kind", &locale.say("audit-what"), any.chain(kinds), &looked.kind))
+            label.field { span { (locale.say("audit-actor")) } input type="search" name="actor" value=(looked.actor) autocomplete="off"; }
+            label.field { span { (locale.say("audit-account")) } input type="search" name="account" value=(looked.account) autocomplete="off"; }
+            label.field { span { (locale.say("audit-booking")) } input type="search" name="booking" value=[looked.booking] autocomplete="off"; }
+            button { (locale.say("show")) }
         }
     }
 }
@@ -189,7 +187,7 @@ fn named(id: UserId, user: Option<&User>) -> String {
 }
 
 /// What a record is about, with the way there.
-fn about(guest: &Guest, shown: &ShownRecord) -> Vec<Markup> {
+fn about(ctx: &PageContext, shown: &ShownRecord) -> Vec<Markup> {
     let kind = &shown.record.event.kind;
     let link = |to: String, name: &dyn std::fmt::Display| html! { a href=(to) { (name) } };
     let mut parts = Vec::new();
@@ -227,7 +225,7 @@ fn about(guest: &Guest, shown: &ShownRecord) -> Vec<Markup> {
     match kind {
         EventKind::Identity(Identity::SettingsChanged { version }) => {
             let with = [("version", version.to_string().into())];
-            let version = guest.reader.say_with("audit-version", &with);
+            let version = ctx.locale.say_with("audit-version", &with);
             parts.push(link("/admin/settings".to_owned(), &version));
         }
         EventKind::Webhook(event) => {
@@ -239,30 +237,30 @@ fn about(guest: &Guest, shown: &ShownRecord) -> Vec<Markup> {
     parts
 }
 
-fn row(guest: &Guest, shown: &ShownRecord) -> Markup {
-    let reader = &guest.reader;
+fn row(ctx: &PageContext, shown: &ShownRecord) -> Markup {
+    let locale = &ctx.locale;
     let event = &shown.record.event;
     // Records of several spaces, and of none, stand in one list: by one clock.
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let who = match event.actor {
-        Actor::Operator => reader.say("audit-operator"),
+        Actor::Operator => locale.say("audit-operator"),
         Actor::System => match event
             .kind
             .account()
             .filter(|_| is_by_its_owner(&event.kind))
         {
             Some(id) => named(id, shown.account.as_ref()),
-            None => reader.say("audit-system"),
+            None => locale.say("audit-system"),
         },
         Actor::Member(id) => named(id, shown.user.as_ref()),
     };
     let chain = shown.record.chain.to_string();
     html! {
         tr {
-            th scope="row" { (kind(guest, event.kind.name())) }
-            td { (dates::local_date(event.at, &utc)) ", " (reader.time(event.at, &utc)) }
+            th scope="row" { (kind(ctx, event.kind.name())) }
+            td { (dates::local_date(event.at, &utc)) ", " (locale.time(event.at, &utc)) }
             td { (who) }
-            td { @for (number, part) in about(guest, shown).iter().enumerate() { @if number > 0 { ", " } (part) } }
+            td { @for (number, part) in about(ctx, shown).iter().enumerate() { @if number > 0 { ", " } (part) } }
             td { (event.index) "." (event.ordinal) }
             td { code title=(chain) { (chain.get(..10).unwrap_or(&chain)) } }
         }

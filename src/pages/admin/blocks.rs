@@ -23,7 +23,7 @@ use mesto_service::{
 use serde_json::Value;
 
 use super::{
-    Clerk, Section, done,
+    Section, StaffContext, done,
     inputs::{Line, trouble_with},
     mendable, page, pressed,
 };
@@ -34,7 +34,7 @@ use crate::{
         form::Form,
         layout::go,
         links::{encoded, with_query},
-        session::Guest,
+        session::PageContext,
     },
     write,
 };
@@ -43,16 +43,21 @@ const PAGE: usize = 100;
 
 /// The blocks, and the form of a new one.
 pub(crate) async fn list(
-    clerk: Clerk,
+    staff_ctx: StaffContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    listed(&clerk, &space, query.as_deref().unwrap_or(""), None).await
+    listed(&staff_ctx, &space, query.as_deref().unwrap_or(""), None).await
 }
 
-async fn listed(clerk: &Clerk, space: &str, query: &str, sent: Option<(&Form, &Problem)>) -> Shown {
-    let Clerk { guest, staff, .. } = clerk;
-    let service = guest.service();
+async fn listed(
+    staff_ctx: &StaffContext,
+    space: &str,
+    query: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> Shown {
+    let StaffContext { ctx, staff, .. } = staff_ctx;
+    let service = ctx.service();
     let whole = read(|consistency| service.space(consistency, space)).await?;
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     let after = pairs.find(|(name, _)| name == "after");
@@ -60,46 +65,46 @@ async fn listed(clerk: &Clerk, space: &str, query: &str, sent: Option<(&Form, &P
     let after = after.map(|Cursor(place)| place);
     let blocks =
         read(|consistency| service.blocks_to_end(staff, consistency, space, after, PAGE)).await?;
-    let (reader, whole, shown) = (&guest.reader, &whole.seen.value, &blocks.seen.value.items);
+    let (locale, whole, shown) = (&ctx.locale, &whole.seen.value, &blocks.seen.value.items);
     let details = &whole.space.details;
-    let title = reader.say("blocks");
+    let title = locale.say("blocks");
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
-        (done(guest, Some(query)))
-        div.page-head { h1 { (title) " " small { (place(clerk, details)) } } }
-        @if shown.is_empty() { p.lead { (reader.say("blocks-none")) } }
+        (done(ctx, Some(query)))
+        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
+        @if shown.is_empty() { p.lead { (locale.say("blocks-none")) } }
         @else {
             div.scroll { table.list {
-                thead { tr { th scope="col" { (reader.say("desk")) } th scope="col" { (reader.say("when")) } th scope="col" { (reader.say("reason")) } th scope="col" { (reader.say("action")) } } }
-                tbody { @for block in shown { (row(guest, whole, block)) } }
+                thead { tr { th scope="col" { (locale.say("desk")) } th scope="col" { (locale.say("when")) } th scope="col" { (locale.say("reason")) } th scope="col" { (locale.say("action")) } } }
+                tbody { @for block in shown { (row(ctx, whole, block)) } }
             } }
         }
         @if let Some(next) = blocks.seen.value.next {
-            p.actions { a.button href=(with_query(&format!("/admin/spaces/{}/blocks", details.slug), [("after", Cursor(next).to_string())])) { (reader.say("more")) } }
+            p.actions { a.button href=(with_query(&format!("/admin/spaces/{}/blocks", details.slug), [("after", Cursor(next).to_string())])) { (locale.say("more")) } }
         }
-        (new_form(guest, whole, sent))
+        (new_form(ctx, whole, sent))
     };
     let status = problem.map(|problem| problem.code().status());
-    let section = match clerk.caller.role {
+    let section = match staff_ctx.caller.role {
         Role::Admin => Section::Spaces,
         _ => Section::Bookings,
     };
-    Ok(page(guest, section, title, &main)
+    Ok(page(ctx, section, title, &main)
         .seen(blocks.seen.index, blocks.stale)
         .status(status.unwrap_or_default())
-        .show(guest))
+        .show(ctx))
 }
 
 /// A space by its name; for administrators, the way to it.
-pub(super) fn place(clerk: &Clerk, details: &SpaceDetails) -> Markup {
+pub(super) fn place(staff_ctx: &StaffContext, details: &SpaceDetails) -> Markup {
     html! {
-        @if clerk.caller.role == Role::Admin { a href={ "/admin/spaces/" (details.slug) } { (details.name) } }
+        @if staff_ctx.caller.role == Role::Admin { a href={ "/admin/spaces/" (details.slug) } { (details.name) } }
         @else { (details.name) }
     }
 }
 
-fn row(guest: &Guest, whole: &WholeSpace, block: &Block) -> Markup {
-    let reader = &guest.reader;
+fn row(ctx: &PageContext, whole: &WholeSpace, block: &Block) -> Markup {
+    let locale = &ctx.locale;
     let zone = &whole.space.details.time_zone;
     let desks = whole.halls.iter().flat_map(|(_, desks)| desks);
     let labels: Vec<String> = desks
@@ -111,36 +116,36 @@ fn row(guest: &Guest, whole: &WholeSpace, block: &Block) -> Markup {
     html! {
         tr {
             th scope="row" { (labels) }
-            td { (moment(guest, block.interval.starts(), zone)) " – " (moment(guest, block.interval.ends(), zone)) }
+            td { (moment(ctx, block.interval.starts(), zone)) " – " (moment(ctx, block.interval.ends(), zone)) }
             td { (block.reason.as_ref().map(ToString::to_string).unwrap_or_default()) }
             td { form method="post" action={ "/admin/spaces/" (slug) "/blocks/" (block.id) "/remove" } data-send {
-                (guest.hidden())
-                button.small aria-label={ (reader.say("block-remove")) ": " (labels) } { (reader.say("block-remove")) }
+                (ctx.hidden())
+                button.small aria-label={ (locale.say("block-remove")) ": " (labels) } { (locale.say("block-remove")) }
             } }
         }
     }
 }
 
 /// A date and a time of day.
-pub(super) fn moment(guest: &Guest, at: Instant, zone: &TimeZoneName) -> String {
-    let reader = &guest.reader;
-    let date = reader.short_date(dates::local_date(at, zone));
-    format!("{date}, {}", reader.time(at, zone))
+pub(super) fn moment(ctx: &PageContext, at: Instant, zone: &TimeZoneName) -> String {
+    let locale = &ctx.locale;
+    let date = locale.short_date(dates::local_date(at, zone));
+    format!("{date}, {}", locale.time(at, zone))
 }
 
-fn new_form(guest: &Guest, whole: &WholeSpace, sent: Option<(&Form, &Problem)>) -> Markup {
-    let reader = &guest.reader;
+fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let details = &whole.space.details;
-    let now = Instant::from_ms(guest.service().now_ms());
+    let now = Instant::from_ms(ctx.service().now_ms());
     let today = dates::local_date(now, &details.time_zone).to_string();
     let chosen = sent.map_or(&[][..], |(form, _)| form.all("desks"));
     html! {
         form.card.stack method="post" action={ "/admin/spaces/" (details.slug) "/blocks" } data-send {
-            (guest.hidden())
-            h2 { (reader.say("block-new")) }
-            (trouble_with(guest, problem, &in_the_way(guest, whole, problem)))
-            (period(guest, &today, sent))
+            (ctx.hidden())
+            h2 { (locale.say("block-new")) }
+            (trouble_with(ctx, problem, &in_the_way(ctx, whole, problem)))
+            (period(ctx, &today, sent))
             @for (hall, desks) in &whole.halls {
                 fieldset.chips { legend { (hall.name) }
                     @for desk in desks {
@@ -148,17 +153,17 @@ fn new_form(guest: &Guest, whole: &WholeSpace, sent: Option<(&Form, &Problem)>) 
                     }
                 }
             }
-            (Line { name: "reason", label: reader.say("reason"), kind: "text", value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(), hint: Some(reader.say("block-reason-hint")), required: false }.show(guest, problem))
-            label.check { input type="checkbox" name="cancel" value="yes" checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())]; span { (reader.say("block-cancel")) } }
-            button.main { (reader.say("block-make")) }
+            (Line { name: "reason", label: locale.say("reason"), kind: "text", value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(), hint: Some(locale.say("block-reason-hint")), required: false }.show(ctx, problem))
+            label.check { input type="checkbox" name="cancel" value="yes" checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())]; span { (locale.say("block-cancel")) } }
+            button.main { (locale.say("block-make")) }
         }
     }
 }
 
 /// The bookings that stand where a block was to be: whoever sits there already is not thrown out, so the block begins later.
-fn in_the_way(guest: &Guest, whole: &WholeSpace, problem: Option<&Problem>) -> Markup {
-    let (reader, zone) = (&guest.reader, &whole.space.details.time_zone);
-    let now = Instant::from_ms(guest.service().now_ms());
+fn in_the_way(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) -> Markup {
+    let (locale, zone) = (&ctx.locale, &whole.space.details.time_zone);
+    let now = Instant::from_ms(ctx.service().now_ms());
     let found = problem.and_then(|problem| problem.member("bookings")?.as_array());
     let text = |found: &Value, name: &str| found[name].as_str().unwrap_or_default().to_owned();
     let label = |id: &str| {
@@ -169,12 +174,12 @@ fn in_the_way(guest: &Guest, whole: &WholeSpace, problem: Option<&Problem>) -> M
     let line = |found: &Value| {
         let at = |name| parse_instant(&text(found, name)).ok();
         let interval = Interval::new(at("starts_at")?, at("ends_at")?).ok()?;
-        let date = reader.short_date(dates::local_date(interval.starts(), zone));
-        let free = (interval.starts() <= now).then(|| reader.time(interval.ends(), zone));
+        let date = locale.short_date(dates::local_date(interval.starts(), zone));
+        let free = (interval.starts() <= now).then(|| locale.time(interval.ends(), zone));
         Some(html! {
             li {
-                a href={ "/bookings/" (text(found, "booking")) } { (label(&text(found, "desk"))) ", " (date) ", " (reader.span(interval, zone)) }
-                @if let Some(free) = free { ". " (reader.say_with("block-from", &[("at", free.into())])) }
+                a href={ "/bookings/" (text(found, "booking")) } { (label(&text(found, "desk"))) ", " (date) ", " (locale.span(interval, zone)) }
+                @if let Some(free) = free { ". " (locale.say_with("block-from", &[("at", free.into())])) }
             }
         })
     };
@@ -187,12 +192,12 @@ fn in_the_way(guest: &Guest, whole: &WholeSpace, problem: Option<&Problem>) -> M
 }
 
 /// From when to when, by the clock of the space.
-pub(super) fn period(guest: &Guest, today: &str, sent: Option<(&Form, &Problem)>) -> Markup {
-    let reader = &guest.reader;
+pub(super) fn period(ctx: &PageContext, today: &str, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let line = |name, label: &str, kind, otherwise: &str| Line {
         name,
-        label: reader.say(label),
+        label: locale.say(label),
         kind,
         value: sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name)),
         hint: None,
@@ -200,10 +205,10 @@ pub(super) fn period(guest: &Guest, today: &str, sent: Option<(&Form, &Problem)>
     };
     html! {
         div.columns {
-            (line("starts_at", "from-day", "date", today).show(guest, problem))
-            (line("starts_time", "from-time", "time", "00:00").show(guest, problem))
-            (line("ends_at", "to-day", "date", today).show(guest, problem))
-            (line("ends_time", "to-time", "time", "23:59").show(guest, problem))
+            (line("starts_at", "from-day", "date", today).show(ctx, problem))
+            (line("starts_time", "from-time", "time", "00:00").show(ctx, problem))
+            (line("ends_at", "to-day", "date", today).show(ctx, problem))
+            (line("ends_time", "to-time", "time", "23:59").show(ctx, problem))
         }
     }
 }
@@ -222,10 +227,14 @@ pub(super) fn moment_of(form: &Form, name: &str, zone: &TimeZoneName) -> String 
 }
 
 /// Blocks desks.
-pub(crate) async fn create(clerk: Clerk, Path(space): Path<String>, form: Form) -> Shown {
-    let Clerk { guest, staff, .. } = &clerk;
+pub(crate) async fn create(
+    staff_ctx: StaffContext,
+    Path(space): Path<String>,
+    form: Form,
+) -> Shown {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
     let made = async {
-        let service = guest.service();
+        let service = ctx.service();
         let consistency = mesto_service::Consistency::Linearizable;
         let whole = service.space(consistency, &space).await?;
         let zone = &whole.value.space.details.time_zone;
@@ -239,7 +248,7 @@ pub(crate) async fn create(clerk: Clerk, Path(space): Path<String>, form: Form) 
         let wanted = request.parse()?;
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.create_block(staff, &keyed, &space, wanted.clone())
         };
         write(ask).await.0
@@ -250,25 +259,25 @@ pub(crate) async fn create(clerk: Clerk, Path(space): Path<String>, form: Form) 
             Vec::new(),
         )),
         Err(failure) => {
-            let problem = mendable(failure, guest, &form)?;
-            listed(&clerk, &space, "", Some((&form, &problem))).await
+            let problem = mendable(failure, ctx, &form)?;
+            listed(&staff_ctx, &space, "", Some((&form, &problem))).await
         }
     }
 }
 
 /// Removes a block.
 pub(crate) async fn remove(
-    clerk: Clerk,
+    staff_ctx: StaffContext,
     Path((space, block)): Path<(String, String)>,
     form: Form,
 ) -> Shown {
-    let Clerk { guest, staff, .. } = &clerk;
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
     let block: BlockId = block.parse().map_err(|_| Failure::NotFound("block"))?;
     let keyed = form.write();
     let to = format!("/admin/spaces/{}/blocks?done=removed", encoded(&space));
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.delete_block(staff, &keyed, &space, block)
     };
-    pressed(guest, &form, to, ask).await
+    pressed(ctx, &form, to, ask).await
 }

@@ -24,7 +24,7 @@ use mesto_service::{
     Consistency, Failure,
     bookings::{
         booking::NewBooking,
-        booking_list::{Cleared, Listed, Next, Order, Overview},
+        booking_list::{BookingList, BulkCancelled, Listed, Next, Order},
     },
     spaces::{
         day::{Cell, Day, Which},
@@ -33,7 +33,7 @@ use mesto_service::{
 };
 
 use super::{
-    Clerk, Section,
+    Section, StaffContext,
     blocks::{moment, moment_of, period, place},
     done,
     inputs::{Line, choice, trouble},
@@ -43,7 +43,9 @@ use crate::{
     Shown,
     bookings::whose,
     read,
-    shared::{dates, form::Form, ignored_parameters::Unknown, layout::go, links, session::Guest},
+    shared::{
+        dates, form::Form, ignored_parameters::Unknown, layout::go, links, session::PageContext,
+    },
     write,
 };
 
@@ -102,7 +104,7 @@ impl Looked {
         !self.space.is_empty() && self.status == "active"
     }
 
-    fn overview(&self, zone: &TimeZoneName) -> Overview {
+    fn overview(&self, zone: &TimeZoneName) -> BookingList {
         let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
         let midnight = |date: Option<LocalDate>| at_clock(zone, date?, 0);
         let order = if self.by_start() {
@@ -111,7 +113,7 @@ impl Looked {
         } else {
             Order::Newest(self.after.parse().ok())
         };
-        Overview {
+        BookingList {
             space: given(&self.space),
             hall: None,
             desk: None,
@@ -143,10 +145,10 @@ impl Looked {
 }
 
 /// The list.
-pub(crate) async fn list(clerk: Clerk, RawQuery(query): RawQuery) -> Shown {
-    let Clerk { guest, staff, .. } = &clerk;
-    let service = guest.service();
-    let spaces = clerk.spaces().await?;
+pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> Shown {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let service = ctx.service();
+    let spaces = staff_ctx.spaces().await?;
     let spaces = spaces.as_slice();
     let mut looked = Looked::parse(query.as_deref().unwrap_or(""));
     let is_it = |space: &&Space| {
@@ -177,7 +179,7 @@ pub(crate) async fn list(clerk: Clerk, RawQuery(query): RawQuery) -> Shown {
         Err(Failure::NotFound("user")) => (Vec::new(), None, None, false, true),
         Err(failure) => return Err(failure.into()),
     };
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let now = Instant::from_ms(service.now_ms());
     let next = next.map(|next| match next {
         Next::Newest(id) => id.to_string(),
@@ -185,35 +187,30 @@ pub(crate) async fn list(clerk: Clerk, RawQuery(query): RawQuery) -> Shown {
     });
     let several = looked.space.is_empty().then_some(spaces);
     let main = html! {
-        (done(guest, query.as_deref()))
+        (done(ctx, query.as_deref()))
         div.page-head {
-            h1 { (reader.say("admin-bookings")) }
+            h1 { (locale.say("admin-bookings")) }
             @if !looked.space.is_empty() {
-                nav.tabs aria-label=(reader.say("action")) {
-                    a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/book" } { (reader.say("book-for")) }
-                    @if clerk.caller.role != Role::Admin { a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/blocks" } { (reader.say("blocks")) } }
-                    a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/clear" } { (reader.say("clear")) }
+                nav.tabs aria-label=(locale.say("action")) {
+                    a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/book" } { (locale.say("book-for")) }
+                    @if staff_ctx.caller.role != Role::Admin { a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/blocks" } { (locale.say("blocks")) } }
+                    a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/clear" } { (locale.say("clear")) }
                 }
             }
         }
-        (filters(guest, &looked, spaces))
-        (looked.unknown.show(reader))
-        @if listed.is_empty() { p.lead { (reader.say(if nobody { "user-unknown" } else { "none-there" })) } }
+        (filters(ctx, &looked, spaces))
+        (looked.unknown.show(locale))
+        @if listed.is_empty() { p.lead { (locale.say(if nobody { "user-unknown" } else { "none-there" })) } }
         @else {
             div.scroll { table.list {
-                thead { tr { th scope="col" { (reader.say("desk")) } @if several.is_some() { th scope="col" { (reader.say("space")) } } th scope="col" { (reader.say("when")) } th scope="col" { (reader.say("who")) } th scope="col" { (reader.say("state")) } th scope="col" { (reader.say("action")) } } }
-                tbody { @for listed in &listed { (row(guest, listed, now, several)) } }
+                thead { tr { th scope="col" { (locale.say("desk")) } @if several.is_some() { th scope="col" { (locale.say("space")) } } th scope="col" { (locale.say("when")) } th scope="col" { (locale.say("who")) } th scope="col" { (locale.say("state")) } th scope="col" { (locale.say("action")) } } }
+                tbody { @for listed in &listed { (row(ctx, listed, now, several)) } }
             } }
         }
-        @if let Some(next) = next { p.actions { a.button href=(looked.link(next)) { (reader.say("more")) } } }
+        @if let Some(next) = next { p.actions { a.button href=(looked.link(next)) { (locale.say("more")) } } }
     };
-    let page = page(
-        guest,
-        Section::Bookings,
-        reader.say("admin-bookings"),
-        &main,
-    );
-    Ok(page.seen(index.unwrap_or_default(), stale).show(guest))
+    let page = page(ctx, Section::Bookings, locale.say("admin-bookings"), &main);
+    Ok(page.seen(index.unwrap_or_default(), stale).show(ctx))
 }
 
 fn zone_of(spaces: &[Space], name: &str) -> TimeZoneName {
@@ -224,17 +221,17 @@ fn zone_of(spaces: &[Space], name: &str) -> TimeZoneName {
     space.map_or_else(utc, |space| space.details.time_zone.clone())
 }
 
-fn filters(guest: &Guest, looked: &Looked, spaces: &[Space]) -> Markup {
-    let reader = &guest.reader;
-    let any = || (String::new(), reader.say("any"));
+fn filters(ctx: &PageContext, looked: &Looked, spaces: &[Space]) -> Markup {
+    let locale = &ctx.locale;
+    let any = || (String::new(), locale.say("any"));
     let named = |space: &Space| {
         let details = &space.details;
         (details.slug.to_string(), details.name.to_string())
     };
     let places = spaces.iter().map(named);
     let states = ["active", "past", "cancelled"]
-        .map(|name| (name.to_owned(), reader.say(&format!("show-{name}"))));
-    let by_start = ("start".to_owned(), reader.say("order-start"));
+        .map(|name| (name.to_owned(), locale.say(&format!("show-{name}"))));
+    let by_start = ("start".to_owned(), locale.say("order-start"));
     let order = match (looked.newest, looked.by_start()) {
         (true, _) => "newest",
         (false, true) => "start",
@@ -242,25 +239,25 @@ fn filters(guest: &Guest, looked: &Looked, spaces: &[Space]) -> Markup {
         (false, false) => "",
     };
     let newest = if order.is_empty() { "" } else { "newest" };
-    let newest = (newest.to_owned(), reader.say("order-newest"));
+    let newest = (newest.to_owned(), locale.say("order-newest"));
     let orders = looked.can_be_by_start().then_some(by_start);
     let orders = orders.into_iter().chain([newest]);
     html! {
         form.filter method="get" action="/admin/bookings" {
-            (choice("space", &reader.say("space"), std::iter::once(any()).chain(places), &looked.space))
-            label.field { span { (reader.say("who-email")) } input type="search" name="user" value=(looked.user) autocomplete="off"; }
-            (choice("status", &reader.say("state"), std::iter::once(any()).chain(states), &looked.status))
-            label.field { span { (reader.say("from-day")) } input type="date" name="from" value=[looked.from]; }
-            label.field { span { (reader.say("to-day")) } input type="date" name="to" value=[looked.to]; }
-            (choice("order", &reader.say("order"), orders, order))
-            button { (reader.say("show")) }
+            (choice("space", &locale.say("space"), std::iter::once(any()).chain(places), &looked.space))
+            label.field { span { (locale.say("who-email")) } input type="search" name="user" value=(looked.user) autocomplete="off"; }
+            (choice("status", &locale.say("state"), std::iter::once(any()).chain(states), &looked.status))
+            label.field { span { (locale.say("from-day")) } input type="date" name="from" value=[looked.from]; }
+            label.field { span { (locale.say("to-day")) } input type="date" name="to" value=[looked.to]; }
+            (choice("order", &locale.say("order"), orders, order))
+            button { (locale.say("show")) }
         }
-        @if !looked.can_be_by_start() { p.fine { (reader.say("order-why")) } }
+        @if !looked.can_be_by_start() { p.fine { (locale.say("order-why")) } }
     }
 }
 
-fn row(guest: &Guest, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -> Markup {
-    let reader = &guest.reader;
+fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -> Markup {
+    let locale = &ctx.locale;
     let details = &listed.shown.details;
     let (booking, zone) = (&details.booking, &details.time_zone);
     let user = listed.user.as_ref();
@@ -279,15 +276,15 @@ fn row(guest: &Guest, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -
         tr {
             th scope="row" { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
             @if let Some(spaces) = spaces { td { (space(spaces).unwrap_or_default()) } }
-            td { (reader.short_date(dates::local_date(booking.interval.starts(), zone))) ", " (reader.span(booking.interval, zone)) }
+            td { (locale.short_date(dates::local_date(booking.interval.starts(), zone))) ", " (locale.span(booking.interval, zone)) }
             td { (whose(user)) }
-            td { span.tag.free[status == "active"].mine[status == "now"] { (reader.say(&format!("status-{status}"))) } }
+            td { span.tag.free[status == "active"].mine[status == "now"] { (locale.say(&format!("status-{status}"))) } }
             td { @if status == "active" {
                 form method="post" action={ "/admin/bookings/" (booking.id) "/cancel" } data-send {
-                    (guest.hidden())
+                    (ctx.hidden())
                     input type="hidden" name="version" value=(booking.version);
-                    input type="hidden" name="back" value=(reader.here);
-                    button.small.danger aria-label={ (reader.say("cancel")) ": " (details.desk_label) ", " (email.as_deref().unwrap_or("")) } { (reader.say("cancel")) }
+                    input type="hidden" name="back" value=(locale.here);
+                    button.small.danger aria-label={ (locale.say("cancel")) ": " (details.desk_label) ", " (email.as_deref().unwrap_or("")) } { (locale.say("cancel")) }
                 }
             } }
         }
@@ -295,19 +292,19 @@ fn row(guest: &Guest, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -
 }
 
 /// Cancels somebody's booking.
-pub(crate) async fn cancel(clerk: Clerk, Path(id): Path<String>, form: Form) -> Shown {
-    let Clerk { guest, caller, .. } = &clerk;
+pub(crate) async fn cancel(staff_ctx: StaffContext, Path(id): Path<String>, form: Form) -> Shown {
+    let StaffContext { ctx, caller, .. } = &staff_ctx;
     let id: BookingId = id.parse().map_err(|_| Failure::NotFound("booking"))?;
     let version = form.text("version").parse().ok();
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.cancel(caller, &keyed, id, version)
     };
     let back = form.text("back");
     let back = links::own(&back).filter(|path| path.starts_with("/admin/bookings"));
     let back = back.unwrap_or("/admin/bookings");
-    pressed(guest, &form, and_done(back, "cancelled"), ask).await
+    pressed(ctx, &form, and_done(back, "cancelled"), ask).await
 }
 
 /// The same page, with the word that something was done.
@@ -355,58 +352,63 @@ impl Wish {
 
 /// The form that books for somebody.
 pub(crate) async fn new(
-    clerk: Clerk,
+    staff_ctx: StaffContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
     let wish = Wish::of_query(query.as_deref().unwrap_or(""));
-    on_behalf(&clerk, &space, &wish, None).await
+    on_behalf(&staff_ctx, &space, &wish, None).await
 }
 
-async fn on_behalf(clerk: &Clerk, space: &str, wish: &Wish, problem: Option<&Problem>) -> Shown {
-    let Clerk { guest, caller, .. } = clerk;
-    let service = guest.service();
+async fn on_behalf(
+    staff_ctx: &StaffContext,
+    space: &str,
+    wish: &Wish,
+    problem: Option<&Problem>,
+) -> Shown {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let service = ctx.service();
     let which = wish.date.map_or(Which::Next, Which::On);
     let read =
         read(|consistency| service.day(Some(caller), consistency, space, which, None)).await?;
     let day = &read.seen.value;
-    if !clerk.manages(&day.space) {
+    if !staff_ctx.manages(&day.space) {
         return Err(Failure::Forbidden.into());
     }
-    let reader = &guest.reader;
-    let title = reader.say("book-for");
+    let locale = &ctx.locale;
+    let title = locale.say("book-for");
     let details = &day.space.details;
     let path = format!("/admin/spaces/{}/book", details.slug);
     let main = html! {
-        div.page-head { h1 { (title) " " small { (place(clerk, details)) } } }
+        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
         form.filter method="get" action=(path) {
             input type="hidden" name="user" value=(wish.user);
-            label.field { span { (reader.say("date")) } input type="date" name="date" value=(day.date) min=(day.today); }
-            button { (reader.say("show")) }
+            label.field { span { (locale.say("date")) } input type="date" name="date" value=(day.date) min=(day.today); }
+            button { (locale.say("show")) }
         }
-        @if day.slots.is_empty() { p.lead { (reader.say("shut-why")) } }
-        @else { (booking_form(guest, day, &path, wish, problem)) }
+        @if day.slots.is_empty() { p.lead { (locale.say("shut-why")) } }
+        @else { (booking_form(ctx, day, &path, wish, problem)) }
     };
     let status = problem.map(|problem| problem.code().status());
-    Ok(page(guest, Section::Bookings, title, &main)
+    Ok(page(ctx, Section::Bookings, title, &main)
         .seen(read.seen.index, read.stale)
         .status(status.unwrap_or_default())
-        .show(guest))
+        .show(ctx))
 }
 
 fn booking_form(
-    guest: &Guest,
+    ctx: &PageContext,
     day: &Day,
     path: &str,
     wish: &Wish,
     problem: Option<&Problem>,
 ) -> Markup {
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let free = |cells: &[Cell]| cells.iter().filter(|cell| **cell == Cell::Free).count();
     let desks = day.desks.iter().filter(|(_, cells)| free(cells) > 0);
     let desks = desks.map(|(desk, cells)| {
         let with = [("free", free(cells).into()), ("all", cells.len().into())];
-        let free = reader.say_with("desk-free-slots", &with);
+        let free = locale.say_with("desk-free-slots", &with);
         (desk.id.to_string(), format!("{} · {free}", desk.label))
     });
     let coming = day
@@ -416,40 +418,40 @@ fn booking_form(
     let starts = coming.clone().map(|slot| {
         (
             links::instant(slot.interval.starts()),
-            reader.minute(slot.local_minute),
+            locale.minute(slot.local_minute),
         )
     });
     let zone = &day.space.details.time_zone;
     let ends = coming.map(|slot| {
         let minute = dates::end_minute(slot.interval.ends(), zone);
-        (links::instant(slot.interval.ends()), reader.minute(minute))
+        (links::instant(slot.interval.ends()), locale.minute(minute))
     });
     html! {
         form.card.stack method="post" action=(path) data-send {
-            (guest.hidden())
-            (trouble(guest, problem))
+            (ctx.hidden())
+            (trouble(ctx, problem))
             input type="hidden" name="date" value=(day.date);
-            (Line { name: "user", label: reader.say("who-email"), kind: "email", value: wish.user.clone(), hint: Some(reader.say("book-for-hint")), required: true }.show(guest, problem))
+            (Line { name: "user", label: locale.say("who-email"), kind: "email", value: wish.user.clone(), hint: Some(locale.say("book-for-hint")), required: true }.show(ctx, problem))
             div.columns {
-                (choice("desk", &reader.say("desk"), desks, &wish.desk))
-                (choice("starts_at", &reader.say("from"), starts, &wish.starts_at))
-                (choice("ends_at", &reader.say("to"), ends, &wish.ends_at))
+                (choice("desk", &locale.say("desk"), desks, &wish.desk))
+                (choice("starts_at", &locale.say("from"), starts, &wish.starts_at))
+                (choice("ends_at", &locale.say("to"), ends, &wish.ends_at))
             }
-            button.main { (reader.say("book-for-do")) }
+            button.main { (locale.say("book-for-do")) }
         }
     }
 }
 
 /// Books for somebody.
-pub(crate) async fn create(clerk: Clerk, Path(space): Path<String>, form: Form) -> Shown {
-    let Clerk {
-        guest,
-        caller,
-        staff,
-    } = &clerk;
+pub(crate) async fn create(
+    staff_ctx: StaffContext,
+    Path(space): Path<String>,
+    form: Form,
+) -> Shown {
+    let StaffContext { ctx, caller, staff } = &staff_ctx;
     let wish = Wish::of_form(&form);
     let booked = async {
-        let service = guest.service();
+        let service = ctx.service();
         let user = match service.booked_for(staff, &space, &wish.user).await {
             Err(Failure::NotFound("user")) => {
                 let why = "nobody has this address";
@@ -481,7 +483,7 @@ pub(crate) async fn create(clerk: Clerk, Path(space): Path<String>, form: Form) 
         }
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.book(caller, &keyed, wanted)
         };
         write(ask).await.0
@@ -492,41 +494,41 @@ pub(crate) async fn create(clerk: Clerk, Path(space): Path<String>, form: Form) 
             Ok(go(&links::with_query("/admin/bookings", pairs), Vec::new()))
         }
         Err(failure) => {
-            let problem = mendable(failure, guest, &form)?;
-            on_behalf(&clerk, &space, &wish, Some(&problem)).await
+            let problem = mendable(failure, ctx, &form)?;
+            on_behalf(&staff_ctx, &space, &wish, Some(&problem)).await
         }
     }
 }
 
 /// The form that cancels many.
-pub(crate) async fn clearing(
-    clerk: Clerk,
+pub(crate) async fn bulk_cancel(
+    staff_ctx: StaffContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
     let query = query.unwrap_or_default();
     let mut days = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "date");
     let day = days.next().and_then(|(_, day)| day.parse().ok());
-    clearing_page(&clerk, &space, day, None, None).await
+    bulk_cancel_page(&staff_ctx, &space, day, None, None).await
 }
 
-async fn clearing_page(
-    clerk: &Clerk,
+async fn bulk_cancel_page(
+    staff_ctx: &StaffContext,
     space: &str,
     day: Option<LocalDate>,
     sent: Option<(&Form, &Problem)>,
-    cleared: Option<(&Form, &Cleared)>,
+    cleared: Option<(&Form, &BulkCancelled)>,
 ) -> Shown {
-    let guest = &clerk.guest;
-    let service = guest.service();
+    let ctx = &staff_ctx.ctx;
+    let service = ctx.service();
     let read = read(|consistency| service.space(consistency, space)).await?;
     let whole = &read.seen.value;
-    if !clerk.manages(&whole.space) {
+    if !staff_ctx.manages(&whole.space) {
         return Err(Failure::Forbidden.into());
     }
     let details = &whole.space.details;
-    let reader = &guest.reader;
-    let title = reader.say("clear");
+    let locale = &ctx.locale;
+    let title = locale.say("clear");
     let problem = sent.map(|(_, problem)| problem);
     let now = Instant::from_ms(service.now_ms());
     let tomorrow = dates::local_date(Instant::from_ms(now.as_ms() + DAY_MS), &details.time_zone);
@@ -535,42 +537,42 @@ async fn clearing_page(
         .halls
         .iter()
         .map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
-    let halls = std::iter::once((String::new(), reader.say("hall-any"))).chain(halls);
+    let halls = std::iter::once((String::new(), locale.say("hall-any"))).chain(halls);
     let hall = sent.map(|(form, _)| form.text("hall")).unwrap_or_default();
     let main = html! {
-        div.page-head { h1 { (title) " " small { (place(clerk, details)) } } }
-        @if let Some((form, cleared)) = cleared { (outcome(guest, &path, form, cleared)) }
+        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
+        @if let Some((form, cleared)) = cleared { (outcome(ctx, &path, form, cleared)) }
         form.card.stack method="post" action=(path) data-send {
-            (guest.hidden())
-            (trouble(guest, problem))
-            p { (reader.say("clear-why")) }
-            (period(guest, &day.unwrap_or(tomorrow).to_string(), sent))
-            (choice("hall", &reader.say("clear-hall"), halls, &hall))
-            (Line { name: "notice", label: reader.say("clear-notice"), kind: "text", value: sent.map(|(form, _)| form.text("notice")).unwrap_or_default(), hint: Some(reader.say("clear-notice-hint")), required: false }.show(guest, problem))
-            label.check { input type="checkbox" name="sure" value="yes" required; span { (reader.say("clear-sure")) } }
-            button.danger { (reader.say("clear-do")) }
+            (ctx.hidden())
+            (trouble(ctx, problem))
+            p { (locale.say("clear-why")) }
+            (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent))
+            (choice("hall", &locale.say("clear-hall"), halls, &hall))
+            (Line { name: "notice", label: locale.say("clear-notice"), kind: "text", value: sent.map(|(form, _)| form.text("notice")).unwrap_or_default(), hint: Some(locale.say("clear-notice-hint")), required: false }.show(ctx, problem))
+            label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.say("clear-sure")) } }
+            button.danger { (locale.say("clear-do")) }
         }
     };
     let status = problem.map(|problem| problem.code().status());
-    Ok(page(guest, Section::Bookings, title, &main)
+    Ok(page(ctx, Section::Bookings, title, &main)
         .seen(read.seen.index, read.stale)
         .status(status.unwrap_or_default())
-        .show(guest))
+        .show(ctx))
 }
 
 /// What became of it. One entry of the log cancels a bounded number; where there are more, a button goes on from there.
-fn outcome(guest: &Guest, path: &str, form: &Form, cleared: &Cleared) -> Markup {
-    let reader = &guest.reader;
+fn outcome(ctx: &PageContext, path: &str, form: &Form, cleared: &BulkCancelled) -> Markup {
+    let locale = &ctx.locale;
     html! {
         div.banner.done role="status" {
-            strong { (reader.say_with("cleared", &[("count", cleared.cancelled.into())])) }
+            strong { (locale.say_with("cleared", &[("count", cleared.cancelled.into())])) }
             @if let Some(at) = cleared.resume_at {
                 form method="post" action=(path) data-send {
-                    (guest.hidden())
+                    (ctx.hidden())
                     @for name in ["ends_at", "ends_time", "hall", "notice"] { input type="hidden" name=(name) value=(form.text(name)); }
                     input type="hidden" name="sure" value="yes";
                     input type="hidden" name="resume_at" value=(links::instant(at));
-                    button.main { (reader.say_with("clear-on", &[("at", moment(guest, at, &cleared.time_zone).into())])) }
+                    button.main { (locale.say_with("clear-on", &[("at", moment(ctx, at, &cleared.time_zone).into())])) }
                 }
             }
         }
@@ -578,13 +580,13 @@ fn outcome(guest: &Guest, path: &str, form: &Form, cleared: &Cleared) -> Markup 
 }
 
 /// Cancels bookings, as many as one entry of the log may.
-pub(crate) async fn clear(clerk: Clerk, Path(space): Path<String>, form: Form) -> Shown {
-    let Clerk { guest, staff, .. } = &clerk;
+pub(crate) async fn clear(staff_ctx: StaffContext, Path(space): Path<String>, form: Form) -> Shown {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
     let cleared = async {
         if form.optional("sure").is_none() {
             return Err(Failure::field("/sure", "missing_field", "it is needed"));
         }
-        let service = guest.service();
+        let service = ctx.service();
         let whole = service.space(Consistency::Linearizable, &space).await?;
         let zone = &whole.value.space.details.time_zone;
         let request = ClearingRequest {
@@ -601,16 +603,18 @@ pub(crate) async fn clear(clerk: Clerk, Path(space): Path<String>, form: Form) -
         let wanted = request.parse()?;
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.clear(staff, &keyed, wanted.clone())
         };
         write(ask).await.0
     };
     match cleared.await {
-        Ok(seen) => clearing_page(&clerk, &space, None, None, Some((&form, &seen.value))).await,
+        Ok(seen) => {
+            bulk_cancel_page(&staff_ctx, &space, None, None, Some((&form, &seen.value))).await
+        }
         Err(failure) => {
-            let problem = mendable(failure, guest, &form)?;
-            clearing_page(&clerk, &space, None, Some((&form, &problem)), None).await
+            let problem = mendable(failure, ctx, &form)?;
+            bulk_cancel_page(&staff_ctx, &space, None, Some((&form, &problem)), None).await
         }
     }
 }

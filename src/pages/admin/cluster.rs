@@ -14,10 +14,10 @@ use mesto_service::{
     replica::{ClusterView, NodeView, Upgrade},
 };
 
-use super::{Manager, Section, done, page, pressed};
+use super::{AdminContext, Section, done, page, pressed};
 use crate::{
     Shown,
-    shared::{form::Form, session::Guest},
+    shared::{form::Form, session::PageContext},
 };
 
 /// How many entries a node may be behind before that is worth a word.
@@ -144,28 +144,28 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
 }
 
 /// The page.
-pub(crate) async fn show(manager: Manager, RawQuery(query): RawQuery) -> Shown {
-    let guest = &manager.guest;
-    let reader = &guest.reader;
-    let view = guest.service().replica().cluster();
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+    let ctx = &admin_ctx.ctx;
+    let locale = &ctx.locale;
+    let view = ctx.service().replica().cluster();
     let main = html! {
-        (done(guest, query.as_deref()))
-        div.page-head { h1 { (reader.say("admin-cluster")) } p.fine #cluster-live role="status" {} }
-        (now(guest, &view))
-        (charts(guest))
-        (deeds(guest, &view))
+        (done(ctx, query.as_deref()))
+        div.page-head { h1 { (locale.say("admin-cluster")) } p.fine #cluster-live role="status" {} }
+        (now(ctx, &view))
+        (charts(ctx))
+        (actions(ctx, &view))
     };
     Ok(
-        page(guest, Section::Cluster, reader.say("admin-cluster"), &main)
+        page(ctx, Section::Cluster, locale.say("admin-cluster"), &main)
             .scripts(&["cluster.js"])
-            .show(guest),
+            .show(ctx),
     )
 }
 
 /// What is asked for anew again and again.
-fn now(guest: &Guest, view: &ClusterView) -> Markup {
-    let reader = &guest.reader;
-    let fact = |id: &str, value: String| html! { div { dt { (reader.say(id)) } dd { (value) } } };
+fn now(ctx: &PageContext, view: &ClusterView) -> Markup {
+    let locale = &ctx.locale;
+    let fact = |id: &str, value: String| html! { div { dt { (locale.say(id)) } dd { (value) } } };
     let or_none =
         |value: Option<u64>| value.map_or_else(|| "–".to_owned(), |value| value.to_string());
     html! {
@@ -175,37 +175,37 @@ fn now(guest: &Guest, view: &ClusterView) -> Markup {
                     @let (id, with) = verdict.said();
                     @let with: Vec<_> = with.into_iter().map(|(name, value)| (name, value.into())).collect();
                     li.verdict.bad[verdict.is_bad()] {
-                        strong { (reader.say_with(id, &with)) }
-                        p { (reader.say_with(&format!("{id}-why"), &with)) }
+                        strong { (locale.say_with(id, &with)) }
+                        p { (locale.say_with(&format!("{id}-why"), &with)) }
                         @if let Verdict::NotReady { cause, .. } = &verdict { p lang="en" { samp { (cause) } } }
                     }
                 }
             }
             dl.facts.strip {
-                (fact("cluster-leader", view.leader.map_or_else(|| "–".to_owned(), |leader| reader.say_with("cluster-node", &[("node", leader.to_string().into())]))))
+                (fact("cluster-leader", view.leader.map_or_else(|| "–".to_owned(), |leader| locale.say_with("cluster-node", &[("node", leader.to_string().into())]))))
                 (fact("cluster-term", view.term.to_string()))
                 (fact("cluster-format", view.format.to_string()))
                 (fact("cluster-commit", view.commit.to_string()))
                 (fact("cluster-snapshot", or_none(view.snapshot)))
                 (fact("cluster-log", (view.last_log - view.purged.unwrap_or(0).min(view.last_log)).to_string()))
-                (fact("cluster-age", view.staleness_ms.map_or_else(|| "–".to_owned(), |age| format!("{age}\u{a0}{}", reader.say("unit-ms")))))
+                (fact("cluster-age", view.staleness_ms.map_or_else(|| "–".to_owned(), |age| format!("{age}\u{a0}{}", locale.say("unit-ms")))))
             }
             div.scroll { table.list.nodes {
-                caption { (reader.say_with("cluster-seen-by", &[("node", view.node.to_string().into())])) }
+                caption { (locale.say_with("cluster-seen-by", &[("node", view.node.to_string().into())])) }
                 thead { tr {
-                    th scope="col" { (reader.say("cluster-name")) } th scope="col" { (reader.say("state")) } th scope="col" { (reader.say("cluster-address")) }
-                    th scope="col" { (reader.say("cluster-applied")) } th scope="col" { (reader.say("cluster-lag")) } th scope="col" { (reader.say("cluster-digest")) }
-                    th scope="col" { (reader.say("cluster-version")) }
+                    th scope="col" { (locale.say("cluster-name")) } th scope="col" { (locale.say("state")) } th scope="col" { (locale.say("cluster-address")) }
+                    th scope="col" { (locale.say("cluster-applied")) } th scope="col" { (locale.say("cluster-lag")) } th scope="col" { (locale.say("cluster-digest")) }
+                    th scope="col" { (locale.say("cluster-version")) }
                 } }
                 tbody { @for node in &view.nodes {
                     tr data-id=(node.id) data-lag=[node.lag] {
-                        th scope="row" { (reader.say_with("cluster-node", &[("node", node.id.to_string().into())])) }
-                        td { span.tag.free[node.up] { (state(guest, node)) } }
+                        th scope="row" { (locale.say_with("cluster-node", &[("node", node.id.to_string().into())])) }
+                        td { span.tag.free[node.up] { (state(ctx, node)) } }
                         td { code { (node.http) } }
-                        td data-word=(reader.say("cluster-applied")) { (or_none(node.applied)) }
-                        td data-word=(reader.say("cluster-lag")) { (or_none(node.lag)) }
-                        td data-word=(reader.say("cluster-digest")) { code { (node.digest.as_deref().map_or("–", |digest| digest.get(..12).unwrap_or(digest))) } }
-                        td data-word=(reader.say("cluster-version")) { (node.version.as_deref().unwrap_or("–")) }
+                        td data-word=(locale.say("cluster-applied")) { (or_none(node.applied)) }
+                        td data-word=(locale.say("cluster-lag")) { (or_none(node.lag)) }
+                        td data-word=(locale.say("cluster-digest")) { code { (node.digest.as_deref().map_or("–", |digest| digest.get(..12).unwrap_or(digest))) } }
+                        td data-word=(locale.say("cluster-version")) { (node.version.as_deref().unwrap_or("–")) }
                     }
                 } }
             } }
@@ -213,82 +213,89 @@ fn now(guest: &Guest, view: &ClusterView) -> Markup {
     }
 }
 
-fn state(guest: &Guest, node: &NodeView) -> String {
+fn state(ctx: &PageContext, node: &NodeView) -> String {
     let known = ["leader", "follower", "candidate", "learner", "stopped"];
     let name = known
         .into_iter()
         .find(|name| node.up && *name == node.state);
-    guest
-        .reader
+    ctx.locale
         .say(&format!("node-{}", name.unwrap_or("unknown")))
 }
 
 /// Where the module draws: rates and latencies of this node, how far each node is behind, what happened while one looks.
-fn charts(guest: &Guest) -> Markup {
-    let reader = &guest.reader;
+fn charts(ctx: &PageContext) -> Markup {
+    let locale = &ctx.locale;
     let chart = |id: &str, unit: &str| {
         html! {
-            figure.spark id={ "chart-" (id) } data-unit=[(!unit.is_empty()).then(|| reader.say(unit))] {
-                figcaption { (reader.say(&format!("chart-{id}"))) }
+            figure.spark id={ "chart-" (id) } data-unit=[(!unit.is_empty()).then(|| locale.say(unit))] {
+                figcaption { (locale.say(&format!("chart-{id}"))) }
                 strong { "–" }
-                svg viewBox="0 0 240 56" preserveAspectRatio="none" role="img" aria-label=(reader.say(&format!("chart-{id}"))) {}
+                svg viewBox="0 0 240 56" preserveAspectRatio="none" role="img" aria-label=(locale.say(&format!("chart-{id}"))) {}
             }
         }
     };
     html! {
-        section.sparks #sparks hidden data-elected=(reader.say("cluster-elected")) data-lost=(reader.say("cluster-lost")) data-live=(reader.say("js-live")) data-not-live=(reader.say("js-not-live")) {
-            h2 { (reader.say("cluster-charts")) }
-            p.fine { (reader.say("cluster-charts-why")) }
+        section.sparks #sparks hidden data-elected=(locale.say("cluster-elected")) data-lost=(locale.say("cluster-lost")) data-live=(locale.say("js-live")) data-not-live=(locale.say("js-not-live")) {
+            h2 { (locale.say("cluster-charts")) }
+            p.fine { (locale.say("cluster-charts-why")) }
             div.cards {
                 (chart("requests", "unit-per-second")) (chart("failures", "unit-per-second")) (chart("half", "unit-ms")) (chart("slow", "unit-ms"))
                 (chart("commits", "unit-per-second")) (chart("lag", "")) (chart("disk", "unit-mb"))
             }
-            h2 { (reader.say("cluster-history")) }
-            ol.history #history { li.fine { (reader.say("cluster-history-none")) } }
+            h2 { (locale.say("cluster-history")) }
+            ol.history #history { li.fine { (locale.say("cluster-history-none")) } }
         }
     }
 }
 
 /// What an operator can do from here.
-fn deeds(guest: &Guest, view: &ClusterView) -> Markup {
-    let reader = &guest.reader;
+fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
+    let locale = &ctx.locale;
     html! {
-        section.card.deeds {
-            h2 { (reader.say("cluster-do")) }
+        section.card.actions {
+            h2 { (locale.say("cluster-do")) }
             form.actions method="post" action="/admin/cluster/transfer" {
-                (guest.hidden())
-                label.field { span { (reader.say("cluster-transfer-to")) }
+                (ctx.hidden())
+                label.field { span { (locale.say("cluster-transfer-to")) }
                     select name="to" {
-                        option value="" { (reader.say("cluster-transfer-any")) }
+                        option value="" { (locale.say("cluster-transfer-any")) }
                         @for node in view.nodes.iter().filter(|node| node.voter && Some(node.id) != view.leader) {
-                            option value=(node.id) { (reader.say_with("cluster-node", &[("node", node.id.to_string().into())])) }
+                            option value=(node.id) { (locale.say_with("cluster-node", &[("node", node.id.to_string().into())])) }
                         }
                     }
                 }
-                button.main { (reader.say("cluster-transfer")) }
+                button.main { (locale.say("cluster-transfer")) }
             }
-            p.hint { (reader.say("cluster-transfer-why")) }
-            form.actions method="post" action="/admin/cluster/snapshot" { (guest.hidden()) button { (reader.say("cluster-take-snapshot")) } }
-            p.hint { (reader.say("cluster-snapshot-why")) }
+            p.hint { (locale.say("cluster-transfer-why")) }
+            form.actions method="post" action="/admin/cluster/snapshot" { (ctx.hidden()) button { (locale.say("cluster-take-snapshot")) } }
+            p.hint { (locale.say("cluster-snapshot-why")) }
         }
     }
 }
 
 /// Hands leadership over.
-pub(crate) async fn transfer(State(app): State<Arc<App>>, manager: Manager, form: Form) -> Shown {
-    let guest = &manager.guest;
+pub(crate) async fn transfer(
+    State(app): State<Arc<App>>,
+    admin_ctx: AdminContext,
+    form: Form,
+) -> Shown {
+    let ctx = &admin_ctx.ctx;
     let control = control(&app)?;
     let to = form.optional("to").and_then(|to| to.parse().ok());
     let ask = || async { control.transfer_leader(to).await.map_err(Failure::Control) };
-    pressed(guest, &form, "/admin/cluster?done=handed".to_owned(), ask).await
+    pressed(ctx, &form, "/admin/cluster?done=handed".to_owned(), ask).await
 }
 
 /// Takes a snapshot on this node.
-pub(crate) async fn snapshot(State(app): State<Arc<App>>, manager: Manager, form: Form) -> Shown {
-    let guest = &manager.guest;
+pub(crate) async fn snapshot(
+    State(app): State<Arc<App>>,
+    admin_ctx: AdminContext,
+    form: Form,
+) -> Shown {
+    let ctx = &admin_ctx.ctx;
     let control = control(&app)?;
     let ask = || async { control.snapshot().await.map_err(Failure::Control) };
-    pressed(guest, &form, "/admin/cluster?done=saved".to_owned(), ask).await
+    pressed(ctx, &form, "/admin/cluster?done=saved".to_owned(), ask).await
 }
 
 #[cfg(test)]

@@ -6,17 +6,17 @@ use mesto_api::bookings::wire::check_in::{DeskCodeBody, qr_svg};
 use mesto_booking::spaces::layout::Desk;
 use mesto_service::Consistency;
 
-use super::{Manager, Section, page};
-use crate::{Shown, read, shared::session::Guest};
+use super::{AdminContext, Section, page};
+use crate::{Shown, read, shared::session::PageContext};
 
 /// The sheet of one hall; of the first, if the address names none.
 pub(crate) async fn show(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
-    let service = guest.service();
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let service = ctx.service();
     let read = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
     let whole = &read.seen.value;
     let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
@@ -35,37 +35,37 @@ pub(crate) async fn show(
     for desk in desks.iter().filter(|desk| desk.active) {
         let (desk, code) = service.desk_code(admin, local, desk.id).await?.value;
         let path = DeskCodeBody::show(&desk, code).path;
-        sheet.push((desk, qr_svg(&format!("{}{path}", guest.origin()))));
+        sheet.push((desk, qr_svg(&format!("{}{path}", ctx.origin()))));
     }
-    let (reader, details) = (&guest.reader, &whole.space.details);
-    let title = reader.say("codes");
+    let (locale, details) = (&ctx.locale, &whole.space.details);
+    let title = locale.say("codes");
     let main = html! {
         div.page-head {
             h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } }
-            nav.tabs aria-label=(reader.say("halls")) {
+            nav.tabs aria-label=(locale.say("halls")) {
                 @for (other, _) in &whole.halls {
                     a href={ "/admin/spaces/" (details.slug) "/codes?hall=" (other.id) } aria-current=[(hall.is_some_and(|(hall, _)| hall.id == other.id)).then_some("true")] { (other.name) }
                 }
             }
         }
-        p.hint { (reader.say("codes-why")) }
-        @if sheet.is_empty() { p.lead { (reader.say("none-there")) } }
-        ul.codes-sheet { @for (desk, picture) in &sheet { (card(guest, desk, picture)) } }
+        p.hint { (locale.say("codes-why")) }
+        @if sheet.is_empty() { p.lead { (locale.say("none-there")) } }
+        ul.codes-sheet { @for (desk, picture) in &sheet { (card(ctx, desk, picture)) } }
     };
-    Ok(page(guest, Section::Spaces, title, &main)
+    Ok(page(ctx, Section::Spaces, title, &main)
         .seen(read.seen.index, read.stale)
-        .show(guest))
+        .show(ctx))
 }
 
-fn card(guest: &Guest, desk: &Desk, picture: &str) -> Markup {
-    let label = guest
-        .reader
+fn card(ctx: &PageContext, desk: &Desk, picture: &str) -> Markup {
+    let label = ctx
+        .locale
         .say_with("codes-of", &[("desk", desk.label.to_string().into())]);
     html! {
         li {
             div role="img" aria-label=(label) { (PreEscaped(picture)) }
             strong { (desk.label) }
-            span { (guest.reader.say("codes-scan")) }
+            span { (ctx.locale.say("codes-scan")) }
         }
     }
 }

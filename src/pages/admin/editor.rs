@@ -26,14 +26,14 @@ use mesto_service::{
 };
 use serde_json::json;
 
-use super::{Manager, Section, done, editor_tools, page, pressed};
+use super::{AdminContext, Section, done, editor_tools, page, pressed};
 use crate::{
     Shown, read,
     shared::{
         errors,
         form::{Form, check_call},
         links::encoded,
-        session::Guest,
+        session::PageContext,
     },
     spaces::feature_name,
 };
@@ -90,37 +90,37 @@ const FEATURES: [&str; 8] = [
 
 /// The editor of a hall.
 pub(crate) async fn show(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path((space, hall)): Path<(String, String)>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
-    let service = guest.service();
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let service = ctx.service();
     let found = read(|consistency| service.floor(admin, consistency, &space, &hall)).await?;
     let whole = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
     let floor = &found.seen.value;
     let body = HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules);
     let name = floor.hall.name.to_string();
     let main = html! {
-        (done(guest, query.as_deref()))
-        (head(guest, &whole.seen.value, Some(&name)))
-        (editor(guest, &space, Some(floor), &json!(body)))
-        (table(guest, &space, floor))
+        (done(ctx, query.as_deref()))
+        (head(ctx, &whole.seen.value, Some(&name)))
+        (editor(ctx, &space, Some(floor), &json!(body)))
+        (table(ctx, &space, floor))
     };
-    Ok(page(guest, Section::Spaces, name, &main)
+    Ok(page(ctx, Section::Spaces, name, &main)
         .scripts(&["editor.js"])
         .seen(found.seen.index, found.stale)
-        .show(guest))
+        .show(ctx))
 }
 
 /// The editor of a hall that is to be.
-pub(crate) async fn blank(manager: Manager, Path(space): Path<String>) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
-    let service = guest.service();
+pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let service = ctx.service();
     let whole = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let halls = whole.seen.value.halls.len();
-    let name = reader.say_with(
+    let name = locale.say_with(
         "hall-new-name",
         &[("number", (halls + 1).to_string().into())],
     );
@@ -134,21 +134,24 @@ pub(crate) async fn blank(manager: Manager, Path(space): Path<String>) -> Shown 
             ],
         },
     });
-    let title = reader.say("hall-new");
+    let title = locale.say("hall-new");
     let main = html! {
-        (head(guest, &whole.seen.value, None))
-        (editor(guest, &space, None, &empty))
+        (head(ctx, &whole.seen.value, None))
+        (editor(ctx, &space, None, &empty))
     };
-    Ok(page(guest, Section::Spaces, title, &main)
+    Ok(page(ctx, Section::Spaces, title, &main)
         .scripts(&["editor.js"])
         .seen(whole.seen.index, whole.stale)
-        .show(guest))
+        .show(ctx))
 }
 
 /// The hall as it is now, for an editor that met somebody else's change.
-pub(crate) async fn floor(manager: Manager, Path((space, hall)): Path<(String, String)>) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
-    let service = guest.service();
+pub(crate) async fn floor(
+    admin_ctx: AdminContext,
+    Path((space, hall)): Path<(String, String)>,
+) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let service = ctx.service();
     let found = service
         .floor(
             admin,
@@ -163,57 +166,57 @@ pub(crate) async fn floor(manager: Manager, Path((space, hall)): Path<(String, S
 
 /// Saves a hall.
 pub(crate) async fn save(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path((space, hall)): Path<(String, String)>,
     headers: HeaderMap,
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Response {
-    put(&manager, (&space, Some(&hall)), &headers, &request).await
+    put(&admin_ctx, (&space, Some(&hall)), &headers, &request).await
 }
 
 /// Makes a hall.
 pub(crate) async fn create(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path(space): Path<String>,
     headers: HeaderMap,
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Response {
-    put(&manager, (&space, None), &headers, &request).await
+    put(&admin_ctx, (&space, None), &headers, &request).await
 }
 
 async fn put(
-    manager: &Manager,
+    admin_ctx: &AdminContext,
     place: (&str, Option<&str>),
     headers: &HeaderMap,
     request: &mesto_api::extract::Json<FloorDocument>,
 ) -> Response {
-    let guest = &manager.guest;
+    let ctx = &admin_ctx.ctx;
     let saved = async {
-        check_call(guest, headers)?;
+        check_call(ctx, headers)?;
         let expected = if_match(headers)?;
         let draft = request.value.parse()?;
-        let service = guest.service();
-        let put = service.put_floor(&manager.admin, &request.write, place, draft, expected);
+        let service = ctx.service();
+        let put = service.put_floor(&admin_ctx.admin, &request.write, place, draft, expected);
         Ok::<_, Problem>(put.await?.value)
     };
     match saved.await {
         Ok(floor) => {
             Json(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)).into_response()
         }
-        Err(problem) => told(guest, &problem),
+        Err(problem) => told(ctx, &problem),
     }
 }
 
 /// A problem in the reader's words, for a module to show.
-fn told(guest: &Guest, problem: &Problem) -> Response {
-    let reader = &guest.reader;
+fn told(ctx: &PageContext, problem: &Problem) -> Response {
+    let locale = &ctx.locale;
     let wrong = problem
         .errors()
         .iter()
-        .map(|error| json!({"pointer": error.pointer, "said": errors::field(reader, error)}));
+        .map(|error| json!({"pointer": error.pointer, "said": errors::field(locale, error)}));
     let body = json!({
-        "code": problem.code().as_str(), "title": errors::title(reader, problem),
-        "why": errors::explained(reader, problem), "retry": problem.code().retryable(),
+        "code": problem.code().as_str(), "title": errors::title(locale, problem),
+        "why": errors::explained(locale, problem), "retry": problem.code().retryable(),
         "errors": wrong.collect::<Vec<_>>(),
     });
     let mut response = (problem.code().status(), Json(body)).into_response();
@@ -224,20 +227,20 @@ fn told(guest: &Guest, problem: &Problem) -> Response {
 
 /// Takes a desk out of service, or back.
 pub(crate) async fn switch(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path((space, hall, desk)): Path<(String, String, String)>,
     form: Form,
 ) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let active = form.text("active") == "yes";
     let keyed = form.write();
     let to = format!("{}#desks", hall_path(&space, &hall));
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.switch_desk(admin, &keyed, desk, active)
     };
-    pressed(guest, &form, to, ask).await
+    pressed(ctx, &form, to, ask).await
 }
 
 fn hall_path(space: &str, hall: &str) -> String {
@@ -245,26 +248,31 @@ fn hall_path(space: &str, hall: &str) -> String {
 }
 
 /// Where one is: the space, its halls.
-fn head(guest: &Guest, whole: &WholeSpace, here: Option<&str>) -> Markup {
-    let reader = &guest.reader;
+fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
+    let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
     html! {
         div.page-head {
-            h1 { (here.map_or_else(|| reader.say("hall-new"), str::to_owned))
+            h1 { (here.map_or_else(|| locale.say("hall-new"), str::to_owned))
                 " " small { a href={ "/admin/spaces/" (slug) } { (whole.space.details.name) } } }
-            nav.tabs aria-label=(reader.say("halls")) {
+            nav.tabs aria-label=(locale.say("halls")) {
                 @for (hall, _) in &whole.halls {
                     a href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } aria-current=[(Some(hall.name.as_str()) == here).then_some("page")] { (hall.name) }
                 }
-                a href={ "/admin/spaces/" (slug) "/new-hall" } aria-current=[here.is_none().then_some("page")] { "+ " (reader.say("hall-new")) }
+                a href={ "/admin/spaces/" (slug) "/new-hall" } aria-current=[here.is_none().then_some("page")] { "+ " (locale.say("hall-new")) }
             }
         }
     }
 }
 
 /// The editor itself: tools, the sheet, and what there is to say of what is selected.
-fn editor(guest: &Guest, space: &str, floor: Option<&Floor>, body: &serde_json::Value) -> Markup {
-    let reader = &guest.reader;
+fn editor(
+    ctx: &PageContext,
+    space: &str,
+    floor: Option<&Floor>,
+    body: &serde_json::Value,
+) -> Markup {
+    let locale = &ctx.locale;
     let save = match floor {
         Some(floor) => format!(
             "{}/floor.json",
@@ -277,30 +285,30 @@ fn editor(guest: &Guest, space: &str, floor: Option<&Floor>, body: &serde_json::
         .map(|id| {
             (
                 id.trim_start_matches("ed-").to_owned(),
-                reader.say(id).into(),
+                locale.say(id).into(),
             )
         })
         .collect();
     html! {
-        noscript { p.banner { (reader.say("editor-noscript")) } }
-        section.editor #editor hidden data-floor=(body.to_string()) data-save=(save) data-form=(guest.form_token())
+        noscript { p.banner { (locale.say("editor-noscript")) } }
+        section.editor #editor hidden data-floor=(body.to_string()) data-save=(save) data-form=(ctx.form_token())
             data-halls={ "/admin/spaces/" (encoded(space)) "/halls/" }
             data-say=(serde_json::Value::Object(words).to_string()) {
-            (editor_tools::bar(reader))
-            (editor_tools::clash(reader))
+            (editor_tools::bar(locale))
+            (editor_tools::clash(locale))
             div.drawing {
-                (editor_tools::sheet(reader))
-                (editor_tools::inspector(guest, floor, &FEATURES))
+                (editor_tools::sheet(locale))
+                (editor_tools::inspector(ctx, floor, &FEATURES))
             }
             p #editor-say .vh role="status" aria-live="polite" {}
-            (editor_tools::help(reader))
+            (editor_tools::help(locale))
         }
     }
 }
 
 /// The desks as a table: what the plan says, without seeing it, and without scripts.
-fn table(guest: &Guest, space: &str, floor: &Floor) -> Markup {
-    let reader = &guest.reader;
+fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
+    let locale = &ctx.locale;
     let hall = floor.hall.id.to_string();
     let zone_of = |desk: &mesto_booking::spaces::layout::Desk| {
         let mut zones = floor.hall.zones.iter();
@@ -309,24 +317,24 @@ fn table(guest: &Guest, space: &str, floor: &Floor) -> Markup {
     };
     html! {
         details.card #desks open[floor.desks.len() <= 12] {
-            summary { (reader.say_with("editor-table", &[("count", floor.desks.len().into())])) }
-            div.scroll tabindex="0" role="region" aria-label=(reader.say("editor-table-label")) {
+            summary { (locale.say_with("editor-table", &[("count", floor.desks.len().into())])) }
+            div.scroll tabindex="0" role="region" aria-label=(locale.say("editor-table-label")) {
                 table.list {
                     thead { tr {
-                        th scope="col" { (reader.say("desk")) } th scope="col" { (reader.say("zone")) }
-                        th scope="col" { (reader.say("editor-at")) } th scope="col" { (reader.say("with-features")) }
-                        th scope="col" { (reader.say("state")) } th scope="col" { (reader.say("action")) }
+                        th scope="col" { (locale.say("desk")) } th scope="col" { (locale.say("zone")) }
+                        th scope="col" { (locale.say("editor-at")) } th scope="col" { (locale.say("with-features")) }
+                        th scope="col" { (locale.say("state")) } th scope="col" { (locale.say("action")) }
                     } }
                     tbody { @for desk in &floor.desks { tr {
                         th scope="row" { (desk.label) } td { (zone_of(desk)) }
                         td { (desk.at.x) ", " (desk.at.y) @if desk.rotation_degrees > 0 { ", " (desk.rotation_degrees) "°" } }
-                        td { (desk.features.iter().map(|feature| feature_name(guest, feature)).collect::<Vec<_>>().join(", ")) }
-                        td { (reader.say(if desk.active { "desk-on" } else { "desk-off" })) }
+                        td { (desk.features.iter().map(|feature| feature_name(ctx, feature)).collect::<Vec<_>>().join(", ")) }
+                        td { (locale.say(if desk.active { "desk-on" } else { "desk-off" })) }
                         td { form method="post" action={ (hall_path(space, &hall)) "/desks/" (desk.id) } data-send {
-                            (guest.hidden())
+                            (ctx.hidden())
                             input type="hidden" name="active" value=(if desk.active { "no" } else { "yes" });
-                            button.small aria-label={ (reader.say(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) } {
-                                (reader.say(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) }
+                            button.small aria-label={ (locale.say(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) } {
+                                (locale.say(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) }
                         } }
                     } } }
                 }

@@ -9,77 +9,77 @@ use mesto_booking::text::Slug;
 use mesto_service::spaces::floors::Floor;
 
 use crate::{
-    shared::{layout::icon, locale::Reader, session::Guest},
+    shared::{layout::icon, locale::Locale, session::PageContext},
     spaces::feature_name,
 };
 
 /// Tools, undo and redo, zoom, save.
-pub(super) fn bar(reader: &Reader) -> Markup {
+pub(super) fn bar(locale: &Locale) -> Markup {
     let tool = |name: &str, key: &str, picture: &str| {
         html! {
-            button type="button" data-tool=(name) aria-pressed="false" aria-keyshortcuts=(key) title=(format!("{} ({key})", reader.say(&format!("tool-{name}")))) {
-                (icon(picture)) span { (reader.say(&format!("tool-{name}"))) }
+            button type="button" data-tool=(name) aria-pressed="false" aria-keyshortcuts=(key) title=(format!("{} ({key})", locale.say(&format!("tool-{name}")))) {
+                (icon(picture)) span { (locale.say(&format!("tool-{name}"))) }
             }
         }
     };
     let act = |name: &str, keys: &str, picture: &str| {
-        let label = reader.say(&format!("act-{name}"));
+        let label = locale.say(&format!("act-{name}"));
         html! {
             button type="button" data-act=(name) aria-label=(label) title=(format!("{label} ({keys})")) { (icon(picture)) }
         }
     };
     html! {
-        div.tools role="toolbar" aria-label=(reader.say("editor-tools")) {
+        div.tools role="toolbar" aria-label=(locale.say("editor-tools")) {
             div.group {
                 (tool("select", "V", "arrow")) (tool("desk", "D", "desk")) (tool("wall", "W", "wall")) (tool("word", "T", "letter"))
             }
             div.group { (act("undo", "Ctrl+Z", "undo")) (act("redo", "Ctrl+Y", "redo")) }
             div.group { (act("smaller", "-", "minus")) (act("larger", "+", "plus")) }
-            label.check { input #several type="checkbox"; span { (reader.say("editor-several")) } }
+            label.check { input #several type="checkbox"; span { (locale.say("editor-several")) } }
             div.group.save {
                 span.fine #editor-state {}
-                button.main type="button" data-act="save" aria-keyshortcuts="Control+S" { (icon("check")) (reader.say("save")) }
+                button.main type="button" data-act="save" aria-keyshortcuts="Control+S" { (icon("check")) (locale.say("save")) }
             }
         }
     }
 }
 
 /// What is said when somebody else has saved meanwhile, or something cannot be saved.
-pub(super) fn clash(reader: &Reader) -> Markup {
+pub(super) fn clash(locale: &Locale) -> Markup {
     html! {
         div.alert.clash #editor-trouble role="alert" tabindex="-1" hidden {
             strong #editor-trouble-title {}
             p #editor-trouble-why {}
             ul #editor-trouble-list {}
             div.actions #editor-clash hidden {
-                button.main type="button" data-act="merge" { (reader.say("editor-merge")) }
-                button type="button" data-act="theirs" { (reader.say("editor-theirs")) }
+                button.main type="button" data-act="merge" { (locale.say("editor-merge")) }
+                button type="button" data-act="theirs" { (locale.say("editor-theirs")) }
             }
         }
     }
 }
 
 /// Where the hall is drawn: a picture to trace below, the plan above.
-pub(super) fn sheet(reader: &Reader) -> Markup {
+pub(super) fn sheet(locale: &Locale) -> Markup {
     html! {
         div.plan.sheet tabindex="-1" {
             div.layers #layers {
                 canvas #trace hidden aria-hidden="true" {}
-                svg #canvas .hall tabindex="0" role="application" aria-label=(reader.say("editor-canvas")) aria-describedby="editor-help" {}
+                svg #canvas .hall tabindex="0" role="application" aria-label=(locale.say("editor-canvas")) aria-describedby="editor-help" {}
             }
         }
     }
 }
 
 /// What there is to say of the hall, or of what is selected.
-pub(super) fn inspector(guest: &Guest, floor: Option<&Floor>, known: &[&str]) -> Markup {
-    let reader = &guest.reader;
+pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup {
+    let locale = &ctx.locale;
     html! {
-        aside.inspector aria-label=(reader.say("editor-panel")) {
-            (of_hall(reader))
-            (of_desks(guest, floor, known))
-            (of_wall(reader))
-            (of_word(reader))
+        aside.inspector aria-label=(locale.say("editor-panel")) {
+            (of_hall(locale))
+            (of_desks(ctx, floor, known))
+            (of_wall(locale))
+            (of_word(locale))
         }
     }
 }
@@ -92,46 +92,46 @@ fn button(act: &str, label: &str) -> Markup {
     html! { button.small type="button" data-act=(act) { (label) } }
 }
 
-fn of_hall(reader: &Reader) -> Markup {
+fn of_hall(locale: &Locale) -> Markup {
     html! {
         div data-of="hall" {
-            h2 { (reader.say("editor-hall")) }
-            label.field { span { (reader.say("place-name")) } input #hall-name maxlength="60" autocomplete="off"; }
+            h2 { (locale.say("editor-hall")) }
+            label.field { span { (locale.say("place-name")) } input #hall-name maxlength="60" autocomplete="off"; }
             div.pair {
-                (number("hall-width", &reader.say("editor-width"), 1, 10_000))
-                (number("hall-height", &reader.say("editor-height"), 1, 10_000))
+                (number("hall-width", &locale.say("editor-width"), 1, 10_000))
+                (number("hall-height", &locale.say("editor-height"), 1, 10_000))
             }
             div.pair {
-                label.field { span { (reader.say("editor-grid")) }
+                label.field { span { (locale.say("editor-grid")) }
                     select #grid { @for step in [5, 10, 20, 25, 50] { option value=(step) selected[step == 10] { (step) } } } }
-                label.check { input #snap type="checkbox" checked; span { (reader.say("editor-snap")) } }
+                label.check { input #snap type="checkbox" checked; span { (locale.say("editor-snap")) } }
             }
-            h3 { (reader.say("editor-zones")) }
+            h3 { (locale.say("editor-zones")) }
             ul.zones #zones {}
             template #zone-line { li {
-                input.zone-name maxlength="60" autocomplete="off" aria-label=(reader.say("editor-zone-name"));
-                input.zone-kind maxlength="40" autocomplete="off" pattern="[a-z][a-z0-9]*(-[a-z0-9]+)*" aria-label=(reader.say("editor-zone-kind"));
-                button.small type="button" aria-label=(reader.say("editor-zone-remove")) { (icon("cross")) }
+                input.zone-name maxlength="60" autocomplete="off" aria-label=(locale.say("editor-zone-name"));
+                input.zone-kind maxlength="40" autocomplete="off" pattern="[a-z][a-z0-9]*(-[a-z0-9]+)*" aria-label=(locale.say("editor-zone-kind"));
+                button.small type="button" aria-label=(locale.say("editor-zone-remove")) { (icon("cross")) }
             } }
-            (button("zone", &reader.say("editor-zone-add")))
-            h3 { (reader.say("editor-picture")) }
-            p.hint { (reader.say("editor-picture-why")) }
-            label.field { span { (reader.say("editor-picture-file")) } input #picture type="file" accept="image/*"; }
+            (button("zone", &locale.say("editor-zone-add")))
+            h3 { (locale.say("editor-picture")) }
+            p.hint { (locale.say("editor-picture-why")) }
+            label.field { span { (locale.say("editor-picture-file")) } input #picture type="file" accept="image/*"; }
             div #picture-knobs hidden {
                 @for (id, label, least, most, now) in [
                     ("picture-opacity", "editor-picture-opacity", 5, 100, 50), ("picture-width", "editor-picture-width", 10, 300, 100),
                     ("picture-x", "editor-picture-x", -100, 100, 0), ("picture-y", "editor-picture-y", -100, 100, 0),
                 ] {
-                    label.field { span { (reader.say(label)) } input id=(id) type="range" min=(least) max=(most) value=(now); }
+                    label.field { span { (locale.say(label)) } input id=(id) type="range" min=(least) max=(most) value=(now); }
                 }
-                (button("picture-off", &reader.say("editor-picture-off")))
+                (button("picture-off", &locale.say("editor-picture-off")))
             }
         }
     }
 }
 
-fn of_desks(guest: &Guest, floor: Option<&Floor>, known: &[&str]) -> Markup {
-    let reader = &guest.reader;
+fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup {
+    let locale = &ctx.locale;
     let known = known.iter().filter_map(|name| name.parse::<Slug>().ok());
     let present = floor.into_iter().flat_map(|floor| &floor.desks);
     let present = present.flat_map(|desk| desk.features.iter().cloned());
@@ -140,67 +140,67 @@ fn of_desks(guest: &Guest, floor: Option<&Floor>, known: &[&str]) -> Markup {
         div data-of="desk" hidden {
             h2 #desk-title {}
             div #one-desk {
-                label.field { span { (reader.say("editor-label")) } input #desk-label maxlength="24" autocomplete="off"; }
+                label.field { span { (locale.say("editor-label")) } input #desk-label maxlength="24" autocomplete="off"; }
                 div.three {
                     (number("desk-x", "x", 0, 10_000)) (number("desk-y", "y", 0, 10_000))
-                    (number("desk-turn", &reader.say("editor-turn"), 0, 359))
+                    (number("desk-turn", &locale.say("editor-turn"), 0, 359))
                 }
             }
             fieldset.numbering #number-desks {
-                legend { (reader.say("editor-number")) }
+                legend { (locale.say("editor-number")) }
                 div.pair {
-                    label.field { span { (reader.say("editor-number-first")) } input #number-first maxlength="24" placeholder="A-1" autocomplete="off"; }
-                    (button("number", &reader.say("editor-number-do")))
+                    label.field { span { (locale.say("editor-number-first")) } input #number-first maxlength="24" placeholder="A-1" autocomplete="off"; }
+                    (button("number", &locale.say("editor-number-do")))
                 }
             }
-            label.field { span { (reader.say("zone")) } select #desk-zone {} }
-            fieldset.chips { legend { (reader.say("with-features")) }
+            label.field { span { (locale.say("zone")) } select #desk-zone {} }
+            fieldset.chips { legend { (locale.say("with-features")) }
                 @for feature in &features {
-                    label.chip { input type="checkbox" data-feature=(feature); span { (icon(feature.as_str())) (feature_name(guest, feature)) } }
+                    label.chip { input type="checkbox" data-feature=(feature); span { (icon(feature.as_str())) (feature_name(ctx, feature)) } }
                 }
             }
-            label.check { input #desk-active type="checkbox"; span { (reader.say("editor-active")) } }
+            label.check { input #desk-active type="checkbox"; span { (locale.say("editor-active")) } }
             div.buttons {
-                (button("turn-left", &reader.say("act-turn-left"))) (button("turn-right", &reader.say("act-turn-right")))
-                (button("double", &reader.say("act-double"))) (button("remove", &reader.say("act-remove")))
+                (button("turn-left", &locale.say("act-turn-left"))) (button("turn-right", &locale.say("act-turn-right")))
+                (button("double", &locale.say("act-double"))) (button("remove", &locale.say("act-remove")))
             }
             div.buttons #line-up {
-                (button("row", &reader.say("act-row"))) (button("column", &reader.say("act-column"))) (button("spread", &reader.say("act-spread")))
+                (button("row", &locale.say("act-row"))) (button("column", &locale.say("act-column"))) (button("spread", &locale.say("act-spread")))
             }
         }
     }
 }
 
-fn of_wall(reader: &Reader) -> Markup {
+fn of_wall(locale: &Locale) -> Markup {
     html! {
         div data-of="wall" hidden {
-            h2 { (reader.say("tool-wall")) }
+            h2 { (locale.say("tool-wall")) }
             div.pair { (number("wall-x1", "x₁", 0, 10_000)) (number("wall-y1", "y₁", 0, 10_000)) }
             div.pair { (number("wall-x2", "x₂", 0, 10_000)) (number("wall-y2", "y₂", 0, 10_000)) }
-            div.buttons { (button("remove", &reader.say("act-remove"))) }
+            div.buttons { (button("remove", &locale.say("act-remove"))) }
         }
     }
 }
 
-fn of_word(reader: &Reader) -> Markup {
+fn of_word(locale: &Locale) -> Markup {
     html! {
         div data-of="word" hidden {
-            h2 { (reader.say("tool-word")) }
-            label.field { span { (reader.say("editor-text")) } input #word-text maxlength="24" autocomplete="off"; }
+            h2 { (locale.say("tool-word")) }
+            label.field { span { (locale.say("editor-text")) } input #word-text maxlength="24" autocomplete="off"; }
             div.pair { (number("word-x", "x", 0, 10_000)) (number("word-y", "y", 0, 10_000)) }
-            div.buttons { (button("remove", &reader.say("act-remove"))) }
+            div.buttons { (button("remove", &locale.say("act-remove"))) }
         }
     }
 }
 
 /// How to draw, with the keyboard too.
-pub(super) fn help(reader: &Reader) -> Markup {
+pub(super) fn help(locale: &Locale) -> Markup {
     html! {
         details.help {
-            summary { (reader.say("editor-help")) }
+            summary { (locale.say("editor-help")) }
             div #editor-help {
-                p { (reader.say("editor-help-mouse")) }
-                p { (reader.say("editor-help-keys")) }
+                p { (locale.say("editor-help-mouse")) }
+                p { (locale.say("editor-help-keys")) }
             }
             dl.keys {
                 @for (keys, id) in [
@@ -208,7 +208,7 @@ pub(super) fn help(reader: &Reader) -> Markup {
                     ("Enter", "keys-enter"), ("R", "keys-turn"), ("Ctrl+D", "keys-double"), ("Delete", "keys-delete"),
                     ("Ctrl+A", "keys-all"), ("Ctrl+Z, Ctrl+Y", "keys-undo"), ("Ctrl+S", "keys-save"), ("Esc", "keys-escape"),
                 ] {
-                    div { dt { kbd { (keys) } } dd { (reader.say(id)) } }
+                    div { dt { kbd { (keys) } } dd { (locale.say(id)) } }
                 }
             }
         }

@@ -8,8 +8,8 @@ use crate::shared::{
     errors::{explained, field, title},
     form::Form,
     i18n,
-    locale::Reader,
-    session::Guest,
+    locale::Locale,
+    session::PageContext,
 };
 
 /// Weekdays, as the fields of opening hours name them.
@@ -33,8 +33,8 @@ pub(super) struct Line<'a> {
 
 impl Line<'_> {
     /// The line, with what is wrong at its pointer or below.
-    pub(super) fn show(&self, guest: &Guest, problem: Option<&Problem>) -> Markup {
-        let wrong = wrong(guest, problem, self.name);
+    pub(super) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+        let wrong = wrong(ctx, problem, self.name);
         let id = format!("about-{}", self.name.replace('/', "-"));
         let described = (wrong.is_some() || self.hint.is_some()).then_some(id.as_str());
         let invalid = wrong.is_some().then_some("true");
@@ -58,34 +58,34 @@ impl Line<'_> {
 }
 
 /// What is wrong with a field, in the reader's words.
-fn wrong(guest: &Guest, problem: Option<&Problem>, name: &str) -> Option<String> {
+fn wrong(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<String> {
     let at = format!("/{name}");
     let below = format!("{at}/");
     let mut errors = problem?.errors().iter();
     let error =
         errors.find(|error| error.pointer == at || error.pointer.starts_with(below.as_str()))?;
-    Some(said(&guest.reader, error))
+    Some(said(&ctx.locale, error))
 }
 
 /// What is wrong, in the words for such a field where there are some, with the line where it has several.
-fn said(reader: &Reader, error: &FieldError) -> String {
+fn said(locale: &Locale, error: &FieldError) -> String {
     let mut steps = error.pointer.trim_start_matches('/').split('/');
     let first = steps.next().unwrap_or_default();
     let of_field = format!("field-{first}-{}", error.code).replace('_', "-");
-    let what = i18n::say_if_known(reader.language, &of_field);
-    let what = what.unwrap_or_else(|| field(reader, error));
+    let what = i18n::say_if_known(locale.language, &of_field);
+    let what = what.unwrap_or_else(|| field(locale, error));
     let line = steps.next().and_then(|step| step.parse::<u64>().ok());
     match line.filter(|_| first == "closures") {
         Some(line) => {
             let with = [("line", (line + 1).into()), ("what", what.into())];
-            reader.say_with("field-in-line", &with)
+            locale.say_with("field-in-line", &with)
         }
         None => what,
     }
 }
 
 /// What people call the field of a pointer; nothing where no form has such a field.
-fn called(reader: &Reader, pointer: &str) -> Option<String> {
+fn called(locale: &Locale, pointer: &str) -> Option<String> {
     let path = pointer.trim_start_matches('/');
     let (first, rest) = path.split_once('/').unwrap_or((path, ""));
     let id = match first {
@@ -97,12 +97,12 @@ fn called(reader: &Reader, pointer: &str) -> Option<String> {
         "opening_hours" => {
             let day = rest.split('/').next().unwrap_or_default();
             let day = DAYS.iter().position(|name| *name == day);
-            let day = day.map(|day| reader.say(&format!("weekday-{}", day + 1)));
-            return Some(day.unwrap_or_else(|| reader.say("space-hours")));
+            let day = day.map(|day| locale.say(&format!("weekday-{}", day + 1)));
+            return Some(day.unwrap_or_else(|| locale.say("space-hours")));
         }
         "rules" => {
             let id = format!("rule-{}", rest.replace(['_', '/'], "-"));
-            return i18n::say_if_known(reader.language, &id);
+            return i18n::say_if_known(locale.language, &id);
         }
         "user" => "who-email",
         "email" => "email",
@@ -122,24 +122,24 @@ fn called(reader: &Reader, pointer: &str) -> Option<String> {
         "from_index" => "webhook-from",
         _ => return None,
     };
-    Some(reader.say(id))
+    Some(locale.say(id))
 }
 
 /// What went wrong with a form as a whole, above it.
-pub(super) fn trouble(guest: &Guest, problem: Option<&Problem>) -> Markup {
-    trouble_with(guest, problem, &html! {})
+pub(super) fn trouble(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+    trouble_with(ctx, problem, &html! {})
 }
 
 /// The same, with what else there is to say of it.
-pub(super) fn trouble_with(guest: &Guest, problem: Option<&Problem>, more: &Markup) -> Markup {
-    let reader = &guest.reader;
+pub(super) fn trouble_with(ctx: &PageContext, problem: Option<&Problem>, more: &Markup) -> Markup {
+    let locale = &ctx.locale;
     html! {
         @if let Some(problem) = problem {
             div.alert role="alert" {
-                strong { (title(reader, problem)) }
-                p { (explained(reader, problem)) @if problem.code() == Code::VersionMismatch { " " (reader.say("clash-kept")) } }
+                strong { (title(locale, problem)) }
+                p { (explained(locale, problem)) @if problem.code() == Code::VersionMismatch { " " (locale.say("clash-kept")) } }
                 @if problem.code() == Code::InvalidFields {
-                    ul { @for error in problem.errors() { li { @if let Some(name) = called(reader, &error.pointer) { (name) ": " } (said(reader, error)) } } }
+                    ul { @for error in problem.errors() { li { @if let Some(name) = called(locale, &error.pointer) { (name) ": " } (said(locale, error)) } } }
                 }
                 (more)
             }
@@ -153,13 +153,13 @@ pub(super) fn trouble_with(guest: &Guest, problem: Option<&Problem>, more: &Mark
 /// takes what is there now, and undoes nothing; what was typed stays, and beside it stands what somebody else has made of it.
 #[derive(Clone, Copy)]
 pub(super) struct Draft<'a> {
-    guest: &'a Guest,
+    ctx: &'a PageContext,
     sent: Option<(&'a Form, &'a Problem)>,
 }
 
 impl<'a> Draft<'a> {
-    pub(super) const fn new(guest: &'a Guest, sent: Option<(&'a Form, &'a Problem)>) -> Self {
-        Self { guest, sent }
+    pub(super) const fn new(ctx: &'a PageContext, sent: Option<(&'a Form, &'a Problem)>) -> Self {
+        Self { ctx, sent }
     }
 
     /// The form that was sent, if it came too late.
@@ -211,10 +211,10 @@ impl<'a> Draft<'a> {
     pub(super) fn clash(self, name: &str, now: &str, word: &str) -> Option<String> {
         let form = self.late()?;
         let is_theirs = !is_same(now, &form.text(&first(name)));
-        let reader = &self.guest.reader;
+        let locale = &self.ctx.locale;
         let theirs = match word {
-            "" => reader.say("clash-nothing"),
-            word => reader.say_with("clash-now", &[("value", word.to_owned().into())]),
+            "" => locale.say("clash-nothing"),
+            word => locale.say_with("clash-now", &[("value", word.to_owned().into())]),
         };
         (is_theirs && !is_same(&self.value(name, now), now)).then_some(theirs)
     }

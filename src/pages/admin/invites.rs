@@ -14,14 +14,14 @@ use mesto_booking::{
 use mesto_service::{Failure, accounts::sessions::Secret, limits::INVITE_DAYS_DEFAULT};
 
 use super::{
-    Manager, Section, done,
+    AdminContext, Section, done,
     inputs::{Line, all_good, choice, number, trouble},
     mendable, page, pressed,
     users::role,
 };
 use crate::{
     Shown, all_spaces, read,
-    shared::{dates, form::Form, links, session::Guest},
+    shared::{dates, form::Form, links, session::PageContext},
     write,
 };
 
@@ -35,57 +35,57 @@ struct Told<'a> {
 }
 
 /// The list, and the form of a new one.
-pub(crate) async fn list(manager: Manager, RawQuery(query): RawQuery) -> Shown {
-    listed(&manager, query.as_deref(), &Told::default()).await
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+    listed(&admin_ctx, query.as_deref(), &Told::default()).await
 }
 
-async fn listed(manager: &Manager, query: Option<&str>, told: &Told<'_>) -> Shown {
-    let Manager { guest, admin, .. } = manager;
-    let service = guest.service();
+async fn listed(admin_ctx: &AdminContext, query: Option<&str>, told: &Told<'_>) -> Shown {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let service = ctx.service();
     let mut pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
     let after = pairs.find(|(name, _)| name == "after");
     let after: Option<InviteId> = after.and_then(|(_, id)| id.parse().ok());
     let invites = read(|consistency| service.invites(admin, consistency, after, PAGE)).await?;
-    let spaces = all_spaces(guest).await?.seen.value;
+    let spaces = all_spaces(ctx).await?.seen.value;
     let now = Instant::from_ms(service.now_ms());
-    let (reader, shown) = (&guest.reader, &invites.seen.value);
+    let (locale, shown) = (&ctx.locale, &invites.seen.value);
     let main = html! {
-        (done(guest, query))
-        div.page-head { h1 { (reader.say("invites")) } a.button.small href="/admin/users" { (reader.say("admin-users")) } }
+        (done(ctx, query))
+        div.page-head { h1 { (locale.say("invites")) } a.button.small href="/admin/users" { (locale.say("admin-users")) } }
         @if let Some(token) = told.token {
             div.banner.done role="status" {
-                label.field { span { (reader.say("invite-new")) } input type="text" readonly value=(token.reveal()); }
-                p { (reader.say("invite-once")) }
+                label.field { span { (locale.say("invite-new")) } input type="text" readonly value=(token.reveal()); }
+                p { (locale.say("invite-once")) }
             }
         }
-        (new_form(guest, &spaces, told.sent))
-        @if shown.items.is_empty() { p.lead { (reader.say("invites-none")) } }
+        (new_form(ctx, &spaces, told.sent))
+        @if shown.items.is_empty() { p.lead { (locale.say("invites-none")) } }
         @else {
             div.scroll { table.list {
                 thead { tr {
-                    th scope="col" { (reader.say("email")) } th scope="col" { (reader.say("user-role")) }
-                    th scope="col" { (reader.say("state")) } th scope="col" { (reader.say("invite-until")) } th scope="col" { (reader.say("action")) }
+                    th scope="col" { (locale.say("email")) } th scope="col" { (locale.say("user-role")) }
+                    th scope="col" { (locale.say("state")) } th scope="col" { (locale.say("invite-until")) } th scope="col" { (locale.say("action")) }
                 } }
-                tbody { @for invite in &shown.items { (row(guest, invite, &spaces, now)) } }
+                tbody { @for invite in &shown.items { (row(ctx, invite, &spaces, now)) } }
             } }
         }
         @if let Some(next) = shown.next {
-            p.actions { a.button href=(links::with_query("/admin/invites", [("after", next.to_string())])) { (reader.say("more")) } }
+            p.actions { a.button href=(links::with_query("/admin/invites", [("after", next.to_string())])) { (locale.say("more")) } }
         }
     };
     let status = told.sent.map(|(_, problem)| problem.code().status());
-    Ok(page(guest, Section::Users, reader.say("invites"), &main)
+    Ok(page(ctx, Section::Users, locale.say("invites"), &main)
         .once(told.token.is_some())
         .seen(invites.seen.index, invites.stale)
         .status(status.unwrap_or_default())
-        .show(guest))
+        .show(ctx))
 }
 
-fn row(guest: &Guest, invite: &Invite, spaces: &[Space], now: Instant) -> Markup {
-    let reader = &guest.reader;
+fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Markup {
+    let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let email = invite.email.as_ref().map(ToString::to_string);
-    let email = email.unwrap_or_else(|| reader.say("invite-anyone"));
+    let email = email.unwrap_or_else(|| locale.say("invite-anyone"));
     let state = match invite.used {
         Some(_) => "used",
         None if invite.is_open(now) => "open",
@@ -95,61 +95,61 @@ fn row(guest: &Guest, invite: &Invite, spaces: &[Space], now: Instant) -> Markup
     html! {
         tr {
             th scope="row" { (email) }
-            td { (role(guest, invite.role, spaces)) }
-            td { span.tag.free[state == "open"] { (reader.say(&format!("invite-{state}"))) } }
-            td { time datetime=(until) { (reader.short_date(until)) } }
+            td { (role(ctx, invite.role, spaces)) }
+            td { span.tag.free[state == "open"] { (locale.say(&format!("invite-{state}"))) } }
+            td { time datetime=(until) { (locale.short_date(until)) } }
             td { form method="post" action={ "/admin/invites/" (invite.id) "/remove" } data-send {
-                (guest.hidden())
-                button.small aria-label={ (reader.say("block-remove")) ": " (email) } { (reader.say("block-remove")) }
+                (ctx.hidden())
+                button.small aria-label={ (locale.say("block-remove")) ": " (email) } { (locale.say("block-remove")) }
             } }
         }
     }
 }
 
-fn new_form(guest: &Guest, spaces: &[Space], sent: Option<(&Form, &Problem)>) -> Markup {
-    let reader = &guest.reader;
+fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let text = |name: &str, otherwise: &str| {
         sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name))
     };
     let line = |name, label: &str, kind, value: String, hint: &str| Line {
         name,
-        label: reader.say(label),
+        label: locale.say(label),
         kind,
         value,
-        hint: Some(reader.say(hint)),
+        hint: Some(locale.say(hint)),
         required: false,
     };
     let plain =
-        ["member", "admin"].map(|name| (name.to_owned(), reader.say(&format!("role-{name}"))));
+        ["member", "admin"].map(|name| (name.to_owned(), locale.say(&format!("role-{name}"))));
     let desks = spaces.iter().map(|space| {
-        let word = format!("{}: {}", reader.say("role-front-desk"), space.details.name);
+        let word = format!("{}: {}", locale.say("role-front-desk"), space.details.name);
         (format!("front_desk:{}", space.id), word)
     });
     let days = INVITE_DAYS_DEFAULT.to_string();
     html! {
         form.card.stack method="post" action="/admin/invites" data-send {
-            (guest.hidden())
-            h2 { (reader.say("invite-make-title")) }
-            (trouble(guest, problem))
+            (ctx.hidden())
+            h2 { (locale.say("invite-make-title")) }
+            (trouble(ctx, problem))
             div.columns {
-                (line("email", "email", "email", text("email", ""), "invite-email-hint").show(guest, problem))
-                (choice("role", &reader.say("user-role"), plain.into_iter().chain(desks), &text("role", "member")))
-                (line("expires_in_days", "invite-days", "number", text("expires_in_days", &days), "invite-days-hint").show(guest, problem))
+                (line("email", "email", "email", text("email", ""), "invite-email-hint").show(ctx, problem))
+                (choice("role", &locale.say("user-role"), plain.into_iter().chain(desks), &text("role", "member")))
+                (line("expires_in_days", "invite-days", "number", text("expires_in_days", &days), "invite-days-hint").show(ctx, problem))
             }
-            button.main { (reader.say("invite-make")) }
+            button.main { (locale.say("invite-make")) }
         }
     }
 }
 
 /// Makes one, and shows its token.
-pub(crate) async fn create(manager: Manager, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
         let wanted = request_of(&form)?.parse()?;
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.create_invite(admin, &keyed, wanted.clone())
         };
         write(ask).await.0
@@ -160,15 +160,15 @@ pub(crate) async fn create(manager: Manager, form: Form) -> Shown {
                 token: Some(&seen.value.1),
                 sent: None,
             };
-            listed(&manager, None, &told).await
+            listed(&admin_ctx, None, &told).await
         }
         Err(failure) => {
-            let problem = mendable(failure, guest, &form)?;
+            let problem = mendable(failure, ctx, &form)?;
             let told = Told {
                 token: None,
                 sent: Some((&form, &problem)),
             };
-            listed(&manager, None, &told).await
+            listed(&admin_ctx, None, &told).await
         }
     }
 }
@@ -192,15 +192,19 @@ fn request_of(form: &Form) -> Result<NewInviteBody, Failure> {
 }
 
 /// Takes one back.
-pub(crate) async fn remove(manager: Manager, Path(invite): Path<String>, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn remove(
+    admin_ctx: AdminContext,
+    Path(invite): Path<String>,
+    form: Form,
+) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: InviteId = invite
         .parse()
         .map_err(|_| Failure::NotFound("invitation"))?;
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.delete_invite(admin, &keyed, id)
     };
-    pressed(guest, &form, "/admin/invites?done=removed".to_owned(), ask).await
+    pressed(ctx, &form, "/admin/invites?done=removed".to_owned(), ask).await
 }

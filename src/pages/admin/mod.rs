@@ -1,6 +1,6 @@
 //! The pages of those who run a space, under `/admin`: over the same service as the API's calls of administrators.
 //!
-//! Every handler takes a [`Manager`], which is a guest who is signed in as an administrator, or a [`Clerk`], who may also be at
+//! Every handler takes a [`AdminContext`], which is a guest who is signed in as an administrator, or a [`StaffContext`], who may also be at
 //! the front desk of one space; whoever is not signed in is sent to do so, and a member learns that there is nothing here. So
 //! no handler can forget to ask, and a test opens every address as all of them. What a clerk may see and do there, the
 //! service and the state machine decide, as for the API.
@@ -44,7 +44,7 @@ use crate::{
     shared::{
         form::Form,
         layout::{Page, Place, go},
-        session::Guest,
+        session::PageContext,
     },
     write,
 };
@@ -93,7 +93,7 @@ pub(super) fn routes() -> Router<Arc<App>> {
         )
         .route(
             "/admin/spaces/{space}/clear",
-            get(bookings::clearing).post(bookings::clear),
+            get(bookings::bulk_cancel).post(bookings::clear),
         )
         // People.
         .route("/admin/users", get(users::list))
@@ -110,7 +110,7 @@ pub(super) fn routes() -> Router<Arc<App>> {
             get(settings::show).post(settings::change),
         )
         .route("/admin/letters", get(outbox::list))
-        .route("/admin/letters/{id}/{deed}", post(outbox::decide))
+        .route("/admin/letters/{id}/{action}", post(outbox::decide))
         // Programs that are told what happens.
         .route(
             "/admin/webhooks",
@@ -122,7 +122,7 @@ pub(super) fn routes() -> Router<Arc<App>> {
         )
         .route("/admin/webhooks/{id}/rotate", post(webhooks::rotate))
         .route("/admin/webhooks/{id}/replay", post(webhooks::replay))
-        .route("/admin/webhooks/{id}/{deed}", post(webhooks::decide))
+        .route("/admin/webhooks/{id}/{action}", post(webhooks::decide))
         // What was done.
         .route("/admin/audit", get(audit::list))
         // The cluster.
@@ -132,9 +132,9 @@ pub(super) fn routes() -> Router<Arc<App>> {
 }
 
 /// Somebody who is signed in as an administrator.
-pub(super) struct Manager {
+pub(super) struct AdminContext {
     /// Who looks, in which language.
-    guest: Guest,
+    ctx: PageContext,
     /// As which session.
     caller: Caller,
     /// As what the service takes them.
@@ -142,16 +142,16 @@ pub(super) struct Manager {
 }
 
 /// Somebody who is signed in as an administrator, or for the front desk of a space.
-pub(super) struct Clerk {
+pub(super) struct StaffContext {
     /// Who looks, in which language.
-    guest: Guest,
+    ctx: PageContext,
     /// As which session.
     caller: Caller,
     /// As what the service takes them.
     staff: Staff,
 }
 
-impl Clerk {
+impl StaffContext {
     /// Whether a space is one that they manage.
     fn manages(&self, space: &Space) -> bool {
         self.caller.manages(space.id)
@@ -160,36 +160,36 @@ impl Clerk {
     /// The spaces that they manage.
     async fn spaces(&self) -> Result<Vec<Space>, Failure> {
         let Role::FrontDesk(space) = self.caller.role else {
-            return Ok(all_spaces(&self.guest).await?.seen.value);
+            return Ok(all_spaces(&self.ctx).await?.seen.value);
         };
-        let (service, space) = (self.guest.service(), space.to_string());
+        let (service, space) = (self.ctx.service(), space.to_string());
         let whole = read(|consistency| service.space(consistency, &space)).await?;
         Ok(vec![whole.seen.value.space])
     }
 }
 
-impl FromRequestParts<Arc<App>> for Clerk {
+impl FromRequestParts<Arc<App>> for StaffContext {
     type Rejection = Stop;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Stop> {
-        let guest = Guest::from_request_parts(parts, app).await?;
-        let caller = guest.staff()?.caller;
+        let ctx = PageContext::from_request_parts(parts, app).await?;
+        let caller = ctx.staff()?.caller;
         Ok(Self {
-            guest,
+            ctx,
             caller,
             staff: Staff::User(caller),
         })
     }
 }
 
-impl FromRequestParts<Arc<App>> for Manager {
+impl FromRequestParts<Arc<App>> for AdminContext {
     type Rejection = Stop;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Stop> {
-        let guest = Guest::from_request_parts(parts, app).await?;
-        let caller = guest.admin()?.caller;
+        let ctx = PageContext::from_request_parts(parts, app).await?;
+        let caller = ctx.admin()?.caller;
         Ok(Self {
-            guest,
+            ctx,
             caller,
             admin: Admin::User(caller),
         })
@@ -257,20 +257,20 @@ impl Section {
     }
 }
 
-async fn home(clerk: Clerk) -> Response<Body> {
-    let first = Section::of(clerk.caller.role).first();
+async fn home(staff_ctx: StaffContext) -> Response<Body> {
+    let first = Section::of(staff_ctx.caller.role).first();
     go(first.map_or("/", |section| section.path()), Vec::new())
 }
 
 /// A page of a section, with the way to the others above it.
-fn page(guest: &Guest, section: Section, title: impl Into<String>, main: &Markup) -> Page {
-    let reader = &guest.reader;
-    let sections = Section::of(guest.caller().map_or(Role::Member, |caller| caller.role));
+fn page(ctx: &PageContext, section: Section, title: impl Into<String>, main: &Markup) -> Page {
+    let locale = &ctx.locale;
+    let sections = Section::of(ctx.caller().map_or(Role::Member, |caller| caller.role));
     let main = html! {
         @if sections.len() > 1 {
-            nav.tabs.sections aria-label=(reader.say("nav-admin")) {
+            nav.tabs.sections aria-label=(locale.say("nav-admin")) {
                 @for other in sections {
-                    a href=(other.path()) aria-current=[(*other == section).then_some("page")] { (reader.say(other.name())) }
+                    a href=(other.path()) aria-current=[(*other == section).then_some("page")] { (locale.say(other.name())) }
                 }
             }
         }
@@ -280,7 +280,7 @@ fn page(guest: &Guest, section: Section, title: impl Into<String>, main: &Markup
 }
 
 /// That something was done, by the word in the address; a word that is none of ours says nothing.
-fn done(guest: &Guest, query: Option<&str>) -> Markup {
+fn done(ctx: &PageContext, query: Option<&str>) -> Markup {
     const DONE: [&str; 16] = [
         "saved",
         "cancelled",
@@ -305,13 +305,13 @@ fn done(guest: &Guest, query: Option<&str>) -> Markup {
     let word = word.filter(|word| DONE.contains(&word.as_str()));
     html! {
         @if let Some(word) = word {
-            div.banner.done role="status" { strong { (guest.reader.say(&format!("admin-done-{word}"))) } }
+            div.banner.done role="status" { strong { (ctx.locale.say(&format!("admin-done-{word}"))) } }
         }
     }
 }
 
 /// A failure that whoever filled in the form can mend, to be shown above it; any other is a page of its own.
-fn mendable(failure: Failure, guest: &Guest, form: &Form) -> Result<Problem, Stop> {
+fn mendable(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem, Stop> {
     let again = failure.clone();
     let problem = Problem::from(failure);
     let status = problem.code().status().as_u16();
@@ -319,13 +319,13 @@ fn mendable(failure: Failure, guest: &Guest, form: &Form) -> Result<Problem, Sto
     if (400..500).contains(&status) && !its_own && !problem.code().retryable() {
         Ok(problem)
     } else {
-        Err(Stop::of_form(again, guest, form))
+        Err(Stop::of_form(again, ctx, form))
     }
 }
 
 /// Does what a button says, and goes to a page that tells so.
 async fn pressed<T, F>(
-    guest: &Guest,
+    ctx: &PageContext,
     form: &Form,
     to: String,
     ask: impl Fn() -> F,
@@ -335,6 +335,6 @@ where
 {
     match write(ask).await.0 {
         Ok(_) => Ok(go(&to, Vec::new()).into_response()),
-        Err(failure) => Err(Stop::of_form(failure, guest, form)),
+        Err(failure) => Err(Stop::of_form(failure, ctx, form)),
     }
 }

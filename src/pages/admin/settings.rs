@@ -11,13 +11,13 @@ use mesto_api::{
 use mesto_booking::settings::Settings;
 
 use super::{
-    Manager, Section, done,
+    AdminContext, Section, done,
     inputs::{Draft, Line, trouble},
     mendable, page,
 };
 use crate::{
     Shown, read,
-    shared::{form::Form, layout::go, locale::Language, session::Guest},
+    shared::{form::Form, layout::go, locale::Language, session::PageContext},
     write,
 };
 
@@ -29,44 +29,45 @@ const POLICIES: [(&str, PolicyBody); 3] = [
 ];
 
 /// The page.
-pub(crate) async fn show(manager: Manager, RawQuery(query): RawQuery) -> Shown {
-    shown(&manager, query.as_deref(), None).await
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+    shown(&admin_ctx, query.as_deref(), None).await
 }
 
-async fn shown(manager: &Manager, query: Option<&str>, sent: Option<(&Form, &Problem)>) -> Shown {
-    let Manager { guest, admin, .. } = manager;
-    let service = guest.service();
+async fn shown(
+    admin_ctx: &AdminContext,
+    query: Option<&str>,
+    sent: Option<(&Form, &Problem)>,
+) -> Shown {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let service = ctx.service();
     let read = read(|consistency| service.settings(admin, consistency)).await?;
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let main = html! {
-        (done(guest, query))
-        div.page-head { h1 { (reader.say("admin-settings")) } }
-        (settings_form(guest, &read.seen.value, sent))
+        (done(ctx, query))
+        div.page-head { h1 { (locale.say("admin-settings")) } }
+        (settings_form(ctx, &read.seen.value, sent))
     };
     let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(page(
-        guest,
-        Section::Settings,
-        reader.say("admin-settings"),
-        &main,
+    Ok(
+        page(ctx, Section::Settings, locale.say("admin-settings"), &main)
+            .seen(read.seen.index, read.stale)
+            .status(status.unwrap_or_default())
+            .show(ctx),
     )
-    .seen(read.seen.index, read.stale)
-    .status(status.unwrap_or_default())
-    .show(guest))
 }
 
-fn settings_form(guest: &Guest, now: &Settings, sent: Option<(&Form, &Problem)>) -> Markup {
-    let reader = &guest.reader;
+fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let (body, language) = (SettingsBody::show(now), Language::from(now.language));
-    let draft = Draft::new(guest, sent);
+    let draft = Draft::new(ctx, sent);
     let policy = POLICIES
         .iter()
         .find(|(_, policy)| *policy == body.registration.policy);
     let policy = policy.map_or("", |(name, _)| name);
     let verify = draft.ticked("verify_email", "yes", body.verify_email);
     let policies = POLICIES.iter().map(|(name, _)| {
-        let word = reader.say(&format!("registration-{name}"));
+        let word = locale.say(&format!("registration-{name}"));
         ((*name).to_owned(), word)
     });
     let languages = Language::ALL
@@ -75,39 +76,39 @@ fn settings_form(guest: &Guest, now: &Settings, sent: Option<(&Form, &Problem)>)
     let named = body.registration.domains.join("\n");
     let domains = Line {
         name: "registration/domains",
-        label: reader.say("registration-which"),
+        label: locale.say("registration-which"),
         kind: "textarea",
         hint: draft
             .clash("registration/domains", &named, &named)
-            .or_else(|| Some(reader.say("registration-which-hint"))),
+            .or_else(|| Some(locale.say("registration-which-hint"))),
         value: draft.value("registration/domains", &named),
         required: false,
     };
     html! {
         form.card.stack.settings method="post" action="/admin/settings" data-send {
-            (guest.hidden())
+            (ctx.hidden())
             (draft.version("version", body.version))
-            (trouble(guest, problem))
-            (draft.choice("policy", &reader.say("registration"), policies, policy))
-            (domains.show(guest, problem))
+            (trouble(ctx, problem))
+            (draft.choice("policy", &locale.say("registration"), policies, policy))
+            (domains.show(ctx, problem))
             (draft.shown("registration/domains", [named.as_str()]))
-            p.fine { (reader.say("registration-invited")) " " a href="/admin/invites" { (reader.say("invites")) } }
-            label.check { input type="checkbox" name="verify_email" value="yes" checked[verify]; span { (reader.say("settings-verify")) } }
+            p.fine { (locale.say("registration-invited")) " " a href="/admin/invites" { (locale.say("invites")) } }
+            label.check { input type="checkbox" name="verify_email" value="yes" checked[verify]; span { (locale.say("settings-verify")) } }
             (draft.shown("verify_email", body.verify_email.then_some("yes")))
-            (draft.choice("language", &reader.say("settings-language"), languages, language.tag()))
-            button.main { (reader.say("save")) }
+            (draft.choice("language", &locale.say("settings-language"), languages, language.tag()))
+            button.main { (locale.say("save")) }
         }
     }
 }
 
 /// Changes what is set, under the version that was seen.
-pub(crate) async fn change(manager: Manager, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let changed = match patch_of(&form).parse(form.text("version").parse().ok()) {
         Ok(change) => {
             let keyed = form.write();
             let ask = || {
-                let service = guest.service();
+                let service = ctx.service();
                 service.change_settings(admin, &keyed, change.clone())
             };
             write(ask).await.0
@@ -117,8 +118,8 @@ pub(crate) async fn change(manager: Manager, form: Form) -> Shown {
     match changed {
         Ok(_) => Ok(go("/admin/settings?done=saved", Vec::new())),
         Err(failure) => {
-            let problem = mendable(failure, guest, &form)?;
-            shown(&manager, None, Some((&form, &problem))).await
+            let problem = mendable(failure, ctx, &form)?;
+            shown(&admin_ctx, None, Some((&form, &problem))).await
         }
     }
 }

@@ -17,12 +17,12 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure, FieldError, Staff,
-    bookings::outside_hours::Stranded,
+    bookings::outside_hours::OutsideHours,
     spaces::{floors::SpaceCounts, layout::WholeSpace},
 };
 
 use super::{
-    Manager, Section, done,
+    AdminContext, Section, done,
     inputs::{DAYS, Draft, Line, all_good, number, trouble},
     mendable, page,
 };
@@ -32,14 +32,14 @@ use crate::{
         form::Form,
         layout::go,
         links::{encoded, with_query},
-        session::Guest,
+        session::PageContext,
     },
     write,
 };
 
 const PAGE: usize = 100;
 /// So many days with bookings that hours and closures leave standing are named.
-const STRANDED_DAYS: usize = 10;
+const OUTSIDE_HOURS_DAYS: usize = 10;
 /// Limits that are always there, and the least that the input takes.
 const LIMITS: [(&str, u32); 4] = [
     ("days_ahead", 0),
@@ -58,47 +58,47 @@ const OPTIONAL: [&str; 6] = [
 ];
 
 /// All spaces, and the form of a new one.
-pub(crate) async fn list(manager: Manager, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
     let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
     let after = pairs.find(|(name, _)| name == "after");
     let after = after.and_then(|(_, id)| id.parse().ok());
-    listed(&manager, after, None).await
+    listed(&admin_ctx, after, None).await
 }
 
 async fn listed(
-    manager: &Manager,
+    admin_ctx: &AdminContext,
     after: Option<SpaceId>,
     sent: Option<(&Form, &Problem)>,
 ) -> Shown {
-    let Manager { guest, admin, .. } = manager;
-    let service = guest.service();
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let service = ctx.service();
     let read = read(|consistency| service.counted_spaces(admin, consistency, after, PAGE)).await?;
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let spaces = &read.seen.value.items;
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
-        div.page-head { h1 { (reader.say("admin-spaces")) } }
-        div.cards.spaces { @for counts in spaces { (card(guest, counts)) } }
+        div.page-head { h1 { (locale.say("admin-spaces")) } }
+        div.cards.spaces { @for counts in spaces { (card(ctx, counts)) } }
         @if let Some(next) = read.seen.value.next {
-            p.actions { a.button href=(with_query("/admin/spaces", [("after", next.to_string())])) { (reader.say("more")) } }
+            p.actions { a.button href=(with_query("/admin/spaces", [("after", next.to_string())])) { (locale.say("more")) } }
         }
         details.card.new open[spaces.is_empty() || sent.is_some()] {
-            summary { (reader.say("space-new")) }
-            (trouble(guest, problem))
-            (new_form(guest, sent))
+            summary { (locale.say("space-new")) }
+            (trouble(ctx, problem))
+            (new_form(ctx, sent))
         }
     };
     let status = problem.map(|problem| problem.code().status());
     Ok(
-        page(guest, Section::Spaces, reader.say("admin-spaces"), &main)
+        page(ctx, Section::Spaces, locale.say("admin-spaces"), &main)
             .seen(read.seen.index, read.stale)
             .status(status.unwrap_or_default())
-            .show(guest),
+            .show(ctx),
     )
 }
 
-fn card(guest: &Guest, counts: &SpaceCounts) -> Markup {
-    let reader = &guest.reader;
+fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
+    let locale = &ctx.locale;
     let details = &counts.space.details;
     let with = [
         ("halls", counts.halls.into()),
@@ -107,46 +107,46 @@ fn card(guest: &Guest, counts: &SpaceCounts) -> Markup {
     html! {
         a.card.link href={ "/admin/spaces/" (details.slug) } {
             h2 { (details.name) }
-            p { (reader.say_with("space-counts", &with)) }
+            p { (locale.say_with("space-counts", &with)) }
             p.fine { (details.time_zone) }
-            p { span.tag.free[details.open] { (reader.say(if details.open { "space-open" } else { "space-shut" })) } }
+            p { span.tag.free[details.open] { (locale.say(if details.open { "space-open" } else { "space-shut" })) } }
         }
     }
 }
 
-fn new_form(guest: &Guest, sent: Option<(&Form, &Problem)>) -> Markup {
-    let reader = &guest.reader;
+fn new_form(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let line = |name, label: &str, otherwise: &str, hint: Option<&str>| Line {
         name,
-        label: reader.say(label),
+        label: locale.say(label),
         kind: if name == "slot_minutes" {
             "number"
         } else {
             "text"
         },
         value: sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name)),
-        hint: hint.map(|id| reader.say(id)),
+        hint: hint.map(|id| locale.say(id)),
         required: true,
     };
     html! {
         form.stack method="post" action="/admin/spaces" data-send {
-            (guest.hidden())
+            (ctx.hidden())
             div.columns {
-                (line("name", "place-name", "", None).show(guest, problem))
-                (line("slug", "space-slug", "", Some("space-slug-hint")).show(guest, problem))
-                (line("time_zone", "space-time-zone", "Europe/Moscow", Some("space-time-zone-hint")).show(guest, problem))
-                (line("slot_minutes", "space-slot", "60", Some("space-slot-hint")).show(guest, problem))
+                (line("name", "place-name", "", None).show(ctx, problem))
+                (line("slug", "space-slug", "", Some("space-slug-hint")).show(ctx, problem))
+                (line("time_zone", "space-time-zone", "Europe/Moscow", Some("space-time-zone-hint")).show(ctx, problem))
+                (line("slot_minutes", "space-slot", "60", Some("space-slot-hint")).show(ctx, problem))
             }
-            p.hint { (reader.say("space-new-why")) }
-            button.main { (reader.say("space-make")) }
+            p.hint { (locale.say("space-new-why")) }
+            button.main { (locale.say("space-make")) }
         }
     }
 }
 
 /// Makes a space: open on working days, and without a hall yet.
-pub(crate) async fn create(manager: Manager, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
         let mut wrong = Vec::new();
         let slot_minutes = number(&form, "slot_minutes", &mut wrong);
@@ -168,7 +168,7 @@ pub(crate) async fn create(manager: Manager, form: Form) -> Shown {
         let plan = document.parse()?;
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.create_space(admin, &keyed, plan.clone())
         };
         write(ask).await.0
@@ -179,76 +179,72 @@ pub(crate) async fn create(manager: Manager, form: Form) -> Shown {
             Ok(go(&format!("/admin/spaces/{slug}/new-hall"), Vec::new()))
         }
         Err(failure) => {
-            let problem = mendable(failure, guest, &form)?;
-            listed(&manager, None, Some((&form, &problem))).await
+            let problem = mendable(failure, ctx, &form)?;
+            listed(&admin_ctx, None, Some((&form, &problem))).await
         }
     }
 }
 
 /// A space, with the form that changes it.
 pub(crate) async fn show(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    shown(&manager, &space, query.as_deref(), None).await
+    shown(&admin_ctx, &space, query.as_deref(), None).await
 }
 
 async fn shown(
-    manager: &Manager,
+    admin_ctx: &AdminContext,
     space: &str,
     query: Option<&str>,
     sent: Option<(&Form, &Problem)>,
 ) -> Shown {
-    let Manager {
-        guest,
-        admin,
-        caller,
-    } = manager;
-    let service = guest.service();
+    let AdminContext { ctx, admin, caller } = admin_ctx;
+    let service = ctx.service();
     let read = read(|consistency| service.exported_space(admin, consistency, space)).await?;
     let whole = &read.seen.value;
     let staff = Staff::User(*caller);
-    let left = self::read(|consistency| service.stranded(&staff, consistency, space));
+    let left = self::read(|consistency| service.outside_hours(&staff, consistency, space));
     let left = left.await?.seen.value;
     let body = SpaceBody::show(whole);
     let name = whole.space.details.name.to_string();
     let problem = sent.map(|(_, problem)| problem);
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
     let main = html! {
-        (done(guest, query))
+        (done(ctx, query))
         div.page-head {
             h1 { (name) }
             nav.tabs aria-label=(name) {
-                a href={ "/spaces/" (slug) } { (reader.say("space-as-member")) }
-                a href={ "/admin/spaces/" (slug) "/book" } { (reader.say("book-for")) }
-                a href={ "/admin/spaces/" (slug) "/statistics" } { (reader.say("statistics")) }
-                a href={ "/admin/spaces/" (slug) "/blocks" } { (reader.say("blocks")) }
-                a href={ "/admin/spaces/" (slug) "/codes" } { (reader.say("codes")) }
-                a href={ "/admin/spaces/" (slug) "/clear" } { (reader.say("clear")) }
+                a href={ "/spaces/" (slug) } { (locale.say("space-as-member")) }
+                a href={ "/admin/spaces/" (slug) "/book" } { (locale.say("book-for")) }
+                a href={ "/admin/spaces/" (slug) "/statistics" } { (locale.say("statistics")) }
+                a href={ "/admin/spaces/" (slug) "/blocks" } { (locale.say("blocks")) }
+                a href={ "/admin/spaces/" (slug) "/codes" } { (locale.say("codes")) }
+                a href={ "/admin/spaces/" (slug) "/clear" } { (locale.say("clear")) }
             }
         }
-        (stranded(guest, slug, &left))
-        (halls(guest, whole))
+        (outside_hours(ctx, slug, &left))
+        (halls(ctx, whole))
         form.card.stack.settings method="post" action={ "/admin/spaces/" (slug) } data-send {
-            (guest.hidden())
-            (Draft::new(guest, sent).version("revision", whole.space.schedule_revision))
-            (trouble(guest, problem))
-            (settings(guest, &body, sent))
-            button.main { (reader.say("save")) }
+            (ctx.hidden())
+            (Draft::new(ctx, sent).version("revision", whole.space.schedule_revision))
+            (trouble(ctx, problem))
+            (settings(ctx, &body, sent))
+            button.main { (locale.say("save")) }
         }
     };
     let status = problem.map(|problem| problem.code().status());
-    Ok(page(guest, Section::Spaces, name, &main)
+    Ok(page(ctx, Section::Spaces, name, &main)
         .seen(read.seen.index, read.stale)
         .status(status.unwrap_or_default())
-        .show(guest))
+        .show(ctx))
 }
 
 /// The bookings that closures and hours leave standing where the space is closed. Nobody else would be told of them.
-fn stranded(guest: &Guest, slug: &Slug, left: &Stranded) -> Markup {
-    let reader = &guest.reader;
+fn outside_hours(ctx: &PageContext, slug: &Slug, left: &OutsideHours) -> Markup {
+    let locale = &ctx.locale;
     let with = [("count", left.count().into())];
     let id = if left.complete {
         "stranded"
@@ -268,55 +264,55 @@ fn stranded(guest: &Guest, slug: &Slug, left: &Stranded) -> Markup {
     html! {
         @if !left.days.is_empty() {
             div.verdict.bad role="status" {
-                strong { (reader.say_with(id, &with)) }
-                p { (reader.say("stranded-why")) }
+                strong { (locale.say_with(id, &with)) }
+                p { (locale.say("stranded-why")) }
                 ul {
-                    @for (date, day) in left.days.iter().take(STRANDED_DAYS) {
+                    @for (date, day) in left.days.iter().take(OUTSIDE_HOURS_DAYS) {
                         li {
-                            a href=(of_day(date)) { (reader.short_date(*date)) ": " (reader.say_with("stranded-of-day", &[("count", day.bookings.into())])) }
-                            @if day.closed { " · " a href={ "/admin/spaces/" (slug) "/clear?date=" (date) } { (reader.say("clear")) } }
+                            a href=(of_day(date)) { (locale.short_date(*date)) ": " (locale.say_with("stranded-of-day", &[("count", day.bookings.into())])) }
+                            @if day.closed { " · " a href={ "/admin/spaces/" (slug) "/clear?date=" (date) } { (locale.say("clear")) } }
                         }
                     }
-                    @if left.days.len() > STRANDED_DAYS { li { "…" } }
+                    @if left.days.len() > OUTSIDE_HOURS_DAYS { li { "…" } }
                 }
             }
         }
     }
 }
 
-fn halls(guest: &Guest, whole: &WholeSpace) -> Markup {
-    let reader = &guest.reader;
+fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
+    let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
     html! {
-        h2 { (reader.say("halls")) }
+        h2 { (locale.say("halls")) }
         div.cards.spaces {
             @for (hall, desks) in &whole.halls {
                 a.card.link href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } {
                     h3 { (hall.name) }
-                    p { (reader.say_with("hall-counts", &[("desks", desks.len().into())])) }
-                    p.fine { (reader.say("hall-edit")) }
+                    p { (locale.say_with("hall-counts", &[("desks", desks.len().into())])) }
+                    p.fine { (locale.say("hall-edit")) }
                 }
             }
-            a.card.link.add href={ "/admin/spaces/" (slug) "/new-hall" } { h3 { "+ " (reader.say("hall-new")) } p.fine { (reader.say("hall-new-why")) } }
+            a.card.link.add href={ "/admin/spaces/" (slug) "/new-hall" } { h3 { "+ " (locale.say("hall-new")) } p.fine { (locale.say("hall-new-why")) } }
         }
     }
 }
 
-fn settings(guest: &Guest, body: &SpaceBody, sent: Option<(&Form, &Problem)>) -> Markup {
-    let reader = &guest.reader;
+fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>) -> Markup {
+    let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let draft = Draft::new(guest, sent);
+    let draft = Draft::new(ctx, sent);
     let line = |name: &str, label: String, kind: &'static str, now: String, hint: Option<&str>| {
         let clash = draft.clash(name, &now, &now);
         let line = Line {
             name,
             label,
             kind,
-            hint: clash.or_else(|| hint.map(|id| reader.say(id))),
+            hint: clash.or_else(|| hint.map(|id| locale.say(id))),
             value: draft.value(name, &now),
             required: false,
         };
-        html! { (line.show(guest, problem)) (draft.shown(name, [now.as_str()])) }
+        html! { (line.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }
     };
     let open = draft.ticked("open", "yes", body.summary.open);
     let rules = serde_json::to_value(&body.rules).unwrap_or_default();
@@ -325,29 +321,29 @@ fn settings(guest: &Guest, body: &SpaceBody, sent: Option<(&Form, &Problem)>) ->
         _ => String::new(),
     };
     html! {
-        h2 { (reader.say("space-settings")) }
-        label.check { input type="checkbox" name="open" value="yes" checked[open]; span { (reader.say("space-takes-bookings")) } }
+        h2 { (locale.say("space-settings")) }
+        label.check { input type="checkbox" name="open" value="yes" checked[open]; span { (locale.say("space-takes-bookings")) } }
         (draft.shown("open", body.summary.open.then_some("yes")))
         div.columns {
-            (line("name", reader.say("place-name"), "text", body.summary.name.clone(), None))
-            (line("slug", reader.say("space-slug"), "text", body.summary.slug.clone(), Some("space-slug-hint")))
-            (line("time_zone", reader.say("space-time-zone"), "text", body.summary.time_zone.clone(), Some("space-time-zone-hint")))
-            (line("slot_minutes", reader.say("space-slot"), "number", body.summary.slot_minutes.to_string(), Some("space-slot-hint")))
+            (line("name", locale.say("place-name"), "text", body.summary.name.clone(), None))
+            (line("slug", locale.say("space-slug"), "text", body.summary.slug.clone(), Some("space-slug-hint")))
+            (line("time_zone", locale.say("space-time-zone"), "text", body.summary.time_zone.clone(), Some("space-time-zone-hint")))
+            (line("slot_minutes", locale.say("space-slot"), "number", body.summary.slot_minutes.to_string(), Some("space-slot-hint")))
         }
-        fieldset { legend { h3 { (reader.say("space-hours")) } }
-            p.hint { (reader.say("space-hours-hint")) }
+        fieldset { legend { h3 { (locale.say("space-hours")) } }
+            p.hint { (locale.say("space-hours-hint")) }
             div.columns.hours {
                 @for (number, day) in DAYS.iter().enumerate() {
-                    (line(&format!("opening_hours/{day}"), reader.say(&format!("weekday-{}", number + 1)), "text", show_hours(body.opening_hours.get(*day)), None))
+                    (line(&format!("opening_hours/{day}"), locale.say(&format!("weekday-{}", number + 1)), "text", show_hours(body.opening_hours.get(*day)), None))
                 }
             }
         }
-        (line("closures", reader.say("space-closures"), "textarea", show_closures(&body.closures), Some("space-closures-hint")))
-        fieldset { legend { h3 { (reader.say("space-rules")) } }
-            p.hint { (reader.say("space-rules-hint")) }
+        (line("closures", locale.say("space-closures"), "textarea", show_closures(&body.closures), Some("space-closures-hint")))
+        fieldset { legend { h3 { (locale.say("space-rules")) } }
+            p.hint { (locale.say("space-rules-hint")) }
             div.columns {
-                @for (name, _) in LIMITS { (line(&format!("rules/{name}"), reader.say(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
-                @for name in OPTIONAL { (line(&format!("rules/{name}"), reader.say(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
+                @for (name, _) in LIMITS { (line(&format!("rules/{name}"), locale.say(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
+                @for name in OPTIONAL { (line(&format!("rules/{name}"), locale.say(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
             }
         }
     }
@@ -449,14 +445,18 @@ fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
 }
 
 /// Changes a space, if it is as it was when the form was shown.
-pub(crate) async fn change(manager: Manager, Path(space): Path<String>, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn change(
+    admin_ctx: AdminContext,
+    Path(space): Path<String>,
+    form: Form,
+) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let changed = async {
         let change = change_of(&form)?.parse()?;
         let revision = form.text("revision").parse().ok();
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.change_space(admin, &keyed, &space, revision, |details| {
                 change.apply(details)
             })
@@ -469,8 +469,8 @@ pub(crate) async fn change(manager: Manager, Path(space): Path<String>, form: Fo
             Ok(go(&format!("/admin/spaces/{slug}?done=saved"), Vec::new()))
         }
         Err(failure) => {
-            let problem = mendable(failure, guest, &form)?;
-            shown(&manager, &space, None, Some((&form, &problem))).await
+            let problem = mendable(failure, ctx, &form)?;
+            shown(&admin_ctx, &space, None, Some((&form, &problem))).await
         }
     }
 }

@@ -18,10 +18,12 @@ use mesto_service::{
     reports::analytics::{Analytics, Use, Wanted, permille},
 };
 
-use super::{Manager, Section, page};
+use super::{AdminContext, Section, page};
 use crate::{
     Shown, read,
-    shared::{dates, i18n, ignored_parameters::Unknown, links, locale::Reader, session::Guest},
+    shared::{
+        dates, i18n, ignored_parameters::Unknown, links, locale::Locale, session::PageContext,
+    },
 };
 
 /// How many months are shown where none are asked for.
@@ -67,52 +69,52 @@ fn wanted(query: &str, this: Month) -> (Wanted, Table, Unknown) {
     (wanted, table, unknown)
 }
 
-fn this_month(guest: &Guest) -> Month {
+fn this_month(ctx: &PageContext) -> Month {
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    let now = Instant::from_ms(guest.service().now_ms());
+    let now = Instant::from_ms(ctx.service().now_ms());
     Month::of(dates::local_date(now, &utc))
 }
 
 /// The page.
 pub(crate) async fn show(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
-    let (wanted, _, unknown) = wanted(query.as_deref().unwrap_or(""), this_month(guest));
-    let service = guest.service();
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let (wanted, _, unknown) = wanted(query.as_deref().unwrap_or(""), this_month(ctx));
+    let service = ctx.service();
     let read = read(|consistency| service.analytics(admin, consistency, &space, &wanted)).await?;
     let analytics = &read.seen.value;
-    let reader = &guest.reader;
-    let title = reader.say("statistics");
+    let locale = &ctx.locale;
+    let title = locale.say("statistics");
     let details = &analytics.space.details;
     let path = format!("/admin/spaces/{}/statistics", details.slug);
     let main = html! {
         div.page-head { h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } } }
         form.filter method="get" action=(path) {
-            label.field { span { (reader.say("month-from")) } input type="month" name="from" value=(wanted.from) required pattern="[0-9]{4}-[0-9]{2}"; }
-            label.field { span { (reader.say("month-to")) } input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}"; }
-            button { (reader.say("show")) }
+            label.field { span { (locale.say("month-from")) } input type="month" name="from" value=(wanted.from) required pattern="[0-9]{4}-[0-9]{2}"; }
+            label.field { span { (locale.say("month-to")) } input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}"; }
+            button { (locale.say("show")) }
         }
-        (unknown.show(reader))
-        (totals(reader, &analytics.total))
-        (charts(reader, analytics, &path))
-        p.hint { (reader.say("statistics-how")) }
+        (unknown.show(locale))
+        (totals(locale, &analytics.total))
+        (charts(locale, analytics, &path))
+        p.hint { (locale.say("statistics-how")) }
     };
-    Ok(page(guest, Section::Spaces, title, &main)
+    Ok(page(ctx, Section::Spaces, title, &main)
         .seen(read.seen.index, read.stale)
-        .show(guest))
+        .show(ctx))
 }
 
 /// A share with one digit, as the reader writes it.
-fn percent(reader: &Reader, share: Option<u64>) -> String {
+fn percent(locale: &Locale, share: Option<u64>) -> String {
     share.map_or_else(
         || "–".to_owned(),
         |permille| {
             let (whole, tenths) = (permille / 10, permille % 10);
             let (whole, tenths) = (whole.to_string(), tenths.to_string());
-            reader.say_with(
+            locale.say_with(
                 "percent",
                 &[("whole", whole.into()), ("tenths", tenths.into())],
             )
@@ -121,23 +123,23 @@ fn percent(reader: &Reader, share: Option<u64>) -> String {
 }
 
 /// A month below its bar; the year stands where one begins.
-fn month_name(reader: &Reader, month: Month, first: bool) -> (String, Option<String>) {
+fn month_name(locale: &Locale, month: Month, first: bool) -> (String, Option<String>) {
     let text = month.to_string();
     let (year, number) = text.split_once('-').unwrap_or((&text, "1"));
     let number = number.trim_start_matches('0');
     let under = (first || number == "1").then(|| year.to_owned());
     // Some months are called otherwise where no day goes before them.
-    let alone = i18n::say_if_known(reader.language, &format!("month-{number}-alone"));
-    let name = alone.unwrap_or_else(|| reader.say(&format!("month-{number}-short")));
+    let alone = i18n::say_if_known(locale.language, &format!("month-{number}-alone"));
+    let name = alone.unwrap_or_else(|| locale.say(&format!("month-{number}-short")));
     (name, under)
 }
 
 /// A bar for a share. It is as tall as the share is to a millionth, so that a little is not nothing.
-fn share(reader: &Reader, name: String, part: u64, whole: u64) -> Bar {
+fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
     let rounded = permille(part, whole);
     let said = match rounded {
-        Some(0) if part > 0 => format!("< {}", percent(reader, Some(1))),
-        rounded => percent(reader, rounded),
+        Some(0) if part > 0 => format!("< {}", percent(locale, Some(1))),
+        rounded => percent(locale, rounded),
     };
     // What was booked when by today's hours nobody could is something, and no share.
     let value = part.saturating_mul(1_000_000).checked_div(whole);
@@ -149,30 +151,30 @@ fn share(reader: &Reader, name: String, part: u64, whole: u64) -> Bar {
     }
 }
 
-fn totals(reader: &Reader, total: &Use) -> Markup {
-    let fact = |id: &str, value: String| html! { div { dt { (reader.say(id)) } dd { (value) } } };
+fn totals(locale: &Locale, total: &Use) -> Markup {
+    let fact = |id: &str, value: String| html! { div { dt { (locale.say(id)) } dd { (value) } } };
     html! {
         dl.facts.strip {
             (fact("stat-bookings", total.counts.bookings.to_string()))
             (fact("stat-hours", (total.counts.minutes / 60).to_string()))
-            (fact("stat-occupancy", percent(reader, total.occupancy_permille())))
-            (fact("stat-cancelled", percent(reader, total.cancelled_permille())))
-            (fact("stat-no-shows", percent(reader, total.no_show_permille())))
+            (fact("stat-occupancy", percent(locale, total.occupancy_permille())))
+            (fact("stat-cancelled", percent(locale, total.cancelled_permille())))
+            (fact("stat-no-shows", percent(locale, total.no_show_permille())))
         }
     }
 }
 
-fn charts(reader: &Reader, analytics: &Analytics, path: &str) -> Markup {
-    let share = |name: String, part: u64, whole: u64| share(reader, name, part, whole);
+fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
+    let share = |name: String, part: u64, whole: u64| share(locale, name, part, whole);
     let months = analytics.months.iter().enumerate();
     let months = months.map(|(number, (month, usage))| {
-        let (name, under) = month_name(reader, *month, number == 0);
+        let (name, under) = month_name(locale, *month, number == 0);
         let bar = share(name, usage.counts.minutes, usage.open.all);
         Bar { under, ..bar }
     });
     let total = &analytics.total;
     let weekdays = (0..7).map(|day| {
-        let name = reader.say(&format!("weekday-{}-short", day + 1));
+        let name = locale.say(&format!("weekday-{}-short", day + 1));
         share(
             name,
             total.counts.by_weekday[day],
@@ -194,7 +196,7 @@ fn charts(reader: &Reader, analytics: &Analytics, path: &str) -> Markup {
         .iter()
         .enumerate()
         .map(|(number, count)| Bar {
-            name: lead(reader, number),
+            name: lead(locale, number),
             under: None,
             value: u64::from(*count),
             said: count.to_string(),
@@ -216,50 +218,50 @@ fn charts(reader: &Reader, analytics: &Analytics, path: &str) -> Markup {
     };
     html! {
         div.cards.charts {
-            (chart(reader, "stat-by-month", &months.collect::<Vec<_>>(), &link("months")))
-            (chart(reader, "stat-by-weekday", &weekdays.collect::<Vec<_>>(), &link("weekdays")))
-            (chart(reader, "stat-by-hour", &hours.collect::<Vec<_>>(), &link("hours")))
-            (chart(reader, "stat-by-lead", &leads.collect::<Vec<_>>(), &link("lead_times")))
+            (chart(locale, "stat-by-month", &months.collect::<Vec<_>>(), &link("months")))
+            (chart(locale, "stat-by-weekday", &weekdays.collect::<Vec<_>>(), &link("weekdays")))
+            (chart(locale, "stat-by-hour", &hours.collect::<Vec<_>>(), &link("hours")))
+            (chart(locale, "stat-by-lead", &leads.collect::<Vec<_>>(), &link("lead_times")))
         }
-        (listed(reader, "stat-by-zone", &zones.collect::<Vec<_>>(), &link("zones")))
-        (listed(reader, "stat-by-desk", &desks(reader, analytics).collect::<Vec<_>>(), &link("desks")))
+        (listed(locale, "stat-by-zone", &zones.collect::<Vec<_>>(), &link("zones")))
+        (listed(locale, "stat-by-desk", &desks(locale, analytics).collect::<Vec<_>>(), &link("desks")))
     }
 }
 
 /// Desks, the most used first.
-fn desks(reader: &Reader, analytics: &Analytics) -> impl Iterator<Item = Bar> {
+fn desks(locale: &Locale, analytics: &Analytics) -> impl Iterator<Item = Bar> {
     analytics.desks.iter().take(DESKS_SHOWN).map(|usage| {
         let name = usage.desk.label.to_string();
         let usage = &usage.usage;
-        share(reader, name, usage.counts.minutes, usage.open.all)
+        share(locale, name, usage.counts.minutes, usage.open.all)
     })
 }
 
 /// What a bucket of lead time is called.
-fn lead(reader: &Reader, number: usize) -> String {
+fn lead(locale: &Locale, number: usize) -> String {
     let length = |hours: u64| match hours {
-        hours if hours < 48 => format!("{hours} {}", reader.say("unit-hour")),
-        hours => format!("{} {}", hours / 24, reader.say("unit-day")),
+        hours if hours < 48 => format!("{hours} {}", locale.say("unit-hour")),
+        hours => format!("{} {}", hours / 24, locale.say("unit-day")),
     };
     match number {
-        0 => reader.say("lead-after"),
+        0 => locale.say("lead-after"),
         number if number <= LEAD_HOURS.len() => format!("< {}", length(LEAD_HOURS[number - 1])),
         _ => format!("≥ {}", length(LEAD_HOURS[LEAD_HOURS.len() - 1])),
     }
 }
 
 /// Bars, and the same as a table.
-fn chart(reader: &Reader, id: &str, bars: &[Bar], csv: &str) -> Markup {
+fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
     let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
     let width = STEP * bars.len().max(10);
     if bars.iter().all(|bar| bar.value == 0) {
-        return html! { section.card { h2 { (reader.say(id)) } p.fine { (reader.say("stat-none")) } } };
+        return html! { section.card { h2 { (locale.say(id)) } p.fine { (locale.say("stat-none")) } } };
     }
     html! {
         figure.card.chart {
-            figcaption { h2 { (reader.say(id)) } }
+            figcaption { h2 { (locale.say(id)) } }
             div.bars tabindex="0" {
-                svg viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img" aria-label={ (reader.say(id)) ". " (reader.say("stat-table-below")) } {
+                svg viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img" aria-label={ (locale.say(id)) ". " (locale.say("stat-table-below")) } {
                     line x1="0" x2=(width) y1=(TALL + 20) y2=(TALL + 20) {}
                     @for (number, bar) in bars.iter().enumerate() {
                         @let tall = bar.value * TALL / tallest;
@@ -272,27 +274,27 @@ fn chart(reader: &Reader, id: &str, bars: &[Bar], csv: &str) -> Markup {
                     }
                 }
             }
-            details { summary { (reader.say("stat-as-table")) } (rows(reader, id, bars)) }
+            details { summary { (locale.say("stat-as-table")) } (rows(locale, id, bars)) }
             p.actions { a.button.small href=(csv) download { "CSV" } }
         }
     }
 }
 
 /// Bars that lie, one a row, since there may be many with long names.
-fn listed(reader: &Reader, id: &str, bars: &[Bar], csv: &str) -> Markup {
+fn listed(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
     html! {
         section.card.lying {
-            h2 { (reader.say(id)) }
-            @if bars.is_empty() { p { (reader.say("none-there")) } } @else { (rows(reader, id, bars)) }
+            h2 { (locale.say(id)) }
+            @if bars.is_empty() { p { (locale.say("none-there")) } } @else { (rows(locale, id, bars)) }
             p.actions { a.button.small href=(csv) download { "CSV" } }
         }
     }
 }
 
-fn rows(reader: &Reader, id: &str, bars: &[Bar]) -> Markup {
+fn rows(locale: &Locale, id: &str, bars: &[Bar]) -> Markup {
     let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
     html! {
-        table.list { caption.vh { (reader.say(id)) } tbody {
+        table.list { caption.vh { (locale.say(id)) } tbody {
             @for bar in bars {
                 tr {
                     th scope="row" { (bar.name) @if let Some(under) = &bar.under { " " (under) } }
@@ -306,13 +308,13 @@ fn rows(reader: &Reader, id: &str, bars: &[Bar]) -> Markup {
 
 /// One of the tables as a file.
 pub(crate) async fn file(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
-    let (wanted, table, _) = wanted(query.as_deref().unwrap_or(""), this_month(guest));
-    let service = guest.service();
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let (wanted, table, _) = wanted(query.as_deref().unwrap_or(""), this_month(ctx));
+    let service = ctx.service();
     let seen = service
         .analytics(admin, Consistency::Linearizable, &space, &wanted)
         .await?;
@@ -362,9 +364,9 @@ mod tests {
 
     #[test]
     fn a_little_is_not_nothing() {
-        let reader = Reader::of(&HeaderMap::new(), &Uri::from_static("/"));
+        let locale = Locale::of(&HeaderMap::new(), &Uri::from_static("/"));
         let bar = |part, whole| {
-            let bar = share(&reader, String::new(), part, whole);
+            let bar = share(&locale, String::new(), part, whole);
             (bar.value > 0, bar.said)
         };
         assert_eq!(bar(0, 60_000), (false, "0.0%".to_owned()));
@@ -375,18 +377,18 @@ mod tests {
 
     #[test]
     fn a_month_alone_is_called_as_such() {
-        let mut reader = Reader::of(&HeaderMap::new(), &Uri::from_static("/"));
-        reader.language = Language::Russian;
-        let name = |text| month_name(&reader, month(text), false).0;
+        let mut locale = Locale::of(&HeaderMap::new(), &Uri::from_static("/"));
+        locale.language = Language::Russian;
+        let name = |text| month_name(&locale, month(text), false).0;
         assert_eq!([name("2026-04"), name("2026-05")], ["апр", "май"]);
     }
 
     #[test]
     fn shares_are_shown_with_one_digit() {
-        let mut reader = Reader::of(&HeaderMap::new(), &Uri::from_static("/"));
-        assert_eq!(percent(&reader, Some(1_000)), "100.0%");
-        assert_eq!(percent(&reader, None), "–");
-        reader.language = Language::Russian;
-        assert_eq!(percent(&reader, Some(7)), "0,7\u{a0}%");
+        let mut locale = Locale::of(&HeaderMap::new(), &Uri::from_static("/"));
+        assert_eq!(percent(&locale, Some(1_000)), "100.0%");
+        assert_eq!(percent(&locale, None), "–");
+        locale.language = Language::Russian;
+        assert_eq!(percent(&locale, Some(7)), "0,7\u{a0}%");
     }
 }

@@ -15,10 +15,10 @@ use mesto_service::{
     accounts::{invites::RoleWish, user_list::UserChange},
 };
 
-use super::{Manager, Section, done, inputs::choice, page, pressed};
+use super::{AdminContext, Section, done, inputs::choice, page, pressed};
 use crate::{
     Shown, all_spaces, read,
-    shared::{dates, form::Form, ignored_parameters::Unknown, links, session::Guest},
+    shared::{dates, form::Form, ignored_parameters::Unknown, links, session::PageContext},
 };
 
 const PAGE: usize = 50;
@@ -79,18 +79,15 @@ impl Looked {
 }
 
 /// The list.
-pub(crate) async fn list(manager: Manager, RawQuery(query): RawQuery) -> Shown {
-    let Manager {
-        guest,
-        admin,
-        caller,
-        ..
-    } = &manager;
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+    let AdminContext {
+        ctx, admin, caller, ..
+    } = &admin_ctx;
     let looked = Looked::parse(query.as_deref().unwrap_or(""));
     let filter = looked.filter();
-    let service = guest.service();
-    let spaces = all_spaces(guest).await?.seen.value;
-    let roles = roles(guest, &spaces);
+    let service = ctx.service();
+    let spaces = all_spaces(ctx).await?.seen.value;
+    let roles = roles(ctx, &spaces);
     let limit = (CHOICES / roles.len()).min(PAGE);
     let after = looked.after.as_ref();
     let read = read(|consistency| service.users(admin, consistency, &filter, after, limit)).await?;
@@ -98,57 +95,60 @@ pub(crate) async fn list(manager: Manager, RawQuery(query): RawQuery) -> Shown {
     let ids: Vec<UserId> = users.items.iter().map(|user| user.id).collect();
     let factors = self::read(|consistency| service.with_second_factor(admin, consistency, &ids));
     let factors = factors.await?.seen.value;
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let main = html! {
-        (done(guest, query.as_deref()))
-        div.page-head { h1 { (reader.say("admin-users")) } a.button.small href="/admin/invites" { (reader.say("invites")) } }
-        (filters(guest, &looked))
-        (looked.unknown.show(reader))
+        (done(ctx, query.as_deref()))
+        div.page-head { h1 { (locale.say("admin-users")) } a.button.small href="/admin/invites" { (locale.say("invites")) } }
+        (filters(ctx, &looked))
+        (looked.unknown.show(locale))
         @if users.items.is_empty() {
-            p.lead { (reader.say("none-there")) }
+            p.lead { (locale.say("none-there")) }
         } @else {
             div.scroll { table.list.people {
                 thead { tr {
-                    th scope="col" { (reader.say("name")) } th scope="col" { (reader.say("email")) }
-                    th scope="col" { (reader.say("user-role")) } th scope="col" { (reader.say("state")) }
-                    th scope="col" { (reader.say("user-since")) } th scope="col" { (reader.say("action")) }
+                    th scope="col" { (locale.say("name")) } th scope="col" { (locale.say("email")) }
+                    th scope="col" { (locale.say("user-role")) } th scope="col" { (locale.say("state")) }
+                    th scope="col" { (locale.say("user-since")) } th scope="col" { (locale.say("action")) }
                 } }
-                tbody { @for user in &users.items { (row(guest, user, (user.id == caller.user, factors.contains(&user.id)), &roles)) } }
+                tbody { @for user in &users.items { (row(ctx, user, (user.id == caller.user, factors.contains(&user.id)), &roles)) } }
             } }
         }
-        @if let Some(next) = &users.next { p.actions { a.button href=(looked.link(next)) { (reader.say("more")) } } }
+        @if let Some(next) = &users.next { p.actions { a.button href=(looked.link(next)) { (locale.say("more")) } } }
     };
-    Ok(
-        page(guest, Section::Users, reader.say("admin-users"), &main)
-            .seen(read.seen.index, read.stale)
-            .show(guest),
-    )
+    Ok(page(ctx, Section::Users, locale.say("admin-users"), &main)
+        .seen(read.seen.index, read.stale)
+        .show(ctx))
 }
 
-fn filters(guest: &Guest, looked: &Looked) -> Markup {
-    let reader = &guest.reader;
+fn filters(ctx: &PageContext, looked: &Looked) -> Markup {
+    let locale = &ctx.locale;
     let options = |family: &str, names: &[&str]| {
-        let any = (String::new(), reader.say("any"));
+        let any = (String::new(), locale.say("any"));
         let each = names.iter().map(|name| {
             (
                 (*name).to_owned(),
-                reader.say(&format!("{family}-{}", name.replace('_', "-"))),
+                locale.say(&format!("{family}-{}", name.replace('_', "-"))),
             )
         });
         std::iter::once(any).chain(each.collect::<Vec<_>>())
     };
     html! {
         form.filter method="get" action="/admin/users" {
-            label.field { span { (reader.say("email-begins")) } input type="search" name="email" value=(looked.email) autocomplete="off"; }
-            (choice("role", &reader.say("user-role"), options("role", &["member", "front_desk", "admin"]), &looked.role))
-            (choice("status", &reader.say("state"), options("account", &["active", "disabled", "erased"]), &looked.status))
-            button { (reader.say("show")) }
+            label.field { span { (locale.say("email-begins")) } input type="search" name="email" value=(looked.email) autocomplete="off"; }
+            (choice("role", &locale.say("user-role"), options("role", &["member", "front_desk", "admin"]), &looked.role))
+            (choice("status", &locale.say("state"), options("account", &["active", "disabled", "erased"]), &looked.status))
+            button { (locale.say("show")) }
         }
     }
 }
 
-fn row(guest: &Guest, user: &User, (is_self, has_factor): (bool, bool), roles: &[Given]) -> Markup {
-    let reader = &guest.reader;
+fn row(
+    ctx: &PageContext,
+    user: &User,
+    (is_self, has_factor): (bool, bool),
+    roles: &[Given],
+) -> Markup {
+    let locale = &ctx.locale;
     let name = user.display_name.as_ref().map(ToString::to_string);
     let email = user.email.as_ref().map(ToString::to_string);
     let called = name.clone().or_else(|| email.clone());
@@ -161,7 +161,7 @@ fn row(guest: &Guest, user: &User, (is_self, has_factor): (bool, bool), roles: &
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let since = dates::local_date(user.created_at, &utc);
     // A space may be newer than the list of them. Its front desk is shown all the same, or who changes nothing takes it away.
-    let newer = Given::new(guest, user.role, &[]);
+    let newer = Given::new(ctx, user.role, &[]);
     let own = roles.iter().find(|given| given.role == user.role);
     let own = own.unwrap_or(&newer);
     html! {
@@ -169,38 +169,38 @@ fn row(guest: &Guest, user: &User, (is_self, has_factor): (bool, bool), roles: &
             th scope="row" { (name.as_deref().unwrap_or("–")) }
             td {
                 (email.as_deref().unwrap_or("–"))
-                @if email.is_some() && user.email_verified_at.is_none() { br; span.fine { (reader.say("user-unproven")) } }
+                @if email.is_some() && user.email_verified_at.is_none() { br; span.fine { (locale.say("user-unproven")) } }
             }
             td { span.tag.mine[user.role != Role::Member] { (own.word) } }
-            td { span.tag.free[status == "active"] { (reader.say(&format!("account-{status}"))) } }
+            td { span.tag.free[status == "active"] { (locale.say(&format!("account-{status}"))) } }
             td { time datetime=(since) { (since) } }
             td {
                 div.row-do {
                     @if is_self {
-                        span.fine { (reader.say("user-self")) }
+                        span.fine { (locale.say("user-self")) }
                     } @else if user.status != UserStatus::Erased {
-                        (role_form(guest, user, &called, (own, roles)))
-                        @if user.status == UserStatus::Active { (bar_form(guest, user, &called, "disabled", "user-bar")) }
-                        @else { (bar_form(guest, user, &called, "active", "user-admit")) }
+                        (role_form(ctx, user, &called, (own, roles)))
+                        @if user.status == UserStatus::Active { (suspend_form(ctx, user, &called, "disabled", "user-bar")) }
+                        @else { (suspend_form(ctx, user, &called, "active", "user-admit")) }
                     }
                 }
-                @if has_factor && !is_self { (factor_form(guest, user, &called)) }
+                @if has_factor && !is_self { (factor_form(ctx, user, &called)) }
             }
         }
     }
 }
 
 /// What a role is called; a front desk with its space.
-pub(super) fn role(guest: &Guest, role: Role, spaces: &[Space]) -> String {
-    let reader = &guest.reader;
+pub(super) fn role(ctx: &PageContext, role: Role, spaces: &[Space]) -> String {
+    let locale = &ctx.locale;
     match role {
-        Role::Member => reader.say("role-member"),
-        Role::Admin => reader.say("role-admin"),
+        Role::Member => locale.say("role-member"),
+        Role::Admin => locale.say("role-admin"),
         Role::FrontDesk(id) => {
             let mut named = spaces.iter().filter(|space| space.id == id);
             let name = named.next().map(|space| space.details.name.to_string());
             let name = name.unwrap_or_else(|| id.to_string());
-            format!("{}: {name}", reader.say("role-front-desk"))
+            format!("{}: {name}", locale.say("role-front-desk"))
         }
     }
 }
@@ -214,7 +214,7 @@ struct Given {
 
 impl Given {
     /// A front desk is sent as its name with its space behind a colon.
-    fn new(guest: &Guest, own: Role, spaces: &[Space]) -> Self {
+    fn new(ctx: &PageContext, own: Role, spaces: &[Space]) -> Self {
         let value = match own {
             Role::Member => "member".to_owned(),
             Role::Admin => "admin".to_owned(),
@@ -223,40 +223,45 @@ impl Given {
         Self {
             role: own,
             value,
-            word: role(guest, own, spaces),
+            word: role(ctx, own, spaces),
         }
     }
 }
 
 /// All of them.
-fn roles(guest: &Guest, spaces: &[Space]) -> Vec<Given> {
+fn roles(ctx: &PageContext, spaces: &[Space]) -> Vec<Given> {
     let desks = spaces.iter().map(|space| Role::FrontDesk(space.id));
     let roles = [Role::Member, Role::Admin].into_iter().chain(desks);
-    roles.map(|role| Given::new(guest, role, spaces)).collect()
+    roles.map(|role| Given::new(ctx, role, spaces)).collect()
 }
 
-fn role_form(guest: &Guest, user: &User, called: &str, (own, roles): (&Given, &[Given])) -> Markup {
-    let reader = &guest.reader;
+fn role_form(
+    ctx: &PageContext,
+    user: &User,
+    called: &str,
+    (own, roles): (&Given, &[Given]),
+) -> Markup {
+    let locale = &ctx.locale;
     html! {
         form method="post" action={ "/admin/users/" (user.id) } data-send {
-            (guest.hidden())
+            (ctx.hidden())
             input type="hidden" name="version" value=(user.version);
-            select name="role" aria-label={ (reader.say("user-role")) ": " (called) } {
+            select name="role" aria-label={ (locale.say("user-role")) ": " (called) } {
                 @if roles.iter().all(|given| given.role != own.role) { option value=(own.value) selected { (own.word) } }
                 @for given in roles {
                     option value=(given.value) selected[given.role == own.role] { (given.word) }
                 }
             }
-            button.small aria-label={ (reader.say("user-give-role")) ": " (called) } { (reader.say("user-give-role")) }
+            button.small aria-label={ (locale.say("user-give-role")) ": " (called) } { (locale.say("user-give-role")) }
         }
     }
 }
 
-fn bar_form(guest: &Guest, user: &User, called: &str, status: &str, id: &str) -> Markup {
-    let word = guest.reader.say(id);
+fn suspend_form(ctx: &PageContext, user: &User, called: &str, status: &str, id: &str) -> Markup {
+    let word = ctx.locale.say(id);
     html! {
         form method="post" action={ "/admin/users/" (user.id) } data-send {
-            (guest.hidden())
+            (ctx.hidden())
             input type="hidden" name="version" value=(user.version);
             input type="hidden" name="status" value=(status);
             button.small.danger[status == "disabled"] aria-label={ (word) ": " (called) } { (word) }
@@ -266,31 +271,35 @@ fn bar_form(guest: &Guest, user: &User, called: &str, status: &str, id: &str) ->
 
 /// Turns a second factor off, for who has lost the phone and the codes. Behind a second look, since it opens an account to whoever
 /// has the password.
-fn factor_form(guest: &Guest, user: &User, called: &str) -> Markup {
-    let reader = &guest.reader;
-    let word = reader.say("user-factor-off");
+fn factor_form(ctx: &PageContext, user: &User, called: &str) -> Markup {
+    let locale = &ctx.locale;
+    let word = locale.say("user-factor-off");
     html! {
         details.sure {
             summary.grave aria-label={ (word) ": " (called) } { (word) "…" }
-            p.hint { (reader.say("user-factor-why")) }
+            p.hint { (locale.say("user-factor-why")) }
             form method="post" action={ "/admin/users/" (user.id) "/second-factor" } data-send {
-                (guest.hidden())
-                button.small.danger aria-label={ (reader.say("user-factor-sure")) ": " (called) } { (reader.say("user-factor-sure")) }
+                (ctx.hidden())
+                button.small.danger aria-label={ (locale.say("user-factor-sure")) ": " (called) } { (locale.say("user-factor-sure")) }
             }
         }
     }
 }
 
 /// Turns somebody's second factor off.
-pub(crate) async fn remove_factor(manager: Manager, Path(user): Path<String>, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn remove_factor(
+    admin_ctx: AdminContext,
+    Path(user): Path<String>,
+    form: Form,
+) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: UserId = user.parse().map_err(|_| Failure::NotFound("user"))?;
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.remove_second_factor_of(admin, &keyed, id)
     };
-    pressed(guest, &form, "/admin/users?done=factor".to_owned(), ask).await
+    pressed(ctx, &form, "/admin/users?done=factor".to_owned(), ask).await
 }
 
 fn role_of(text: &str) -> Option<RoleWish> {
@@ -303,8 +312,8 @@ fn role_of(text: &str) -> Option<RoleWish> {
 }
 
 /// Changes a role, or bars somebody, under the version that was seen.
-pub(crate) async fn change(manager: Manager, Path(user): Path<String>, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn change(admin_ctx: AdminContext, Path(user): Path<String>, form: Form) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let status = form.text("status");
     let change = UserChange {
         role: role_of(&form.text("role")),
@@ -322,8 +331,8 @@ pub(crate) async fn change(manager: Manager, Path(user): Path<String>, form: For
     };
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.change_user(admin, &keyed, &user, change.clone())
     };
-    pressed(guest, &form, format!("/admin/users?done={word}"), ask).await
+    pressed(ctx, &form, format!("/admin/users?done={word}"), ask).await
 }

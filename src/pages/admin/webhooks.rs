@@ -19,7 +19,7 @@ use mesto_service::{
 };
 
 use super::{
-    Manager, Section,
+    AdminContext, Section,
     blocks::moment,
     done,
     inputs::{Draft, Line, all_good, choice, number, trouble},
@@ -30,7 +30,7 @@ use crate::{
     shared::{
         form::Form,
         layout::{go, icon},
-        session::Guest,
+        session::PageContext,
     },
     write,
 };
@@ -113,8 +113,8 @@ impl<'a> Told<'a> {
 /// The names of spaces, by id.
 type Spaces = Vec<(SpaceId, String)>;
 
-async fn spaces(guest: &Guest) -> Result<Spaces, Stop> {
-    let read = all_spaces(guest).await?;
+async fn spaces(ctx: &PageContext) -> Result<Spaces, Stop> {
+    let read = all_spaces(ctx).await?;
     let spaces = read.seen.value.iter();
     Ok(spaces
         .map(|space| (space.id, space.details.name.to_string()))
@@ -122,140 +122,138 @@ async fn spaces(guest: &Guest) -> Result<Spaces, Stop> {
 }
 
 /// The list, and the form of a new one.
-pub(crate) async fn list(manager: Manager, RawQuery(query): RawQuery) -> Shown {
-    listed(&manager, query.as_deref(), Told::default()).await
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+    listed(&admin_ctx, query.as_deref(), Told::default()).await
 }
 
-async fn listed(manager: &Manager, query: Option<&str>, told: Told<'_>) -> Shown {
-    let Manager { guest, admin, .. } = manager;
-    let service = guest.service();
+async fn listed(admin_ctx: &AdminContext, query: Option<&str>, told: Told<'_>) -> Shown {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let service = ctx.service();
     let hooks = read(|consistency| service.webhooks(admin, consistency, None, PAGE)).await?;
-    let spaces = spaces(guest).await?;
-    let (reader, shown) = (&guest.reader, &hooks.seen.value.items);
+    let spaces = spaces(ctx).await?;
+    let (locale, shown) = (&ctx.locale, &hooks.seen.value.items);
     let main = html! {
-        (done(guest, query))
-        div.page-head { h1 { (reader.say("webhooks")) } }
-        p.lead { (reader.say("webhooks-why")) }
+        (done(ctx, query))
+        div.page-head { h1 { (locale.say("webhooks")) } }
+        p.lead { (locale.say("webhooks-why")) }
         @if !shown.is_empty() {
             div.scroll { table.list {
                 thead { tr {
-                    th scope="col" { (reader.say("webhook-url")) } th scope="col" { (reader.say("state")) }
-                    th scope="col" { (reader.say("webhook-of")) } th scope="col" { (reader.say("webhook-last")) }
+                    th scope="col" { (locale.say("webhook-url")) } th scope="col" { (locale.say("state")) }
+                    th scope="col" { (locale.say("webhook-of")) } th scope="col" { (locale.say("webhook-last")) }
                 } }
-                tbody { @for hook in shown { (row(guest, hook, &spaces)) } }
+                tbody { @for hook in shown { (row(ctx, hook, &spaces)) } }
             } }
         }
         details.card.new open[shown.is_empty() || told.sent.is_some()] {
-            summary { (reader.say("webhook-new")) }
+            summary { (locale.say("webhook-new")) }
             form.stack method="post" action=(HOME) data-send {
-                (guest.hidden())
-                (trouble(guest, told.by(HOME).map(|(_, problem)| problem)))
-                (fields(guest, None, &spaces, told.by(HOME)))
-                button.main { (reader.say("webhook-make")) }
+                (ctx.hidden())
+                (trouble(ctx, told.by(HOME).map(|(_, problem)| problem)))
+                (fields(ctx, None, &spaces, told.by(HOME)))
+                button.main { (locale.say("webhook-make")) }
             }
         }
     };
-    Ok(
-        page(guest, Section::Webhooks, reader.say("webhooks"), &main)
-            .seen(hooks.seen.index, hooks.stale)
-            .status(told.status())
-            .show(guest),
-    )
+    Ok(page(ctx, Section::Webhooks, locale.say("webhooks"), &main)
+        .seen(hooks.seen.index, hooks.stale)
+        .status(told.status())
+        .show(ctx))
 }
 
-fn row(guest: &Guest, hook: &Webhook, spaces: &Spaces) -> Markup {
-    let reader = &guest.reader;
+fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
+    let locale = &ctx.locale;
     let last = hook.delivered_at.map_or_else(
-        || reader.say("webhook-never"),
-        |at| format!("{} UTC", utc(guest, at)),
+        || locale.say("webhook-never"),
+        |at| format!("{} UTC", utc(ctx, at)),
     );
     html! {
         tr {
             th scope="row" { a.address href=(path(hook.id)) { (hook.url.as_str()) } }
-            td { (tag(guest, hook)) }
-            td { (space_name(guest, hook.space, spaces)) " · " (kinds_in_short(guest, hook.kinds)) }
+            td { (tag(ctx, hook)) }
+            td { (space_name(ctx, hook.space, spaces)) " · " (kinds_in_short(ctx, hook.kinds)) }
             td { (last) }
         }
     }
 }
 
-fn tag(guest: &Guest, hook: &Webhook) -> Markup {
+fn tag(ctx: &PageContext, hook: &Webhook) -> Markup {
     let (word, class) = Health::of(hook).shown();
-    html! { span class=(class) { (guest.reader.say(word)) } }
+    html! { span class=(class) { (ctx.locale.say(word)) } }
 }
 
 fn path(id: WebhookId) -> String {
     format!("{HOME}/{id}")
 }
 
-fn utc(guest: &Guest, at: Instant) -> String {
+fn utc(ctx: &PageContext, at: Instant) -> String {
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    moment(guest, at, &utc)
+    moment(ctx, at, &utc)
 }
 
-fn space_name(guest: &Guest, space: Option<SpaceId>, spaces: &Spaces) -> String {
+fn space_name(ctx: &PageContext, space: Option<SpaceId>, spaces: &Spaces) -> String {
     let Some(space) = space else {
-        return guest.reader.say("webhook-everywhere");
+        return ctx.locale.say("webhook-everywhere");
     };
     let name = spaces.iter().find(|(id, _)| *id == space);
     name.map_or_else(|| space.to_string(), |(_, name)| name.clone())
 }
 
-fn kinds_in_short(guest: &Guest, kinds: Option<Kinds>) -> String {
+fn kinds_in_short(ctx: &PageContext, kinds: Option<Kinds>) -> String {
     match kinds {
-        None => guest.reader.say("webhook-everything"),
+        None => ctx.locale.say("webhook-everything"),
         Some(kinds) => {
             let count = kinds.names().count();
             let count = [("count", count.into())];
-            guest.reader.say_with("webhook-kinds", &count)
+            ctx.locale.say_with("webhook-kinds", &count)
         }
     }
 }
 
 /// Where to and what of. The space of a webhook is chosen once, so it is asked only of a new one.
 fn fields(
-    guest: &Guest,
+    ctx: &PageContext,
     hook: Option<&Webhook>,
     spaces: &Spaces,
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let draft = Draft::new(guest, sent);
+    let draft = Draft::new(ctx, sent);
     let now = hook.map_or("", |hook| hook.url.as_str());
     let address = Line {
         name: "url",
-        label: reader.say("webhook-url"),
+        label: locale.say("webhook-url"),
         kind: "url",
         value: draft.value("url", now),
         hint: draft
             .clash("url", now, now)
-            .or_else(|| Some(reader.say("webhook-url-hint"))),
+            .or_else(|| Some(locale.say("webhook-url-hint"))),
         required: true,
     };
     let kinds = hook.and_then(|hook| hook.kinds);
     let which = if kinds.is_some() { "some" } else { "all" };
     let chosen = |name: &str| kinds.is_some_and(|kinds| kinds.contains(name));
     let all = [("all", "webhook-everything"), ("some", "webhook-some")]
-        .map(|(value, word)| (value.to_owned(), reader.say(word)));
-    let everywhere = (String::new(), reader.say("webhook-everywhere"));
+        .map(|(value, word)| (value.to_owned(), locale.say(word)));
+    let everywhere = (String::new(), locale.say("webhook-everywhere"));
     let named = spaces
         .iter()
         .map(|(id, name)| (id.to_string(), name.clone()));
     html! {
         div.columns {
-            (address.show(guest, problem))
+            (address.show(ctx, problem))
             (draft.shown("url", [now]))
             @if hook.is_none() {
-                (choice("space", &reader.say("space"), std::iter::once(everywhere).chain(named), &draft.value("space", "")))
+                (choice("space", &locale.say("space"), std::iter::once(everywhere).chain(named), &draft.value("space", "")))
             }
-            (draft.choice("which", &reader.say("webhook-of"), all, which))
+            (draft.choice("which", &locale.say("webhook-of"), all, which))
         }
-        fieldset.chips.kinds { legend { (reader.say("webhook-which")) }
+        fieldset.chips.kinds { legend { (locale.say("webhook-which")) }
             @for name in Kinds::NAMES {
                 label.chip {
                     input type="checkbox" name="events" value=(name) checked[draft.ticked("events", name, chosen(name))];
-                    span { (reader.say(&format!("kind-{}", name.replace('_', "-")))) }
+                    span { (locale.say(&format!("kind-{}", name.replace('_', "-")))) }
                 }
             }
             (draft.shown("events", Kinds::NAMES.iter().copied().filter(|name| chosen(name))))
@@ -269,8 +267,8 @@ fn events_of(form: &Form) -> Option<Vec<String>> {
 }
 
 /// Makes one, and shows its secret.
-pub(crate) async fn create(manager: Manager, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
         let body = NewWebhookBody {
             url: form.text("url").trim().to_owned(),
@@ -280,24 +278,24 @@ pub(crate) async fn create(manager: Manager, form: Form) -> Shown {
         let wanted = body.parse()?;
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.create_webhook(admin, &keyed, wanted.clone())
         };
         write(ask).await.0
     };
     match made.await {
-        Ok(seen) => one_with_secret(&manager, &seen.value).await,
+        Ok(seen) => one_with_secret(&admin_ctx, &seen.value).await,
         Err(failure) => {
-            let problem = mendable(failure, guest, &form)?;
-            listed(&manager, None, Told::wrong(&form, &problem)).await
+            let problem = mendable(failure, ctx, &form)?;
+            listed(&admin_ctx, None, Told::wrong(&form, &problem)).await
         }
     }
 }
 
-async fn one_with_secret(manager: &Manager, made: &(Webhook, SigningSecret)) -> Shown {
+async fn one_with_secret(admin_ctx: &AdminContext, made: &(Webhook, SigningSecret)) -> Shown {
     let (hook, secret) = made;
     let secret = MadeWebhookBody::show(hook, secret).secret;
-    shown(manager, hook.id, None, Told::secret(&secret)).await
+    shown(admin_ctx, hook.id, None, Told::secret(&secret)).await
 }
 
 fn id_of(text: &str) -> Result<WebhookId, Failure> {
@@ -306,128 +304,133 @@ fn id_of(text: &str) -> Result<WebhookId, Failure> {
 
 /// One webhook: how it is doing, and all that can be done about it.
 pub(crate) async fn show(
-    manager: Manager,
+    admin_ctx: AdminContext,
     Path(hook): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    shown(&manager, id_of(&hook)?, query.as_deref(), Told::default()).await
+    shown(&admin_ctx, id_of(&hook)?, query.as_deref(), Told::default()).await
 }
 
-async fn shown(manager: &Manager, id: WebhookId, query: Option<&str>, told: Told<'_>) -> Shown {
-    let Manager { guest, admin, .. } = manager;
-    let service = guest.service();
+async fn shown(
+    admin_ctx: &AdminContext,
+    id: WebhookId,
+    query: Option<&str>,
+    told: Told<'_>,
+) -> Shown {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let service = ctx.service();
     let read = read(|consistency| service.webhook(admin, consistency, id)).await?;
-    let spaces = spaces(guest).await?;
-    let (reader, hook) = (&guest.reader, &read.seen.value);
+    let spaces = spaces(ctx).await?;
+    let (locale, hook) = (&ctx.locale, &read.seen.value);
     let own = path(id);
     let sent = told.by(&own);
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
-        (done(guest, query))
+        (done(ctx, query))
         @if let Some(secret) = told.secret {
             div.banner.done role="status" {
-                label.field { span { (reader.say("webhook-secret")) } input type="text" readonly value=(secret); }
-                p { (reader.say("webhook-secret-once")) }
+                label.field { span { (locale.say("webhook-secret")) } input type="text" readonly value=(secret); }
+                p { (locale.say("webhook-secret-once")) }
             }
         }
-        p { a href=(HOME) { (icon("left")) " " (reader.say("webhooks")) } }
-        div.page-head { h1.address { (hook.url.as_str()) } (tag(guest, hook)) }
-        (health(guest, hook, &spaces))
+        p { a href=(HOME) { (icon("left")) " " (locale.say("webhooks")) } }
+        div.page-head { h1.address { (hook.url.as_str()) } (tag(ctx, hook)) }
+        (health(ctx, hook, &spaces))
         form.card.stack.settings method="post" action=(own) data-send {
-            (guest.hidden())
-            (Draft::new(guest, sent).version("version", hook.version))
-            h2 { (reader.say("webhook-change")) }
-            (trouble(guest, problem))
-            (fields(guest, Some(hook), &spaces, sent))
-            button.main { (reader.say("save")) }
+            (ctx.hidden())
+            (Draft::new(ctx, sent).version("version", hook.version))
+            h2 { (locale.say("webhook-change")) }
+            (trouble(ctx, problem))
+            (fields(ctx, Some(hook), &spaces, sent))
+            button.main { (locale.say("save")) }
         }
-        (deeds(guest, hook, told))
+        (actions(ctx, hook, told))
     };
-    let title = reader.say("webhooks");
-    Ok(page(guest, Section::Webhooks, title, &main)
+    let title = locale.say("webhooks");
+    Ok(page(ctx, Section::Webhooks, title, &main)
         .once(told.secret.is_some())
         .seen(read.seen.index, read.stale)
         .status(told.status())
-        .show(guest))
+        .show(ctx))
 }
 
 /// How it is doing, in words.
-fn health(guest: &Guest, hook: &Webhook, spaces: &Spaces) -> Markup {
-    let reader = &guest.reader;
+fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
+    let locale = &ctx.locale;
     let health = Health::of(hook);
     let bad = matches!(health, Health::Failing | Health::GaveUp);
-    let since = utc(guest, hook.delivered_at.unwrap_or(hook.created_at));
+    let since = utc(ctx, hook.delivered_at.unwrap_or(hook.created_at));
     let (id, _) = health.shown();
     html! {
         div.verdict.bad[bad] {
-            strong { (reader.say_with(&format!("{id}-title"), &[("since", since.into())])) }
-            p { (reader.say(&format!("{id}-why"))) }
+            strong { (locale.say_with(&format!("{id}-title"), &[("since", since.into())])) }
+            p { (locale.say(&format!("{id}-why"))) }
             @if let Some(failing) = &hook.failing {
                 p {
-                    (what_is_wrong(guest, failing.trouble)) " · "
-                    (reader.say_with("webhook-tries", &[("count", failing.attempts.into()), ("at", utc(guest, failing.tried_at).into())]))
+                    (what_is_wrong(ctx, failing.trouble)) " · "
+                    (locale.say_with("webhook-tries", &[("count", failing.attempts.into()), ("at", utc(ctx, failing.tried_at).into())]))
                     @if let Some(at) = failing.retry_at.filter(|_| hook.state == State::Active) {
-                        " · " (reader.say_with("webhook-next", &[("at", utc(guest, at).into())]))
+                        " · " (locale.say_with("webhook-next", &[("at", utc(ctx, at).into())]))
                     }
                 }
             }
         }
         dl.strip {
-            div { dt { (reader.say("webhook-delivered")) } dd { (hook.delivered) } }
-            div { dt { (reader.say("webhook-worked-off")) } dd { (mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0) } }
-            div { dt { (reader.say("space")) } dd { (space_name(guest, hook.space, spaces)) } }
+            div { dt { (locale.say("webhook-delivered")) } dd { (hook.delivered) } }
+            div { dt { (locale.say("webhook-worked-off")) } dd { (mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0) } }
+            div { dt { (locale.say("space")) } dd { (space_name(ctx, hook.space, spaces)) } }
             @if let Some(until) = hook.old_secret_until {
-                div { dt { (reader.say("webhook-old-secret")) } dd { (utc(guest, until)) } }
+                div { dt { (locale.say("webhook-old-secret")) } dd { (utc(ctx, until)) } }
             }
         }
     }
 }
 
-fn what_is_wrong(guest: &Guest, trouble: Trouble) -> String {
-    let reader = &guest.reader;
+fn what_is_wrong(ctx: &PageContext, trouble: Trouble) -> String {
+    let locale = &ctx.locale;
     match trouble {
         Trouble::Answered { status } => {
-            reader.say_with("webhook-answered", &[("status", status.to_string().into())])
+            locale.say_with("webhook-answered", &[("status", status.to_string().into())])
         }
-        Trouble::Unresolved => reader.say("webhook-unresolved"),
-        Trouble::Forbidden => reader.say("webhook-forbidden"),
-        Trouble::Unreachable => reader.say("webhook-unreachable"),
-        Trouble::Tls => reader.say("webhook-tls"),
-        Trouble::TimedOut => reader.say("webhook-timed-out"),
+        Trouble::Unresolved => locale.say("webhook-unresolved"),
+        Trouble::Forbidden => locale.say("webhook-forbidden"),
+        Trouble::Unreachable => locale.say("webhook-unreachable"),
+        Trouble::Tls => locale.say("webhook-tls"),
+        Trouble::TimedOut => locale.say("webhook-timed-out"),
     }
 }
 
 /// What can be done about it besides changing it.
-fn deeds(guest: &Guest, hook: &Webhook, told: Told<'_>) -> Markup {
-    let reader = &guest.reader;
+fn actions(ctx: &PageContext, hook: &Webhook, told: Told<'_>) -> Markup {
+    let locale = &ctx.locale;
     let own = path(hook.id);
-    let press = |deed: &str, word: &str, class: &str| {
+    let press = |action: &str, word: &str, class: &str| {
         html! {
-            form method="post" action=(format!("{own}/{deed}")) data-send {
-                (guest.hidden())
-                button class=(class) { (reader.say(word)) }
+            form method="post" action=(format!("{own}/{action}")) data-send {
+                (ctx.hidden())
+                button class=(class) { (locale.say(word)) }
             }
         }
     };
-    let asked = |deed: &str, name, label: &str, otherwise: String, hint: &str, word: &str| {
-        let action = format!("{own}/{deed}");
-        let sent = told.by(&action);
+    let asked = |action: &str, name, label: &str, otherwise: String, hint: &str, word: &str| {
+        let path = format!("{own}/{action}");
+        let sent = told.by(&path);
         let problem = sent.map(|(_, problem)| problem);
         let line = Line {
             name,
-            label: reader.say(label),
+            label: locale.say(label),
             kind: "number",
             value: sent.map_or(otherwise, |(form, _)| form.text(name)),
-            hint: Some(reader.say(hint)),
+            hint: Some(locale.say(hint)),
             required: true,
         };
         html! {
-            form.card.stack method="post" action=(action) data-send {
-                (guest.hidden())
-                h2 { (reader.say(&format!("webhook-{deed}"))) }
-                (trouble(guest, problem))
-                (line.show(guest, problem))
-                button { (reader.say(word)) }
+            form.card.stack method="post" action=(path) data-send {
+                (ctx.hidden())
+                h2 { (locale.say(&format!("webhook-{action}"))) }
+                (trouble(ctx, problem))
+                (line.show(ctx, problem))
+                button { (locale.say(word)) }
             }
         }
     };
@@ -443,8 +446,8 @@ fn deeds(guest: &Guest, hook: &Webhook, told: Told<'_>) -> Markup {
             } @else {
                 (press("on", "webhook-on", "main"))
             }
-            details.sure { summary.grave { (reader.say("webhook-remove")) }
-                p.hint { (reader.say("webhook-remove-why")) }
+            details.sure { summary.grave { (locale.say("webhook-remove")) }
+                p.hint { (locale.say("webhook-remove-why")) }
                 (press("remove", "webhook-remove-sure", "danger"))
             }
         }
@@ -457,7 +460,7 @@ fn deeds(guest: &Guest, hook: &Webhook, told: Told<'_>) -> Markup {
 
 /// What came of a form of one webhook's page: another page, or this one with what is wrong.
 async fn settled<T>(
-    manager: &Manager,
+    admin_ctx: &AdminContext,
     id: WebhookId,
     form: &Form,
     outcome: Result<T, Failure>,
@@ -466,14 +469,14 @@ async fn settled<T>(
     match outcome {
         Ok(_) => Ok(go(&format!("{}?done={word}", path(id)), Vec::new())),
         Err(failure) => {
-            let problem = mendable(failure, &manager.guest, form)?;
-            shown(manager, id, None, Told::wrong(form, &problem)).await
+            let problem = mendable(failure, &admin_ctx.ctx, form)?;
+            shown(admin_ctx, id, None, Told::wrong(form, &problem)).await
         }
     }
 }
 
 /// Changes one, if it is as it was when the form was shown.
-pub(crate) async fn change(manager: Manager, Path(hook): Path<String>, form: Form) -> Shown {
+pub(crate) async fn change(admin_ctx: AdminContext, Path(hook): Path<String>, form: Form) -> Shown {
     let id = id_of(&hook)?;
     let patch = WebhookPatch {
         url: Some(form.text("url").trim().to_owned()),
@@ -481,30 +484,30 @@ pub(crate) async fn change(manager: Manager, Path(hook): Path<String>, form: For
         enabled: None,
     };
     let changed = match patch.parse(form.text("version").parse().ok()) {
-        Ok(change) => apply(&manager, id, &form, &change).await,
+        Ok(change) => apply(&admin_ctx, id, &form, &change).await,
         Err(failure) => Err(failure),
     };
-    settled(&manager, id, &form, changed, "saved").await
+    settled(&admin_ctx, id, &form, changed, "saved").await
 }
 
 async fn apply(
-    manager: &Manager,
+    admin_ctx: &AdminContext,
     id: WebhookId,
     form: &Form,
     change: &WebhookChange,
 ) -> Result<(), Failure> {
-    let Manager { guest, admin, .. } = manager;
+    let AdminContext { ctx, admin, .. } = admin_ctx;
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.change_webhook(admin, &keyed, id, change.clone())
     };
     write(ask).await.0.map(|_| ())
 }
 
 /// Gives one a new secret, and shows it.
-pub(crate) async fn rotate(manager: Manager, Path(hook): Path<String>, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn rotate(admin_ctx: AdminContext, Path(hook): Path<String>, form: Form) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
     let rotated = async {
         let mut wrong = Vec::new();
@@ -513,20 +516,20 @@ pub(crate) async fn rotate(manager: Manager, Path(hook): Path<String>, form: For
         let hours = RotateBody { overlap_hours }.parse()?;
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.rotate_webhook_secret(admin, &keyed, id, hours)
         };
         write(ask).await.0
     };
     match rotated.await {
-        Ok(seen) => one_with_secret(&manager, &seen.value).await,
-        Err(failure) => settled::<()>(&manager, id, &form, Err(failure), "").await,
+        Ok(seen) => one_with_secret(&admin_ctx, &seen.value).await,
+        Err(failure) => settled::<()>(&admin_ctx, id, &form, Err(failure), "").await,
     }
 }
 
 /// Has one go on from a log index.
-pub(crate) async fn replay(manager: Manager, Path(hook): Path<String>, form: Form) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+pub(crate) async fn replay(admin_ctx: AdminContext, Path(hook): Path<String>, form: Form) -> Shown {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
     let replayed = async {
         let mut wrong = Vec::new();
@@ -537,27 +540,27 @@ pub(crate) async fn replay(manager: Manager, Path(hook): Path<String>, form: For
         let index = ReplayBody { from_index }.parse()?;
         let keyed = form.write();
         let ask = || {
-            let service = guest.service();
+            let service = ctx.service();
             service.replay_webhook(admin, &keyed, id, index)
         };
         write(ask).await.0
     };
-    settled(&manager, id, &form, replayed.await, "replayed").await
+    settled(&admin_ctx, id, &form, replayed.await, "replayed").await
 }
 
 /// What has a button of its own: on, off, a try, and away.
 pub(crate) async fn decide(
-    manager: Manager,
-    Path((hook, deed)): Path<(String, String)>,
+    admin_ctx: AdminContext,
+    Path((hook, action)): Path<(String, String)>,
     form: Form,
 ) -> Shown {
-    let Manager { guest, admin, .. } = &manager;
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
-    let (service, keyed) = (guest.service(), form.write());
+    let (service, keyed) = (ctx.service(), form.write());
     let own = |word: &str| format!("{}?done={word}", path(id));
-    match deed.as_str() {
+    match action.as_str() {
         "on" | "off" => {
-            let enabled = deed == "on";
+            let enabled = action == "on";
             let change = WebhookChange {
                 url: None,
                 kinds: None,
@@ -565,19 +568,19 @@ pub(crate) async fn decide(
                 expected_version: None,
             };
             let word = if enabled { "on" } else { "off" };
-            pressed(guest, &form, own(word), || {
+            pressed(ctx, &form, own(word), || {
                 service.change_webhook(admin, &keyed, id, change.clone())
             })
             .await
         }
         "ping" => {
-            pressed(guest, &form, own("pinged"), || {
+            pressed(ctx, &form, own("pinged"), || {
                 service.ping_webhook(admin, &keyed, id)
             })
             .await
         }
         "remove" => {
-            pressed(guest, &form, format!("{HOME}?done=removed"), || {
+            pressed(ctx, &form, format!("{HOME}?done=removed"), || {
                 service.delete_webhook(admin, &keyed, id)
             })
             .await

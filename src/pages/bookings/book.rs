@@ -36,7 +36,7 @@ use crate::{
         form::Form,
         layout::{Page, Place, go, icon},
         links,
-        session::Guest,
+        session::PageContext,
     },
     spaces::{
         Ask, Chosen, DeskState, Drawing, Shape, Spot, another_desk, booking_id, draw, features,
@@ -122,17 +122,17 @@ impl Wish {
 
 /// The page that asks once more before a desk is taken.
 pub(crate) async fn confirm(
-    guest: Guest,
+    ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let caller = guest.member()?.caller;
+    let caller = ctx.member()?.caller;
     let query = query.unwrap_or_default();
     let mut wish = match Wish::parse(&query) {
         Ok(wish) => wish,
-        Err(bad) => return Ok(bad_choice(&guest, &space, &query, &bad)),
+        Err(bad) => return Ok(bad_choice(&ctx, &space, &query, &bad)),
     };
-    let service = guest.service();
+    let service = ctx.service();
     let whole = read(|consistency| service.space(consistency, &space)).await?;
     let zone = whole.seen.value.space.details.time_zone.clone();
     let date = dates::local_date(wish.from, &zone);
@@ -143,13 +143,13 @@ pub(crate) async fn confirm(
     .await?;
     let day = &read.seen.value;
     if let Err(bad) = wish.complete(day) {
-        return Ok(bad_choice(&guest, &space, &query, &bad));
+        return Ok(bad_choice(&ctx, &space, &query, &bad));
     }
     let found = day.desks.iter().find(|(desk, _)| desk.id == wish.desk);
     let (desk, _) = found.ok_or(Failure::NotFound("desk"))?;
     let hall = day.halls.iter().find(|hall| hall.id == desk.hall);
     let hall = hall.ok_or(Failure::NotFound("hall"))?;
-    let objection = objection(&guest, &wish).await;
+    let objection = objection(&ctx, &wish).await;
     let moving = match wish.moving {
         None => None,
         Some(booking) => {
@@ -158,19 +158,19 @@ pub(crate) async fn confirm(
         }
     };
     let main = confirm_main(
-        &guest,
+        &ctx,
         day,
         (hall, desk),
         &wish,
         (objection.as_ref(), moving.as_ref()),
     );
-    let page = Page::new(guest.reader.say("confirm-title"), Place::Find, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+    let page = Page::new(ctx.locale.say("confirm-title"), Place::Find, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
 }
 
 /// What the rules would say, so that nobody is asked to confirm what will be refused.
-async fn objection(guest: &Guest, wish: &Wish) -> Option<Problem> {
-    let caller = guest.caller()?;
+async fn objection(ctx: &PageContext, wish: &Wish) -> Option<Problem> {
+    let caller = ctx.caller()?;
     let asked = Checking {
         user: None,
         moving: wish.moving,
@@ -178,7 +178,7 @@ async fn objection(guest: &Guest, wish: &Wish) -> Option<Problem> {
         spans: vec![(wish.from, Some(wish.to))],
     };
     let local = mesto_service::Consistency::LOCAL;
-    let checked = match guest.service().check(caller, local, &asked).await {
+    let checked = match ctx.service().check(caller, local, &asked).await {
         Ok(checked) => checked.value,
         Err(failure @ (Failure::Refused(_) | Failure::Fields(_))) => return Some(failure.into()),
         // Whether it goes is then seen when it is tried.
@@ -190,32 +190,32 @@ async fn objection(guest: &Guest, wish: &Wish) -> Option<Problem> {
         .flat_map(|(_, findings)| findings);
     let broken = findings.filter_map(|finding| match finding.verdict {
         Verdict::Broken(refusal) => Some(Failure::refused(refusal, 0).into()),
-        Verdict::Kept | Verdict::Open => None,
+        Verdict::Satisfied | Verdict::Open => None,
     });
     broken.into_iter().next()
 }
 
-fn bad_choice(guest: &Guest, space: &str, query: &str, bad: &BadChoice) -> Response<Body> {
-    let reader = &guest.reader;
+fn bad_choice(ctx: &PageContext, space: &str, query: &str, bad: &BadChoice) -> Response<Body> {
+    let locale = &ctx.locale;
     let timeline = Ask {
         shape: Shape::Timeline,
         ..Ask::parse(query)
     };
     let main = html! {
         section.narrow {
-            h1 { (reader.say("picked-title")) }
-            p.lead { (reader.say(bad.0)) }
-            a.button.main href=(timeline.link(&format!("/spaces/{space}"))) { (reader.say("back")) }
+            h1 { (locale.say("picked-title")) }
+            p.lead { (locale.say(bad.0)) }
+            a.button.main href=(timeline.link(&format!("/spaces/{space}"))) { (locale.say("back")) }
         }
     };
-    Page::new(reader.say("picked-title"), Place::Find, main)
+    Page::new(locale.say("picked-title"), Place::Find, main)
         .status(StatusCode::UNPROCESSABLE_ENTITY)
-        .show(guest)
+        .show(ctx)
 }
 
 /// Some desks on a picture of their hall.
 pub(crate) fn picture(
-    guest: &Guest,
+    ctx: &PageContext,
     day: &Day,
     hall: &Hall,
     shown: &[DeskId],
@@ -243,29 +243,29 @@ pub(crate) fn picture(
     let drawing = Drawing {
         hall,
         spots: spots.collect(),
-        label: guest.reader.say("picture-label"),
+        label: ctx.locale.say("picture-label"),
         live: false,
     };
     html! { div.plan.picture { (draw(&drawing)) } }
 }
 
 fn confirm_main(
-    guest: &Guest,
+    ctx: &PageContext,
     day: &Day,
     (hall, desk): (&Hall, &Desk),
     wish: &Wish,
     (objection, moving): (Option<&Problem>, Option<&Booking>),
 ) -> Markup {
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let question = match moving {
-        None => reader.say("confirm-title"),
+        None => locale.say("confirm-title"),
         Some(booking) => {
-            let caller = guest.caller().map(|caller| caller.user);
-            reader.say_of("confirm-move-title", caller != Some(booking.user))
+            let caller = ctx.caller().map(|caller| caller.user);
+            locale.say_of("confirm-move-title", caller != Some(booking.user))
         }
     };
     let zone = &day.space.details.time_zone;
-    let span = Interval::new(wish.from, wish.to).map(|span| guest.span(span, zone));
+    let span = Interval::new(wish.from, wish.to).map(|span| ctx.span(span, zone));
     let (action, verb) = match wish.moving {
         Some(booking) => (format!("/bookings/{booking}/move"), "move-confirm"),
         None => ("/bookings".to_owned(), "book-confirm"),
@@ -280,43 +280,43 @@ fn confirm_main(
                 p.eyebrow { (question) }
                 h1 { (desk.label) }
                 dl.facts {
-                    dt { (reader.say("when")) }
-                    dd { strong { (reader.near_date(day.date, day.today)) ", " (span.unwrap_or_default()) } }
+                    dt { (locale.say("when")) }
+                    dd { strong { (locale.near_date(day.date, day.today)) ", " (span.unwrap_or_default()) } }
                     @if let Some(moving) = moving {
-                        dt { (reader.say("instead-of")) }
-                        dd { (reader.near_date(dates::local_date(moving.interval.starts(), zone), day.today)) ", " (guest.span(moving.interval, zone)) }
+                        dt { (locale.say("instead-of")) }
+                        dd { (locale.near_date(dates::local_date(moving.interval.starts(), zone), day.today)) ", " (ctx.span(moving.interval, zone)) }
                     }
-                    dt { (reader.say("where")) }
+                    dt { (locale.say("where")) }
                     dd { (day.space.details.name) ", " (hall.name)
                         @if let Some(name) = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone) { ", " (name.name) } }
                     @if !desk.features.is_empty() {
-                        dt { (reader.say("has")) }
-                        dd { (features(guest, &desk.features).join(", ")) }
+                        dt { (locale.say("has")) }
+                        dd { (features(ctx, &desk.features).join(", ")) }
                     }
                 }
                 @if let Some(problem) = objection {
                     div.alert role="alert" {
-                        strong { (title(reader, problem)) }
-                        p { (explained(reader, problem)) }
-                        @if let Some(own) = own_booking(problem) { p { a href={ "/bookings/" (own) } { (reader.say("see-that-booking")) } } }
+                        strong { (title(locale, problem)) }
+                        p { (explained(locale, problem)) }
+                        @if let Some(own) = own_booking(problem) { p { a href={ "/bookings/" (own) } { (locale.say("see-that-booking")) } } }
                     }
                 } @else {
                     form method="post" action=(action) data-send {
-                        (guest.hidden())
+                        (ctx.hidden())
                         input type="hidden" name="desk" value=(desk.id);
                         input type="hidden" name="starts_at" value=(links::instant(wish.from));
                         input type="hidden" name="ends_at" value=(links::instant(wish.to));
                         @if let Some(moving) = moving { input type="hidden" name="version" value=(moving.version); }
-                        button.main autofocus { (icon("check")) span { (reader.say(verb)) } }
+                        button.main autofocus { (icon("check")) span { (locale.say(verb)) } }
                     }
                 }
                 p.links {
-                    @if wish.moving.is_none() && objection.is_none() { a href=(again_link(day, wish)) { (reader.say("series-title")) } }
-                    @if let (None, Some(problem)) = (wish.moving, objection) { (wait_way(guest, &day.space.details.slug, problem, &wish.named())) }
-                    a href=(another_desk(&day.space, time, Some(hall.id), wish.moving)) { (reader.say("another-desk")) }
+                    @if wish.moving.is_none() && objection.is_none() { a href=(again_link(day, wish)) { (locale.say("series-title")) } }
+                    @if let (None, Some(problem)) = (wish.moving, objection) { (wait_way(ctx, &day.space.details.slug, problem, &wish.named())) }
+                    a href=(another_desk(&day.space, time, Some(hall.id), wish.moving)) { (locale.say("another-desk")) }
                 }
             }
-            (picture(guest, day, hall, &[desk.id], time))
+            (picture(ctx, day, hall, &[desk.id], time))
         }
     }
 }
@@ -340,7 +340,7 @@ fn again_link(day: &Day, wish: &Wish) -> String {
 
 /// The way to the waiting list, where waiting may help.
 fn wait_way(
-    guest: &Guest,
+    ctx: &PageContext,
     slug: &Slug,
     problem: &Problem,
     (desk, from, to): &(String, String, String),
@@ -353,13 +353,13 @@ fn wait_way(
             Code::SlotTaken | Code::BufferRequired | Code::DeskBlocked
         );
     html! {
-        @if helps { a.button href=(waitlist::wait_link(slug, desk, from, to)) { (icon("clock")) (guest.reader.say("wait-title")) } }
+        @if helps { a.button href=(waitlist::wait_link(slug, desk, from, to)) { (icon("clock")) (ctx.locale.say("wait-title")) } }
     }
 }
 
 /// Takes a desk.
-pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn create(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let request = BookingRequest {
         desk: form.text("desk"),
         starts_at: form.text("starts_at"),
@@ -368,17 +368,17 @@ pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
     };
     let wanted = request.parse()?;
     let keyed = form.write();
-    let ask = || guest.service().book(&caller, &keyed, wanted);
+    let ask = || ctx.service().book(&caller, &keyed, wanted);
     let (booked, waited) = write(ask).await;
     match booked {
         Ok(seen) => Ok(done(seen.value.details.booking.id, "booked", waited)),
-        Err(failure) => not_had(&guest, &form, failure, &wanted_of(&request), None).await,
+        Err(failure) => not_had(&ctx, &form, failure, &wanted_of(&request), None).await,
     }
 }
 
 /// Moves a booking.
-pub(crate) async fn change(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let request = BookingRequest {
         desk: form.text("desk"),
@@ -393,11 +393,11 @@ pub(crate) async fn change(guest: Guest, Path(id): Path<String>, form: Form) -> 
     };
     let wanted = change.parse(id, form.text("version").parse().ok())?;
     let keyed = form.write();
-    let ask = || guest.service().move_booking(&caller, &keyed, wanted);
+    let ask = || ctx.service().move_booking(&caller, &keyed, wanted);
     let (moved, waited) = write(ask).await;
     match moved {
         Ok(_) => Ok(done(id, "moved", waited)),
-        Err(failure) => not_had(&guest, &form, failure, &wanted_of(&request), Some(id)).await,
+        Err(failure) => not_had(&ctx, &form, failure, &wanted_of(&request), Some(id)).await,
     }
 }
 
@@ -414,7 +414,7 @@ fn wanted_of(request: &BookingRequest) -> (String, String, String) {
 /// The desk could not be had: says why, which others are nearest, and that one can wait for it. Who wanted to wait though a
 /// desk is free is offered that. `moving` is the booking that was to be moved there.
 pub(crate) async fn not_had(
-    guest: &Guest,
+    ctx: &PageContext,
     form: &Form,
     failure: Failure,
     wanted: &(String, String, String),
@@ -422,13 +422,13 @@ pub(crate) async fn not_had(
 ) -> Shown {
     let (desk, from, to) = wanted;
     let Failure::Refused(refused) = &failure else {
-        return Err(Stop::of_form(failure, guest, form));
+        return Err(Stop::of_form(failure, ctx, form));
     };
     let (alternatives, index) = (refused.alternatives.clone(), refused.index);
     let problem = Problem::from(failure);
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let free = problem.member("desk").and_then(serde_json::Value::as_str);
-    let place = place_of(guest, free.unwrap_or(desk)).await;
+    let place = place_of(ctx, free.unwrap_or(desk)).await;
     let stay = own_booking(&problem);
     let time = parse_instant(from).ok().zip(parse_instant(to).ok());
     let time = time.map(|(from, to)| Chosen { from, to });
@@ -439,51 +439,51 @@ pub(crate) async fn not_had(
     let main = html! {
         section.conflict {
             p.eyebrow { @if let Some((desk, _)) = &place { (desk.label) } }
-            h1 { (title(reader, &problem)) }
-            p.lead { (explained(reader, &problem)) }
+            h1 { (title(locale, &problem)) }
+            p.lead { (explained(locale, &problem)) }
             @if let Some(free) = free {
                 form method="post" action="/bookings" data-send {
-                    (guest.hidden())
+                    (ctx.hidden())
                     input type="hidden" name="desk" value=(free);
                     input type="hidden" name="starts_at" value=(from);
                     input type="hidden" name="ends_at" value=(to);
-                    button.main { (icon("check")) span { (reader.say("book")) @if let Some((desk, _)) = &place { " " (desk.label) } } }
+                    button.main { (icon("check")) span { (locale.say("book")) @if let Some((desk, _)) = &place { " " (desk.label) } } }
                 }
             }
             @if !alternatives.is_empty() {
-                h2 { (reader.say("alternatives")) }
+                h2 { (locale.say("alternatives")) }
                 ul.alternatives {
                     @for (desk, label) in &alternatives {
                         li {
                             form method="post" action=(form.path()) data-send {
-                                (guest.hidden())
+                                (ctx.hidden())
                                 input type="hidden" name="desk" value=(desk);
                                 input type="hidden" name="starts_at" value=(from);
                                 input type="hidden" name="ends_at" value=(to);
                                 @if let Some(version) = form.optional("version") { input type="hidden" name="version" value=(version); }
-                                button { (icon("check")) span { (reader.say_with("book-instead", &[("desk", label.clone().into())])) } }
+                                button { (icon("check")) span { (locale.say_with("book-instead", &[("desk", label.clone().into())])) } }
                             }
                         }
                     }
                 }
             }
             div.actions {
-                @if let Some(stay) = stay { a.button.main href={ "/bookings/" (stay) } { (reader.say("see-that-booking")) } }
-                @if problem.code() == Code::VersionMismatch { a.button.main href="/bookings" { (reader.say("nav-bookings")) } }
-                @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (reader.say("waitlist")) } }
-                @if let (Some((_, space)), None) = (&place, moving) { (wait_way(guest, &space.details.slug, &problem, wanted)) }
-                a.button href=(others) { (reader.say("another-desk")) }
+                @if let Some(stay) = stay { a.button.main href={ "/bookings/" (stay) } { (locale.say("see-that-booking")) } }
+                @if problem.code() == Code::VersionMismatch { a.button.main href="/bookings" { (locale.say("nav-bookings")) } }
+                @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (locale.say("waitlist")) } }
+                @if let (Some((_, space)), None) = (&place, moving) { (wait_way(ctx, &space.details.slug, &problem, wanted)) }
+                a.button href=(others) { (locale.say("another-desk")) }
             }
         }
     };
-    let page = Page::new(title(reader, &problem), Place::Find, main);
+    let page = Page::new(title(locale, &problem), Place::Find, main);
     let page = page.status(problem.code().status()).seen(index, false);
-    Ok(page.show(guest))
+    Ok(page.show(ctx))
 }
 
 /// A desk and its space, if they can be told.
-async fn place_of(guest: &Guest, desk: &str) -> Option<(Desk, Space)> {
+async fn place_of(ctx: &PageContext, desk: &str) -> Option<(Desk, Space)> {
     let desk: DeskId = desk.parse().ok()?;
-    let place = guest.service().placed_desk(desk);
+    let place = ctx.service().placed_desk(desk);
     place.await.ok().flatten()
 }

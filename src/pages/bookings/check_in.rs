@@ -11,56 +11,56 @@ use crate::{
     shared::{
         form::Form,
         layout::{Page, Place, go, icon},
-        session::Guest,
+        session::PageContext,
     },
     spaces::booking_id,
     write,
 };
 
 /// Checks in to a booking.
-pub(crate) async fn to_booking(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let keyed = form.write();
-    let ask = || guest.service().check_in(&caller, &keyed, id);
+    let ask = || ctx.service().check_in(&caller, &keyed, id);
     match write(ask).await.0 {
         Ok(_) => Ok(go(&format!("/bookings/{id}?done=here"), Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Where the code on a desk leads. Looking changes nothing: whoever has come says so by the button.
 pub(crate) async fn at_desk(
-    guest: Guest,
+    ctx: PageContext,
     Path(desk): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    guest.member()?;
+    ctx.member()?;
     let desk = desk_id(&desk)?;
-    let label = guest.service().desk_label(desk).await?;
+    let label = ctx.service().desk_label(desk).await?;
     let label = label.ok_or(Failure::NotFound("desk"))?;
     let query = query.unwrap_or_default();
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     let code = pairs.find(|(name, _)| name == "code");
     let code = code.map(|(_, code)| code.into_owned()).unwrap_or_default();
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let main = html! {
         section.narrow {
-            p.eyebrow { (reader.say("check-in")) }
+            p.eyebrow { (locale.say("check-in")) }
             h1 { (label) }
             form.stack method="post" action={ "/desks/" (desk) "/check-in" } data-send {
-                (guest.hidden())
+                (ctx.hidden())
                 input type="hidden" name="code" value=(code);
-                button.main { (icon("check")) (reader.say("check-in-here")) }
+                button.main { (icon("check")) (locale.say("check-in-here")) }
             }
         }
     };
-    Ok(Page::new(reader.say("check-in"), Place::Bookings, main).show(&guest))
+    Ok(Page::new(locale.say("check-in"), Place::Bookings, main).show(&ctx))
 }
 
 /// Checks in by the code of a desk.
-pub(crate) async fn by_code(guest: Guest, Path(desk): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let desk = desk_id(&desk)?;
     let request = DeskCheckInRequest {
         code: form.text("code"),
@@ -68,7 +68,7 @@ pub(crate) async fn by_code(guest: Guest, Path(desk): Path<String>, form: Form) 
     let code = request.parse()?;
     let keyed = form.write();
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.check_in_at_desk(&caller, &keyed, desk, code)
     };
     match write(ask).await.0 {
@@ -76,7 +76,7 @@ pub(crate) async fn by_code(guest: Guest, Path(desk): Path<String>, form: Form) 
             let booking = seen.value.details.booking.id;
             Ok(go(&format!("/bookings/{booking}?done=here"), Vec::new()))
         }
-        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }
 

@@ -36,7 +36,7 @@ use crate::{
         form::Form,
         layout::{Page, Place, go, icon},
         links,
-        session::Guest,
+        session::PageContext,
     },
     spaces::{Ask, DeskState, View, When, when},
     write,
@@ -60,13 +60,13 @@ type DeskLine = (String, String);
 
 /// The page: what is suggested, or who sits where once desks are picked.
 pub(crate) async fn show(
-    guest: Guest,
+    ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let caller = guest.member()?.caller;
+    let caller = ctx.member()?.caller;
     let query = query.unwrap_or_default();
-    let when = when(&guest, &space, &query).await?;
+    let when = when(&ctx, &space, &query).await?;
     let (seats, picked) = asked(&query);
     let desks = when.day.desks.iter().map(|(desk, _)| desk);
     let lines: Vec<SeatLine> = desks
@@ -78,7 +78,7 @@ pub(crate) async fn show(
         })
         .collect();
     if !lines.is_empty() {
-        return Ok(seats_page(&guest, &when, &lines, None));
+        return Ok(seats_page(&ctx, &when, &lines, None));
     }
     let request = SuggestRequest {
         space: when.day.space.details.slug.to_string(),
@@ -90,11 +90,11 @@ pub(crate) async fn show(
         features: when.ask.features.clone(),
     };
     let wanted = request.parse()?;
-    let suggested = read(|consistency| guest.service().suggest(&caller, consistency, &wanted));
+    let suggested = read(|consistency| ctx.service().suggest(&caller, consistency, &wanted));
     let suggested = suggested.await?.seen.value;
-    let main = suggestions(&guest, &when, seats, &suggested.suggestions);
-    let page = Page::new(guest.reader.say("together"), Place::Find, main);
-    Ok(page.seen(when.index, when.stale).show(&guest))
+    let main = suggestions(&ctx, &when, seats, &suggested.suggestions);
+    let page = Page::new(ctx.locale.say("together"), Place::Find, main);
+    Ok(page.seen(when.index, when.stale).show(&ctx))
 }
 
 fn line(desk: &Desk) -> DeskLine {
@@ -128,17 +128,17 @@ fn taken_link<'a>(when: &When, desks: impl Iterator<Item = &'a Desk>) -> String 
     links::with_query(&path(when), pairs)
 }
 
-fn suggestions(guest: &Guest, when: &When, seats: usize, found: &[Suggestion]) -> Markup {
-    let (reader, day) = (&guest.reader, &when.day);
+fn suggestions(ctx: &PageContext, when: &When, seats: usize, found: &[Suggestion]) -> Markup {
+    let (locale, day) = (&ctx.locale, &when.day);
     let count = |seats: usize| [("count", seats.into())];
     html! {
-        div.find-head { h1 { (reader.say("together")) " " small { (day.space.details.name) } }
-            strong { (reader.near_date(day.date, day.today)) ", " (when.time.span(reader, day)) } }
-        (wanted_form(guest, when, seats))
+        div.find-head { h1 { (locale.say("together")) " " small { (day.space.details.name) } }
+            strong { (locale.near_date(day.date, day.today)) ", " (when.time.span(locale, day)) } }
+        (wanted_form(ctx, when, seats))
         @if found.is_empty() {
-            section.empty { p.lead { (reader.say_with("together-none", &count(seats))) } }
+            section.empty { p.lead { (locale.say_with("together-none", &count(seats))) } }
         } @else {
-            h2 { (reader.say("together-near")) }
+            h2 { (locale.say("together-near")) }
             ol.bookings {
                 @for suggestion in found {
                     @let labels: Vec<&str> = suggestion.desks.iter().map(|desk| desk.label.as_str()).collect();
@@ -146,21 +146,21 @@ fn suggestions(guest: &Guest, when: &When, seats: usize, found: &[Suggestion]) -
                     li.booking {
                         div.booking-what { h3 { (labels) } p { (suggestion.hall) } }
                         div.booking-do {
-                            a.button href=(taken_link(when, suggestion.desks.iter())) aria-label={ (reader.say("together-take")) ": " (labels) } {
-                                (icon("check")) (reader.say("together-take")) }
+                            a.button href=(taken_link(when, suggestion.desks.iter())) aria-label={ (locale.say("together-take")) ": " (labels) } {
+                                (icon("check")) (locale.say("together-take")) }
                         }
                     }
                 }
             }
         }
-        (pick_form(guest, when))
+        (pick_form(ctx, when))
     }
 }
 
-fn wanted_form(guest: &Guest, when: &When, seats: usize) -> Markup {
-    let (reader, day, ask) = (&guest.reader, &when.day, &when.ask);
+fn wanted_form(ctx: &PageContext, when: &When, seats: usize) -> Markup {
+    let (locale, day, ask) = (&ctx.locale, &when.day, &when.ask);
     let view = View {
-        guest,
+        ctx,
         day,
         ask,
         chosen: Some(when.time),
@@ -168,29 +168,29 @@ fn wanted_form(guest: &Guest, when: &When, seats: usize) -> Markup {
     };
     html! {
         form.filter method="get" action=(path(when)) {
-            label.field { span { (reader.say("date")) }
+            label.field { span { (locale.say("date")) }
                 input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
             (view.times())
-            label.field.time { span { (reader.say("together-seats")) }
+            label.field.time { span { (locale.say("together-seats")) }
                 input type="number" name="seats" value=(seats) min="1" max=(MAX_SEATS) required; }
             @for (name, value) in [("hall", &ask.hall), ("zone", &ask.zone)] {
                 @if let Some(value) = value { input type="hidden" name=(name) value=(value); }
             }
             @for feature in &ask.features { input type="hidden" name="feature" value=(feature); }
-            button { (reader.say("show")) }
+            button { (locale.say("show")) }
         }
     }
 }
 
 /// Every free desk, to pick by hand.
-fn pick_form(guest: &Guest, when: &When) -> Markup {
+fn pick_form(ctx: &PageContext, when: &When) -> Markup {
     let day = &when.day;
     let is_free = |cells: &[_]| when.time.state(day, cells) == DeskState::Free;
     let free = day.desks.iter().filter(|(_, cells)| is_free(cells));
     let free: Vec<&Desk> = free.map(|(desk, _)| desk).collect();
     html! {
         @if !free.is_empty() {
-            details.card { summary { (guest.reader.say("together-pick")) }
+            details.card { summary { (ctx.locale.say("together-pick")) }
                 form.stack method="get" action=(path(when)) {
                     input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                     input type="hidden" name="ends_at" value=(links::instant(when.time.to));
@@ -201,7 +201,7 @@ fn pick_form(guest: &Guest, when: &When) -> Markup {
                             }
                         }
                     }
-                    button { (guest.reader.say("go-on")) }
+                    button { (ctx.locale.say("go-on")) }
                 }
             }
         }
@@ -209,12 +209,12 @@ fn pick_form(guest: &Guest, when: &When) -> Markup {
 }
 
 fn seats_page(
-    guest: &Guest,
+    ctx: &PageContext,
     when: &When,
     seats: &[SeatLine],
     problem: Option<&Problem>,
 ) -> Response<Body> {
-    let (reader, day) = (&guest.reader, &when.day);
+    let (locale, day) = (&ctx.locale, &when.day);
     let ids: Vec<DeskId> = seats
         .iter()
         .filter_map(|seat| seat.desk.0.parse().ok())
@@ -229,32 +229,32 @@ fn seats_page(
     let main = html! {
         div.confirm {
             section.card {
-                p.eyebrow { (day.space.details.name) " · " (reader.near_date(day.date, day.today)) ", " (when.time.span(reader, day)) }
-                h1 { (reader.say("together-who")) }
-                (alert(guest, problem))
-                p { (reader.say("together-who-why")) }
+                p.eyebrow { (day.space.details.name) " · " (locale.near_date(day.date, day.today)) ", " (when.time.span(locale, day)) }
+                h1 { (locale.say("together-who")) }
+                (alert(ctx, problem))
+                p { (locale.say("together-who-why")) }
                 form.stack method="post" action="/groups" data-send {
-                    (guest.hidden())
+                    (ctx.hidden())
                     input type="hidden" name="space" value=(day.space.details.slug);
                     input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                     input type="hidden" name="ends_at" value=(links::instant(when.time.to));
-                    @for (number, seat) in seats.iter().enumerate() { (seat_line(guest, number, seat)) }
-                    button.main { (icon("check")) (reader.say_with("together-book", &count)) }
+                    @for (number, seat) in seats.iter().enumerate() { (seat_line(ctx, number, seat)) }
+                    button.main { (icon("check")) (locale.say_with("together-book", &count)) }
                 }
-                p { a href={ (others) "&seats=" (seats.len()) } { (reader.say("another-desk")) } }
+                p { a href={ (others) "&seats=" (seats.len()) } { (locale.say("another-desk")) } }
             }
-            @if let Some(hall) = hall { (picture(guest, day, hall, &ids, when.time)) }
+            @if let Some(hall) = hall { (picture(ctx, day, hall, &ids, when.time)) }
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Page::new(reader.say("together"), Place::Find, main)
+    Page::new(locale.say("together"), Place::Find, main)
         .status(status)
         .seen(when.index, when.stale)
-        .show(guest)
+        .show(ctx)
 }
 
-fn seat_line(guest: &Guest, number: usize, seat: &SeatLine) -> Markup {
-    let reader = &guest.reader;
+fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
+    let locale = &ctx.locale;
     let (id, label) = &seat.desk;
     let wrong_id = format!("seat-{number}");
     html! {
@@ -263,13 +263,13 @@ fn seat_line(guest: &Guest, number: usize, seat: &SeatLine) -> Markup {
                 input type="hidden" name="desk" value=(id);
                 strong { (label) }
             } @else {
-                select name="desk" aria-label=(reader.say_with("together-instead", &[("desk", label.clone().into())])) {
+                select name="desk" aria-label=(locale.say_with("together-instead", &[("desk", label.clone().into())])) {
                     option value=(id) selected { (label) }
                     @for (id, label) in &seat.others { option value=(id) { (label) } }
                 }
             }
-            label.field { span.vh { (reader.say_with("together-email", &[("desk", label.clone().into())])) }
-                input type="email" name="email" value=(seat.email) autocomplete="off" placeholder=(reader.say("together-self"))
+            label.field { span.vh { (locale.say_with("together-email", &[("desk", label.clone().into())])) }
+                input type="email" name="email" value=(seat.email) autocomplete="off" placeholder=(locale.say("together-self"))
                     aria-invalid=[seat.wrong.is_some().then_some("true")] aria-describedby=[seat.wrong.is_some().then_some(wrong_id.as_str())]; }
             @if let Some(wrong) = &seat.wrong { p.wrong id=(wrong_id) { (wrong) } }
         }
@@ -277,8 +277,8 @@ fn seat_line(guest: &Guest, number: usize, seat: &SeatLine) -> Markup {
 }
 
 /// Books all of them, or none.
-pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn create(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let request = GroupRequest {
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
@@ -288,7 +288,7 @@ pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
     let booked = match request.parse() {
         Ok(wanted) => {
             let ask = || {
-                let service = guest.service();
+                let service = ctx.service();
                 service.book_group(&caller, &keyed, &wanted)
             };
             write(ask).await.0
@@ -300,7 +300,7 @@ pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
             &format!("/groups/{}?done=booked", seen.value.group.id),
             Vec::new(),
         )),
-        Err(failure) => not_all(&guest, &form, &request, failure).await,
+        Err(failure) => not_all(&ctx, &form, &request, failure).await,
     }
 }
 
@@ -318,11 +318,16 @@ fn seats_of(form: &Form) -> Vec<SeatRequest> {
 }
 
 /// The form again, with what stands in the way beside each seat.
-async fn not_all(guest: &Guest, form: &Form, request: &GroupRequest, failure: Failure) -> Shown {
+async fn not_all(
+    ctx: &PageContext,
+    form: &Form,
+    request: &GroupRequest,
+    failure: Failure,
+) -> Shown {
     let parts = match &failure {
         Failure::Refused(refused) => refused.parts.clone(),
         Failure::Fields(_) => Vec::new(),
-        _ => return Err(Stop::of_form(failure, guest, form)),
+        _ => return Err(Stop::of_form(failure, ctx, form)),
     };
     let problem = Problem::from(failure);
     if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
@@ -333,7 +338,7 @@ async fn not_all(guest: &Guest, form: &Form, request: &GroupRequest, failure: Fa
         ("ends_at", request.ends_at.clone().unwrap_or_default()),
     ];
     let query = links::with_query("", pairs);
-    let when = when(guest, &form.text("space"), query.trim_start_matches('?')).await?;
+    let when = when(ctx, &form.text("space"), query.trim_start_matches('?')).await?;
     let label = |id: &str| {
         let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
         let desk = desks.find(|desk| desk.id.to_string() == id);
@@ -348,26 +353,26 @@ async fn not_all(guest: &Guest, form: &Form, request: &GroupRequest, failure: Fa
             desk: (seat.desk.clone(), label(&seat.desk)),
             email: seat.email.clone().unwrap_or_default(),
             wrong: part
-                .map(|part| errors::of_part(&guest.reader, part))
-                .or_else(|| error.map(|_| guest.reader.say("field-email-malformed"))),
+                .map(|part| errors::of_part(&ctx.locale, part))
+                .or_else(|| error.map(|_| ctx.locale.say("field-email-malformed"))),
             others: part
                 .map(|part| part.alternatives.clone())
                 .unwrap_or_default(),
         }
     });
     let lines: Vec<SeatLine> = lines.collect();
-    Ok(seats_page(guest, &when, &lines, Some(&problem)))
+    Ok(seats_page(ctx, &when, &lines, Some(&problem)))
 }
 
 /// A group that the visitor made.
 pub(crate) async fn group(
-    guest: Guest,
+    ctx: PageContext,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let caller = guest.member()?.caller;
+    let caller = ctx.member()?.caller;
     let id = group_id(&id)?;
-    let service = guest.service();
+    let service = ctx.service();
     let read = read(|consistency| service.group(&caller, consistency, id)).await?;
     let ShownGroup {
         group, bookings, ..
@@ -377,13 +382,13 @@ pub(crate) async fn group(
     let whose = |placed: &Placed| {
         let user = placed.shown.details.booking.user;
         if user == caller.user {
-            return guest.reader.say("seat-own");
+            return ctx.locale.say("seat-own");
         }
         let named = people.get(&user).map(|email| email.as_str().to_owned());
-        named.unwrap_or_else(|| guest.reader.say("seat-others"))
+        named.unwrap_or_else(|| ctx.locale.say("seat-others"))
     };
     let now = Instant::from_ms(service.now_ms());
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let note = query
         .as_deref()
         .and_then(|query| query.strip_prefix("done="));
@@ -393,29 +398,29 @@ pub(crate) async fn group(
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (reader.say(&format!("done-group-{note}"))) } }
+            div.banner.done role="status" { (icon("check")) strong { (locale.say(&format!("done-group-{note}"))) } }
         }
         @if let Some(first) = placed.first() {
             @let booking = &first.shown.details.booking;
             @let zone = &first.shown.details.time_zone;
             @let date = dates::local_date(booking.interval.starts(), zone);
             p.eyebrow { (first.space.details.name) }
-            h1 { (reader.near_date(date, dates::local_date(now, zone))) ", " (guest.span(booking.interval, zone)) }
-            p.lead { (reader.say_with("group-size", &[("count", placed.len().into())])) }
+            h1 { (locale.near_date(date, dates::local_date(now, zone))) ", " (ctx.span(booking.interval, zone)) }
+            p.lead { (locale.say_with("group-size", &[("count", placed.len().into())])) }
         }
-        ol.bookings { @for placed in &placed { (seat_row(&guest, placed, now, &whose(placed), placed.shown.details.booking.user == caller.user)) } }
+        ol.bookings { @for placed in &placed { (seat_row(&ctx, placed, now, &whose(placed), placed.shown.details.booking.user == caller.user)) } }
         div.actions {
             @if open > 0 {
                 form method="post" action={ "/groups/" (group.id) "/cancel" } data-send {
-                    (guest.hidden())
-                    button.danger { (reader.say_with("group-cancel", &[("count", open.into())])) }
+                    (ctx.hidden())
+                    button.danger { (locale.say_with("group-cancel", &[("count", open.into())])) }
                 }
             }
-            a.button href="/bookings" { (reader.say("all-bookings")) }
+            a.button href="/bookings" { (locale.say("all-bookings")) }
         }
     };
-    let page = Page::new(reader.say("group"), Place::Bookings, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+    let page = Page::new(locale.say("group"), Place::Bookings, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
 }
 
 /// Whether a booking is to come.
@@ -424,32 +429,32 @@ pub(crate) fn is_open(placed: &Placed, now: Instant) -> bool {
     placed.shown.status == BookingStatus::Active && starts > now
 }
 
-fn seat_row(guest: &Guest, placed: &Placed, now: Instant, whose: &str, is_own: bool) -> Markup {
-    let reader = &guest.reader;
+fn seat_row(ctx: &PageContext, placed: &Placed, now: Instant, whose: &str, is_own: bool) -> Markup {
+    let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     html! {
         li.booking.gone[placed.shown.status == BookingStatus::Cancelled] {
             div.booking-what {
                 h2 { (placed.desk.label) }
                 p { (placed.hall.name) " · " (whose)
-                    @if !is_open(placed, now) { " · " (status_word(guest, placed, now)) } }
+                    @if !is_open(placed, now) { " · " (status_word(ctx, placed, now)) } }
             }
-            @if is_own { div.booking-do { a.button.small href={ "/bookings/" (booking.id) } { (reader.say("see-that-booking")) } } }
+            @if is_own { div.booking-do { a.button.small href={ "/bookings/" (booking.id) } { (locale.say("see-that-booking")) } } }
         }
     }
 }
 
 /// Cancels what of it can still be given up.
-pub(crate) async fn cancel(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let (id, keyed) = (group_id(&id)?, form.write());
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.cancel_group(&caller, &keyed, id)
     };
     match write(ask).await.0 {
         Ok(_) => Ok(go(&format!("/groups/{id}?done=cancelled"), Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }
 

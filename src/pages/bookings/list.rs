@@ -10,11 +10,11 @@ use mesto_booking::{
     query::MAX_PAGE_ITEMS,
 };
 use mesto_service::{
-    Caller, Failure, Seen,
+    Caller, Failure, Indexed,
     bookings::{booking::Listing, my_bookings::Placed},
 };
 
-use super::{deeds, status_word, waitlist::held_until};
+use super::{actions, status_word, waitlist::held_until};
 use crate::{
     Read, Shown, read,
     shared::{
@@ -22,7 +22,7 @@ use crate::{
         ignored_parameters::Unknown,
         layout::{Page, Place, icon},
         links,
-        session::Guest,
+        session::PageContext,
     },
 };
 
@@ -72,7 +72,10 @@ impl Looked {
 }
 
 /// What is on now and to come, the next first. The service lists by when bookings were made, so the next may be on any page.
-pub(crate) async fn upcoming(guest: &Guest, caller: &Caller) -> Result<Read<Vec<Placed>>, Failure> {
+pub(crate) async fn upcoming(
+    ctx: &PageContext,
+    caller: &Caller,
+) -> Result<Read<Vec<Placed>>, Failure> {
     let (mut all, mut before) = (Vec::new(), None);
     loop {
         let listing = Listing {
@@ -80,7 +83,7 @@ pub(crate) async fn upcoming(guest: &Guest, caller: &Caller) -> Result<Read<Vec<
             before,
             limit: MAX_PAGE_ITEMS,
         };
-        let service = guest.service();
+        let service = ctx.service();
         let look = |consistency| service.placed_bookings(caller, consistency, listing);
         let Read { seen, stale } = read(look).await?;
         let (placed, next) = seen.value;
@@ -89,19 +92,19 @@ pub(crate) async fn upcoming(guest: &Guest, caller: &Caller) -> Result<Read<Vec<
         if before.is_none() || all.len() >= UPCOMING_MAX {
             all.sort_by_key(|placed| placed.shown.details.booking.interval);
             let index = seen.index;
-            let seen = Seen { value: all, index };
+            let seen = Indexed { value: all, index };
             return Ok(Read { seen, stale });
         }
     }
 }
 
 /// The page.
-pub(crate) async fn list(guest: Guest, RawQuery(query): RawQuery) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+    let caller = ctx.member()?.caller;
     let looked = Looked::parse(query.as_deref().unwrap_or(""));
     let (placed, next, index, stale) = match looked.history {
         None => {
-            let Read { seen, stale } = upcoming(&guest, &caller).await?;
+            let Read { seen, stale } = upcoming(&ctx, &caller).await?;
             (seen.value, None, seen.index, stale)
         }
         Some(status) => {
@@ -110,54 +113,54 @@ pub(crate) async fn list(guest: Guest, RawQuery(query): RawQuery) -> Shown {
                 before: looked.before,
                 limit: PAGE,
             };
-            let service = guest.service();
+            let service = ctx.service();
             let look = |consistency| service.placed_bookings(&caller, consistency, listing);
             let Read { seen, stale } = read(look).await?;
             let (placed, next) = seen.value;
             (placed, next, seen.index, stale)
         }
     };
-    let now = Instant::from_ms(guest.service().now_ms());
-    let reader = &guest.reader;
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let locale = &ctx.locale;
     let (shown, folded) = fold(&placed, looked.history.is_none());
     let main = html! {
-        div.page-head { h1 { (reader.say("nav-bookings")) } (tabs(&guest, looked.name())) }
-        (looked.unknown.show(reader))
+        div.page-head { h1 { (locale.say("nav-bookings")) } (tabs(&ctx, looked.name())) }
+        (looked.unknown.show(locale))
         @if placed.is_empty() {
             section.empty {
-                p.lead { (reader.say(if looked.history.is_none() { "none-upcoming" } else { "none-there" })) }
-                a.button.main href="/find" { (reader.say("nav-find")) }
+                p.lead { (locale.say(if looked.history.is_none() { "none-upcoming" } else { "none-there" })) }
+                a.button.main href="/find" { (locale.say("nav-find")) }
             }
         }
         ol.bookings {
             @for placed in shown {
-                (row(&guest, placed, now))
+                (row(&ctx, placed, now))
                 @if let Some((series, more)) = folded.iter().find(|(series, _)| placed.shown.details.booking.series == Some(*series)) {
-                    li.more { a href={ "/series/" (series) } { (icon("repeat")) (reader.say_with("series-more", &[("count", (*more).into())])) } }
+                    li.more { a href={ "/series/" (series) } { (icon("repeat")) (locale.say_with("series-more", &[("count", (*more).into())])) } }
                 }
             }
         }
         @if let Some(next) = next {
             p { a.button href=(links::with_query("/bookings", [("show", looked.name().to_owned()), ("before", next.to_string())])) {
-                (reader.say("more")) } }
+                (locale.say("more")) } }
         }
     };
-    let page = Page::new(reader.say("nav-bookings"), Place::Bookings, main);
-    Ok(page.seen(index, stale).show(&guest))
+    let page = Page::new(locale.say("nav-bookings"), Place::Bookings, main);
+    Ok(page.seen(index, stale).show(&ctx))
 }
 
 /// The ways to the parts of this section.
-pub(crate) fn tabs(guest: &Guest, here: &str) -> Markup {
-    let reader = &guest.reader;
+pub(crate) fn tabs(ctx: &PageContext, here: &str) -> Markup {
+    let locale = &ctx.locale;
     let link = |name: &str| match name {
         "upcoming" => "/bookings".to_owned(),
         "waiting" => "/waitlist".to_owned(),
         name => format!("/bookings?show={name}"),
     };
     html! {
-        nav.tabs aria-label=(reader.say("nav-bookings")) {
+        nav.tabs aria-label=(locale.say("nav-bookings")) {
             @for name in ["upcoming", "waiting", "past", "cancelled", "all"] {
-                a href=(link(name)) aria-current=[(name == here).then_some("true")] { (reader.say(&format!("show-{name}"))) }
+                a href=(link(name)) aria-current=[(name == here).then_some("true")] { (locale.say(&format!("show-{name}"))) }
             }
         }
     }
@@ -182,8 +185,8 @@ fn fold(placed: &[Placed], is_upcoming: bool) -> (Vec<&Placed>, Vec<(SeriesId, u
 }
 
 /// A booking in a list.
-pub(crate) fn row(guest: &Guest, placed: &Placed, now: Instant) -> Markup {
-    let reader = &guest.reader;
+pub(crate) fn row(ctx: &PageContext, placed: &Placed, now: Instant) -> Markup {
+    let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
     let date = dates::local_date(booking.interval.starts(), zone);
@@ -193,19 +196,19 @@ pub(crate) fn row(guest: &Guest, placed: &Placed, now: Instant) -> Markup {
     html! {
         li.booking.now[started].gone[placed.shown.status == BookingStatus::Cancelled] {
             div.booking-date aria-hidden="true" {
-                b { (date.day()) } span { (reader.say(&format!("month-{}-short", date.month()))) }
+                b { (date.day()) } span { (locale.say(&format!("month-{}-short", date.month()))) }
             }
             div.booking-what {
                 h2 { a href={ "/bookings/" (booking.id) } {
-                    (reader.near_date(date, today)) ", " (guest.span(booking.interval, zone)) } }
+                    (locale.near_date(date, today)) ", " (ctx.span(booking.interval, zone)) } }
                 p { strong { (placed.desk.label) } " · " (placed.hall.name)
                     @if let Some(name) = placed.zone_name() { " · " (name) }
                     " · " (placed.space.details.name) }
-                @if let (Some(hold), true) = (booking.hold, open) { p { (held_until(guest, placed, hold.until)) } }
-                @if !open { p.fine { (status_word(guest, placed, now)) } }
+                @if let (Some(hold), true) = (booking.hold, open) { p { (held_until(ctx, placed, hold.until)) } }
+                @if !open { p.fine { (status_word(ctx, placed, now)) } }
             }
             @if open {
-                div.booking-do { (deeds(guest, placed)) }
+                div.booking-do { (actions(ctx, placed)) }
             }
         }
     }

@@ -31,24 +31,28 @@ use crate::{
         form::Form,
         layout::{Page, Place, go, icon},
         links,
-        session::Guest,
+        session::PageContext,
     },
     spaces::{Chosen, another_desk, booking_id, features},
     write,
 };
 
 /// One booking.
-pub(super) async fn show(guest: Guest, Path(id): Path<String>, RawQuery(query): RawQuery) -> Shown {
-    let caller = guest.member()?.caller;
+pub(super) async fn show(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let read = read(|consistency| guest.service().placed_booking(&caller, consistency, id)).await?;
+    let read = read(|consistency| ctx.service().placed_booking(&caller, consistency, id)).await?;
     let placed = &read.seen.value;
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
     let date = dates::local_date(booking.interval.starts(), zone);
     let slug = placed.space.details.slug.as_str();
     let local = mesto_service::Consistency::LOCAL;
-    let day = guest
+    let day = ctx
         .service()
         .day(Some(&caller), local, slug, Which::On(date), None);
     let day = day.await?.value;
@@ -66,48 +70,48 @@ pub(super) async fn show(guest: Guest, Path(id): Path<String>, RawQuery(query): 
         "booked" | "moved" | "back" | "here" => !is_cancelled,
         _ => false,
     });
-    let bonds = bonds(&guest, &caller, placed).await;
+    let bonds = bonds(&ctx, &caller, placed).await;
     let main = booking_main(
-        &guest,
+        &ctx,
         placed,
         &day,
         (note.as_deref(), said("waited").is_some()),
-        (&bonds, guest.service().whose(&caller, booking)?.as_ref()),
+        (&bonds, ctx.service().whose(&caller, booking)?.as_ref()),
     );
-    let title = guest.reader.say_with(
+    let title = ctx.locale.say_with(
         "booking-title",
         &[("desk", placed.desk.label.to_string().into())],
     );
     let page = Page::new(title, Place::Bookings, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
 }
 
 /// What a booking belongs to: links to its series, and to its group for whoever made that.
-async fn bonds(guest: &Guest, caller: &Caller, placed: &Placed) -> Markup {
-    let reader = &guest.reader;
+async fn bonds(ctx: &PageContext, caller: &Caller, placed: &Placed) -> Markup {
+    let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let local = mesto_service::Consistency::LOCAL;
     let group = match booking.group {
         Some(group) => Some((
             group,
-            guest.service().group(caller, local, group).await.is_ok(),
+            ctx.service().group(caller, local, group).await.is_ok(),
         )),
         None => None,
     };
     html! {
-        @if let Some(series) = booking.series { p { (icon("repeat")) " " a href={ "/series/" (series) } { (reader.say("series")) } } }
+        @if let Some(series) = booking.series { p { (icon("repeat")) " " a href={ "/series/" (series) } { (locale.say("series")) } } }
         @match group {
-            Some((group, true)) => p { (icon("people")) " " a href={ "/groups/" (group) } { (reader.say("group")) } },
-            Some((_, false)) => p { (icon("people")) " " (reader.say("group")) },
+            Some((group, true)) => p { (icon("people")) " " a href={ "/groups/" (group) } { (locale.say("group")) } },
+            Some((_, false)) => p { (icon("people")) " " (locale.say("group")) },
             None => {},
         }
     }
 }
 
 /// Whether a booking is not of who looks, but of somebody whose bookings they manage.
-pub(super) fn is_anothers(guest: &Guest, placed: &Placed) -> bool {
+pub(super) fn is_anothers(ctx: &PageContext, placed: &Placed) -> bool {
     let user = placed.shown.details.booking.user;
-    guest.caller().is_some_and(|caller| caller.user != user)
+    ctx.caller().is_some_and(|caller| caller.user != user)
 }
 
 /// Whose a booking is: name and address, as far as the account has them.
@@ -119,16 +123,16 @@ pub(super) fn whose(user: Option<&User>) -> Markup {
 }
 
 fn booking_main(
-    guest: &Guest,
+    ctx: &PageContext,
     placed: &Placed,
     day: &Day,
     (note, waited): (Option<&str>, bool),
     (bonds, holder): (&Markup, Option<&User>),
 ) -> Markup {
-    let reader = &guest.reader;
-    let is_anothers = is_anothers(guest, placed);
+    let locale = &ctx.locale;
+    let is_anothers = is_anothers(ctx, placed);
     // Who sees to somebody else's booking is not spoken to as if it were theirs.
-    let say = |id: &str| reader.say_of(id, is_anothers);
+    let say = |id: &str| locale.say_of(id, is_anothers);
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
     let status = placed.shown.status;
@@ -143,86 +147,86 @@ fn booking_main(
                 (icon(if note == "cancelled" { "cross" } else { "check" }))
                 div {
                     strong { (say(&format!("done-{note}"))) }
-                    @if waited { p { (reader.say("done-waited")) } }
+                    @if waited { p { (locale.say("done-waited")) } }
                 }
                 @if note == "cancelled" && booking.interval.starts() > day.now {
                     form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
-                        (guest.hidden())
-                        button.small { (reader.say("undo")) }
+                        (ctx.hidden())
+                        button.small { (locale.say("undo")) }
                     }
                 }
             }
         }
         div.confirm {
             section.ticket {
-                p.eyebrow { (status_word(guest, placed, day.now)) }
+                p.eyebrow { (status_word(ctx, placed, day.now)) }
                 h1 { (placed.desk.label) }
                 dl.facts {
-                    @if is_anothers { dt { (reader.say("who")) } dd.who { (whose(holder)) } }
-                    dt { (reader.say("when")) }
-                    dd { strong { (reader.near_date(day.date, day.today)) ", " (guest.span(booking.interval, zone)) }
-                        br; (reader.length(booking.interval.length_ms())) }
-                    dt { (reader.say("where")) }
+                    @if is_anothers { dt { (locale.say("who")) } dd.who { (whose(holder)) } }
+                    dt { (locale.say("when")) }
+                    dd { strong { (locale.near_date(day.date, day.today)) ", " (ctx.span(booking.interval, zone)) }
+                        br; (locale.length(booking.interval.length_ms())) }
+                    dt { (locale.say("where")) }
                     dd { (placed.space.details.name) ", " (placed.hall.name)
                         @if let Some(name) = placed.zone_name() { ", " (name) } }
                     @if !placed.desk.features.is_empty() {
-                        dt { (reader.say("has")) }
-                        dd { (features(guest, &placed.desk.features).join(", ")) }
+                        dt { (locale.say("has")) }
+                        dd { (features(ctx, &placed.desk.features).join(", ")) }
                     }
                 }
                 @if booking.check_in.is_some_and(|window| window.contains(day.now)) && booking.checked_in_at.is_none() && status == BookingStatus::Active {
                     form method="post" action={ "/bookings/" (booking.id) "/check-in" } data-send {
-                        (guest.hidden())
+                        (ctx.hidden())
                         button.main { (icon("check")) span { (say("check-in-here")) } }
                     }
                 }
                 @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
-                @if booking.released_at.is_some() { p.fine { (reader.say("released")) } }
+                @if booking.released_at.is_some() { p.fine { (locale.say("released")) } }
                 @if let Some(notice) = &placed.shown.details.notice { p.alert { (notice) } }
                 (bonds)
                 @if upcoming {
-                    @if let Some(hold) = booking.hold { p { (waitlist::held_until(guest, placed, hold.until)) } }
-                    div.actions { (deeds(guest, placed))
-                        @if let Some(id) = booking.series { (series::cancel_form(guest, id, Some(booking.interval.starts()), &reader.say("series-cancel-from"))) } }
+                    @if let Some(hold) = booking.hold { p { (waitlist::held_until(ctx, placed, hold.until)) } }
+                    div.actions { (actions(ctx, placed))
+                        @if let Some(id) = booking.series { (series::cancel_form(ctx, id, Some(booking.interval.starts()), &locale.say("series-cancel-from"))) } }
                 }
-                @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (reader.say("admin-bookings")) } } }
-                @else { p { a href="/bookings" { (reader.say("all-bookings")) } } }
+                @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (locale.say("admin-bookings")) } } }
+                @else { p { a href="/bookings" { (locale.say("all-bookings")) } } }
             }
-            (picture(guest, day, &placed.hall, &[placed.desk.id], time))
+            (picture(ctx, day, &placed.hall, &[placed.desk.id], time))
         }
     }
 }
 
 /// What can be done with a booking that is to come: of one that is only held, to take it or to give it back.
-fn deeds(guest: &Guest, placed: &Placed) -> Markup {
-    let reader = &guest.reader;
+fn actions(ctx: &PageContext, placed: &Placed) -> Markup {
+    let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     html! {
         @if let Some(hold) = booking.hold {
-            (waitlist::confirm_form(guest, hold.wait))
-            (waitlist::leave_form(guest, hold.wait, "wait-give-back"))
+            (waitlist::confirm_form(ctx, hold.wait))
+            (waitlist::leave_form(ctx, hold.wait, "wait-give-back"))
         } @else {
             a.button.small href={ "/bookings/" (booking.id) "/move" }
-                aria-label={ (reader.say("move")) " " (placed.desk.label) } { (icon("clock")) (reader.say("move")) }
-            (cancel_form(guest, booking.id, booking.version))
+                aria-label={ (locale.say("move")) " " (placed.desk.label) } { (icon("clock")) (locale.say("move")) }
+            (cancel_form(ctx, booking.id, booking.version))
         }
     }
 }
 
 /// The button that cancels. What it does can be undone as long as nobody else takes the desk, so it does not ask twice.
-fn cancel_form(guest: &Guest, id: BookingId, version: u32) -> Markup {
+fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
     html! {
         form method="post" action={ "/bookings/" (id) "/cancel" } data-send {
-            (guest.hidden())
+            (ctx.hidden())
             input type="hidden" name="version" value=(version);
-            button.quiet { (guest.reader.say("cancel")) }
+            button.quiet { (ctx.locale.say("cancel")) }
         }
     }
 }
 
-pub(super) fn status_word(guest: &Guest, placed: &Placed, now: Instant) -> String {
+pub(super) fn status_word(ctx: &PageContext, placed: &Placed, now: Instant) -> String {
     let started = placed.shown.details.booking.interval.starts() <= now;
-    guest.reader.say(match placed.shown.status {
+    ctx.locale.say(match placed.shown.status {
         BookingStatus::Active if started => "status-now",
         BookingStatus::Active => "status-active",
         BookingStatus::Past => "status-past",
@@ -231,23 +235,23 @@ pub(super) fn status_word(guest: &Guest, placed: &Placed, now: Instant) -> Strin
 }
 
 /// Cancels.
-pub(super) async fn cancel(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let version = form.text("version").parse().ok();
     let keyed = form.write();
-    let ask = || guest.service().cancel(&caller, &keyed, id, version);
+    let ask = || ctx.service().cancel(&caller, &keyed, id, version);
     match write(ask).await {
         (Ok(_), waited) => Ok(done(id, "cancelled", waited)),
-        (Err(failure), _) => Err(Stop::of_form(failure, &guest, &form)),
+        (Err(failure), _) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Takes the desk of a cancelled booking again, if it is still to be had.
-pub(super) async fn undo(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let first = guest
+    let first = ctx
         .service()
         .booking(&caller, Default::default(), id)
         .await?;
@@ -259,17 +263,17 @@ pub(super) async fn undo(guest: Guest, Path(id): Path<String>, form: Form) -> Sh
         ends_at: Some(booking.interval.ends()),
     };
     let keyed = form.write();
-    let ask = || guest.service().book(&caller, &keyed, wanted);
+    let ask = || ctx.service().book(&caller, &keyed, wanted);
     match write(ask).await {
         (Ok(seen), waited) => Ok(done(seen.value.details.booking.id, "back", waited)),
         // What is offered instead would be booked for whoever looks, and not for whose booking it was.
-        (Err(failure), _) if wanted.user.is_some() => Err(Stop::of_form(failure, &guest, &form)),
+        (Err(failure), _) if wanted.user.is_some() => Err(Stop::of_form(failure, &ctx, &form)),
         (Err(failure), _) => {
             let ends = [booking.interval.starts(), booking.interval.ends()].map(links::instant);
             let [from, to] = ends;
             let form = form.to("/bookings");
             not_had(
-                &guest,
+                &ctx,
                 &form,
                 failure,
                 &(booking.desk.to_string(), from, to),
@@ -281,10 +285,10 @@ pub(super) async fn undo(guest: Guest, Path(id): Path<String>, form: Form) -> Sh
 }
 
 /// The way to a new place for a booking: the plan of its day, at its time.
-pub(super) async fn find_new_place(guest: Guest, Path(id): Path<String>) -> Shown {
-    let caller = guest.member()?.caller;
+pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> Shown {
+    let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let read = read(|consistency| guest.service().placed_booking(&caller, consistency, id)).await?;
+    let read = read(|consistency| ctx.service().placed_booking(&caller, consistency, id)).await?;
     let placed = &read.seen.value;
     let booking = &placed.shown.details.booking;
     let time = Chosen {

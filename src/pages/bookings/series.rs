@@ -30,8 +30,8 @@ use crate::{
         form::Form,
         layout::{Page, Place, go, icon},
         links,
-        locale::Reader,
-        session::Guest,
+        locale::Locale,
+        session::PageContext,
     },
     spaces::{When, another_desk, when},
     write,
@@ -73,76 +73,74 @@ impl Sent<'_> {
 
 /// The page that asks when it repeats.
 pub(crate) async fn form(
-    guest: Guest,
+    ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    guest.member()?;
+    ctx.member()?;
     let query = query.unwrap_or_default();
-    let when = when(&guest, &space, &query).await?;
+    let when = when(&ctx, &space, &query).await?;
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     let desk = pairs.find(|(name, _)| name == "desk");
     let desk = desk.map(|(_, id)| id.into_owned()).unwrap_or_default();
-    form_page(&guest, &when, &desk, &Sent::default())
+    form_page(&ctx, &when, &desk, &Sent::default())
 }
 
-fn form_page(guest: &Guest, when: &When, desk: &str, sent: &Sent<'_>) -> Shown {
+fn form_page(ctx: &PageContext, when: &When, desk: &str, sent: &Sent<'_>) -> Shown {
     let id: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
     let desk = desks.find(|desk| desk.id == id);
     let desk = desk.ok_or(Failure::NotFound("desk"))?;
-    let main = form_main(guest, when, desk, sent);
+    let main = form_main(ctx, when, desk, sent);
     let status = sent
         .problem
         .map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(
-        Page::new(guest.reader.say("series-title"), Place::Find, main)
-            .status(status)
-            .seen(when.index, when.stale)
-            .show(guest),
-    )
+    Ok(Page::new(ctx.locale.say("series-title"), Place::Find, main)
+        .status(status)
+        .seen(when.index, when.stale)
+        .show(ctx))
 }
 
-fn form_main(guest: &Guest, when: &When, desk: &Desk, sent: &Sent<'_>) -> Markup {
-    let (reader, day) = (&guest.reader, &when.day);
+fn form_main(ctx: &PageContext, when: &When, desk: &Desk, sent: &Sent<'_>) -> Markup {
+    let (locale, day) = (&ctx.locale, &when.day);
     let until =
         dates::plus_days(day.date, DAYS_OFFERED).map_or(day.last, |date| date.min(day.last));
     let until = Input {
         name: "until",
-        label: reader.say("series-until"),
+        label: locale.say("series-until"),
         kind: "date",
         complete: "off",
         value: sent.text("until").unwrap_or_else(|| until.to_string()),
-        hint: Some(reader.say_with("series-until-hint", &[("max", MAX_OCCURRENCES.into())])),
+        hint: Some(locale.say_with("series-until-hint", &[("max", MAX_OCCURRENCES.into())])),
         required: true,
     };
     let is_refused = !sent.parts.is_empty();
     html! {
         section.card.series {
             p.eyebrow { (day.space.details.name) }
-            h1 { (desk.label) ", " (when.time.span(reader, day)) }
-            (alert(guest, sent.problem))
-            (in_the_way(guest, sent.parts))
+            h1 { (desk.label) ", " (when.time.span(locale, day)) }
+            (alert(ctx, sent.problem))
+            (in_the_way(ctx, sent.parts))
             form.stack method="post" action="/series" data-send {
-                (guest.hidden())
+                (ctx.hidden())
                 input type="hidden" name="space" value=(day.space.details.slug);
                 input type="hidden" name="desk" value=(desk.id);
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                 @for date in sent.except() { input type="hidden" name="except" value=(date); }
-                p { (reader.say_with("series-first", &[("date", reader.date(day.date).into())])) }
-                (rhythm(guest, when, sent))
-                (until.show(guest, sent.problem))
-                button.main { (icon("check")) (reader.say(if is_refused { "series-without" } else { "series-book" })) }
+                p { (locale.say_with("series-first", &[("date", locale.date(day.date).into())])) }
+                (rhythm(ctx, when, sent))
+                (until.show(ctx, sent.problem))
+                button.main { (icon("check")) (locale.say(if is_refused { "series-without" } else { "series-book" })) }
             }
-            p { a href=(another_desk(&day.space, when.time, Some(desk.hall), None)) { (reader.say("another-desk")) } }
+            p { a href=(another_desk(&day.space, when.time, Some(desk.hall), None)) { (locale.say("another-desk")) } }
         }
     }
 }
 
 /// How often, and on which days of the week.
-fn rhythm(guest: &Guest, when: &When, sent: &Sent<'_>) -> Markup {
-    let (reader, day) = (&guest.reader, &when.day);
+fn rhythm(ctx: &PageContext, when: &When, sent: &Sent<'_>) -> Markup {
+    let (locale, day) = (&ctx.locale, &when.day);
     let chosen = sent.text("every");
     let chosen = chosen.as_deref().unwrap_or("week");
     let own = usize::from(day.date.weekday());
@@ -155,20 +153,20 @@ fn rhythm(guest: &Guest, when: &When, sent: &Sent<'_>) -> Markup {
     let closures = details.closures.iter().map(|closure| closure.date);
     let closures = closures.filter(|date| (day.date..=day.last).contains(date));
     html! {
-        label.field { span { (reader.say("series-every")) }
+        label.field { span { (locale.say("series-every")) }
             select name="every" {
                 @for (name, ..) in RHYTHMS {
-                    option value=(name) selected[name == chosen] { (reader.say(&format!("series-every-{name}"))) }
+                    option value=(name) selected[name == chosen] { (locale.say(&format!("series-every-{name}"))) }
                 }
             }
         }
         @for date in closures { input type="hidden" name="closed" value=(date); }
-        fieldset.chips { legend { (reader.say("series-weekdays")) }
+        fieldset.chips { legend { (locale.say("series-weekdays")) }
             @for (number, name) in WEEKDAYS.iter().enumerate() {
                 @if !hours.of_weekday(number).is_empty() { input type="hidden" name="open" value=(name); }
                 label.chip {
                     input type="checkbox" name="weekday" value=(name) checked[is_checked(number, name)];
-                    span { (reader.say(&format!("weekday-{}-short", number + 1))) }
+                    span { (locale.say(&format!("weekday-{}-short", number + 1))) }
                 }
             }
         }
@@ -176,20 +174,20 @@ fn rhythm(guest: &Guest, when: &When, sent: &Sent<'_>) -> Markup {
 }
 
 /// Every time that cannot be had, why, and what is free instead.
-fn in_the_way(guest: &Guest, parts: &[RefusedPart]) -> Markup {
-    let reader = &guest.reader;
+fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
+    let locale = &ctx.locale;
     html! {
         @if !parts.is_empty() {
             ul.in-the-way {
                 @for part in parts {
                     li {
                         @if let Some((interval, zone)) = &part.when {
-                            strong { (reader.short_date(dates::local_date(interval.starts(), zone))) } " "
+                            strong { (locale.short_date(dates::local_date(interval.starts(), zone))) } " "
                         }
-                        (errors::of_part(reader, part))
+                        (errors::of_part(locale, part))
                         @if !part.alternatives.is_empty() {
                             @let labels: Vec<&str> = part.alternatives.iter().map(|(_, label)| label.as_str()).collect();
-                            span.fine { " " (reader.say_with("series-free-then", &[("desks", labels.join(", ").into())])) }
+                            span.fine { " " (locale.say_with("series-free-then", &[("desks", labels.join(", ").into())])) }
                         }
                     }
                 }
@@ -199,13 +197,13 @@ fn in_the_way(guest: &Guest, parts: &[RefusedPart]) -> Markup {
 }
 
 /// Books it for every time, or for none.
-pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn create(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let keyed = form.write();
     let booked = match request_of(&form).parse() {
         Ok(wanted) => {
             let ask = || {
-                let service = guest.service();
+                let service = ctx.service();
                 service.book_series(&caller, &keyed, &wanted)
             };
             write(ask).await.0
@@ -217,7 +215,7 @@ pub(crate) async fn create(guest: Guest, form: Form) -> Shown {
             &format!("/series/{}?done=booked", seen.value.series.id),
             Vec::new(),
         )),
-        Err(failure) => not_all(&guest, &form, failure).await,
+        Err(failure) => not_all(&ctx, &form, failure).await,
     }
 }
 
@@ -248,11 +246,11 @@ fn request_of(form: &Form) -> SeriesRequest {
 }
 
 /// The form again, with every time that stands in the way.
-async fn not_all(guest: &Guest, form: &Form, failure: Failure) -> Shown {
+async fn not_all(ctx: &PageContext, form: &Form, failure: Failure) -> Shown {
     let parts = match &failure {
         Failure::Refused(refused) => refused.parts.clone(),
         Failure::Fields(_) => Vec::new(),
-        _ => return Err(Stop::of_form(failure, guest, form)),
+        _ => return Err(Stop::of_form(failure, ctx, form)),
     };
     let problem = Problem::from(failure);
     if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
@@ -260,27 +258,31 @@ async fn not_all(guest: &Guest, form: &Form, failure: Failure) -> Shown {
     }
     let pairs = ["starts_at", "ends_at"].map(|name| (name, form.text(name)));
     let query = links::with_query("", pairs);
-    let when = when(guest, &form.text("space"), query.trim_start_matches('?')).await?;
+    let when = when(ctx, &form.text("space"), query.trim_start_matches('?')).await?;
     let sent = Sent {
         form: Some(form),
         problem: Some(&problem),
         parts: &parts,
     };
-    form_page(guest, &when, &form.text("desk"), &sent)
+    form_page(ctx, &when, &form.text("desk"), &sent)
 }
 
 /// A series with each of its times.
-pub(crate) async fn show(guest: Guest, Path(id): Path<String>, RawQuery(query): RawQuery) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn show(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let caller = ctx.member()?.caller;
     let id = series_id(&id)?;
-    let service = guest.service();
+    let service = ctx.service();
     let read = read(|consistency| service.series(&caller, consistency, id)).await?;
     let ShownSeries {
         series, bookings, ..
     } = read.seen.value;
     let placed = service.with_places(bookings).await?;
     let now = Instant::from_ms(service.now_ms());
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let note = query
         .as_deref()
         .and_then(|query| query.strip_prefix("done="));
@@ -289,52 +291,52 @@ pub(crate) async fn show(guest: Guest, Path(id): Path<String>, RawQuery(query): 
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (reader.say(&format!("done-series-{note}"))) } }
+            div.banner.done role="status" { (icon("check")) strong { (locale.say(&format!("done-series-{note}"))) } }
         }
-        p.eyebrow { (reader.say("series")) }
-        h1 { (in_words(reader, &series.rule)) }
-        ol.bookings { @for placed in &placed { (row(&guest, placed, now)) } }
+        p.eyebrow { (locale.say("series")) }
+        h1 { (in_words(locale, &series.rule)) }
+        ol.bookings { @for placed in &placed { (row(&ctx, placed, now)) } }
         div.actions {
-            @if open > 0 { (cancel_form(&guest, id, None, &reader.say_with("series-cancel", &[("count", open.into())]))) }
-            a.button href="/bookings" { (reader.say("all-bookings")) }
+            @if open > 0 { (cancel_form(&ctx, id, None, &locale.say_with("series-cancel", &[("count", open.into())]))) }
+            a.button href="/bookings" { (locale.say("all-bookings")) }
         }
     };
-    let page = Page::new(reader.say("series"), Place::Bookings, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+    let page = Page::new(locale.say("series"), Place::Bookings, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
 }
 
 /// When it repeats, in words.
-fn in_words(reader: &Reader, rule: &Recurrence) -> String {
+fn in_words(locale: &Locale, rule: &Recurrence) -> String {
     let days = rule
         .weekdays
         .iter()
-        .map(|day| reader.say(&format!("weekday-{}-short", day + 1)));
+        .map(|day| locale.say(&format!("weekday-{}-short", day + 1)));
     let days: Vec<String> = days.collect();
     let every = match (rule.frequency, rule.weekdays == Weekdays::ALL) {
         (Frequency::Weekly, _) => "series-weekly",
         (Frequency::Daily, true) => "series-daily",
         (Frequency::Daily, false) => "series-daily-on",
     };
-    reader.say_with(
+    locale.say_with(
         every,
         &[
             ("count", rule.interval.into()),
             ("days", days.join(", ").into()),
-            ("until", reader.short_date(rule.until).into()),
+            ("until", locale.short_date(rule.until).into()),
         ],
     )
 }
 
 /// The button that cancels all that are to come, or those from one on.
 pub(crate) fn cancel_form(
-    guest: &Guest,
+    ctx: &PageContext,
     id: SeriesId,
     from: Option<Instant>,
     word: &str,
 ) -> Markup {
     html! {
         form method="post" action={ "/series/" (id) "/cancel" } data-send {
-            (guest.hidden())
+            (ctx.hidden())
             @if let Some(from) = from { input type="hidden" name="from" value=(links::instant(from)); }
             button.quiet { (word) }
         }
@@ -342,19 +344,19 @@ pub(crate) fn cancel_form(
 }
 
 /// Cancels what of it can still be given up, or what of that starts at a moment or later.
-pub(crate) async fn cancel(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let request = SeriesCancelRequest {
         from: form.optional("from"),
     };
     let (id, from, keyed) = (series_id(&id)?, request.parse()?, form.write());
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.cancel_series(&caller, &keyed, id, from)
     };
     match write(ask).await.0 {
         Ok(_) => Ok(go(&format!("/series/{id}?done=cancelled"), Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }
 

@@ -28,7 +28,7 @@ use crate::{
         form::Form,
         layout::{Page, Place, go, icon},
         links,
-        session::Guest,
+        session::PageContext,
     },
     spaces::{When, another_desk, feature_name, features, when},
     write,
@@ -43,68 +43,68 @@ pub(crate) fn wait_link(slug: &Slug, desk: &str, from: &str, to: &str) -> String
 
 /// The page that asks what to wait for.
 pub(crate) async fn join_form(
-    guest: Guest,
+    ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    guest.member()?;
+    ctx.member()?;
     let query = query.unwrap_or_default();
-    let when = when(&guest, &space, &query).await?;
+    let when = when(&ctx, &space, &query).await?;
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     let desk = pairs.find(|(name, _)| name == "desk");
     let desk: Option<DeskId> = desk.and_then(|(_, id)| id.parse().ok());
     let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
     let desk = desks.find(|own| Some(own.id) == desk);
-    let main = join_main(&guest, &when, desk);
-    let page = Page::new(guest.reader.say("wait-title"), Place::Find, main);
-    Ok(page.seen(when.index, when.stale).show(&guest))
+    let main = join_main(&ctx, &when, desk);
+    let page = Page::new(ctx.locale.say("wait-title"), Place::Find, main);
+    Ok(page.seen(when.index, when.stale).show(&ctx))
 }
 
-fn join_main(guest: &Guest, when: &When, desk: Option<&Desk>) -> Markup {
-    let (reader, day) = (&guest.reader, &when.day);
+fn join_main(ctx: &PageContext, when: &When, desk: Option<&Desk>) -> Markup {
+    let (locale, day) = (&ctx.locale, &when.day);
     let details = &day.space.details;
     let hall = desk.map(|desk| desk.hall);
     let hall = hall.or_else(|| when.ask.hall.as_ref()?.parse().ok());
     html! {
         section.narrow {
-            h1 { (reader.say("wait-title")) }
-            p { (reader.say("wait-why")) }
+            h1 { (locale.say("wait-title")) }
+            p { (locale.say("wait-why")) }
             dl.facts {
-                dt { (reader.say("when")) }
-                dd { strong { (reader.near_date(day.date, day.today)) ", " (when.time.span(reader, day)) } }
-                dt { (reader.say("where")) }
+                dt { (locale.say("when")) }
+                dd { strong { (locale.near_date(day.date, day.today)) ", " (when.time.span(locale, day)) } }
+                dt { (locale.say("where")) }
                 dd { (details.name) }
             }
             form.stack method="post" action="/waitlist" data-send {
-                (guest.hidden())
+                (ctx.hidden())
                 input type="hidden" name="space" value=(details.slug);
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
-                label.field { span { (reader.say("wait-which")) }
+                label.field { span { (locale.say("wait-which")) }
                     select name="where" {
                         @if let Some(desk) = desk {
-                            option value={ "desk:" (desk.id) } selected { (reader.say_with("wait-desk", &[("desk", desk.label.to_string().into())])) }
+                            option value={ "desk:" (desk.id) } selected { (locale.say_with("wait-desk", &[("desk", desk.label.to_string().into())])) }
                         }
-                        @for hall in &day.halls { (places(guest, when, hall)) }
+                        @for hall in &day.halls { (places(ctx, when, hall)) }
                     }
                 }
-                (with_features(guest, when, desk))
-                fieldset { legend { (reader.say("wait-how")) }
-                    label.check { input type="radio" name="how" value="book" checked; span { (reader.say("wait-book")) } }
-                    label.check { input type="radio" name="how" value="hold"; span { (reader.say("wait-hold")) } }
+                (with_features(ctx, when, desk))
+                fieldset { legend { (locale.say("wait-how")) }
+                    label.check { input type="radio" name="how" value="book" checked; span { (locale.say("wait-book")) } }
+                    label.check { input type="radio" name="how" value="hold"; span { (locale.say("wait-hold")) } }
                 }
-                button.main { (icon("clock")) (reader.say("wait-join")) }
+                button.main { (icon("clock")) (locale.say("wait-join")) }
             }
-            p { a href=(another_desk(&day.space, when.time, hall, None)) { (reader.say("another-desk")) } }
+            p { a href=(another_desk(&day.space, when.time, hall, None)) { (locale.say("another-desk")) } }
         }
     }
 }
 
 /// A hall and its zones, as what may be waited for.
-fn places(guest: &Guest, when: &When, hall: &Hall) -> Markup {
-    let reader = &guest.reader;
+fn places(ctx: &PageContext, when: &When, hall: &Hall) -> Markup {
+    let locale = &ctx.locale;
     let is_asked = |asked: &Option<String>, id: String| asked.as_deref() == Some(id.as_str());
-    let any = |place: &str| reader.say_with("wait-any", &[("place", place.to_owned().into())]);
+    let any = |place: &str| locale.say_with("wait-any", &[("place", place.to_owned().into())]);
     html! {
         option value={ "hall:" (hall.id) } selected[is_asked(&when.ask.hall, hall.id.to_string())] { (any(hall.name.as_str())) }
         @for zone in &hall.zones {
@@ -116,16 +116,16 @@ fn places(guest: &Guest, when: &When, hall: &Hall) -> Markup {
 }
 
 /// What a desk must have; of one desk that is settled.
-fn with_features(guest: &Guest, when: &When, desk: Option<&Desk>) -> Markup {
+fn with_features(ctx: &PageContext, when: &When, desk: Option<&Desk>) -> Markup {
     let desks = when.day.desks.iter().map(|(desk, _)| desk);
     let all: BTreeSet<&Slug> = desks.flat_map(|desk| &desk.features).collect();
     html! {
         @if desk.is_none() && !all.is_empty() {
-            fieldset.chips { legend { (guest.reader.say("features")) }
+            fieldset.chips { legend { (ctx.locale.say("features")) }
                 @for feature in all {
                     label.chip {
                         input type="checkbox" name="feature" value=(feature) checked[when.ask.features.contains(&feature.to_string())];
-                        span { (icon(feature.as_str())) (feature_name(guest, feature)) }
+                        span { (icon(feature.as_str())) (feature_name(ctx, feature)) }
                     }
                 }
             }
@@ -134,8 +134,8 @@ fn with_features(guest: &Guest, when: &When, desk: Option<&Desk>) -> Markup {
 }
 
 /// Joins the list.
-pub(crate) async fn join(guest: Guest, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn join(ctx: PageContext, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let place = form.text("where");
     let of_kind = |kind: &str| {
         let (own, id) = place.split_once(':')?;
@@ -155,7 +155,7 @@ pub(crate) async fn join(guest: Guest, form: Form) -> Shown {
     let wanted = request.parse()?;
     let keyed = form.write();
     let ask = || {
-        let (service, space) = (guest.service(), request.space.as_deref());
+        let (service, space) = (ctx.service(), request.space.as_deref());
         service.join_waitlist(&caller, &keyed, space, &wanted)
     };
     match write(ask).await.0 {
@@ -163,7 +163,7 @@ pub(crate) async fn join(guest: Guest, form: Form) -> Shown {
         Err(failure) => {
             let desk = request.desk.unwrap_or_default();
             let (from, to) = (request.starts_at, request.ends_at.unwrap_or_default());
-            not_had(&guest, &form, failure, &(desk, from, to), None).await
+            not_had(&ctx, &form, failure, &(desk, from, to), None).await
         }
     }
 }
@@ -173,36 +173,36 @@ fn done(what: &str) -> Response<Body> {
 }
 
 /// What I wait for.
-pub(crate) async fn list(guest: Guest, RawQuery(query): RawQuery) -> Shown {
-    let caller = guest.member()?.caller;
-    let service = guest.service();
+pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+    let caller = ctx.member()?.caller;
+    let service = ctx.service();
     let read = read(|consistency| service.placed_waits(&caller, consistency)).await?;
     let waits = &read.seen.value;
     let now = Instant::from_ms(service.now_ms());
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let note = query
         .as_deref()
         .and_then(|query| query.strip_prefix("done="));
     let note = note.filter(|what| matches!(*what, "joined" | "left"));
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (reader.say(&format!("done-{note}"))) } }
+            div.banner.done role="status" { (icon("check")) strong { (locale.say(&format!("done-{note}"))) } }
         }
-        div.page-head { h1 { (reader.say("waitlist")) } (tabs(&guest, "waiting")) }
+        div.page-head { h1 { (locale.say("waitlist")) } (tabs(&ctx, "waiting")) }
         @if waits.is_empty() {
             section.empty {
-                p.lead { (reader.say("waitlist-empty")) }
-                a.button.main href="/find" { (reader.say("nav-find")) }
+                p.lead { (locale.say("waitlist-empty")) }
+                a.button.main href="/find" { (locale.say("nav-find")) }
             }
         }
-        ol.bookings { @for wait in waits { (row(&guest, wait, now)) } }
+        ol.bookings { @for wait in waits { (row(&ctx, wait, now)) } }
     };
-    let page = Page::new(reader.say("waitlist"), Place::Bookings, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+    let page = Page::new(locale.say("waitlist"), Place::Bookings, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
 }
 
-fn row(guest: &Guest, placed: &PlacedWait, now: Instant) -> Markup {
-    let reader = &guest.reader;
+fn row(ctx: &PageContext, placed: &PlacedWait, now: Instant) -> Markup {
+    let locale = &ctx.locale;
     let wait = &placed.waiting.wait;
     let zone = &placed.waiting.time_zone;
     let interval: Interval = wait.placements.interval();
@@ -211,28 +211,28 @@ fn row(guest: &Guest, placed: &PlacedWait, now: Instant) -> Markup {
     html! {
         li.booking.now[placed.held.is_some()] {
             div.booking-date aria-hidden="true" {
-                b { (date.day()) } span { (reader.say(&format!("month-{}-short", date.month()))) }
+                b { (date.day()) } span { (locale.say(&format!("month-{}-short", date.month()))) }
             }
             div.booking-what {
-                h2 { (reader.near_date(date, dates::local_date(now, zone))) ", " (guest.span(interval, zone)) }
-                p { strong { (place(guest, placed)) } " · " (placed.space.details.name)
-                    @if !wanted.is_empty() { " · " (features(guest, &wanted).join(", ")) } }
+                h2 { (locale.near_date(date, dates::local_date(now, zone))) ", " (ctx.span(interval, zone)) }
+                p { strong { (place(ctx, placed)) } " · " (placed.space.details.name)
+                    @if !wanted.is_empty() { " · " (features(ctx, &wanted).join(", ")) } }
                 @match (&placed.held, wait.held) {
-                    (Some(held), Some(until)) => p { (held_until(guest, held, until.until)) },
-                    _ => p.fine { (reader.say_with("wait-place", &[("count", placed.waiting.position.into())]))
-                        " · " (reader.say(if wait.hold { "wait-will-hold" } else { "wait-will-book" })) },
+                    (Some(held), Some(until)) => p { (held_until(ctx, held, until.until)) },
+                    _ => p.fine { (locale.say_with("wait-place", &[("count", placed.waiting.position.into())]))
+                        " · " (locale.say(if wait.hold { "wait-will-hold" } else { "wait-will-book" })) },
                 }
             }
             div.booking-do {
-                @if placed.held.is_some() { (confirm_form(guest, wait.id)) }
-                (leave_form(guest, wait.id, if placed.held.is_some() { "wait-give-back" } else { "wait-leave" }))
+                @if placed.held.is_some() { (confirm_form(ctx, wait.id)) }
+                (leave_form(ctx, wait.id, if placed.held.is_some() { "wait-give-back" } else { "wait-leave" }))
             }
         }
     }
 }
 
 /// Where the desk would be.
-fn place(guest: &Guest, placed: &PlacedWait) -> String {
+fn place(ctx: &PageContext, placed: &PlacedWait) -> String {
     if let Some(desk) = &placed.desk {
         return desk.label.to_string();
     }
@@ -242,64 +242,62 @@ fn place(guest: &Guest, placed: &PlacedWait) -> String {
     let place = own
         .next()
         .map_or(hall.to_owned(), |zone| format!("{}, {hall}", zone.name));
-    guest
-        .reader
-        .say_with("wait-any", &[("place", place.into())])
+    ctx.locale.say_with("wait-any", &[("place", place.into())])
 }
 
 /// Which desk is held, and until when.
-pub(crate) fn held_until(guest: &Guest, placed: &Placed, until: Instant) -> String {
-    let reader = &guest.reader;
-    let time = reader.time(until, &placed.shown.details.time_zone);
+pub(crate) fn held_until(ctx: &PageContext, placed: &Placed, until: Instant) -> String {
+    let locale = &ctx.locale;
+    let time = locale.time(until, &placed.shown.details.time_zone);
     let desk = placed.desk.label.to_string();
-    let id = if is_anothers(guest, placed) {
+    let id = if is_anothers(ctx, placed) {
         "wait-held-of-guest"
     } else {
         "wait-held"
     };
-    reader.say_with(id, &[("desk", desk.into()), ("time", time.into())])
+    locale.say_with(id, &[("desk", desk.into()), ("time", time.into())])
 }
 
 /// The button that takes what is held.
-pub(crate) fn confirm_form(guest: &Guest, wait: WaitId) -> Markup {
+pub(crate) fn confirm_form(ctx: &PageContext, wait: WaitId) -> Markup {
     html! {
         form method="post" action={ "/waitlist/" (wait) "/confirm" } data-send {
-            (guest.hidden())
-            button.main.small { (icon("check")) (guest.reader.say("wait-confirm")) }
+            (ctx.hidden())
+            button.main.small { (icon("check")) (ctx.locale.say("wait-confirm")) }
         }
     }
 }
 
 /// The button that waits no longer.
-pub(crate) fn leave_form(guest: &Guest, wait: WaitId, word: &str) -> Markup {
+pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, word: &str) -> Markup {
     html! {
         form method="post" action={ "/waitlist/" (wait) "/leave" } data-send {
-            (guest.hidden())
-            button.quiet { (guest.reader.say(word)) }
+            (ctx.hidden())
+            button.quiet { (ctx.locale.say(word)) }
         }
     }
 }
 
 /// Waits no longer.
-pub(crate) async fn leave(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let (id, keyed) = (wait_id(&id)?, form.write());
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.leave_waitlist(&caller, &keyed, id)
     };
     match write(ask).await.0 {
         Ok(_) => Ok(done("left")),
-        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Takes what is held.
-pub(crate) async fn confirm(guest: Guest, Path(id): Path<String>, form: Form) -> Shown {
-    let caller = guest.member()?.caller;
+pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+    let caller = ctx.member()?.caller;
     let (id, keyed) = (wait_id(&id)?, form.write());
     let ask = || {
-        let service = guest.service();
+        let service = ctx.service();
         service.confirm_hold(&caller, &keyed, id)
     };
     match write(ask).await.0 {
@@ -307,7 +305,7 @@ pub(crate) async fn confirm(guest: Guest, Path(id): Path<String>, form: Form) ->
             let booking = seen.value.details.booking.id;
             Ok(go(&format!("/bookings/{booking}?done=booked"), Vec::new()))
         }
-        Err(failure) => Err(Stop::of_form(failure, &guest, &form)),
+        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
     }
 }
 

@@ -13,10 +13,10 @@ use mesto_booking::{
 
 use super::{
     i18n::{FluentValue, say_if_known},
-    locale::{Language, Reader},
+    locale::{Language, Locale},
 };
 
-impl Reader {
+impl Locale {
     /// A date with its weekday: "Tuesday, 3 March". The year is said where it is not the present one.
     #[must_use]
     pub fn date(&self, date: LocalDate) -> String {
@@ -132,7 +132,7 @@ impl Reader {
     }
 }
 
-impl Reader {
+impl Locale {
     /// What a time zone is called among people: the city that it is named after, in the reader's language if there is a word.
     #[must_use]
     pub fn city(&self, zone: &TimeZoneName) -> String {
@@ -221,11 +221,11 @@ mod tests {
 
     use super::*;
 
-    fn reader(language: Language, american: bool) -> Reader {
-        Reader {
+    fn locale(language: Language, american: bool) -> Locale {
+        Locale {
             language,
             american,
-            ..Reader::of(&HeaderMap::new(), &Uri::from_static("/"))
+            ..Locale::of(&HeaderMap::new(), &Uri::from_static("/"))
         }
     }
 
@@ -236,15 +236,15 @@ mod tests {
     #[test]
     fn dates_are_written_as_the_reader_writes_them() {
         let (day, today) = (date("2026-03-03"), date("2026-03-02"));
-        let english = reader(Language::English, false);
+        let english = locale(Language::English, false);
         assert_eq!(english.date(day), "Tuesday, 3\u{a0}March");
         assert_eq!(english.short_date(day), "Tue, 3\u{a0}Mar");
         assert_eq!(english.near_date(day, today), "Tomorrow");
         assert_eq!(
-            reader(Language::English, true).date(day),
+            locale(Language::English, true).date(day),
             "Tuesday, March\u{a0}3"
         );
-        let russian = reader(Language::Russian, false);
+        let russian = locale(Language::Russian, false);
         assert_eq!(russian.date(day), "вторник, 3\u{a0}марта");
         assert_eq!(russian.near_date(today, today), "Сегодня");
     }
@@ -253,11 +253,11 @@ mod tests {
     fn another_year_is_said() {
         let day = date("2025-12-19");
         let said = |language, american, year| {
-            let reader = Reader {
+            let locale = Locale {
                 this_year: Some(year),
-                ..reader(language, american)
+                ..locale(language, american)
             };
-            reader.short_date(day)
+            locale.short_date(day)
         };
         assert_eq!(said(Language::English, false, 2025), "Fri, 19\u{a0}Dec");
         assert_eq!(
@@ -277,7 +277,7 @@ mod tests {
         let from = Instant::from_ms(1_792_886_400_000);
         let span = |from: Instant| {
             let span = Interval::new(from, from.plus_ms(60 * MINUTE_MS)).expect("in order");
-            reader(Language::English, false).span(span, &zone)
+            locale(Language::English, false).span(span, &zone)
         };
         assert_eq!(span(from), "02:00\u{a0}(+02)–\u{2060}02:00\u{a0}(+01)");
         assert_eq!(span(from.plus_ms(60 * MINUTE_MS)), "02:00–\u{2060}03:00");
@@ -290,11 +290,11 @@ mod tests {
         // 2 March 2026, 15:00 and 21:00 UTC.
         let span = Interval::new(at(1_772_463_600_000), at(1_772_485_200_000)).expect("in order");
         assert_eq!(
-            reader(Language::Russian, false).span(span, &zone),
+            locale(Language::Russian, false).span(span, &zone),
             "18:00–\u{2060}24:00"
         );
         assert_eq!(
-            reader(Language::English, true).span(span, &zone),
+            locale(Language::English, true).span(span, &zone),
             "6\u{a0}PM–\u{2060}12\u{a0}AM"
         );
         assert_eq!(local_date(at(1_772_485_200_000), &zone), date("2026-03-03"));
@@ -302,7 +302,7 @@ mod tests {
 
     #[test]
     fn the_clock_of_twelve_hours_has_no_zero() {
-        let american = reader(Language::English, true);
+        let american = locale(Language::English, true);
         let shown = [0, 61, 720, 13 * 60 + 30].map(|minute| american.minute(minute));
         assert_eq!(
             shown,
@@ -314,7 +314,7 @@ mod tests {
     fn a_time_zone_is_called_by_its_city() {
         let city = |language, zone: &str| {
             let zone = zone.parse().expect("a zone");
-            reader(language, false).city(&zone)
+            locale(language, false).city(&zone)
         };
         assert_eq!(city(Language::English, "America/New_York"), "New\u{a0}York");
         assert_eq!(city(Language::Russian, "America/New_York"), "Нью-Йорк");

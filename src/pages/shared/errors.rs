@@ -22,8 +22,8 @@ use super::{
     i18n,
     layout::{self, Page, Place},
     links,
-    locale::Reader,
-    session::{Guest, Visitor},
+    locale::Locale,
+    session::{PageContext, Visitor},
 };
 
 /// Why a handler has no page.
@@ -46,7 +46,7 @@ pub struct Again {
 impl Stop {
     /// A failure of a form, which may be sent again where that can help.
     #[must_use]
-    pub fn of_form(failure: Failure, guest: &Guest, form: &Form) -> Self {
+    pub fn of_form(failure: Failure, ctx: &PageContext, form: &Form) -> Self {
         let pairs = form.repeatable().map(|pairs| {
             pairs
                 .map(|(name, value)| (name.to_owned(), value.to_owned()))
@@ -56,7 +56,7 @@ impl Stop {
             Box::new(Again {
                 path: form.path().to_owned(),
                 pairs,
-                token: guest.form_token(),
+                token: ctx.form_token(),
             })
         });
         Self::Problem(Box::new(failure.into()), again)
@@ -90,7 +90,7 @@ impl IntoResponse for Stop {
     }
 }
 
-impl ErrorPage for Reader {
+impl ErrorPage for Locale {
     fn render(
         &self,
         problem: &Problem,
@@ -106,14 +106,14 @@ impl ErrorPage for Reader {
 fn page(
     problem: &Problem,
     first: &Response<Body>,
-    reader: &Reader,
+    locale: &Locale,
     request_id: &str,
     is_read: bool,
 ) -> Response<Body> {
     let again = first.extensions().get::<Again>();
-    let guest = first.extensions().get::<Guest>();
+    let ctx = first.extensions().get::<PageContext>();
     let code = problem.code();
-    let title = title(reader, problem);
+    let title = title(locale, problem);
     let unknown = problem.outcome() == Outcome::Unknown;
     let page = Page::new(
         title.clone(),
@@ -122,9 +122,9 @@ fn page(
             section.trouble data-code=(code.as_str()) {
                 p.eyebrow { (code.status().as_u16()) }
                 h1 { (title) }
-                p.lead { (explained(reader, problem)) }
+                p.lead { (explained(locale, problem)) }
                 @if !is_read {
-                    p { (reader.say(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
+                    p { (locale.say(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
                 }
                 div.actions {
                     @if let (Some(again), true) = (again, code.retryable()) {
@@ -133,19 +133,19 @@ fn page(
                             @for (name, value) in &again.pairs {
                                 input type="hidden" name=(name) value=(value);
                             }
-                            button.main { (reader.say("again")) }
+                            button.main { (locale.say("again")) }
                         }
                     } @else if code.retryable() && is_read {
-                        a.button.main href=(links::own(&reader.here).unwrap_or("/")) { (reader.say("again")) }
+                        a.button.main href=(links::own(&locale.here).unwrap_or("/")) { (locale.say("again")) }
                     }
-                    @if let (Code::FormRefused, Some(guest)) = (code, guest) { (anew(guest)) }
-                    a.button href="/" { (reader.say("to-start")) }
+                    @if let (Code::FormRefused, Some(ctx)) = (code, ctx) { (anew(ctx)) }
+                    a.button href="/" { (locale.say("to-start")) }
                 }
-                p.fine { (reader.say("request-id")) " " code { (request_id) } }
+                p.fine { (locale.say("request-id")) " " code { (request_id) } }
             }
         },
     );
-    let mut response = layout::answer(code.status(), &layout::whole(reader, guest, &page));
+    let mut response = layout::answer(code.status(), &layout::whole(locale, ctx, &page));
     let headers = response.headers_mut();
     if is_read && code.retryable() {
         layout::refresh_soon(headers);
@@ -160,32 +160,32 @@ fn page(
 }
 
 /// The way on from a form that is no longer good: back to its page, where it is made anew. Whoever is signed out signs in first.
-fn anew(guest: &Guest) -> Markup {
-    let reader = &guest.reader;
+fn anew(ctx: &PageContext) -> Markup {
+    let locale = &ctx.locale;
     html! {
-        @if matches!(guest.visitor, Visitor::Stranger) {
-            a.button.main href=(guest.sign_in()) { (reader.say("sign-in")) }
-        } @else if guest.back() != "/" {
-            a.button.main href=(guest.back()) { (reader.say("back")) }
+        @if matches!(ctx.visitor, Visitor::Stranger) {
+            a.button.main href=(ctx.sign_in()) { (locale.say("sign-in")) }
+        } @else if ctx.back() != "/" {
+            a.button.main href=(ctx.back()) { (locale.say("back")) }
         }
     }
 }
 
 /// What went wrong, in a few words.
 #[must_use]
-pub fn title(reader: &Reader, problem: &Problem) -> String {
-    i18n::say_if_known(reader.language, &message(reader, problem, ""))
+pub fn title(locale: &Locale, problem: &Problem) -> String {
+    i18n::say_if_known(locale.language, &message(locale, problem, ""))
         .unwrap_or_else(|| problem.code().title().to_owned())
 }
 
 /// The message about a problem. Whoever has the desk themselves was not too slow, and who books for somebody is not told that
 /// they have a desk themselves: where there are words for that, they are taken.
-fn message(reader: &Reader, problem: &Problem, ending: &str) -> String {
+fn message(locale: &Locale, problem: &Problem, ending: &str) -> String {
     let code = id_part(problem.code().as_str());
     let is_own = problem.code() == Code::SlotTaken && problem.member("booking").is_some();
     let own = if is_own { "-own" } else { "" };
     let of_guest = format!("problem-{code}{own}-of-guest{ending}");
-    if problem.is_anothers() && i18n::is_known(reader.language, &of_guest) {
+    if problem.is_anothers() && i18n::is_known(locale.language, &of_guest) {
         of_guest
     } else {
         format!("problem-{code}{own}{ending}")
@@ -194,9 +194,9 @@ fn message(reader: &Reader, problem: &Problem, ending: &str) -> String {
 
 /// What went wrong, in a sentence or two, with what the problem says of this occurrence.
 #[must_use]
-pub fn explained(reader: &Reader, problem: &Problem) -> String {
-    let id = message(reader, problem, "-why");
-    if !i18n::is_known(reader.language, &id) {
+pub fn explained(locale: &Locale, problem: &Problem) -> String {
+    let id = message(locale, problem, "-why");
+    if !i18n::is_known(locale.language, &id) {
         return String::new();
     }
     let number = |name: &str| {
@@ -217,7 +217,7 @@ pub fn explained(reader: &Reader, problem: &Problem) -> String {
         .and_then(serde_json::Value::as_array)
         .map_or(0, Vec::len);
     let minutes = number("buffer_minutes").max(number("cancel_notice_minutes"));
-    reader.say_with(
+    locale.say_with(
         &id,
         &[
             ("max", max.into()),
@@ -226,10 +226,10 @@ pub fn explained(reader: &Reader, problem: &Problem) -> String {
             ("reasons", u64::from(!reason.is_empty()).into()),
             ("slots", number("min_slots").into()),
             ("others", others.into()),
-            ("time", reader.length(minutes * 60_000).into()),
+            ("time", locale.length(minutes * 60_000).into()),
             (
                 "wait",
-                reader
+                locale
                     .length(problem.retry_after().unwrap_or(60).max(60) * 1_000)
                     .into(),
             ),
@@ -240,31 +240,31 @@ pub fn explained(reader: &Reader, problem: &Problem) -> String {
 /// Why one of several bookings that were asked for together cannot be had. Of what another has elsewhere, or how many,
 /// nothing is told but that it is in the way.
 #[must_use]
-pub fn of_part(reader: &Reader, part: &RefusedPart) -> String {
+pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     match &part.refusal {
-        Refusal::NotFound(Kind::User) => reader.say("user-unknown"),
+        Refusal::NotFound(Kind::User) => locale.say("user-unknown"),
         Refusal::UserAlreadyBooked { .. }
         | Refusal::QuotaExceeded(_)
         | Refusal::EmailUnverified
             if part.is_anothers =>
         {
-            reader.say("conflict-of-another")
+            locale.say("conflict-of-another")
         }
-        refusal => title(reader, &Failure::refused(refusal.clone(), 0).into()),
+        refusal => title(locale, &Failure::refused(refusal.clone(), 0).into()),
     }
 }
 
 /// What is wrong with a field, in the reader's words; by its code where there are words for it.
 #[must_use]
-pub fn field(reader: &Reader, error: &FieldError) -> String {
+pub fn field(locale: &Locale, error: &FieldError) -> String {
     let code = id_part(error.code);
     let name = error
         .pointer
         .trim_start_matches('/')
         .replace(['_', '/'], "-");
-    i18n::say_if_known(reader.language, &format!("field-{name}-{code}"))
-        .or_else(|| i18n::say_if_known(reader.language, &format!("field-{code}")))
-        .unwrap_or_else(|| reader.say("field-malformed"))
+    i18n::say_if_known(locale.language, &format!("field-{name}-{code}"))
+        .or_else(|| i18n::say_if_known(locale.language, &format!("field-{code}")))
+        .unwrap_or_else(|| locale.say("field-malformed"))
 }
 
 /// Messages have hyphens where codes have underscores.

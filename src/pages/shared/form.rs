@@ -25,7 +25,7 @@ use mesto_api::{
 use mesto_booking::Fingerprint;
 use mesto_service::{Context, IdempotencyKey, Write};
 
-use super::session::Guest;
+use super::session::PageContext;
 
 /// The most fields that a form may have.
 const FIELDS_MAX: usize = 1_024;
@@ -124,7 +124,7 @@ impl FromRequest<Arc<App>> for Form {
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let (mut parts, body) = request.into_parts();
-        let guest = Guest::from_request_parts(&mut parts, app).await?;
+        let ctx = PageContext::from_request_parts(&mut parts, app).await?;
         if !is_from_here(&parts.headers) {
             return Err(foreign());
         }
@@ -151,15 +151,15 @@ impl FromRequest<Arc<App>> for Form {
         };
         let (token, key, page) = (take("form"), take("key"), take("page"));
         // Also for who is refused: they go back there to send it anew.
-        guest.came_from(&page);
+        ctx.came_from(&page);
         // Where the session was opened and the rest of the answer was lost, the form is sent again with the new cookies.
-        let is_again = is_entrance(&path) && guest.is_own_form_of_nobody(&token);
-        if !guest.is_own_form(&token) && !is_again {
+        let is_again = is_entrance(&path) && ctx.is_own_form_of_nobody(&token);
+        if !ctx.is_own_form(&token) && !is_again {
             return Err(foreign());
         }
         let key = key.chars().take(KEY_BYTES_MAX).collect();
         Ok(Self {
-            context: guest.context,
+            context: ctx.context,
             path,
             key,
             page,
@@ -173,12 +173,12 @@ impl FromRequest<Arc<App>> for Form {
 ///
 /// # Errors
 /// Where it does not.
-pub(crate) fn check_call(guest: &Guest, headers: &HeaderMap) -> Result<(), Problem> {
+pub(crate) fn check_call(ctx: &PageContext, headers: &HeaderMap) -> Result<(), Problem> {
     let token = headers
         .get("mesto-form")
         .and_then(|value| value.to_str().ok())
         .unwrap_or("");
-    if is_from_here(headers) && guest.is_own_form(token) {
+    if is_from_here(headers) && ctx.is_own_form(token) {
         Ok(())
     } else {
         Err(foreign())

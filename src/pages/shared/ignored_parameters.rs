@@ -4,7 +4,7 @@
 
 use maud::{Markup, html};
 
-use super::locale::Reader;
+use super::locale::Locale;
 
 /// As many are told.
 const TOLD: usize = 8;
@@ -43,15 +43,15 @@ impl Unknown {
 
     /// The words above the answer; nothing where everything was understood.
     #[must_use]
-    pub fn show(&self, reader: &Reader) -> Markup {
+    pub fn show(&self, locale: &Locale) -> Markup {
         html! {
             @if !self.0.is_empty() {
                 p.banner.moving role="status" { span {
-                    (reader.say("filter-unknown")) " "
+                    (locale.say("filter-unknown")) " "
                     @for (number, (label, value)) in self.0.iter().enumerate() {
                         @if number > 0 { ", " }
-                        (reader.say_with("filter-unknown-value", &[
-                            ("name", reader.say(label).into()), ("value", value.as_str().into()),
+                        (locale.say_with("filter-unknown-value", &[
+                            ("name", locale.say(label).into()), ("value", value.as_str().into()),
                         ]))
                     }
                 } }

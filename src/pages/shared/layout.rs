@@ -10,8 +10,8 @@ use mesto_api::middleware::{AnswerIndex, Rendered};
 use mesto_booking::accounts::account::Role;
 
 use super::{
-    locale::{Language, Reader, Theme},
-    session::{Guest, Visitor},
+    locale::{Language, Locale, Theme},
+    session::{PageContext, Visitor},
 };
 use crate::assets;
 
@@ -119,9 +119,9 @@ impl Page {
 
     /// The answer.
     #[must_use]
-    pub fn show(self, guest: &Guest) -> Response<Body> {
+    pub fn show(self, ctx: &PageContext) -> Response<Body> {
         let (index, status, stale) = (self.index, self.status, self.stale);
-        let mut response = answer(status, &whole(&guest.reader, Some(guest), &self));
+        let mut response = answer(status, &whole(&ctx.locale, Some(ctx), &self));
         if let Some(index) = index {
             response.extensions_mut().insert(AnswerIndex(index));
         }
@@ -185,22 +185,22 @@ pub(crate) fn protect(headers: &mut HeaderMap) {
 }
 
 /// The whole document. Without a guest (a failure before anyone was looked at) the way about is left out.
-pub(crate) fn whole(reader: &Reader, guest: Option<&Guest>, page: &Page) -> Markup {
-    let theme = (reader.theme != Theme::Auto).then(|| reader.theme.name());
+pub(crate) fn whole(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> Markup {
+    let theme = (locale.theme != Theme::Auto).then(|| locale.theme.name());
     html! {
         (DOCTYPE)
-        html lang=(reader.language.tag()) data-theme=[theme] {
+        html lang=(locale.language.tag()) data-theme=[theme] {
             head {
                 meta charset="utf-8";
                 title { (page.title) " · Mesto" }
                 meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
-                meta name="description" content=(reader.say("about"));
+                meta name="description" content=(locale.say("about"));
                 meta name="theme-color" content="#f4f5f1" media="(prefers-color-scheme: light)";
                 meta name="theme-color" content="#131917" media="(prefers-color-scheme: dark)";
                 // Nothing is painted before all of the page has come: what is centred or pushed to an edge would move.
                 link rel="expect" href="#say" blocking="render";
                 link rel="preload" href=(assets::address("onest-latin.woff2")) as="font" type="font/woff2" crossorigin;
-                @if reader.language == Language::Russian {
+                @if locale.language == Language::Russian {
                     link rel="preload" href=(assets::address("onest-cyrillic.woff2")) as="font" type="font/woff2" crossorigin;
                 }
                 link rel="stylesheet" href=(assets::address("mesto.css"));
@@ -213,37 +213,37 @@ pub(crate) fn whole(reader: &Reader, guest: Option<&Guest>, page: &Page) -> Mark
                     script type="module" src=(assets::address(name)) blocking=[BUILDERS.contains(name).then_some("render")] {}
                 }
             }
-            body data-words=(script_words(reader)) {
-                a.skip href="#main" { (reader.say("skip")) }
-                (head(reader, guest, page.place))
+            body data-words=(script_words(locale)) {
+                a.skip href="#main" { (locale.say("skip")) }
+                (head(locale, ctx, page.place))
                 @if page.stale {
-                    p.banner.stale role="status" { (reader.say("stale")) }
+                    p.banner.stale role="status" { (locale.say("stale")) }
                 }
                 main #main .wide[page.wide] tabindex="-1" { (page.main) }
-                (foot(reader, guest.filter(|_| !page.once)))
+                (foot(locale, ctx.filter(|_| !page.once)))
                 p #say .vh role="status" aria-live="polite" {}
             }
         }
     }
 }
 
-fn head(reader: &Reader, guest: Option<&Guest>, place: Place) -> Markup {
-    let member = guest.and_then(|guest| match &guest.visitor {
+fn head(locale: &Locale, ctx: Option<&PageContext>, place: Place) -> Markup {
+    let member = ctx.and_then(|ctx| match &ctx.visitor {
         Visitor::Member(member) => Some(member),
         Visitor::Stranger | Visitor::Unknown(_) => None,
     });
     let item = |at: Place, to: &str, id: &str, picture: &str| {
         html! {
             a href=(to) aria-current=[(at == place).then_some("page")] {
-                (icon(picture)) span { (reader.say(id)) }
+                (icon(picture)) span { (locale.say(id)) }
             }
         }
     };
     html! {
         header.top {
-            a.brand href="/" aria-label=(reader.say("brand-label")) { (mark()) span { "Mesto" } }
-            @if guest.is_some() {
-                nav.about aria-label=(reader.say("nav-label")) {
+            a.brand href="/" aria-label=(locale.say("brand-label")) { (mark()) span { "Mesto" } }
+            @if ctx.is_some() {
+                nav.about aria-label=(locale.say("nav-label")) {
                     @if let Some(member) = member {
                         (item(Place::Find, "/find", "nav-find", "plan"))
                         (item(Place::Bookings, "/bookings", "nav-bookings", "ticket"))
@@ -253,7 +253,7 @@ fn head(reader: &Reader, guest: Option<&Guest>, place: Place) -> Markup {
                         }
                     } @else {
                         (item(Place::Find, "/find", "nav-find", "plan"))
-                        @let back = guest.filter(|_| place != Place::SignIn).map(Guest::sign_in);
+                        @let back = ctx.filter(|_| place != Place::SignIn).map(PageContext::sign_in);
                         (item(Place::SignIn, back.as_deref().unwrap_or("/sign-in"), "nav-sign-in", "key"))
                     }
                 }
@@ -262,37 +262,37 @@ fn head(reader: &Reader, guest: Option<&Guest>, place: Place) -> Markup {
     }
 }
 
-fn foot(reader: &Reader, guest: Option<&Guest>) -> Markup {
+fn foot(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
     html! {
         footer.foot {
-            @if let Some(guest) = guest {
+            @if let Some(ctx) = ctx {
                 form.choices method="post" action="/preferences" {
-                    (guest.hidden())
-                    input type="hidden" name="back" value=(guest.back());
+                    (ctx.hidden())
+                    input type="hidden" name="back" value=(ctx.back());
                     fieldset {
-                        legend { (reader.say("language")) }
+                        legend { (locale.say("language")) }
                         @for language in Language::ALL {
                             button name="language" value=(language.tag()) lang=(language.tag())
-                                aria-pressed=(language == reader.language) { (language.name()) }
+                                aria-pressed=(language == locale.language) { (language.name()) }
                         }
                     }
                     fieldset {
-                        legend { (reader.say("theme")) }
+                        legend { (locale.say("theme")) }
                         @for theme in Theme::ALL {
-                            button name="theme" value=(theme.name()) aria-pressed=(theme == reader.theme) {
-                                (reader.say(&format!("theme-{}", theme.name())))
+                            button name="theme" value=(theme.name()) aria-pressed=(theme == locale.theme) {
+                                (locale.say(&format!("theme-{}", theme.name())))
                             }
                         }
                     }
                 }
             }
-            p { "Mesto · " (reader.say("foot")) " · " a href="/api/docs" { "API" } }
+            p { "Mesto · " (locale.say("foot")) " · " a href="/api/docs" { "API" } }
         }
     }
 }
 
 /// What modules say by themselves, as JSON.
-fn script_words(reader: &Reader) -> String {
+fn script_words(locale: &Locale) -> String {
     let words = [
         "js-sending",
         "js-no-answer",
@@ -308,7 +308,7 @@ fn script_words(reader: &Reader) -> String {
     let words = words.map(|id| {
         (
             id.trim_start_matches("js-").to_owned(),
-            reader.say(id).into(),
+            locale.say(id).into(),
         )
     });
     serde_json::Value::Object(words.into_iter().collect()).to_string()

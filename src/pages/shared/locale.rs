@@ -106,7 +106,7 @@ impl Theme {
 
 /// Who reads a page.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Reader {
+pub struct Locale {
     /// In which language.
     pub language: Language,
     /// Whether dates and times are written as in the United States: month first, twelve hours.
@@ -119,7 +119,7 @@ pub struct Reader {
     pub here: String,
 }
 
-impl Reader {
+impl Locale {
     /// The reader that a request speaks of.
     #[must_use]
     pub fn of(headers: &HeaderMap, uri: &Uri) -> Self {
@@ -199,14 +199,14 @@ fn accepted(headers: &HeaderMap) -> Vec<String> {
 mod tests {
     use super::*;
 
-    fn reader(accept: &str, cookie: &str) -> Reader {
+    fn locale(accept: &str, cookie: &str) -> Locale {
         let mut headers = HeaderMap::new();
         headers.insert(
             header::ACCEPT_LANGUAGE,
             accept.parse().expect("a header value"),
         );
         headers.insert(header::COOKIE, cookie.parse().expect("a header value"));
-        Reader::of(
+        Locale::of(
             &headers,
             &Uri::from_static("/spaces/nevsky?date=2026-03-02"),
         )
@@ -223,13 +223,13 @@ mod tests {
             ("ru;q=nonsense", Language::Russian),
             ("", Language::English),
         ] {
-            assert_eq!(reader(accept, "").language, language, "{accept}");
+            assert_eq!(locale(accept, "").language, language, "{accept}");
         }
     }
 
     #[test]
     fn a_choice_is_remembered_and_nonsense_is_none() {
-        let cookie = |text| reader("ru", text);
+        let cookie = |text| locale("ru", text);
         assert_eq!(cookie("a=b; mesto_language=en").language, Language::English);
         assert_eq!(cookie("mesto_language=xx").language, Language::Russian);
         assert_eq!(cookie("mesto_theme=dark").theme, Theme::Dark);
@@ -239,9 +239,9 @@ mod tests {
 
     #[test]
     fn only_american_readers_get_twelve_hours() {
-        assert!(reader("en-US,en;q=0.9", "").american);
-        assert!(!reader("en-GB,en;q=0.9", "").american);
-        assert!(!reader("ru-RU,en-US;q=0.9", "").american);
-        assert!(reader("ru-RU,en-US;q=0.9", "mesto_language=en").american);
+        assert!(locale("en-US,en;q=0.9", "").american);
+        assert!(!locale("en-GB,en;q=0.9", "").american);
+        assert!(!locale("ru-RU,en-US;q=0.9", "").american);
+        assert!(locale("ru-RU,en-US;q=0.9", "mesto_language=en").american);
     }
 }

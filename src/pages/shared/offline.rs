@@ -4,21 +4,21 @@ use maud::html;
 
 use super::{
     layout::{Page, Place},
-    session::Guest,
+    session::PageContext,
 };
 use crate::Shown;
 
 /// The page.
-pub(crate) async fn show(guest: Guest) -> Shown {
-    let reader = &guest.reader;
+pub(crate) async fn show(ctx: PageContext) -> Shown {
+    let locale = &ctx.locale;
     // It stands in for others, and nobody means to come back to it.
-    guest.came_from("/");
+    ctx.came_from("/");
     let main = html! {
         section.trouble data-offline {
-            h1 { (reader.say("offline-title")) }
-            p.lead { (reader.say("offline-why")) }
-            div.actions { a.button.main href="" { (reader.say("again")) } }
+            h1 { (locale.say("offline-title")) }
+            p.lead { (locale.say("offline-why")) }
+            div.actions { a.button.main href="" { (locale.say("again")) } }
         }
     };
-    Ok(Page::new(reader.say("offline-title"), Place::Elsewhere, main).show(&guest))
+    Ok(Page::new(locale.say("offline-title"), Place::Elsewhere, main).show(&ctx))
 }

@@ -5,18 +5,18 @@ use super::{
     layout::go,
     links,
     locale::{LANGUAGE_COOKIE, Language, THEME_COOKIE, Theme},
-    session::Guest,
+    session::PageContext,
 };
 use crate::Shown;
 
 /// Remembers a choice and goes back.
-pub(crate) async fn choose(guest: Guest, form: Form) -> Shown {
+pub(crate) async fn choose(ctx: PageContext, form: Form) -> Shown {
     let mut cookies = Vec::new();
     if let Some(language) = Language::parse(&form.text("language")) {
-        cookies.push(guest.remember(LANGUAGE_COOKIE, language.tag()));
+        cookies.push(ctx.remember(LANGUAGE_COOKIE, language.tag()));
     }
     if let Some(theme) = Theme::parse(&form.text("theme")) {
-        cookies.push(guest.remember(THEME_COOKIE, theme.name()));
+        cookies.push(ctx.remember(THEME_COOKIE, theme.name()));
     }
     let back = form.text("back");
     Ok(go(links::own(&back).unwrap_or("/"), cookies))

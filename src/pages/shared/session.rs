@@ -20,7 +20,7 @@ use maud::{Markup, html};
 use mesto_api::{
     App,
     extract::context_of,
-    middleware::{Asker, is_read},
+    middleware::{Principal, is_read},
     problem::Problem,
 };
 use mesto_booking::{Instant, Interval, Refusal, accounts::account::Role, text::TimeZoneName};
@@ -32,7 +32,7 @@ use subtle::ConstantTimeEq;
 
 use super::{
     cookies, dates, layout, links,
-    locale::{Reader, is_for_programs},
+    locale::{Locale, is_for_programs},
 };
 use crate::{Stop, write};
 
@@ -49,9 +49,9 @@ pub(crate) const YEAR_S: u64 = 365 * 24 * 60 * 60;
 
 /// Who looks at a page, and what belongs to the request. Handlers take it as an argument.
 #[derive(Clone)]
-pub struct Guest {
+pub struct PageContext {
     /// In which language, with which clock, in which colours.
-    pub reader: Reader,
+    pub locale: Locale,
     /// Whether signed in.
     pub visitor: Visitor,
     /// What belongs to the request, whatever it asks.
@@ -88,7 +88,7 @@ pub struct Member {
     pub name: String,
 }
 
-impl Guest {
+impl PageContext {
     /// Who is signed in.
     ///
     /// # Errors
@@ -139,10 +139,10 @@ impl Guest {
     /// From when to when by the clock of a place, which is named where not all places keep the same time: "16:00–20:00 (Moscow)".
     #[must_use]
     pub fn span(&self, interval: Interval, zone: &TimeZoneName) -> String {
-        let said = self.reader.span(interval, zone);
+        let said = self.locale.span(interval, zone);
         // Where it cannot be told, times are those of the place as ever.
         if self.service().has_time_zones().unwrap_or(false) {
-            format!("{said} ({})", self.reader.city(zone))
+            format!("{said} ({})", self.locale.city(zone))
         } else {
             said
         }
@@ -166,7 +166,7 @@ impl Guest {
     pub fn back(&self) -> &str {
         match self.form_page.get() {
             Some(page) => page,
-            None if self.is_read => &self.reader.here,
+            None if self.is_read => &self.locale.here,
             None => "/",
         }
     }
@@ -276,7 +276,7 @@ impl Guest {
     }
 }
 
-impl FromRequestParts<Arc<App>> for Guest {
+impl FromRequestParts<Arc<App>> for PageContext {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &Arc<App>) -> Result<Self, Problem> {
@@ -289,7 +289,7 @@ impl FromRequestParts<Arc<App>> for Guest {
 }
 
 /// The layer around every page: finds out who looks, and dresses the answer.
-pub(crate) async fn surround(
+pub(crate) async fn middleware(
     State((app, secure_cookies)): State<(Arc<App>, cookies::SecureCookies)>,
     request: Request,
     next: Next,
@@ -310,18 +310,20 @@ pub(crate) async fn surround(
         &mut lines,
     )
     .await;
-    if let (Visitor::Member(member), Some(asker)) = (&visitor, parts.extensions.get::<Asker>()) {
-        asker.note(&member.caller.user);
+    if let (Visitor::Member(member), Some(principal)) =
+        (&visitor, parts.extensions.get::<Principal>())
+    {
+        principal.note(&member.caller.user);
     }
     let host = mesto_api::host_of(&parts.headers).unwrap_or("");
     let now = Instant::from_ms(app.service().now_ms());
-    let reader = Reader {
+    let locale = Locale {
         this_year: Some(dates::year(now)),
-        ..Reader::of(&parts.headers, &parts.uri)
+        ..Locale::of(&parts.headers, &parts.uri)
     };
-    let guest = Guest {
+    let ctx = PageContext {
         host: host.to_owned(),
-        reader,
+        locale,
         visitor,
         context,
         app,
@@ -331,10 +333,10 @@ pub(crate) async fn surround(
         is_read: is_read(&parts.method),
         form_page: Arc::default(),
     };
-    parts.extensions.insert(guest.clone());
+    parts.extensions.insert(ctx.clone());
     let mut response = next.run(Request::from_parts(parts, body)).await;
     // A failure is shown with the way about, so its page must know who looks.
-    response.extensions_mut().insert(guest);
+    response.extensions_mut().insert(ctx);
     let headers = response.headers_mut();
     // What a handler sets comes last, since it knows better: who signs in just now must not be signed out.
     let theirs: Vec<HeaderValue> = headers

@@ -15,7 +15,7 @@ use mesto_service::spaces::{
     schedule::Slot,
 };
 
-use crate::shared::{dates, ignored_parameters::Unknown, links, locale::Reader};
+use crate::shared::{dates, ignored_parameters::Unknown, links, locale::Locale};
 
 /// How many slots are offered where no time is asked for: half a day at a desk.
 const SLOTS_OFFERED: usize = 4;
@@ -367,10 +367,10 @@ impl Chosen {
 
     /// From when to when, by the clock.
     #[must_use]
-    pub(crate) fn span(&self, reader: &Reader, day: &Day) -> String {
+    pub(crate) fn span(&self, locale: &Locale, day: &Day) -> String {
         let interval = Interval::new(self.from, self.to);
         interval.map_or(String::new(), |interval| {
-            reader.span(interval, &day.space.details.time_zone)
+            locale.span(interval, &day.space.details.time_zone)
         })
     }
 }

@@ -43,13 +43,13 @@ use crate::{
         dates, i18n,
         layout::{Page, Place, go, icon},
         links,
-        session::Guest,
+        session::PageContext,
     },
 };
 
 /// A day of a space, as one reader wants to see it.
 pub(super) struct View<'a> {
-    pub(super) guest: &'a Guest,
+    pub(super) ctx: &'a PageContext,
     pub(super) day: &'a Day,
     pub(super) ask: &'a Ask,
     /// The time that is wanted; none where the space is not open that day.
@@ -59,27 +59,27 @@ pub(super) struct View<'a> {
 }
 
 /// The first space there is: with one space, which is usual, nobody should have to choose.
-pub(super) async fn anywhere(guest: Guest) -> Shown {
-    let read = all_spaces(&guest).await?;
+pub(super) async fn anywhere(ctx: PageContext) -> Shown {
+    let read = all_spaces(&ctx).await?;
     let spaces = read.seen.value;
     if let [only] = spaces.as_slice() {
         return Ok(go(&format!("/spaces/{}", only.details.slug), Vec::new()));
     }
-    let reader = &guest.reader;
+    let locale = &ctx.locale;
     let main = html! {
-        h1 { (reader.say("find-title")) }
-        @if spaces.is_empty() { p.lead { (reader.say("no-spaces")) } }
+        h1 { (locale.say("find-title")) }
+        @if spaces.is_empty() { p.lead { (locale.say("no-spaces")) } }
         ul.spaces {
             @for space in &spaces {
                 li { a.card.link href={ "/spaces/" (space.details.slug) } {
                     strong { (space.details.name) }
-                    span { (reader.city(&space.details.time_zone)) }
+                    span { (locale.city(&space.details.time_zone)) }
                 } }
             }
         }
     };
-    let page = Page::new(reader.say("find-title"), Place::Find, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&guest))
+    let page = Page::new(locale.say("find-title"), Place::Find, main);
+    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
 }
 
 /// A day of a space as it was asked for: what the page shows, and what keeps it live.
@@ -89,13 +89,13 @@ struct Found {
     moving: Option<Placed>,
 }
 
-async fn find(guest: &Guest, space: &str, query: &str) -> Result<Found, Stop> {
+async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Stop> {
     let ask = Ask::parse(query);
-    let moving = moving(guest, &ask).await?;
+    let moving = moving(ctx, &ask).await?;
     let which = ask.date.map_or(Which::Next, Which::On);
     let read = read(|consistency| {
-        let service = guest.service();
-        service.day(guest.caller(), consistency, space, which, ask.moving)
+        let service = ctx.service();
+        service.day(ctx.caller(), consistency, space, which, ask.moving)
     })
     .await?;
     let day = &read.seen.value;
@@ -105,10 +105,10 @@ async fn find(guest: &Guest, space: &str, query: &str) -> Result<Found, Stop> {
 }
 
 impl Found {
-    fn view<'a>(&'a self, guest: &'a Guest) -> View<'a> {
+    fn view<'a>(&'a self, ctx: &'a PageContext) -> View<'a> {
         let day = &self.read.seen.value;
         View {
-            guest,
+            ctx,
             day,
             ask: &self.ask,
             chosen: Chosen::of(&self.ask, day),
@@ -119,15 +119,15 @@ impl Found {
 
 /// The page.
 pub(super) async fn show(
-    guest: Guest,
+    ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let found = find(&guest, &space, query.as_deref().unwrap_or("")).await?;
-    let (read, view) = (&found.read, found.view(&guest));
+    let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
+    let (read, view) = (&found.read, found.view(&ctx));
     let title = format!(
         "{} · {}",
-        guest.reader.say("find-title"),
+        ctx.locale.say("find-title"),
         view.day.space.details.name
     );
     let scripts: &[&str] = match view.ask.shape {
@@ -139,17 +139,17 @@ pub(super) async fn show(
         .scripts(scripts)
         .wide()
         .seen(read.seen.index, read.stale)
-        .show(&guest))
+        .show(&ctx))
 }
 
 /// What has become of every desk, for the module that keeps the plan live.
 pub(super) async fn day(
-    guest: Guest,
+    ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Shown {
-    let found = find(&guest, &space, query.as_deref().unwrap_or("")).await?;
-    let (read, view) = (&found.read, found.view(&guest));
+    let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
+    let (read, view) = (&found.read, found.view(&ctx));
     let desks: serde_json::Map<_, _> = view
         .desks()
         .map(|(desk, cells)| {
@@ -167,17 +167,17 @@ pub(super) async fn day(
         "index": read.seen.index, "stale": read.stale, "summary": view.summary(), "desks": desks,
         "from": view.chosen.map(|chosen| links::instant(chosen.from)),
         "to": view.chosen.map(|chosen| links::instant(chosen.to)),
-        "when": view.chosen.map(|chosen| chosen.span(&guest.reader, view.day)),
+        "when": view.chosen.map(|chosen| chosen.span(&ctx.locale, view.day)),
     });
     Ok(Json(body).into_response())
 }
 
-async fn moving(guest: &Guest, ask: &Ask) -> Result<Option<Placed>, crate::Stop> {
+async fn moving(ctx: &PageContext, ask: &Ask) -> Result<Option<Placed>, crate::Stop> {
     let Some(booking) = ask.moving else {
         return Ok(None);
     };
-    let caller = &guest.member()?.caller;
-    let read = read(|consistency| guest.service().placed_booking(caller, consistency, booking));
+    let caller = &ctx.member()?.caller;
+    let read = read(|consistency| ctx.service().placed_booking(caller, consistency, booking));
     match read.await {
         Ok(read) => Ok(Some(read.seen.value)),
         Err(failure) => Err(failure.into()),
@@ -219,7 +219,7 @@ impl<'a> View<'a> {
     /// Whether it is somebody else's booking that is to be moved.
     fn moves_anothers(&self) -> bool {
         let moving = self.moving;
-        moving.is_some_and(|moving| is_anothers(self.guest, moving))
+        moving.is_some_and(|moving| is_anothers(self.ctx, moving))
     }
 
     /// What a desk is for the chosen time. That of the booking that is to be moved can be had, and is its holder's all the same.
@@ -246,7 +246,7 @@ impl<'a> View<'a> {
             DeskState::Present => "present",
             state => state.name(),
         };
-        self.guest.reader.say(&format!("state-{name}"))
+        self.ctx.locale.say(&format!("state-{name}"))
     }
 
     /// Why a desk is blocked at the chosen time, if it is and that is known.
@@ -258,11 +258,11 @@ impl<'a> View<'a> {
 
     /// From when on a day can be booked that cannot be yet.
     pub(super) fn not_yet(&self) -> Option<String> {
-        let (reader, day) = (&self.guest.reader, self.day);
+        let (locale, day) = (&self.ctx.locale, self.day);
         let from = dates::local_date(day.opens?, &day.space.details.time_zone);
         let days = dates::days_between(from, day.date)?;
-        let date = reader.date(from);
-        Some(reader.say_with("not-yet", &[("count", days.into()), ("date", date.into())]))
+        let date = locale.date(from);
+        Some(locale.say_with("not-yet", &[("count", days.into()), ("date", date.into())]))
     }
 
     /// A desk in a sentence, for those who do not see the plan.
@@ -271,7 +271,7 @@ impl<'a> View<'a> {
         let why = self.why_blocked(desk, state);
         let state = self.state_word(state);
         let zone = self.zone_name(desk.zone).map(|name| format!(" · {name}"));
-        let features = features(self.guest, &desk.features).join(", ");
+        let features = features(self.ctx, &desk.features).join(", ");
         let features = if features.is_empty() {
             features
         } else {
@@ -309,7 +309,7 @@ impl<'a> View<'a> {
     pub(super) fn to_be_had(&self, cells: &[Cell]) -> Option<String> {
         let part = self.chosen?.free_part(self.day, cells)?;
         let zone = &self.day.space.details.time_zone;
-        Some(self.guest.reader.span(part, zone))
+        Some(self.ctx.locale.span(part, zone))
     }
 
     /// When a desk is free on that day, in words.
@@ -318,7 +318,7 @@ impl<'a> View<'a> {
         let runs = choice::free_runs(self.day, cells);
         let spans: Vec<String> = runs
             .iter()
-            .map(|run| self.guest.reader.span(*run, zone))
+            .map(|run| self.ctx.locale.span(*run, zone))
             .collect();
         spans.join(", ")
     }
@@ -330,7 +330,7 @@ impl<'a> View<'a> {
             .iter()
             .filter(|(desk, cells)| self.state(desk, cells) == DeskState::Free)
             .count();
-        self.guest.reader.say_with(
+        self.ctx.locale.say_with(
             "find-summary",
             &[("free", free.into()), ("all", fitting.len().into())],
         )
@@ -341,17 +341,17 @@ impl<'a> View<'a> {
     }
 
     fn main(&self, index: u64) -> Markup {
-        let reader = &self.guest.reader;
+        let locale = &self.ctx.locale;
         let name = self.day.space.details.name.as_str();
         html! {
             @if let Some(moving) = self.moving { (self.moving_banner(moving)) }
             div.find data-space=(self.day.space.details.slug) data-index=(index) data-path=(self.path()) {
                 div.find-head {
-                    h1 { (reader.say("find-title")) " " small { (name) } }
+                    h1 { (locale.say("find-title")) " " small { (name) } }
                     (self.days())
                 }
                 (self.filter())
-                (self.ask.unknown.show(reader))
+                (self.ask.unknown.show(locale))
                 @if let (Some(said), Some(_)) = (self.not_yet(), self.chosen) { p.alert { (said) } }
                 @if self.chosen.is_none() {
                     (self.shut())
@@ -373,11 +373,11 @@ impl<'a> View<'a> {
     }
 
     fn moving_banner(&self, moving: &Placed) -> Markup {
-        let reader = &self.guest.reader;
+        let locale = &self.ctx.locale;
         let booking = &moving.shown.details.booking;
         let zone = &moving.shown.details.time_zone;
-        let when = reader.span(booking.interval, zone);
-        let date = reader.date(dates::local_date(booking.interval.starts(), zone));
+        let when = locale.span(booking.interval, zone);
+        let date = locale.date(dates::local_date(booking.interval.starts(), zone));
         let id = if self.moves_anothers() {
             "moving-banner-of-guest"
         } else {
@@ -385,23 +385,23 @@ impl<'a> View<'a> {
         };
         html! {
             div.banner.moving {
-                p { (reader.say_with(id, &[
+                p { (locale.say_with(id, &[
                     ("desk", moving.desk.label.to_string().into()), ("date", date.into()), ("time", when.into()),
                 ])) }
-                a.button.small href={ "/bookings/" (booking.id) } { (reader.say("moving-leave")) }
+                a.button.small href={ "/bookings/" (booking.id) } { (locale.say("moving-leave")) }
             }
         }
     }
 
     /// A day back, this day, a day on.
     fn days(&self) -> Markup {
-        let (reader, day) = (&self.guest.reader, self.day);
+        let (locale, day) = (&self.ctx.locale, self.day);
         let step = |days: i32, id: &str, picture: &str| {
             let to = dates::plus_days(day.date, days)
                 .filter(|date| *date >= day.today && *date <= day.last);
             html! {
                 @match to {
-                    Some(date) => a.step rel="nofollow" data-own="date" href=(self.ask.on(date).link(&self.path())) aria-label=(reader.say(id)) { (icon(picture)) },
+                    Some(date) => a.step rel="nofollow" data-own="date" href=(self.ask.on(date).link(&self.path())) aria-label=(locale.say(id)) { (icon(picture)) },
                     None => span.step.off { (icon(picture)) },
                 }
             }
@@ -409,12 +409,12 @@ impl<'a> View<'a> {
         html! {
             div.days {
                 (step(-1, "day-before", "left"))
-                strong #date { span { (reader.near_date(day.date, day.today)) }
+                strong #date { span { (locale.near_date(day.date, day.today)) }
                     @if dates::days_between(day.today, day.date).is_some_and(|days| (0..2).contains(&days)) {
-                        small { (reader.date(day.date)) }
+                        small { (locale.date(day.date)) }
                     }
                     // On paper there is no filter to say for which time this is.
-                    @if let Some(chosen) = self.chosen { small.paper #paper-when { (chosen.span(reader, day)) } }
+                    @if let Some(chosen) = self.chosen { small.paper #paper-when { (chosen.span(locale, day)) } }
                 }
                 (step(1, "day-after", "right"))
             }
@@ -422,7 +422,7 @@ impl<'a> View<'a> {
     }
 
     fn filter(&self) -> Markup {
-        let (reader, day, ask) = (&self.guest.reader, self.day, self.ask);
+        let (locale, day, ask) = (&self.ctx.locale, self.day, self.ask);
         let zones: Vec<&Zone> = self
             .hall()
             .map(|hall| hall.zones.iter().collect())
@@ -433,13 +433,13 @@ impl<'a> View<'a> {
                 @if let Some(moving) = ask.moving { input type="hidden" name="moving" value=(moving); }
                 @if ask.shape != Shape::Plan { input type="hidden" name="view" value=(ask.shape.name()); }
                 @if let Some(hall) = &ask.hall { input type="hidden" name="hall" value=(hall); }
-                label.field { span { (reader.say("date")) }
+                label.field { span { (locale.say("date")) }
                     input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
                 (self.times())
                 @if !zones.is_empty() {
-                    label.field { span { (reader.say("zone")) }
+                    label.field { span { (locale.say("zone")) }
                         select name="zone" {
-                            option value="" { (reader.say("zone-any")) }
+                            option value="" { (locale.say("zone-any")) }
                             @for zone in zones {
                                 option value=(zone.id) selected[ask.zone.as_deref() == Some(zone.id.to_string().as_str())] { (zone.name) }
                             }
@@ -447,16 +447,16 @@ impl<'a> View<'a> {
                     }
                 }
                 @if !features.is_empty() {
-                    fieldset.chips { legend { (reader.say("features")) }
+                    fieldset.chips { legend { (locale.say("features")) }
                         @for feature in features {
                             label.chip {
                                 input type="checkbox" name="feature" value=(feature) checked[ask.features.contains(&feature.to_string())];
-                                span { (icon(feature.as_str())) (feature_name(self.guest, feature)) }
+                                span { (icon(feature.as_str())) (feature_name(self.ctx, feature)) }
                             }
                         }
                     }
                 }
-                button.show { (reader.say("show")) }
+                button.show { (locale.say("show")) }
             }
         }
     }
@@ -474,24 +474,24 @@ impl<'a> View<'a> {
 
     /// What else can be done with what the filter asks for: its form is sent to other pages.
     fn ways(&self) -> Markup {
-        let (reader, path) = (&self.guest.reader, self.path());
+        let (locale, path) = (&self.ctx.locale, self.path());
         html! {
             @if self.moving.is_none() {
                 div.ways {
-                    button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (reader.say("together")) }
-                    button.small form="filter" formaction={ (path) "/wait" } { (icon("clock")) (reader.say("wait-title")) }
+                    button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (locale.say("together")) }
+                    button.small form="filter" formaction={ (path) "/wait" } { (icon("clock")) (locale.say("wait-title")) }
                 }
             }
         }
     }
 
     fn time(&self, name: &str, id: &str, minutes: &[u16], now: u16) -> Markup {
-        let reader = &self.guest.reader;
+        let locale = &self.ctx.locale;
         html! {
-            label.field.time { span { (reader.say(id)) }
+            label.field.time { span { (locale.say(id)) }
                 select name=(name) {
                     @for minute in minutes {
-                        option value=(choice::clock(*minute)) selected[*minute == now] { (reader.minute(*minute)) }
+                        option value=(choice::clock(*minute)) selected[*minute == now] { (locale.minute(*minute)) }
                     }
                 }
             }
@@ -508,7 +508,7 @@ impl<'a> View<'a> {
         };
         html! {
             @if self.day.halls.len() > 1 {
-                nav.tabs aria-label=(self.guest.reader.say("halls")) {
+                nav.tabs aria-label=(self.ctx.locale.say("halls")) {
                     @for hall in &self.day.halls {
                         a href=(named(hall)) data-own="hall" aria-current=[(Some(hall.id) == here).then_some("true")] { (hall.name) }
                     }
@@ -520,18 +520,18 @@ impl<'a> View<'a> {
     }
 
     fn shapes(&self) -> Markup {
-        let reader = &self.guest.reader;
+        let locale = &self.ctx.locale;
         let to = |shape: Shape| {
             let mut ask = self.ask.clone();
             ask.shape = shape;
             ask.link(&self.path())
         };
         html! {
-            nav.tabs.shapes aria-label=(reader.say("shapes")) {
+            nav.tabs.shapes aria-label=(locale.say("shapes")) {
                 @for shape in Shape::ALL {
                     a href=(to(shape)) data-own="view" aria-current=[(shape == self.ask.shape).then_some("true")] {
                         (icon(match shape { Shape::Plan => "plan", Shape::Table => "list", Shape::Timeline => "grid" }))
-                        (reader.say(&format!("shape-{}", shape.name())))
+                        (locale.say(&format!("shape-{}", shape.name())))
                     }
                 }
             }
@@ -540,34 +540,34 @@ impl<'a> View<'a> {
 
     /// The space does not open on that day.
     fn shut(&self) -> Markup {
-        let reader = &self.guest.reader;
+        let locale = &self.ctx.locale;
         let reason = self.day.closure.clone().flatten().map(String::from);
         let mut next = self.ask.clone();
         next.date = None;
         html! {
             section.empty {
-                h2 { (reader.say("shut-title")) }
+                h2 { (locale.say("shut-title")) }
                 p.lead {
                     @match reason {
-                        Some(reason) => (reader.say_with("shut-because", &[("reason", reason.into())])),
-                        None => (reader.say("shut-why")),
+                        Some(reason) => (locale.say_with("shut-because", &[("reason", reason.into())])),
+                        None => (locale.say("shut-why")),
                     }
                 }
-                a.button.main href=(next.link(&self.path())) { (reader.say("shut-next")) }
+                a.button.main href=(next.link(&self.path())) { (locale.say("shut-next")) }
             }
         }
     }
 }
 
 /// What a feature is called; one that has no word of ours is called by its name.
-pub(super) fn feature_name(guest: &Guest, feature: &Slug) -> String {
+pub(super) fn feature_name(ctx: &PageContext, feature: &Slug) -> String {
     let id = format!("feature-{feature}");
-    i18n::say_if_known(guest.reader.language, &id)
+    i18n::say_if_known(ctx.locale.language, &id)
         .unwrap_or_else(|| feature.as_str().replace('-', " "))
 }
 
-pub(super) fn features(guest: &Guest, features: &[Slug]) -> Vec<String> {
-    let name = |feature: &Slug| feature_name(guest, feature);
+pub(super) fn features(ctx: &PageContext, features: &[Slug]) -> Vec<String> {
+    let name = |feature: &Slug| feature_name(ctx, feature);
     features.iter().map(name).collect()
 }
 

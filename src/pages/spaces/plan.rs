@@ -73,8 +73,8 @@ impl<'a> View<'a> {
             hall,
             spots: spots.collect(),
             label: self
-                .guest
-                .reader
+                .ctx
+                .locale
                 .say_with("plan-label", &[("hall", hall.name.to_string().into())]),
             live: true,
         }
@@ -83,23 +83,23 @@ impl<'a> View<'a> {
 
 /// The plan with what goes beside it.
 pub(super) fn show(view: &View<'_>) -> Markup {
-    let reader = &view.guest.reader;
+    let locale = &view.ctx.locale;
     let Some(hall) = view.hall() else {
-        return html! { p.lead { (reader.say("no-halls")) } };
+        return html! { p.lead { (locale.say("no-halls")) } };
     };
     let slots: Vec<String> = view
         .day
         .slots
         .iter()
-        .map(|slot| reader.minute(slot.local_minute))
+        .map(|slot| locale.minute(slot.local_minute))
         .collect();
     html! {
         div.plan-and-desk {
             div.plan #plan data-slots=(slots.join("|")) { (draw(&view.drawing(hall))) }
-            aside.desk-card #desk aria-label=(reader.say("desk-card")) {
+            aside.desk-card #desk aria-label=(locale.say("desk-card")) {
                 div #desk-none {
-                    h2 { (reader.say("pick-title")) }
-                    p { (reader.say("pick-why")) }
+                    h2 { (locale.say("pick-title")) }
+                    p { (locale.say("pick-why")) }
                     (legend(view))
                 }
                 (card(view))
@@ -131,7 +131,7 @@ fn legend(view: &View<'_>) -> Markup {
 
 /// What is said of the desk that was picked. A module fills it; without one nobody sees it.
 fn card(view: &View<'_>) -> Markup {
-    let reader = &view.guest.reader;
+    let locale = &view.ctx.locale;
     let Some(chosen) = view.chosen else {
         return html! {};
     };
@@ -147,23 +147,23 @@ fn card(view: &View<'_>) -> Markup {
             p.fine #desk-place {}
             ul.feature-list #desk-features {}
             div.daybar #desk-bar aria-hidden="true" {}
-            p.fine { span #desk-times-word { (reader.say("free-times")) } " " span #desk-times data-none=(if view.day.opens.is_some() { reader.say("free-not-yet") } else { reader.say("free-never") }) {} }
-            @if view.guest.caller().is_some() {
+            p.fine { span #desk-times-word { (locale.say("free-times")) } " " span #desk-times data-none=(if view.day.opens.is_some() { locale.say("free-not-yet") } else { locale.say("free-never") }) {} }
+            @if view.ctx.caller().is_some() {
                 form #desk-form method="post" action=(action) data-send {
-                    (view.guest.hidden())
+                    (view.ctx.hidden())
                     input type="hidden" name="desk" value="";
                     input type="hidden" name="starts_at" value=(links::instant(chosen.from));
                     input type="hidden" name="ends_at" value=(links::instant(chosen.to));
                     @if let Some(moving) = view.moving {
                         input type="hidden" name="version" value=(moving.shown.details.booking.version);
                     }
-                    button.main { (icon("check")) span { (reader.say(verb)) " " b #desk-when {} } }
+                    button.main { (icon("check")) span { (locale.say(verb)) " " b #desk-when {} } }
                 }
             } @else {
-                p { a.button.main #desk-link href="/sign-in" { (reader.say("sign-in-to-book")) } }
+                p { a.button.main #desk-link href="/sign-in" { (locale.say("sign-in-to-book")) } }
             }
             @if view.moving.is_none() {
-                p.links { a #desk-wait href="#" { (reader.say("wait-title")) } a #desk-again href="#" { (reader.say("series-title")) } }
+                p.links { a #desk-wait href="#" { (locale.say("wait-title")) } a #desk-again href="#" { (locale.say("series-title")) } }
             }
         }
     }

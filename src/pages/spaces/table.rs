@@ -8,23 +8,23 @@ use super::{DeskState, View, features};
 use crate::{bookings::waitlist::wait_link, shared::links};
 
 pub(super) fn show(view: &View<'_>) -> Markup {
-    let reader = &view.guest.reader;
+    let locale = &view.ctx.locale;
     let caption = view
         .chosen
-        .map(|chosen| chosen.span(reader, view.day))
+        .map(|chosen| chosen.span(locale, view.day))
         .unwrap_or_default();
-    let wait = view.ask.moving.is_none().then(|| reader.say("wait-join"));
+    let wait = view.ask.moving.is_none().then(|| locale.say("wait-join"));
     html! {
         div.scroll {
-            table.desks data-book=(reader.say(verb(view))) data-part=(reader.say("book-part")) data-wait=[wait] {
-                caption { (reader.near_date(view.day.date, view.day.today)) ", " (caption) }
+            table.desks data-book=(locale.say(verb(view))) data-part=(locale.say("book-part")) data-wait=[wait] {
+                caption { (locale.near_date(view.day.date, view.day.today)) ", " (caption) }
                 thead { tr {
-                    th scope="col" { (reader.say("desk")) }
-                    th scope="col" { (reader.say("state")) }
-                    th scope="col" { (reader.say("zone")) }
-                    th scope="col" { (reader.say("features")) }
-                    th scope="col" { (reader.say("free-times")) }
-                    th scope="col" { span.vh { (reader.say("action")) } }
+                    th scope="col" { (locale.say("desk")) }
+                    th scope="col" { (locale.say("state")) }
+                    th scope="col" { (locale.say("zone")) }
+                    th scope="col" { (locale.say("features")) }
+                    th scope="col" { (locale.say("free-times")) }
+                    th scope="col" { span.vh { (locale.say("action")) } }
                 } }
                 tbody {
                     @for (desk, cells) in view.desks().filter(|(desk, _)| view.fits(desk)) {
@@ -34,7 +34,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
                             td { span class={ "tag " (state.name()) } data-state { (view.state_word(state)) }
                                 span.fine data-why { (view.why_blocked(desk, state).unwrap_or("")) } }
                             td { (view.zone_name(desk.zone).unwrap_or("")) }
-                            td { (features(view.guest, &desk.features).join(", ")) }
+                            td { (features(view.ctx, &desk.features).join(", ")) }
                             td data-times { (view.free_times(cells)) }
                             td { (way(view, desk, cells)) }
                         }
@@ -67,6 +67,6 @@ fn way(view: &View<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
         }
         _ => return html! { a hidden {} },
     };
-    let word = view.guest.reader.say(word);
+    let word = view.ctx.locale.say(word);
     html! { a class=(class) href=[link] aria-label={ (word) ", " (desk.label) } { (word) } }
 }

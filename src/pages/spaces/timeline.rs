@@ -15,25 +15,25 @@ use crate::shared::links;
 const DESKS_MAX: usize = 80;
 
 pub(super) fn show(view: &View<'_>) -> Markup {
-    let reader = &view.guest.reader;
+    let locale = &view.ctx.locale;
     let day = view.day;
     let desks: Vec<_> = view.desks().filter(|(desk, _)| view.fits(desk)).collect();
     let more = desks.len().saturating_sub(DESKS_MAX);
     html! {
-        p.hint { (reader.say("timeline-how")) }
+        p.hint { (locale.say("timeline-how")) }
         form #timeline method="get" action={ (view.path()) "/book" } {
             // For the way back, where a choice cannot be booked.
             input type="hidden" name="date" value=(day.date);
             @if let Some(hall) = &view.ask.hall { input type="hidden" name="hall" value=(hall); }
             @if let Some(moving) = view.ask.moving { input type="hidden" name="moving" value=(moving); }
-            div.scroll tabindex="0" role="region" aria-label=(reader.say("shape-timeline")) {
-                table.timeline data-m=(reader.say("state-mine")) data-t=(reader.say("state-taken")) data-b=(reader.say("state-blocked"))
-                    data-o=(reader.say("state-over")) data-s=(reader.say("state-shut")) {
-                    caption.vh { (reader.near_date(day.date, day.today)) }
+            div.scroll tabindex="0" role="region" aria-label=(locale.say("shape-timeline")) {
+                table.timeline data-m=(locale.say("state-mine")) data-t=(locale.say("state-taken")) data-b=(locale.say("state-blocked"))
+                    data-o=(locale.say("state-over")) data-s=(locale.say("state-shut")) {
+                    caption.vh { (locale.near_date(day.date, day.today)) }
                     thead { tr {
-                        th scope="col" { (reader.say("desk")) }
+                        th scope="col" { (locale.say("desk")) }
                         @for (number, slot) in day.slots.iter().enumerate() {
-                            th scope="col" id={ "t" (number) } { (reader.minute(slot.local_minute)) }
+                            th scope="col" id={ "t" (number) } { (locale.minute(slot.local_minute)) }
                         }
                     } }
                     tbody {
@@ -48,10 +48,10 @@ pub(super) fn show(view: &View<'_>) -> Markup {
                     }
                 }
             }
-            @if more > 0 { p.hint { (reader.say_with("timeline-more", &[("count", more.into())])) } }
+            @if more > 0 { p.hint { (locale.say_with("timeline-more", &[("count", more.into())])) } }
             div.pick-bar {
-                p #picked role="status" data-none=(reader.say("picked-none")) { (reader.say("picked-none")) }
-                button.main { (reader.say("go-on")) }
+                p #picked role="status" data-none=(locale.say("picked-none")) { (locale.say("picked-none")) }
+                button.main { (locale.say("go-on")) }
             }
         }
     }
@@ -64,7 +64,7 @@ fn one(
     slot: &Slot,
     cell: Cell,
 ) -> Markup {
-    let reader = &view.guest.reader;
+    let locale = &view.ctx.locale;
     let is_free = cell == Cell::Free;
     // What is over or shut becomes free by nothing that others do.
     let may_be_free = !matches!(cell, Cell::Over | Cell::Shut);
@@ -76,7 +76,7 @@ fn one(
             @if may_be_free {
                 input type="checkbox" name="c" value=(value()) aria-labelledby=(format!("d{row} t{column}")) disabled[!is_free] hidden[!is_free];
             }
-            span.vh { @if !is_free { (reader.say(state_of(cell))) } @if let Some(why) = why { ": " (why) } }
+            span.vh { @if !is_free { (locale.say(state_of(cell))) } @if let Some(why) = why { ": " (why) } }
         }
     }
 }

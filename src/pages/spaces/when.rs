@@ -11,7 +11,7 @@ use mesto_service::spaces::day::{Day, Which};
 use super::{Ask, Chosen};
 use crate::{
     Stop, read,
-    shared::{dates, session::Guest},
+    shared::{dates, session::PageContext},
 };
 
 /// A time, with the day on which it begins.
@@ -29,8 +29,8 @@ pub(crate) struct When {
 }
 
 /// The time that an address names. Where the space is not open on that day, its plan says so.
-pub(crate) async fn when(guest: &Guest, space: &str, query: &str) -> Result<When, Stop> {
-    let service = guest.service();
+pub(crate) async fn when(ctx: &PageContext, space: &str, query: &str) -> Result<When, Stop> {
+    let service = ctx.service();
     let mut ask = Ask::parse(query);
     let ends = both_ends(query);
     if let Some(ends) = ends {
@@ -40,7 +40,7 @@ pub(crate) async fn when(guest: &Guest, space: &str, query: &str) -> Result<When
     }
     let which = ask.date.map_or(Which::Next, Which::On);
     let read =
-        read(|consistency| service.day(guest.caller(), consistency, space, which, None)).await?;
+        read(|consistency| service.day(ctx.caller(), consistency, space, which, None)).await?;
     let day = read.seen.value;
     let Some(time) = ends.or_else(|| Chosen::of(&ask, &day)) else {
         let plan = format!("/spaces/{}", day.space.details.slug);

@@ -27,7 +27,7 @@ use super::{
     tokens::SecretToken,
 };
 use crate::{
-    Caller, Consistency, Context, Failure, Proposed, Seen, Service, Sight, Write,
+    Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     bookings::booking::{Listing, Shown, page},
     entropy::random,
     failure::unexpected,
@@ -90,7 +90,7 @@ impl Service {
         key: Option<&IdempotencyKey>,
         address: IpAddr,
         account: NewAccount,
-    ) -> Result<Seen<User>, Failure> {
+    ) -> Result<Indexed<User>, Failure> {
         let address = format!("address {address}");
         self.by_address
             .check(&address, self.now_ms())
@@ -110,7 +110,7 @@ impl Service {
         context: &Context,
         key: Option<&IdempotencyKey>,
         account: NewAccount,
-    ) -> Result<Seen<User>, Failure> {
+    ) -> Result<Indexed<User>, Failure> {
         let NewAccount {
             email,
             display_name,
@@ -151,7 +151,7 @@ impl Service {
         let Outcome::User(user) = proposed.outcome else {
             return Err(unexpected());
         };
-        Ok(Seen {
+        Ok(Indexed {
             value: user,
             index: proposed.index,
         })
@@ -168,10 +168,10 @@ impl Service {
         email: &Email,
         invite: Option<TokenHash>,
     ) -> Result<(), Failure> {
-        let look = |sight: &Sight<'_>| {
-            let (stamp, any) = (sight.stamp(), Fingerprint::of(&[]));
-            let is_retry = query::answer(sight.store, dedup, any, stamp).is_some();
-            let refused = check_registration(sight.store, stamp.now, email, invite).err();
+        let look = |view: &ReadView<'_>| {
+            let (stamp, any) = (view.stamp(), Fingerprint::of(&[]));
+            let is_retry = query::answer(view.store, dedup, any, stamp).is_some();
+            let refused = check_registration(view.store, stamp.now, email, invite).err();
             refused.filter(|_| !is_retry)
         };
         if self.look(look)?.value.is_none() {
@@ -193,14 +193,14 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Seen<User>, Failure> {
+    ) -> Result<Indexed<User>, Failure> {
         let seen = self
-            .read(Some(caller), consistency, |sight| {
-                query::user(sight.store, caller.user)
+            .read(Some(caller), consistency, |view| {
+                query::user(view.store, caller.user)
             })
             .await?;
         let value = seen.value.ok_or(Failure::Unauthenticated)?;
-        Ok(Seen {
+        Ok(Indexed {
             value,
             index: seen.index,
         })
@@ -216,7 +216,7 @@ impl Service {
         write: &Write,
         display_name: Option<DisplayName>,
         expected_version: Option<u32>,
-    ) -> Result<Seen<User>, Failure> {
+    ) -> Result<Indexed<User>, Failure> {
         let command = Command::UpdateUser {
             user: caller.user,
             display_name,
@@ -226,7 +226,7 @@ impl Service {
         let Outcome::User(user) = proposed.outcome else {
             return Err(unexpected());
         };
-        Ok(Seen {
+        Ok(Indexed {
             value: user,
             index: proposed.index,
         })
@@ -249,8 +249,8 @@ impl Service {
             .check(&account, self.now_ms())
             .map_err(too_many)?;
         let credential = self
-            .read(Some(caller), Consistency::Linearizable, |sight| {
-                query::credential(sight.store, caller.user)
+            .read(Some(caller), Consistency::Linearizable, |view| {
+                query::credential(view.store, caller.user)
             })
             .await?
             .value
@@ -302,12 +302,12 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Seen<Export>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| {
-            let user = query::user(sight.store, caller.user)?;
-            Some(identity(sight, user))
+    ) -> Result<Indexed<Export>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| {
+            let user = query::user(view.store, caller.user)?;
+            Some(identity(view, user))
         });
-        let Seen { value, index } = seen.await?;
+        let Indexed { value, index } = seen.await?;
         let mut export = value.ok_or(Failure::Unauthenticated)?;
         let mut bookings = Vec::new();
         let mut before = None;
@@ -318,7 +318,7 @@ impl Service {
                 before,
                 limit: PAGE_ITEMS_MAX,
             };
-            let (items, next) = self.look(|sight| page(sight, caller.user, listing))?.value;
+            let (items, next) = self.look(|view| page(view, caller.user, listing))?.value;
             bookings.extend(items);
             before = next;
             if before.is_none() || bookings.len() >= EXPORT_BOOKINGS_MAX {
@@ -328,7 +328,7 @@ impl Service {
         };
         export.bookings = bookings;
         export.truncated = truncated;
-        Ok(Seen {
+        Ok(Indexed {
             value: export,
             index,
         })
@@ -402,16 +402,16 @@ impl Service {
 }
 
 /// What is stored about a user, but for the bookings.
-fn identity(sight: &Sight<'_>, user: User) -> Export {
+fn identity(view: &ReadView<'_>, user: User) -> Export {
     Export {
-        sessions: open_sessions(sight, user.id),
-        api_tokens: query::api_tokens_of_user(sight.store, user.id),
-        second_factor: query::second_factor(sight.store, user.id),
-        letters: query::one_time_tokens_of_user(sight.store, user.id),
-        invites: query::invites_about(sight.store, &user),
-        preferences: query::preferences(sight.store, user.id),
-        feed_since: query::feed(sight.store, user.id).map(|feed| feed.created_at),
-        waits: query::waits_of_user(sight.store, user.id),
+        sessions: open_sessions(view, user.id),
+        api_tokens: query::api_tokens_of_user(view.store, user.id),
+        second_factor: query::second_factor(view.store, user.id),
+        letters: query::one_time_tokens_of_user(view.store, user.id),
+        invites: query::invites_about(view.store, &user),
+        preferences: query::preferences(view.store, user.id),
+        feed_since: query::feed(view.store, user.id).map(|feed| feed.created_at),
+        waits: query::waits_of_user(view.store, user.id),
         bookings: Vec::new(),
         truncated: false,
         user,

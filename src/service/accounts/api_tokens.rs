@@ -18,7 +18,7 @@ use mesto_booking::{
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::{
-    Caller, Consistency, Failure, Seen, Service, Write, failure::unexpected, secrets::Told,
+    Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::Told,
 };
 
 /// What every API token starts with, so that people, and scanners of leaked secrets, know one when they see it.
@@ -72,7 +72,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wanted: NewApiToken,
-    ) -> Result<Seen<(ApiToken, Secret)>, Failure> {
+    ) -> Result<Indexed<(ApiToken, Secret)>, Failure> {
         self.make_sure_of(caller).await?;
         let actor = caller.actor();
         let asked = write.asked(self, actor);
@@ -96,7 +96,7 @@ impl Service {
         };
         let (id, secret) = (token.id, SecretToken::from_bytes(secret));
         let shown = Secret::new(Presented { id, secret }.reveal());
-        Ok(Seen {
+        Ok(Indexed {
             value: (token, shown),
             index: proposed.index,
         })
@@ -126,10 +126,10 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Seen<Vec<ApiToken>>, Failure> {
-        self.read(Some(caller), consistency, |sight| {
-            let mut tokens = query::api_tokens_of_user(sight.store, caller.user);
-            tokens.retain(|token| token.expires_at > sight.now);
+    ) -> Result<Indexed<Vec<ApiToken>>, Failure> {
+        self.read(Some(caller), consistency, |view| {
+            let mut tokens = query::api_tokens_of_user(view.store, caller.user);
+            tokens.retain(|token| token.expires_at > view.now);
             tokens
         })
         .await

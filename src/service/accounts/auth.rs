@@ -20,7 +20,7 @@ use super::{
     api_tokens::Presented,
     tokens::{self, Claims, TokenError},
 };
-use crate::{Admin, By, Caller, Consistency, Failure, Service, Sight, Staff};
+use crate::{Admin, By, Caller, Consistency, Failure, ReadView, Service, Staff};
 
 impl Caller {
     /// Who does what they ask for.
@@ -68,9 +68,9 @@ impl Service {
     /// [`Refusal::SignInTooOld`]; [`Failure::Forbidden`] where they ask with an API token.
     pub(crate) async fn require_fresh_sign_in(&self, caller: &Caller) -> Result<(), Failure> {
         let session = caller.session()?;
-        let seen = self.read(Some(caller), Consistency::Linearizable, |sight| {
-            let session = query::session(sight.store, session);
-            session.is_some_and(|it| sight.now.ms_since(it.created_at) <= FRESH_SIGN_IN_MS)
+        let seen = self.read(Some(caller), Consistency::Linearizable, |view| {
+            let session = query::session(view.store, session);
+            session.is_some_and(|it| view.now.ms_since(it.created_at) <= FRESH_SIGN_IN_MS)
         });
         let seen = seen.await?;
         let too_old = || Failure::refused(Refusal::SignInTooOld, seen.index);
@@ -78,7 +78,7 @@ impl Service {
     }
 }
 
-impl Sight<'_> {
+impl ReadView<'_> {
     /// Who asks with this, if it is still good and its user may act.
     pub(crate) fn admitted(&self, by: By) -> Option<Caller> {
         let owner = match by {
@@ -111,8 +111,8 @@ impl Service {
         }
         let claims = self.claims(token).await?;
         let session: SessionId = claims.sid.parse().map_err(|_| Failure::Unauthenticated)?;
-        self.recent(session.number(), |sight| {
-            let caller = sight.admitted(By::Session(session));
+        self.recent(session.number(), |view| {
+            let caller = view.admitted(By::Session(session));
             caller.filter(|caller| claims.sub == caller.user.to_string())
         })
         .await
@@ -138,7 +138,7 @@ impl Service {
             }
         };
         let key = self
-            .recent(kid.number(), |sight| query::signing_key(sight.store, kid))
+            .recent(kid.number(), |view| query::signing_key(view.store, kid))
             .await?;
         let key = (kid, &key.secret.expose()[..]);
         let now_s = self.now_ms() / 1_000;
@@ -160,9 +160,7 @@ impl Service {
             return Ok(Admin::User(caller));
         }
         // This node may not have heard yet that the role was given.
-        let now = self.read(Some(&caller), Consistency::Linearizable, |sight| {
-            sight.caller
-        });
+        let now = self.read(Some(&caller), Consistency::Linearizable, |view| view.caller);
         let now = now.await?.value.filter(|now| now.role == Role::Admin);
         now.map(Admin::User).ok_or(Failure::Forbidden)
     }
@@ -181,22 +179,20 @@ impl Service {
         if is_staff(&caller) {
             return Ok(Staff::User(caller));
         }
-        let now = self.read(Some(&caller), Consistency::Linearizable, |sight| {
-            sight.caller
-        });
+        let now = self.read(Some(&caller), Consistency::Linearizable, |view| view.caller);
         let now = now.await?.value.filter(is_staff);
         now.map(Staff::User).ok_or(Failure::Forbidden)
     }
 
     async fn authenticate_api_token(&self, presented: &Presented) -> Result<Caller, Failure> {
-        self.recent(presented.id.number(), |sight| {
-            let token = query::api_token(sight.store, presented.id)?;
+        self.recent(presented.id.number(), |view| {
+            let token = query::api_token(view.store, presented.id)?;
             let is_it = bool::from(token.hash.expose().ct_eq(&presented.secret.hash()));
             let by = By::Token {
                 id: token.id,
                 scopes: token.scopes,
             };
-            sight.admitted(by).filter(|_| is_it)
+            view.admitted(by).filter(|_| is_it)
         })
         .await
     }
@@ -205,7 +201,7 @@ impl Service {
     pub(crate) async fn find<T>(
         &self,
         index: u64,
-        look: impl Fn(&Sight<'_>) -> Option<T>,
+        look: impl Fn(&ReadView<'_>) -> Option<T>,
     ) -> Result<T, Failure> {
         if let Some(found) = self.look(&look)?.value {
             return Ok(found);
@@ -223,7 +219,7 @@ impl Service {
     async fn recent<T>(
         &self,
         id: u64,
-        look: impl Fn(&Sight<'_>) -> Option<T>,
+        look: impl Fn(&ReadView<'_>) -> Option<T>,
     ) -> Result<T, Failure> {
         let seen = self.look(&look)?;
         match seen.value {

@@ -42,7 +42,7 @@ impl Service {
         key: Option<&IdempotencyKey>,
         email: &Email,
     ) -> Result<u64, Failure> {
-        self.count_letter(&format!("account {email}"), Some(address))?;
+        self.count_email(&format!("account {email}"), Some(address))?;
         let dedup = key.map_or_else(
             || self.node_key(),
             |key| DedupKey::for_stranger(email.as_str(), key.as_str()),
@@ -114,7 +114,7 @@ impl Service {
     ) -> Result<u64, Failure> {
         let me = self.me(caller, Consistency::Linearizable).await?.value;
         let email = me.email.ok_or(Failure::Unauthenticated)?;
-        self.count_letter(&format!("verification {}", caller.user), None)?;
+        self.count_email(&format!("verification {}", caller.user), None)?;
         let actor = caller.actor();
         let told = self.propose_drawn(write.asked(self, actor), LABEL, |drawn| {
             let command = AccessCommand::RequestEmailVerification {
@@ -160,21 +160,21 @@ impl Service {
     }
 
     /// Counts a letter before it is asked for, whoever has the address.
-    fn count_letter(&self, account: &str, address: Option<IpAddr>) -> Result<(), Failure> {
+    fn count_email(&self, account: &str, address: Option<IpAddr>) -> Result<(), Failure> {
         if !self.postman.has_room() {
             return Err(Failure::Busy);
         }
         let (now_ms, address) = (self.now_ms(), address.map(|address| address.to_string()));
-        self.letters_by_account
+        self.emails_by_account
             .check(account, now_ms)
             .map_err(too_many)?;
         if let Some(address) = &address {
-            self.letters_by_address
+            self.emails_by_address
                 .check(address, now_ms)
                 .map_err(too_many)?;
-            self.letters_by_address.failed(address, now_ms);
+            self.emails_by_address.failed(address, now_ms);
         }
-        self.letters_by_account.failed(account, now_ms);
+        self.emails_by_account.failed(account, now_ms);
         Ok(())
     }
 
@@ -188,10 +188,10 @@ impl Service {
             _ => return Err(unexpected()),
         };
         let token = SecretToken::from_bytes(told.secret);
-        let language = self.look(|sight| {
-            let user = query::user_by_email(sight.store, to);
-            let own = user.and_then(|user| query::preferences(sight.store, user.id).language);
-            own.unwrap_or_else(|| query::settings(sight.store).language)
+        let language = self.look(|view| {
+            let user = query::user_by_email(view.store, to);
+            let own = user.and_then(|user| query::preferences(view.store, user.id).language);
+            own.unwrap_or_else(|| query::settings(view.store).language)
         });
         let language = language?.value;
         let secret = Secret::new(token.reveal());

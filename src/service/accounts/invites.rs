@@ -12,7 +12,7 @@ use mesto_booking::{
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::{
-    Admin, Consistency, Failure, Seen, Service, Write, failure::unexpected, secrets::Told,
+    Admin, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::Told,
 };
 
 /// What keeps the secrets of invitations apart from others.
@@ -50,7 +50,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         wanted: NewInvite,
-    ) -> Result<Seen<(Invite, Secret)>, Failure> {
+    ) -> Result<Indexed<(Invite, Secret)>, Failure> {
         let role = self.role(admin, &wanted.role).await;
         let asked = write.asked(self, admin.actor());
         let told = self.propose_drawn(asked, LABEL, |drawn| {
@@ -69,7 +69,7 @@ impl Service {
             return Err(unexpected());
         };
         let token = Secret::new(SecretToken::from_bytes(secret).reveal());
-        Ok(Seen {
+        Ok(Indexed {
             value: (invite, token),
             index: proposed.index,
         })
@@ -100,9 +100,9 @@ impl Service {
         consistency: Consistency,
         after: Option<InviteId>,
         limit: usize,
-    ) -> Result<Seen<Page<Invite, InviteId>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |sight| {
-            query::invites(sight.store, after, limit)
+    ) -> Result<Indexed<Page<Invite, InviteId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
+            query::invites(view.store, after, limit)
         })
         .await
     }
@@ -113,8 +113,8 @@ impl Service {
             RoleWish::Member => Ok(Role::Member),
             RoleWish::Admin => Ok(Role::Admin),
             RoleWish::FrontDesk(name) => {
-                let space = self.read_as_admin(admin, |sight| {
-                    query::space_by_id_or_slug(sight.store, name).map(|space| space.id)
+                let space = self.read_as_admin(admin, |view| {
+                    query::space_by_id_or_slug(view.store, name).map(|space| space.id)
                 });
                 let space = space.await?.value.ok_or_else(|| {
                     Failure::field("/space", "not_found", "there is no such space")

@@ -27,7 +27,7 @@ use subtle::ConstantTimeEq;
 
 use super::sessions::{Secret, too_many};
 use crate::{
-    Admin, Caller, Consistency, Failure, Seen, Service, Write, failure::unexpected,
+    Admin, Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected,
     limits::RECOVERY_CODES, secrets::Told,
 };
 
@@ -66,9 +66,9 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Seen<Option<SecondFactor>>, Failure> {
-        self.read(Some(caller), consistency, |sight| {
-            query::second_factor(sight.store, caller.user)
+    ) -> Result<Indexed<Option<SecondFactor>>, Failure> {
+        self.read(Some(caller), consistency, |view| {
+            query::second_factor(view.store, caller.user)
         })
         .await
     }
@@ -81,7 +81,7 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
-    ) -> Result<Seen<NewFactor>, Failure> {
+    ) -> Result<Indexed<NewFactor>, Failure> {
         let email = self.address_for_a_key(caller).await?;
         let actor = caller.actor();
         let asked = write.asked(self, actor);
@@ -98,7 +98,7 @@ impl Service {
         let Outcome::SecondFactor { .. } = proposed.outcome else {
             return Err(unexpected());
         };
-        Ok(Seen {
+        Ok(Indexed {
             value: NewFactor::told(email.as_ref(), &secret),
             index: proposed.index,
         })
@@ -136,16 +136,16 @@ impl Service {
         caller: &Caller,
         write: &Write,
         code: &str,
-    ) -> Result<Seen<Vec<Secret>>, Failure> {
+    ) -> Result<Indexed<Vec<Secret>>, Failure> {
         let account = format!("code of {}", caller.user);
         self.by_account
             .check(&account, self.now_ms())
             .map_err(too_many)?;
         let actor = caller.actor();
-        let seen = self.read(Some(caller), Consistency::Linearizable, |sight| {
-            let factor = query::second_factor(sight.store, caller.user);
+        let seen = self.read(Some(caller), Consistency::Linearizable, |view| {
+            let factor = query::second_factor(view.store, caller.user);
             let factor = factor.ok_or(Failure::NotFound("second factor"))?;
-            code_of_app(&factor, code, sight.now.as_ms()).ok_or(Failure::BadCode)
+            code_of_app(&factor, code, view.now.as_ms()).ok_or(Failure::BadCode)
         });
         let proof = seen.await?.value;
         let asked = write.asked(self, actor);
@@ -168,7 +168,7 @@ impl Service {
         } = told?;
         self.by_account.succeeded(&account);
         let shown = recovery_codes(&secret).map(|code| Secret::new(grouped(&code)));
-        Ok(Seen {
+        Ok(Indexed {
             value: shown.collect(),
             index: proposed.index,
         })
@@ -201,10 +201,10 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         users: &[UserId],
-    ) -> Result<Seen<BTreeSet<UserId>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |sight| {
+    ) -> Result<Indexed<BTreeSet<UserId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
             let has = |user: &&UserId| {
-                let factor = query::second_factor(sight.store, **user);
+                let factor = query::second_factor(view.store, **user);
                 factor.is_some_and(|factor| factor.confirmed_at.is_some())
             };
             users.iter().filter(has).copied().collect()

@@ -29,7 +29,7 @@ use super::{
     tokens::{self, Claims, SecretToken},
 };
 use crate::{
-    By, Caller, Consistency, Context, Failure, Seen, Service, Sight, Write,
+    By, Caller, Consistency, Context, Failure, Indexed, ReadView, Service, Write,
     entropy::random,
     failure::unexpected,
     secrets::Asked,
@@ -158,7 +158,7 @@ impl Service {
         key: Option<&IdempotencyKey>,
         address: IpAddr,
         wanted: SigningIn,
-    ) -> Result<Seen<SignedIn>, Failure> {
+    ) -> Result<Indexed<SignedIn>, Failure> {
         let asked = wanted.asked(self, context, key);
         let SigningIn {
             email,
@@ -172,9 +172,7 @@ impl Service {
         let one_of_few = self.passwords_asked.take(&guess.account);
         let _one_of_few = one_of_few.ok_or(Failure::Busy)?;
         let found = self
-            .read(None, Consistency::Linearizable, |sight| {
-                known(sight, &email)
-            })
+            .read(None, Consistency::Linearizable, |view| known(view, &email))
             .await?
             .value;
         let turn = self.passwords.turn().await?;
@@ -213,7 +211,7 @@ impl Service {
         context: &Context,
         key: Option<&IdempotencyKey>,
         token: &str,
-    ) -> Result<Seen<SignedIn>, Failure> {
+    ) -> Result<Indexed<SignedIn>, Failure> {
         let unknown = || Failure::refused(Refusal::SessionUnknown, 0);
         let old = SecretToken::parse(token).ok_or_else(unknown)?;
         let new = match key {
@@ -259,11 +257,11 @@ impl Service {
         };
         // The old token is worth nothing from here on.
         let user = self
-            .find(proposed.index, |sight| query::user(sight.store, user))
+            .find(proposed.index, |view| query::user(view.store, user))
             .await
             .map_err(Failure::after)?;
         let access_token = self.access_token(&signing_key, user.id, id)?;
-        Ok(Seen {
+        Ok(Indexed {
             value: self.signed_in(access_token, new, user),
             index: proposed.index,
         })
@@ -271,7 +269,7 @@ impl Service {
 
     /// Whether a refresh token is, or was, that of an open session.
     async fn knows_refresh_token(&self, hash: TokenHash) -> Result<bool, Failure> {
-        let look = |sight: &Sight<'_>| query::session_by_token(sight.store, hash).is_some();
+        let look = |view: &ReadView<'_>| query::session_by_token(view.store, hash).is_some();
         if self.look(look)?.value {
             return Ok(true);
         }
@@ -320,13 +318,13 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Seen<Sessions>, Failure> {
+    ) -> Result<Indexed<Sessions>, Failure> {
         let current = match caller.by {
             By::Session(session) => Some(session),
             By::Token { .. } => None,
         };
-        self.read(Some(caller), consistency, |sight| Sessions {
-            open: open_sessions(sight, caller.user),
+        self.read(Some(caller), consistency, |view| Sessions {
+            open: open_sessions(view, caller.user),
             current,
         })
         .await
@@ -343,9 +341,9 @@ impl Service {
         session: SessionId,
     ) -> Result<u64, Failure> {
         let actor = caller.actor();
-        let seen = self.read(Some(caller), Consistency::Linearizable, |sight| {
+        let seen = self.read(Some(caller), Consistency::Linearizable, |view| {
             // An administrator may close anybody's, but not as one of their own.
-            query::session(sight.store, session).is_some_and(|found| found.user == caller.user)
+            query::session(view.store, session).is_some_and(|found| found.user == caller.user)
         });
         let proposed = if seen.await?.value {
             let command = Command::CloseSession { session };
@@ -364,7 +362,7 @@ impl Service {
         label: Option<ClientLabel>,
         code: Option<&str>,
         asked: Asked<'_>,
-    ) -> Result<Seen<SignedIn>, Failure> {
+    ) -> Result<Indexed<SignedIn>, Failure> {
         let signing_key = self.newest_key(asked.context).await?;
         let opened = self.try_to_open(known, label.clone(), code, asked);
         let mut opened = opened.await?;
@@ -386,7 +384,7 @@ impl Service {
         } = opened;
         let user = known.user.clone();
         let access_token = self.access_token(&signing_key, user.id, session)?;
-        Ok(Seen {
+        Ok(Indexed {
             value: self.signed_in(access_token, token, user),
             index,
         })
@@ -432,10 +430,10 @@ impl Service {
     /// Whether a session is as it was opened: neither continued nor closed, and not over.
     async fn stands(&self, opened: &Opened) -> Result<bool, Failure> {
         let hash = opened.token.refresh_hash();
-        let seen = self.read(None, Consistency::Linearizable, |sight| {
-            let session = query::session(sight.store, opened.session);
+        let seen = self.read(None, Consistency::Linearizable, |view| {
+            let session = query::session(view.store, opened.session);
             session.is_some_and(|session| {
-                session.refresh_token_hash == hash && session.expires_at > sight.now
+                session.refresh_token_hash == hash && session.expires_at > view.now
             })
         });
         Ok(seen.await.map_err(Failure::after)?.value)
@@ -452,7 +450,7 @@ impl Service {
 
     /// The key that signs now. To be had before a session is opened or continued, since it can take long or fail.
     pub(crate) async fn newest_key(&self, context: &Context) -> Result<SigningKey, Failure> {
-        let newest = self.look(|sight| query::signing_keys(sight.store).pop())?;
+        let newest = self.look(|view| query::signing_keys(view.store).pop())?;
         match newest.value {
             Some(key) => Ok(key),
             None => self.install_key(context).await,
@@ -490,7 +488,7 @@ impl Service {
         let Outcome::SigningKey(id) = proposed.outcome else {
             return Err(unexpected());
         };
-        self.find(proposed.index, |sight| query::signing_key(sight.store, id))
+        self.find(proposed.index, |view| query::signing_key(view.store, id))
             .await
             .map_err(Failure::after)
     }
@@ -577,20 +575,20 @@ impl Known {
 }
 
 /// The sessions of a user that have not expired, oldest first.
-pub(crate) fn open_sessions(sight: &Sight<'_>, user: UserId) -> Vec<Session> {
-    let mut sessions = query::sessions_of_user(sight.store, user);
-    sessions.retain(|session| session.expires_at > sight.now);
+pub(crate) fn open_sessions(view: &ReadView<'_>, user: UserId) -> Vec<Session> {
+    let mut sessions = query::sessions_of_user(view.store, user);
+    sessions.retain(|session| session.expires_at > view.now);
     sessions
 }
 
-fn known(sight: &Sight<'_>, email: &Email) -> Option<Known> {
-    let user = query::user_by_email(sight.store, email)?;
-    let factor = query::second_factor(sight.store, user.id);
+fn known(view: &ReadView<'_>, email: &Email) -> Option<Known> {
+    let user = query::user_by_email(view.store, email)?;
+    let factor = query::second_factor(view.store, user.id);
     Some(Known {
-        credential: query::credential(sight.store, user.id)?,
+        credential: query::credential(view.store, user.id)?,
         factor: factor.filter(|factor| factor.confirmed_at.is_some()),
         user,
-        now_ms: sight.now.as_ms(),
+        now_ms: view.now.as_ms(),
     })
 }
 

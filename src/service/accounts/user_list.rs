@@ -9,7 +9,9 @@ use mesto_booking::{
 };
 
 use super::invites::RoleWish;
-use crate::{Admin, Consistency, Failure, Seen, Service, Sight, Staff, Write, failure::unexpected};
+use crate::{
+    Admin, Consistency, Failure, Indexed, ReadView, Service, Staff, Write, failure::unexpected,
+};
 
 /// What is to be changed about an account, all of it or nothing.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,9 +36,9 @@ impl Service {
         filter: &UserFilter,
         after: Option<&UserCursor>,
         limit: usize,
-    ) -> Result<Seen<Page<User, UserCursor>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |sight| {
-            query::users_filtered(sight.store, filter, after, limit)
+    ) -> Result<Indexed<Page<User, UserCursor>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
+            query::users_filtered(view.store, filter, after, limit)
         })
         .await
     }
@@ -50,8 +52,8 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         name: &str,
-    ) -> Result<Seen<User>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |sight| user_named(sight, name));
+    ) -> Result<Indexed<User>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |view| user_named(view, name));
         seen.await?.found_or(Failure::NotFound("user"))
     }
 
@@ -66,13 +68,13 @@ impl Service {
         space: &str,
         name: &str,
     ) -> Result<UserId, Failure> {
-        let seen = self.read(staff.caller(), Consistency::Linearizable, |sight| {
-            let space = query::space_by_id_or_slug(sight.store, space);
+        let seen = self.read(staff.caller(), Consistency::Linearizable, |view| {
+            let space = query::space_by_id_or_slug(view.store, space);
             let space = space.ok_or(Failure::NotFound("space"))?.id;
-            if !sight.caller.is_none_or(|caller| caller.manages(space)) {
+            if !view.caller.is_none_or(|caller| caller.manages(space)) {
                 return Err(Failure::Forbidden);
             }
-            let user = user_named(sight, name).ok_or(Failure::NotFound("user"))?;
+            let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
             Ok(user.id)
         });
         seen.await?.value
@@ -88,7 +90,7 @@ impl Service {
         write: &Write,
         name: &str,
         change: UserChange,
-    ) -> Result<Seen<User>, Failure> {
+    ) -> Result<Indexed<User>, Failure> {
         let UserChange {
             role,
             disabled,
@@ -116,7 +118,7 @@ impl Service {
             return Err(unexpected());
         };
         let index = proposed.index;
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 
     /// Gives a user another role; `name` is an id or an e-mail.
@@ -129,7 +131,7 @@ impl Service {
         write: &Write,
         name: &str,
         role: &RoleWish,
-    ) -> Result<Seen<User>, Failure> {
+    ) -> Result<Indexed<User>, Failure> {
         let command = |role| match (name.parse::<UserId>(), name.parse::<Email>()) {
             (_, Ok(email)) => Ok(Command::SetRole { email, role }),
             (Ok(user), _) => Ok(Command::SetRoleOf { user, role }),
@@ -142,7 +144,7 @@ impl Service {
         let Outcome::User(user) = proposed.outcome else {
             return Err(unexpected());
         };
-        Ok(Seen {
+        Ok(Indexed {
             value: user,
             index: proposed.index,
         })
@@ -150,9 +152,9 @@ impl Service {
 }
 
 /// The account that an id or an e-mail address names.
-pub(crate) fn user_named(sight: &Sight<'_>, name: &str) -> Option<User> {
+pub(crate) fn user_named(view: &ReadView<'_>, name: &str) -> Option<User> {
     match name.parse::<UserId>() {
-        Ok(id) => query::user(sight.store, id),
-        Err(_) => query::user_by_email(sight.store, &name.parse().ok()?),
+        Ok(id) => query::user(view.store, id),
+        Err(_) => query::user_by_email(view.store, &name.parse().ok()?),
     }
 }

@@ -14,7 +14,7 @@ use mesto_booking::{
 
 use super::booking::place_on;
 use crate::{
-    Service, Sight,
+    ReadView, Service,
     limits::{ALTERNATIVES_LOOKED_AT, ALTERNATIVES_MAX},
     spaces::schedule::Schedule,
 };
@@ -24,15 +24,15 @@ impl Service {
     /// without one by all that are not about a person. `None` where there is no such desk, or the question may not be asked.
     pub(crate) fn alternatives(
         &self,
-        sight: &Sight<'_>,
+        view: &ReadView<'_>,
         desk: DeskId,
         interval: Interval,
         question: Option<Question>,
         but: &BTreeSet<DeskId>,
     ) -> Option<Vec<(String, String)>> {
-        let (store, now) = (sight.store, sight.now);
+        let (store, now) = (view.store, view.now);
         let desk = query::desk(store, desk)?;
-        let whole = self.whole_space(sight, desk.space)?;
+        let whole = self.whole_space(view, desk.space)?;
         let (_, desks) = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall)?;
         let surroundings = Surroundings {
             space: &whole.space,
@@ -47,7 +47,7 @@ impl Service {
         let could_be_had = |other: &&Desk| {
             let span = |_: &Schedule<'_>| (interval.starts(), interval.ends());
             let placed = placements.entry(other.zone);
-            let placed = placed.or_insert_with(|| place_on(sight, other.id, span).ok());
+            let placed = placed.or_insert_with(|| place_on(view, other.id, span).ok());
             placed.is_some_and(|placement| sieve.passes(other, &placement))
         };
         let found = query::alternatives(store, &desk, surroundings, interval)

@@ -25,7 +25,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    Admin, Caller, Consistency, Failure, Proposed, Refused, Seen, Service, Sight, Write,
+    Admin, Caller, Consistency, Failure, Indexed, Proposed, ReadView, Refused, Service, Write,
     accounts::user_list::user_named,
     failure::{FieldError, unexpected},
     spaces::schedule::Schedule,
@@ -127,9 +127,9 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wanted: NewBooking,
-    ) -> Result<Seen<Shown>, Failure> {
-        let lay_out = |sight: &Sight<'_>| {
-            let placement = place_new(sight, &wanted)?;
+    ) -> Result<Indexed<Shown>, Failure> {
+        let lay_out = |view: &ReadView<'_>| {
+            let placement = place_new(view, &wanted)?;
             let command = Command::CreateBooking {
                 for_user: wanted.user,
                 desk: wanted.desk,
@@ -159,9 +159,9 @@ impl Service {
         write: &Write,
         address: &Email,
         wanted: NewBooking,
-    ) -> Result<Seen<Shown>, Failure> {
-        let found = self.read(Some(caller), Consistency::Linearizable, |sight| {
-            guest(sight, address, wanted.desk)
+    ) -> Result<Indexed<Shown>, Failure> {
+        let found = self.read(Some(caller), Consistency::Linearizable, |view| {
+            guest(view, address, wanted.desk)
         });
         match found.await.and_then(|seen| seen.value) {
             Ok(user) => {
@@ -182,9 +182,9 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wanted: Move,
-    ) -> Result<Seen<Shown>, Failure> {
-        let found = self.read(Some(caller), Consistency::Linearizable, |sight| {
-            own(sight, wanted.booking)
+    ) -> Result<Indexed<Shown>, Failure> {
+        let found = self.read(Some(caller), Consistency::Linearizable, |view| {
+            own(view, wanted.booking)
         });
         let booking = match found.await?.value {
             Ok(booking) => booking,
@@ -199,8 +199,8 @@ impl Service {
                 moving: Some(booking.id),
             },
         };
-        let lay_out = |sight: &Sight<'_>| {
-            let (placement, version) = place_moved(sight, &wanted)?;
+        let lay_out = |view: &ReadView<'_>| {
+            let (placement, version) = place_moved(view, &wanted)?;
             let command = Command::MoveBooking {
                 booking: wanted.booking,
                 desk: wanted.desk,
@@ -223,7 +223,7 @@ impl Service {
         write: &Write,
         booking: BookingId,
         expected_version: Option<u32>,
-    ) -> Result<Seen<Shown>, Failure> {
+    ) -> Result<Indexed<Shown>, Failure> {
         let command = Command::CancelBooking {
             booking,
             expected_version,
@@ -241,9 +241,9 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         booking: BookingId,
-    ) -> Result<Seen<Shown>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| {
-            own(sight, booking).map(|booking| shown(sight, booking))
+    ) -> Result<Indexed<Shown>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| {
+            own(view, booking).map(|booking| shown(view, booking))
         });
         seen.await?.transpose()
     }
@@ -257,9 +257,9 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         listing: Listing,
-    ) -> Result<Seen<(Vec<Shown>, Option<BookingId>)>, Failure> {
-        self.read(Some(caller), consistency, |sight| {
-            page(sight, caller.user, listing)
+    ) -> Result<Indexed<(Vec<Shown>, Option<BookingId>)>, Failure> {
+        self.read(Some(caller), consistency, |view| {
+            page(view, caller.user, listing)
         })
         .await
     }
@@ -274,9 +274,9 @@ impl Service {
         write: &Write,
         space: &str,
         lines: &[ImportLine],
-    ) -> Result<Seen<Imported>, Failure> {
+    ) -> Result<Indexed<Imported>, Failure> {
         let lay_out = || async {
-            let rows = self.read_as_admin(admin, |sight| import_rows(sight, space, lines));
+            let rows = self.read_as_admin(admin, |view| import_rows(view, space, lines));
             Ok((rows.await?.value?, ()))
         };
         let proposed = self.propose_by_schedule(admin.actor(), write, lay_out);
@@ -289,8 +289,8 @@ impl Service {
         caller: &Caller,
         write: &Write,
         asked: Asked,
-        lay_out: impl Fn(&Sight<'_>) -> Result<(Command, Interval), Failure>,
-    ) -> Result<Seen<Shown>, Failure> {
+        lay_out: impl Fn(&ReadView<'_>) -> Result<(Command, Interval), Failure>,
+    ) -> Result<Indexed<Shown>, Failure> {
         let lay_out = || async {
             let laid = self.lay_out_here(&lay_out).await;
             laid.map_err(|failure| rights_first(failure, caller, asked.user))
@@ -311,7 +311,7 @@ impl Service {
     /// Lays out by the local state; where that does not know the desk or the booking, by a state that must know it.
     async fn lay_out_here<T>(
         &self,
-        lay_out: impl Fn(&Sight<'_>) -> Result<T, Failure>,
+        lay_out: impl Fn(&ReadView<'_>) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
         match self.look(&lay_out)?.value {
             Err(Failure::NotFound(_)) => {
@@ -342,16 +342,16 @@ impl Service {
         if reached.await.is_err() {
             return refused;
         }
-        let seen = self.look(|sight| {
+        let seen = self.look(|view| {
             let own = match &refused.refusal {
                 Refusal::SlotTaken { taken } => {
-                    own_in_the_way(sight, (asked.user, asked.question.desk), *taken)
+                    own_in_the_way(view, (asked.user, asked.question.desk), *taken)
                 }
                 _ => None,
             };
             let question = Some(asked.question);
             let free = self.alternatives(
-                sight,
+                view,
                 asked.question.desk,
                 interval,
                 question,
@@ -371,30 +371,30 @@ impl Service {
         caller: &Caller,
         write: &Write,
         failure: Failure,
-    ) -> Result<Seen<Shown>, Failure> {
+    ) -> Result<Indexed<Shown>, Failure> {
         let actor = caller.actor();
         self.show(self.original(actor, write, failure).await?).await
     }
 
     /// What to show of a booking that was just decided.
-    pub(crate) async fn show(&self, proposed: Proposed) -> Result<Seen<Shown>, Failure> {
+    pub(crate) async fn show(&self, proposed: Proposed) -> Result<Indexed<Shown>, Failure> {
         let Proposed { index, outcome } = proposed;
         let Outcome::Booking(booking) = outcome else {
             return Err(unexpected());
         };
         let value = self.details(booking, index).await;
         value
-            .map(|value| Seen { value, index })
+            .map(|value| Indexed { value, index })
             .map_err(Failure::after)
     }
 
     /// A booking with its desk's label and its space's time zone. They rarely change and are never removed, so this
     /// node's state will do, however old, unless it is too old to have them.
     async fn details(&self, booking: Booking, index: u64) -> Result<Shown, Failure> {
-        let known = |sight: &Sight<'_>| {
+        let known = |view: &ReadView<'_>| {
             // A desk is made after its space.
-            query::desk(sight.store, booking.desk)?;
-            Some(shown(sight, booking.clone()))
+            query::desk(view.store, booking.desk)?;
+            Some(shown(view, booking.clone()))
         };
         if let Some(shown) = self.look(known)?.value {
             return Ok(shown);
@@ -429,14 +429,14 @@ fn comes_with_alternatives(refusal: &Refusal) -> bool {
 
 /// The booking by which the very person has the desk who is to have it.
 pub(crate) fn own_in_the_way(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     (user, desk): (UserId, DeskId),
     taken: Interval,
 ) -> Option<BookingId> {
-    let stays = query::stays(sight.store, user, taken);
+    let stays = query::stays(view.store, user, taken);
     let mut same = stays.iter().filter(|stay| stay.interval == taken);
     let is_there = |id: BookingId| {
-        let booking = query::booking(sight.store, id);
+        let booking = query::booking(view.store, id);
         booking.is_some_and(|booking| booking.desk == desk)
     };
     same.find(|stay| is_there(stay.booking))
@@ -445,7 +445,7 @@ pub(crate) fn own_in_the_way(
 
 /// A page of a user's bookings, for their list and for their export.
 pub(crate) fn page(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     user: UserId,
     listing: Listing,
 ) -> (Vec<Shown>, Option<BookingId>) {
@@ -454,39 +454,39 @@ pub(crate) fn page(
         before,
         limit,
     } = listing;
-    let page = query::bookings_of_user(sight.store, user, status, before, limit, sight.now);
+    let page = query::bookings_of_user(view.store, user, status, before, limit, view.now);
     (
         page.items
             .into_iter()
-            .map(|booking| shown(sight, booking))
+            .map(|booking| shown(view, booking))
             .collect(),
         page.next,
     )
 }
 
-pub(crate) fn shown(sight: &Sight<'_>, booking: Booking) -> Shown {
-    let status = booking.status(sight.now);
+pub(crate) fn shown(view: &ReadView<'_>, booking: Booking) -> Shown {
+    let status = booking.status(view.now);
     Shown {
-        details: query::booking_details(sight.store, booking),
+        details: query::booking_details(view.store, booking),
         status,
     }
 }
 
 /// The booking, if who looks may know of it.
-fn own(sight: &Sight<'_>, id: BookingId) -> Result<Booking, Failure> {
-    let booking = query::booking(sight.store, id);
+fn own(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure> {
+    let booking = query::booking(view.store, id);
     let may = |booking: &Booking| {
         let sees = |caller: Caller| booking.user == caller.user || caller.manages(booking.space);
-        sight.caller.is_some_and(sees)
+        view.caller.is_some_and(sees)
     };
     booking.filter(may).ok_or(Failure::NotFound("booking"))
 }
 
 /// The user with this address, for whom the caller may book this desk.
-fn guest(sight: &Sight<'_>, address: &Email, desk: DeskId) -> Result<UserId, Failure> {
-    let desk = query::desk(sight.store, desk);
-    let caller = sight.caller.ok_or(Failure::Forbidden)?;
-    let user = query::user_by_email(sight.store, address).map(|user| user.id);
+fn guest(view: &ReadView<'_>, address: &Email, desk: DeskId) -> Result<UserId, Failure> {
+    let desk = query::desk(view.store, desk);
+    let caller = view.caller.ok_or(Failure::Forbidden)?;
+    let user = query::user_by_email(view.store, address).map(|user| user.id);
     let may = match &desk {
         Some(desk) => caller.manages(desk.space),
         None => caller.role != Role::Member,
@@ -498,8 +498,8 @@ fn guest(sight: &Sight<'_>, address: &Email, desk: DeskId) -> Result<UserId, Fai
     user.ok_or(Failure::NotFound("user"))
 }
 
-fn place_new(sight: &Sight<'_>, wanted: &NewBooking) -> Placed {
-    place_on(sight, wanted.desk, |schedule| {
+fn place_new(view: &ReadView<'_>, wanted: &NewBooking) -> Placed {
+    place_on(view, wanted.desk, |schedule| {
         let ends_at = wanted
             .ends_at
             .unwrap_or_else(|| schedule.slot_end(wanted.starts_at));
@@ -509,9 +509,9 @@ fn place_new(sight: &Sight<'_>, wanted: &NewBooking) -> Placed {
 
 /// Places what a move leaves as it is by the booking that is there, and answers its version. Whoever gets here may know of it:
 /// that was read before.
-fn place_moved(sight: &Sight<'_>, wanted: &Move) -> Result<(Placement, u32), Failure> {
-    let now = query::booking(sight.store, wanted.booking).ok_or(Failure::NotFound("booking"))?;
-    let placement = place_on(sight, wanted.desk.unwrap_or(now.desk), |_| {
+fn place_moved(view: &ReadView<'_>, wanted: &Move) -> Result<(Placement, u32), Failure> {
+    let now = query::booking(view.store, wanted.booking).ok_or(Failure::NotFound("booking"))?;
+    let placement = place_on(view, wanted.desk.unwrap_or(now.desk), |_| {
         let starts_at = wanted.starts_at.unwrap_or(now.interval.starts());
         let kept = match wanted.starts_at {
             Some(starts_at) => starts_at.plus_ms(now.interval.length_ms()),
@@ -523,13 +523,13 @@ fn place_moved(sight: &Sight<'_>, wanted: &Move) -> Result<(Placement, u32), Fai
 }
 
 pub(crate) fn place_on(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     desk: DeskId,
     span: impl FnOnce(&Schedule<'_>) -> (Instant, Instant),
 ) -> Placed {
-    let desk = query::desk(sight.store, desk).ok_or(Failure::NotFound("desk"))?;
-    let space = query::space(sight.store, desk.space).ok_or(Failure::NotFound("space"))?;
-    let space = space.for_zone(query::zone_rules(sight.store, &desk).as_ref());
+    let desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
+    let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
+    let space = space.for_zone(query::zone_rules(view.store, &desk).as_ref());
     let schedule = Schedule::of(&space)?;
     let (starts_at, ends_at) = span(&schedule);
     let interval = interval(starts_at, ends_at, "/ends_at")?;
@@ -549,9 +549,9 @@ pub(crate) fn beyond_the_calendar() -> Failure {
     Failure::field("/starts_at", "out_of_range", "that is beyond the calendar")
 }
 
-fn import_rows(sight: &Sight<'_>, space: &str, lines: &[ImportLine]) -> Result<Command, Failure> {
-    let space = query::space_by_id_or_slug(sight.store, space).ok_or(Failure::NotFound("space"))?;
-    let zones = query::zone_rules_of_space(sight.store, space.id);
+fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result<Command, Failure> {
+    let space = query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
+    let zones = query::zone_rules_of_space(view.store, space.id);
     // The space as desks have it that are under no zone's rules, and as those of each zone with rules have it.
     let mut variants: BTreeMap<Option<ZoneId>, Space> = zones
         .iter()
@@ -569,7 +569,7 @@ fn import_rows(sight: &Sight<'_>, space: &str, lines: &[ImportLine]) -> Result<C
     for (number, line) in lines.iter().enumerate() {
         let user = *users
             .entry(line.user.as_str())
-            .or_insert_with(|| user_named(sight, &line.user).map(|user| user.id));
+            .or_insert_with(|| user_named(view, &line.user).map(|user| user.id));
         let user = user.ok_or_else(|| {
             Failure::field(
                 &format!("/bookings/{number}/user"),
@@ -578,7 +578,7 @@ fn import_rows(sight: &Sight<'_>, space: &str, lines: &[ImportLine]) -> Result<C
             )
         })?;
         let zone = *under.entry(line.desk).or_insert_with(|| {
-            let desk = query::desk(sight.store, line.desk)?;
+            let desk = query::desk(view.store, line.desk)?;
             desk.zone.filter(|zone| zones.contains_key(zone))
         });
         let span = grid
@@ -602,7 +602,7 @@ fn import_rows(sight: &Sight<'_>, space: &str, lines: &[ImportLine]) -> Result<C
     })
 }
 
-fn imported(proposed: Proposed) -> Result<Seen<Imported>, Failure> {
+fn imported(proposed: Proposed) -> Result<Indexed<Imported>, Failure> {
     let Proposed { index, outcome } = proposed;
     let Outcome::Imported {
         accepted,
@@ -617,7 +617,7 @@ fn imported(proposed: Proposed) -> Result<Seen<Imported>, Failure> {
         refused,
         first_refusals,
     };
-    Ok(Seen { value, index })
+    Ok(Indexed { value, index })
 }
 
 fn on_grid(schedule: &Schedule<'_>, line: &ImportLine) -> OnGrid {

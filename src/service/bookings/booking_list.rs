@@ -7,7 +7,7 @@ use mesto_booking::{
     accounts::account::{Role, User},
     bookings::{
         booking::{Booking, BookingStatus},
-        bulk_cancel::Clearing,
+        bulk_cancel::BulkCancel,
     },
     ids::{BookingId, DeskId, HallId, UserId, ZoneId},
     query::{self, BookingFilter, Page, StartCursor},
@@ -16,13 +16,13 @@ use mesto_booking::{
 
 use super::booking::{Shown, shown};
 use crate::{
-    Caller, Consistency, Failure, Seen, Service, Sight, Staff, Write,
+    Caller, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
     accounts::user_list::user_named, failure::unexpected,
 };
 
 /// Which bookings, in which order, from where on.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Overview {
+pub struct BookingList {
     /// Of this space, by id or slug.
     pub space: Option<String>,
     /// In this hall.
@@ -72,7 +72,7 @@ pub struct Listed {
 
 /// Bookings of a space that are to be cancelled.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NewClearing {
+pub struct NewBulkCancel {
     /// The space, by id or slug.
     pub space: String,
     /// Those that overlap this.
@@ -89,7 +89,7 @@ pub struct NewClearing {
 
 /// What became of a clearing.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Cleared {
+pub struct BulkCancelled {
     /// How many bookings were cancelled.
     pub cancelled: u32,
     /// From when on to clear again, where there is more.
@@ -110,9 +110,9 @@ impl Service {
         &self,
         staff: &Staff,
         consistency: Consistency,
-        wanted: &Overview,
-    ) -> Result<Seen<(Vec<Listed>, Option<Next>)>, Failure> {
-        let seen = self.read(staff.caller(), consistency, |sight| list(sight, wanted));
+        wanted: &BookingList,
+    ) -> Result<Indexed<(Vec<Listed>, Option<Next>)>, Failure> {
+        let seen = self.read(staff.caller(), consistency, |view| list(view, wanted));
         seen.await?.transpose()
     }
 
@@ -124,13 +124,13 @@ impl Service {
         &self,
         staff: &Staff,
         write: &Write,
-        wanted: NewClearing,
-    ) -> Result<Seen<Cleared>, Failure> {
+        wanted: NewBulkCancel,
+    ) -> Result<Indexed<BulkCancelled>, Failure> {
         let (proposed, time_zone) = match self.space_of(staff, &wanted.space).await {
             Ok(space) => {
                 let command = Command::ClearBookings {
                     space: space.id,
-                    clearing: Clearing {
+                    bulk_cancel: BulkCancel {
                         interval: wanted.interval,
                         hall: wanted.hall,
                         zone: wanted.zone,
@@ -146,15 +146,15 @@ impl Service {
                 (self.original(staff.actor(), write, failure).await?, utc)
             }
         };
-        let Outcome::Cleared {
+        let Outcome::BulkCancelled {
             cancelled,
             resume_at,
         } = proposed.outcome
         else {
             return Err(unexpected());
         };
-        Ok(Seen {
-            value: Cleared {
+        Ok(Indexed {
+            value: BulkCancelled {
                 cancelled,
                 resume_at,
                 time_zone,
@@ -164,11 +164,11 @@ impl Service {
     }
 }
 
-fn list(sight: &Sight<'_>, wanted: &Overview) -> Result<(Vec<Listed>, Option<Next>), Failure> {
+fn list(view: &ReadView<'_>, wanted: &BookingList) -> Result<(Vec<Listed>, Option<Next>), Failure> {
     let space = match &wanted.space {
         None => None,
         Some(name) => {
-            let space = query::space_by_id_or_slug(sight.store, name);
+            let space = query::space_by_id_or_slug(view.store, name);
             Some(space.ok_or(Failure::NotFound("space"))?.id)
         }
     };
@@ -177,12 +177,12 @@ fn list(sight: &Sight<'_>, wanted: &Overview) -> Result<(Vec<Listed>, Option<Nex
         None => caller.role == Role::Admin,
         Some(space) => caller.manages(space),
     };
-    if !sight.caller.is_none_or(may) {
+    if !view.caller.is_none_or(may) {
         return Err(Failure::Forbidden);
     }
     let user = match &wanted.user {
         None => None,
-        Some(name) => match (user_named(sight, name), sight.caller.map(|by| by.role)) {
+        Some(name) => match (user_named(view, name), view.caller.map(|by| by.role)) {
             (Some(user), _) => Some(user.id),
             // Who has an account is not for a front desk to find out: one that is not known has no bookings there, like one
             // that has none.
@@ -201,28 +201,21 @@ fn list(sight: &Sight<'_>, wanted: &Overview) -> Result<(Vec<Listed>, Option<Nex
     };
     let (items, next) = match (wanted.order, space) {
         (Order::Newest(before), _) => {
-            let page =
-                query::bookings_newest(sight.store, &filter, before, wanted.limit, sight.now);
+            let page = query::bookings_newest(view.store, &filter, before, wanted.limit, view.now);
             let Page { items, next } = page;
             (items, next.map(Next::Newest))
         }
         (Order::Start(after), Some(space)) => {
-            let page = query::bookings_by_start(
-                sight.store,
-                space,
-                &filter,
-                after,
-                wanted.limit,
-                sight.now,
-            );
+            let page =
+                query::bookings_by_start(view.store, space, &filter, after, wanted.limit, view.now);
             let Page { items, next } = page;
             (items, next.map(Next::Start))
         }
         (Order::Start(_), None) => return Err(Failure::NotFound("space")),
     };
     let show = |booking: Booking| Listed {
-        user: query::user(sight.store, booking.user),
-        shown: shown(sight, booking),
+        user: query::user(view.store, booking.user),
+        shown: shown(view, booking),
     };
     Ok((items.into_iter().map(show).collect(), next))
 }

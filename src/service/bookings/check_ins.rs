@@ -9,7 +9,7 @@ use mesto_booking::{
 };
 
 use super::booking::Shown;
-use crate::{Admin, Caller, Consistency, Failure, Seen, Service, Write};
+use crate::{Admin, Caller, Consistency, Failure, Indexed, Service, Write};
 
 impl Service {
     /// Says that the user of a booking has come. Administrators say it for everyone.
@@ -21,7 +21,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         booking: BookingId,
-    ) -> Result<Seen<Shown>, Failure> {
+    ) -> Result<Indexed<Shown>, Failure> {
         let command = Command::CheckIn { booking };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
@@ -38,7 +38,7 @@ impl Service {
         write: &Write,
         desk: DeskId,
         code: DeskCode,
-    ) -> Result<Seen<Shown>, Failure> {
+    ) -> Result<Indexed<Shown>, Failure> {
         let command = Command::CheckInAtDesk { desk, code };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
@@ -54,10 +54,10 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         desk: DeskId,
-    ) -> Result<Seen<(Desk, DeskCode)>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |sight| {
-            let desk = query::desk(sight.store, desk).ok_or(Failure::NotFound("desk"))?;
-            let code = query::desk_code(sight.store, desk.id);
+    ) -> Result<Indexed<(Desk, DeskCode)>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |view| {
+            let desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
+            let code = query::desk_code(view.store, desk.id);
             // The secret comes with the first key for access tokens, so with the first who signs in.
             let code = code.ok_or(Failure::NotFound("code before anybody has signed in"))?;
             Ok::<_, Failure>((desk, code))

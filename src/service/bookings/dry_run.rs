@@ -16,7 +16,7 @@ use mesto_booking::{
 };
 
 use super::booking::{beyond_the_calendar, in_list, interval, rights_first};
-use crate::{Caller, Consistency, Failure, Seen, Service, Sight, spaces::schedule::Schedule};
+use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::schedule::Schedule};
 
 /// What is asked about.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,20 +54,20 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         wanted: &Checking,
-    ) -> Result<Seen<Checked>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| {
-            judge(sight, caller.user, wanted)
+    ) -> Result<Indexed<Checked>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| {
+            judge(view, caller.user, wanted)
         });
-        let Seen { value, index } = seen.await?;
+        let Indexed { value, index } = seen.await?;
         let user = wanted.user.unwrap_or(caller.user);
         let value = value.map_err(|failure| rights_first(failure, caller, user))?;
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 }
 
-fn judge(sight: &Sight<'_>, caller: UserId, wanted: &Checking) -> Result<Checked, Failure> {
-    let refused = |refusal| Failure::refused(refusal, sight.index);
-    let booking = wanted.moving.and_then(|id| query::booking(sight.store, id));
+fn judge(view: &ReadView<'_>, caller: UserId, wanted: &Checking) -> Result<Checked, Failure> {
+    let refused = |refusal| Failure::refused(refusal, view.index);
+    let booking = wanted.moving.and_then(|id| query::booking(view.store, id));
     let desk = wanted.desk.or(booking.as_ref().map(|booking| booking.desk));
     // Whether the caller may know of the booking is for the domain to say; a booking that is not there has no desk.
     let desk = desk.ok_or_else(|| refused(Refusal::NotFound(Kind::Booking)))?;
@@ -78,9 +78,9 @@ fn judge(sight: &Sight<'_>, caller: UserId, wanted: &Checking) -> Result<Checked
         moving: wanted.moving,
     };
     let missing = Failure::NotFound("desk");
-    let known = query::desk(sight.store, desk).ok_or(missing.clone())?;
-    let space = query::space(sight.store, known.space).ok_or(missing)?;
-    let space = space.for_zone(query::zone_rules(sight.store, &known).as_ref());
+    let known = query::desk(view.store, desk).ok_or(missing.clone())?;
+    let space = query::space(view.store, known.space).ok_or(missing)?;
+    let space = space.for_zone(query::zone_rules(view.store, &known).as_ref());
     let schedule = Schedule::of(&space)?;
     let length_ms = booking.map(|booking| booking.interval.length_ms());
     let mut intervals = Vec::with_capacity(wanted.spans.len());
@@ -94,7 +94,7 @@ fn judge(sight: &Sight<'_>, caller: UserId, wanted: &Checking) -> Result<Checked
         let placed = interval(*starts_at, ends_at, "/ends_at")
             .and_then(|interval| schedule.place(interval).ok_or_else(beyond_the_calendar));
         let placement = placed.map_err(|failure| in_list(failure, "/intervals", number))?;
-        let mut findings = check(sight.store, sight.now, &question, &placement).map_err(refused)?;
+        let mut findings = check(view.store, view.now, &question, &placement).map_err(refused)?;
         // It was placed by the very state that it is judged by.
         findings.retain(|finding| finding.rule != Rule::Schedule);
         intervals.push((placement.interval, findings));

@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 
 use super::ical::{Calendar, Event, Status};
 use crate::{
-    Admin, Caller, Consistency, Failure, Seen, Service, Sight, Write,
+    Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
     failure::unexpected,
     limits::{FEED_DAYS_AHEAD, FEED_DAYS_BACK, FEED_ITEMS_MAX},
     secrets::Told,
@@ -72,7 +72,7 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
-    ) -> Result<Seen<OpenFeed>, Failure> {
+    ) -> Result<Indexed<OpenFeed>, Failure> {
         self.make_sure_of(caller).await?;
         let asked = write.asked(self, caller.actor());
         let told = self.propose_drawn(asked, LABEL, |drawn| {
@@ -89,7 +89,7 @@ impl Service {
             token: FeedToken(secret),
             created_at: feed.created_at,
         };
-        Ok(Seen {
+        Ok(Indexed {
             value,
             index: proposed.index,
         })
@@ -114,11 +114,11 @@ impl Service {
         &self,
         consistency: Consistency,
         token: &FeedToken,
-    ) -> Result<Seen<Calendar>, Failure> {
-        let seen = self.read(None, consistency, |sight| {
-            let user = query::feed_by_token(sight.store, token.hash())?;
-            let user = query::user(sight.store, user).filter(User::is_active)?;
-            Some(feed_of(sight, &user))
+    ) -> Result<Indexed<Calendar>, Failure> {
+        let seen = self.read(None, consistency, |view| {
+            let user = query::feed_by_token(view.store, token.hash())?;
+            let user = query::user(view.store, user).filter(User::is_active)?;
+            Some(feed_of(view, &user))
         });
         seen.await?.found_or(Failure::Unauthenticated)
     }
@@ -132,10 +132,10 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         desk: DeskId,
-    ) -> Result<Seen<Calendar>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |sight| {
-            let desk = query::desk(sight.store, desk)?;
-            Some(feed_of_desk(sight, &desk))
+    ) -> Result<Indexed<Calendar>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |view| {
+            let desk = query::desk(view.store, desk)?;
+            Some(feed_of_desk(view, &desk))
         });
         seen.await?.found_or(Failure::NotFound("desk"))
     }
@@ -159,11 +159,11 @@ fn window(now: Instant) -> Interval {
         .expect("a feed looks ahead by some days")
 }
 
-fn feed_of(sight: &Sight<'_>, user: &User) -> Calendar {
-    let bookings = query::bookings_within(sight.store, user.id, window(sight.now), FEED_ITEMS_MAX);
+fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
+    let bookings = query::bookings_within(view.store, user.id, window(view.now), FEED_ITEMS_MAX);
     let mut events: Vec<Event> = bookings
         .iter()
-        .map(|booking| event_of(sight, booking))
+        .map(|booking| event_of(view, booking))
         .collect();
     events.truncate(FEED_ITEMS_MAX);
     Calendar {
@@ -174,13 +174,13 @@ fn feed_of(sight: &Sight<'_>, user: &User) -> Calendar {
 }
 
 /// A booking as an event of its user's calendar.
-pub(crate) fn event_of(sight: &Sight<'_>, booking: &Booking) -> Event {
-    let label = query::desk(sight.store, booking.desk).map(|desk| desk.label.to_string());
-    let space = query::space(sight.store, booking.space);
+pub(crate) fn event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
+    let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
+    let space = query::space(view.store, booking.space);
     let space = space.map(|space| space.details.name.to_string());
-    let hall = query::hall(sight.store, booking.hall).map(|hall| hall.name.to_string());
+    let hall = query::hall(view.store, booking.hall).map(|hall| hall.name.to_string());
     let (label, space) = (label.unwrap_or_default(), space.unwrap_or_default());
-    let status = if booking.is_held() {
+    let status = if booking.is_active() {
         Status::Confirmed
     } else {
         Status::Cancelled
@@ -188,7 +188,7 @@ pub(crate) fn event_of(sight: &Sight<'_>, booking: &Booking) -> Event {
     Event {
         uid: uid(booking.id, booking.created_at),
         sequence: booking.version,
-        changed_at: query::changed_at(sight.store, booking),
+        changed_at: query::changed_at(view.store, booking),
         created_at: booking.created_at,
         interval: booking.interval,
         summary: format!("{label}, {space}"),
@@ -207,18 +207,18 @@ fn keep_what_is_near(events: &mut Vec<Event>, now: Instant) {
     events.truncate(FEED_ITEMS_MAX);
 }
 
-fn feed_of_desk(sight: &Sight<'_>, desk: &Desk) -> Calendar {
-    let window = window(sight.now);
-    let taken = query::desk_occupied(sight.store, desk, window);
+fn feed_of_desk(view: &ReadView<'_>, desk: &Desk) -> Calendar {
+    let window = window(view.now);
+    let taken = query::desk_occupied(view.store, desk, window);
     let mut events: Vec<Event> = taken
         .iter()
-        .filter_map(|taken| query::booking(sight.store, taken.booking))
+        .filter_map(|taken| query::booking(view.store, taken.booking))
         .map(|booking| Event {
-            summary: guest_of(sight, &booking),
-            ..event_of(sight, &booking)
+            summary: guest_of(view, &booking),
+            ..event_of(view, &booking)
         })
         .collect();
-    let blocks = query::blocks_of_desk(sight.store, desk);
+    let blocks = query::blocks_of_desk(view.store, desk);
     let blocks = blocks
         .into_iter()
         .filter(|block| block.interval.overlaps(window));
@@ -238,7 +238,7 @@ fn feed_of_desk(sight: &Sight<'_>, desk: &Desk) -> Calendar {
         parties: None,
     }));
     events.sort_by(|a, b| (a.interval, &a.uid).cmp(&(b.interval, &b.uid)));
-    keep_what_is_near(&mut events, sight.now);
+    keep_what_is_near(&mut events, view.now);
     Calendar {
         name: format!("Mesto {}", desk.label),
         method: None,
@@ -247,8 +247,8 @@ fn feed_of_desk(sight: &Sight<'_>, desk: &Desk) -> Calendar {
 }
 
 /// Whose booking it is, for administrators: a name, or an address, or at least an id.
-fn guest_of(sight: &Sight<'_>, booking: &Booking) -> String {
-    let user = query::user(sight.store, booking.user);
+fn guest_of(view: &ReadView<'_>, booking: &Booking) -> String {
+    let user = query::user(view.store, booking.user);
     let name = user.and_then(|user| {
         let name = user.display_name.map(|name| name.to_string());
         name.or_else(|| user.email.map(|email| email.to_string()))

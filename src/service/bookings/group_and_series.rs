@@ -13,7 +13,7 @@ use mesto_booking::{
 
 use super::booking::{Shown, own_in_the_way, shown};
 use crate::{
-    Caller, Consistency, Failure, Proposed, RefusedPart, Service, Sight, Write,
+    Caller, Consistency, Failure, Proposed, ReadView, RefusedPart, Service, Write,
     limits::CONFLICTS_WITH_ALTERNATIVES_MAX, write::Scheduled,
 };
 
@@ -47,14 +47,14 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
-        lay: impl Fn(&Sight<'_>, bool) -> Result<Laid, Failure>,
+        lay: impl Fn(&ReadView<'_>, bool) -> Result<Laid, Failure>,
         (name, blank): (&'static str, &[Wanted]),
     ) -> Result<Proposed, Failure> {
         let lay_out = || async {
-            let laid = match self.look(|sight| lay(sight, false))?.value {
+            let laid = match self.look(|view| lay(view, false))?.value {
                 // This node may be too old to know a desk.
                 Err(Failure::NotFound(_)) => {
-                    let look = |sight: &Sight<'_>| lay(sight, true);
+                    let look = |view: &ReadView<'_>| lay(view, true);
                     let newest = self.read(None, Consistency::Linearizable, look);
                     newest.await?.value
                 }
@@ -119,7 +119,7 @@ impl Service {
                 own: match refusal {
                     Refusal::SlotTaken { taken } if !is_anothers => {
                         let user = for_user.unwrap_or(caller.user);
-                        let own = self.look(|sight| own_in_the_way(sight, (user, desk), *taken));
+                        let own = self.look(|view| own_in_the_way(view, (user, desk), *taken));
                         own.ok().and_then(|seen| seen.value)
                     }
                     _ => None,
@@ -142,8 +142,7 @@ impl Service {
         wanted: &[Wanted],
     ) -> Vec<(String, String)> {
         let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();
-        let seen =
-            self.look(|sight| self.alternatives(sight, desk, interval, question, &asked_for));
+        let seen = self.look(|view| self.alternatives(view, desk, interval, question, &asked_for));
         seen.ok().and_then(|seen| seen.value).unwrap_or_default()
     }
 
@@ -154,7 +153,7 @@ impl Service {
         bookings: &[Booking],
         index: u64,
     ) -> Result<Vec<Shown>, Failure> {
-        let known = |sight: &Sight<'_>| show_all(sight, bookings);
+        let known = |view: &ReadView<'_>| show_all(view, bookings);
         if let Some(all) = self.look(known)?.value {
             return Ok(all);
         }
@@ -173,11 +172,11 @@ pub(crate) fn may_see(caller: &Caller, maker: UserId, booking: &Booking) -> bool
 }
 
 /// Bookings as they are shown, if the state knows their desks.
-pub(crate) fn show_all(sight: &Sight<'_>, bookings: &[Booking]) -> Option<Vec<Shown>> {
+pub(crate) fn show_all(view: &ReadView<'_>, bookings: &[Booking]) -> Option<Vec<Shown>> {
     let show = |booking: &Booking| {
-        query::desk(sight.store, booking.desk)?;
-        query::space(sight.store, booking.space)?;
-        Some(shown(sight, booking.clone()))
+        query::desk(view.store, booking.desk)?;
+        query::space(view.store, booking.space)?;
+        Some(shown(view, booking.clone()))
     };
     bookings.iter().map(show).collect()
 }

@@ -20,7 +20,7 @@ use super::{
     group_and_series::{Laid, Wanted, may_see, show_all},
 };
 use crate::{
-    Caller, Consistency, Failure, Proposed, Seen, Service, Sight, Write, failure::unexpected,
+    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
 };
 
 /// A group to be made.
@@ -64,9 +64,9 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wanted: &NewGroup,
-    ) -> Result<Seen<ShownGroup>, Failure> {
+    ) -> Result<Indexed<ShownGroup>, Failure> {
         let blank: Vec<Wanted> = wanted.seats.iter().map(seat_wanted).collect();
-        let lay = |sight: &Sight<'_>, newest| lay_group(sight, wanted, newest);
+        let lay = |view: &ReadView<'_>, newest| lay_group(view, wanted, newest);
         let parts = ("seat", blank.as_slice());
         let proposed = self.propose_laid(caller, write, lay, parts).await;
         self.show_group(caller, proposed?).await
@@ -81,7 +81,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         group: GroupId,
-    ) -> Result<Seen<ShownGroup>, Failure> {
+    ) -> Result<Indexed<ShownGroup>, Failure> {
         let (actor, command) = (caller.actor(), Command::CancelGroup { group });
         let proposed = self.propose(actor, write, command).await?;
         self.show_group(caller, proposed).await
@@ -96,14 +96,14 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         group: GroupId,
-    ) -> Result<Seen<ShownGroup>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| {
-            let (group, mut bookings) = query::group(sight.store, group)?;
+    ) -> Result<Indexed<ShownGroup>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| {
+            let (group, mut bookings) = query::group(view.store, group)?;
             let sees =
                 |caller: &Caller| caller.user == group.organiser || caller.manages(group.space);
-            let caller = sight.caller.filter(sees)?;
+            let caller = view.caller.filter(sees)?;
             bookings.retain(|booking| may_see(&caller, group.organiser, booking));
-            shown_group(sight, group, &bookings)
+            shown_group(view, group, &bookings)
         });
         seen.await?.found_or(Failure::NotFound("group"))
     }
@@ -120,10 +120,10 @@ impl Service {
         if caller.user != group.organiser {
             return Ok(BTreeMap::new());
         }
-        let named = self.look(|sight| {
-            let (_, bookings) = query::group(sight.store, group.id)?;
+        let named = self.look(|view| {
+            let (_, bookings) = query::group(view.store, group.id)?;
             let people = bookings.into_iter().filter_map(|booking| {
-                let user = query::user(sight.store, booking.user)?;
+                let user = query::user(view.store, booking.user)?;
                 Some((user.id, user.email?))
             });
             Some(people.collect())
@@ -135,7 +135,7 @@ impl Service {
         &self,
         caller: &Caller,
         proposed: Proposed,
-    ) -> Result<Seen<ShownGroup>, Failure> {
+    ) -> Result<Indexed<ShownGroup>, Failure> {
         let Proposed { index, outcome } = proposed;
         let Outcome::Group { group, bookings } = outcome else {
             return Err(unexpected());
@@ -150,16 +150,16 @@ impl Service {
             time_zone,
             bookings,
         };
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 }
 
-fn shown_group(sight: &Sight<'_>, group: Group, bookings: &[Booking]) -> Option<ShownGroup> {
-    let time_zone = query::space(sight.store, group.space)?.details.time_zone;
+fn shown_group(view: &ReadView<'_>, group: Group, bookings: &[Booking]) -> Option<ShownGroup> {
+    let time_zone = query::space(view.store, group.space)?.details.time_zone;
     Some(ShownGroup {
         group,
         time_zone,
-        bookings: show_all(sight, bookings)?,
+        bookings: show_all(view, bookings)?,
     })
 }
 
@@ -175,24 +175,24 @@ fn seat_wanted(seat: &NewSeat) -> Wanted {
 /// Places each seat by the rules of its own desk's zone. The interval is that of the first desk; where an end is left out, it
 /// is that of its slot. A desk that even the newest state lacks is for the state machine to tell of, with all else that is in
 /// the way.
-fn lay_group(sight: &Sight<'_>, wanted: &NewGroup, newest: bool) -> Result<Laid, Failure> {
-    let is_known = |seat: &&NewSeat| query::desk(sight.store, seat.desk).is_some();
+fn lay_group(view: &ReadView<'_>, wanted: &NewGroup, newest: bool) -> Result<Laid, Failure> {
+    let is_known = |seat: &&NewSeat| query::desk(view.store, seat.desk).is_some();
     let known = wanted.seats.iter().find(is_known);
     let known = known.ok_or(Failure::NotFound("desk"))?;
     let starts_at = wanted.starts_at;
-    let first = place_on(sight, known.desk, |schedule| {
+    let first = place_on(view, known.desk, |schedule| {
         let slot_end = || schedule.slot_end(starts_at);
         (starts_at, wanted.ends_at.unwrap_or_else(slot_end))
     })?;
     let interval = first.interval;
     let place = |seat: &NewSeat| {
-        let placed = place_on(sight, seat.desk, |_| (interval.starts(), interval.ends()));
+        let placed = place_on(view, seat.desk, |_| (interval.starts(), interval.ends()));
         match placed {
             Err(Failure::NotFound(_)) if newest => Ok(nowhere(first)),
             placed => placed,
         }
     };
-    let space = query::space(sight.store, first.space).ok_or(Failure::NotFound("space"))?;
+    let space = query::space(view.store, first.space).ok_or(Failure::NotFound("space"))?;
     let (mut seats, mut parts) = (Vec::new(), Vec::new());
     for seat in &wanted.seats {
         seats.push(Seat {

@@ -11,7 +11,7 @@ use mesto_booking::{
 };
 
 use super::booking::{Listing, Shown, page, shown};
-use crate::{Caller, Consistency, Failure, Seen, Service, Sight};
+use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
 
 /// A booking and where it is.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -61,13 +61,13 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         listing: Listing,
-    ) -> Result<Seen<(Vec<Placed>, Option<BookingId>)>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| {
-            let (shown, next) = page(sight, caller.user, listing);
+    ) -> Result<Indexed<(Vec<Placed>, Option<BookingId>)>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| {
+            let (shown, next) = page(view, caller.user, listing);
             let mut places = Places::default();
             let placed: Option<Vec<Placed>> = shown
                 .into_iter()
-                .map(|shown| places.place(sight, shown))
+                .map(|shown| places.place(view, shown))
                 .collect();
             placed.map(|placed| (placed, next))
         });
@@ -83,10 +83,10 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         booking: BookingId,
-    ) -> Result<Seen<Placed>, Failure> {
+    ) -> Result<Indexed<Placed>, Failure> {
         let seen = self.booking(caller, consistency, booking).await?;
-        let placed = self.look(|sight| Places::default().place(sight, seen.value))?;
-        Ok(Seen {
+        let placed = self.look(|view| Places::default().place(view, seen.value))?;
+        Ok(Indexed {
             value: placed.value.ok_or(MISSING)?,
             index: seen.index,
         })
@@ -100,7 +100,7 @@ impl Service {
         if !caller.manages(booking.space) {
             return Ok(None);
         }
-        let user = self.look(|sight| query::user(sight.store, booking.user));
+        let user = self.look(|view| query::user(view.store, booking.user));
         Ok(user?.value)
     }
 
@@ -109,9 +109,9 @@ impl Service {
     /// # Errors
     /// Where the state cannot be read.
     pub async fn with_places(&self, shown: Vec<Shown>) -> Result<Vec<Placed>, Failure> {
-        let placed = self.look(|sight| {
+        let placed = self.look(|view| {
             let mut places = Places::default();
-            let each = shown.into_iter().map(|shown| places.place(sight, shown));
+            let each = shown.into_iter().map(|shown| places.place(view, shown));
             each.collect::<Option<Vec<Placed>>>()
         });
         placed?.value.ok_or(MISSING)
@@ -125,11 +125,11 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Seen<Vec<PlacedWait>>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| {
+    ) -> Result<Indexed<Vec<PlacedWait>>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| {
             let mut places = Places::default();
-            let waits = query::waits_of_user(sight.store, caller.user).into_iter();
-            let placed = waits.map(|waiting| places.place_wait(sight, waiting));
+            let waits = query::waits_of_user(view.store, caller.user).into_iter();
+            let placed = waits.map(|waiting| places.place_wait(view, waiting));
             placed.collect::<Option<Vec<PlacedWait>>>()
         });
         seen.await?.found_or(MISSING)
@@ -140,9 +140,9 @@ impl Service {
     /// # Errors
     /// Where the state cannot be read.
     pub async fn placed_desk(&self, desk: DeskId) -> Result<Option<(Desk, Space)>, Failure> {
-        let found = self.look(|sight| {
-            let desk = query::desk(sight.store, desk)?;
-            let space = query::space(sight.store, desk.space)?;
+        let found = self.look(|view| {
+            let desk = query::desk(view.store, desk)?;
+            let space = query::space(view.store, desk.space)?;
             Some((desk, space))
         });
         Ok(found?.value)
@@ -153,7 +153,7 @@ impl Service {
     /// # Errors
     /// Where the state cannot be read.
     pub async fn desk_label(&self, desk: DeskId) -> Result<Option<String>, Failure> {
-        let label = |sight: &Sight<'_>| query::desk(sight.store, desk).map(|desk| desk.label);
+        let label = |view: &ReadView<'_>| query::desk(view.store, desk).map(|desk| desk.label);
         Ok(self.look(label)?.value.map(String::from))
     }
 }
@@ -168,14 +168,14 @@ struct Places {
 }
 
 impl Places {
-    fn place(&mut self, sight: &Sight<'_>, shown: Shown) -> Option<Placed> {
+    fn place(&mut self, view: &ReadView<'_>, shown: Shown) -> Option<Placed> {
         let booking = &shown.details.booking;
-        let desk = query::desk(sight.store, booking.desk)?;
+        let desk = query::desk(view.store, booking.desk)?;
         let space = known(&mut self.spaces, booking.space, |id| {
-            query::space(sight.store, id)
+            query::space(view.store, id)
         })?;
         let hall = known(&mut self.halls, booking.hall, |id| {
-            query::hall(sight.store, id)
+            query::hall(view.store, id)
         })?;
         Some(Placed {
             desk,
@@ -185,20 +185,20 @@ impl Places {
         })
     }
 
-    fn place_wait(&mut self, sight: &Sight<'_>, waiting: Waiting) -> Option<PlacedWait> {
+    fn place_wait(&mut self, view: &ReadView<'_>, waiting: Waiting) -> Option<PlacedWait> {
         let wait = &waiting.wait;
         let space = known(&mut self.spaces, wait.space, |id| {
-            query::space(sight.store, id)
+            query::space(view.store, id)
         })?;
         let hall = known(&mut self.halls, wait.wanted.hall, |id| {
-            query::hall(sight.store, id)
+            query::hall(view.store, id)
         })?;
         let desk = wait.wanted.desk;
-        let desk = desk.and_then(|desk| query::desk(sight.store, desk));
+        let desk = desk.and_then(|desk| query::desk(view.store, desk));
         let held = wait
             .held
-            .and_then(|held| query::booking(sight.store, held.booking));
-        let held = held.and_then(|booking| self.place(sight, shown(sight, booking)));
+            .and_then(|held| query::booking(view.store, held.booking));
+        let held = held.and_then(|booking| self.place(view, shown(view, booking)));
         Some(PlacedWait {
             space,
             hall,

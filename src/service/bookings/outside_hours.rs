@@ -18,13 +18,13 @@ use mesto_booking::{
 };
 
 use crate::{
-    Consistency, Failure, Seen, Service, Sight, Staff, limits::STRANDED_LOOKED_MAX,
+    Consistency, Failure, Indexed, ReadView, Service, Staff, limits::OUTSIDE_HOURS_SCAN_MAX,
     spaces::schedule::Schedule,
 };
 
 /// Bookings that have not started, and stand where the space or their zone is closed.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Stranded {
+pub struct OutsideHours {
     /// How many start on which local date, in order.
     pub days: BTreeMap<LocalDate, Day>,
     /// Whether all that are to come were looked at. A bounded number is.
@@ -40,7 +40,7 @@ pub struct Day {
     pub closed: bool,
 }
 
-impl Stranded {
+impl OutsideHours {
     /// How many there are.
     #[must_use]
     pub fn count(&self) -> usize {
@@ -53,29 +53,29 @@ impl Service {
     ///
     /// # Errors
     /// Where the space is not known, is not theirs to manage, or the state cannot be had that fresh.
-    pub async fn stranded(
+    pub async fn outside_hours(
         &self,
         staff: &Staff,
         consistency: Consistency,
         space: &str,
-    ) -> Result<Seen<Stranded>, Failure> {
+    ) -> Result<Indexed<OutsideHours>, Failure> {
         self.read_as_staff(staff, consistency, space, look).await
     }
 }
 
-fn look(sight: &Sight<'_>, space: &Space) -> Stranded {
-    let own = query::zone_rules_of_space(sight.store, space.id);
+fn look(view: &ReadView<'_>, space: &Space) -> OutsideHours {
+    let own = query::zone_rules_of_space(view.store, space.id);
     let zones: BTreeMap<ZoneId, Space> = own
         .iter()
         .map(|(zone, rules)| (*zone, space.clone().for_zone(Some(rules))))
         .collect();
     // Without such zones nobody needs to know in which a desk is.
-    let desks = (!zones.is_empty()).then(|| query::desks_of_space(sight.store, space.id));
+    let desks = (!zones.is_empty()).then(|| query::desks_of_space(view.store, space.id));
     let desks = desks.into_iter().flatten();
     let zone_of: BTreeMap<DeskId, ZoneId> = desks
         .filter_map(|desk| Some((desk.id, desk.zone?)))
         .collect();
-    let mut found = Stranded::default();
+    let mut found = OutsideHours::default();
     let Ok(common) = Schedule::of(space) else {
         return found;
     };
@@ -84,8 +84,8 @@ fn look(sight: &Sight<'_>, space: &Space) -> Stranded {
         .filter_map(|(zone, space)| Some((*zone, Schedule::of(space).ok()?)))
         .collect();
     let mut looked = 0;
-    for day in days_from(sight.now) {
-        for (desk, row) in query::occupied(sight.store, space.id, day) {
+    for day in days_from(view.now) {
+        for (desk, row) in query::occupied(view.store, space.id, day) {
             let schedule = zone_of.get(&desk).and_then(|zone| zones.get(zone));
             let schedule = schedule.unwrap_or(&common);
             // One that began before this day was looked at with the day before, or has started.
@@ -98,13 +98,13 @@ fn look(sight: &Sight<'_>, space: &Space) -> Stranded {
                     continue;
                 }
                 if let Some(date) = schedule.date_of(taken.interval.starts()) {
-                    let stranded = found.days.entry(date).or_default();
-                    stranded.bookings += 1;
-                    stranded.closed = common.slots(date).is_empty();
+                    let outside_hours = found.days.entry(date).or_default();
+                    outside_hours.bookings += 1;
+                    outside_hours.closed = common.slots(date).is_empty();
                 }
             }
         }
-        if looked >= STRANDED_LOOKED_MAX {
+        if looked >= OUTSIDE_HOURS_SCAN_MAX {
             return found;
         }
     }

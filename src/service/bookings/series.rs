@@ -25,7 +25,7 @@ use super::{
     recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
 };
 use crate::{
-    Caller, Consistency, Failure, Proposed, Seen, Service, Sight, Write, failure::unexpected,
+    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
     spaces::schedule::Schedule,
 };
 
@@ -69,7 +69,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wanted: &NewSeries,
-    ) -> Result<Seen<ShownSeries>, Failure> {
+    ) -> Result<Indexed<ShownSeries>, Failure> {
         let one = Wanted {
             desk: wanted.desk,
             when: None,
@@ -77,7 +77,7 @@ impl Service {
             is_anothers: false,
         };
         let blank = vec![one; MAX_OCCURRENCES];
-        let lay = |sight: &Sight<'_>, _| lay_series(sight, wanted);
+        let lay = |view: &ReadView<'_>, _| lay_series(view, wanted);
         let parts = ("occurrence", blank.as_slice());
         let proposed = self.propose_laid(caller, write, lay, parts).await;
         let user = wanted.user.unwrap_or(caller.user);
@@ -96,7 +96,7 @@ impl Service {
         write: &Write,
         series: SeriesId,
         from: Option<Instant>,
-    ) -> Result<Seen<ShownSeries>, Failure> {
+    ) -> Result<Indexed<ShownSeries>, Failure> {
         let (actor, command) = (caller.actor(), Command::CancelSeries { series, from });
         let proposed = self.propose(actor, write, command).await?;
         self.show_series(caller, proposed).await
@@ -111,13 +111,13 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         series: SeriesId,
-    ) -> Result<Seen<ShownSeries>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| {
-            let (series, mut bookings) = query::series(sight.store, series)?;
+    ) -> Result<Indexed<ShownSeries>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| {
+            let (series, mut bookings) = query::series(view.store, series)?;
             let sees = |caller: &Caller| caller.user == series.user || caller.manages(series.space);
-            let caller = sight.caller.filter(sees)?;
+            let caller = view.caller.filter(sees)?;
             bookings.retain(|booking| may_see(&caller, series.user, booking));
-            shown_series(sight, series, &bookings)
+            shown_series(view, series, &bookings)
         });
         seen.await?.found_or(Failure::NotFound("series"))
     }
@@ -126,7 +126,7 @@ impl Service {
         &self,
         caller: &Caller,
         proposed: Proposed,
-    ) -> Result<Seen<ShownSeries>, Failure> {
+    ) -> Result<Indexed<ShownSeries>, Failure> {
         let Proposed { index, outcome } = proposed;
         let Outcome::Series { series, bookings } = outcome else {
             return Err(unexpected());
@@ -141,23 +141,23 @@ impl Service {
             time_zone,
             bookings,
         };
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 }
 
-fn shown_series(sight: &Sight<'_>, series: Series, bookings: &[Booking]) -> Option<ShownSeries> {
-    let time_zone = query::space(sight.store, series.space)?.details.time_zone;
+fn shown_series(view: &ReadView<'_>, series: Series, bookings: &[Booking]) -> Option<ShownSeries> {
+    let time_zone = query::space(view.store, series.space)?.details.time_zone;
     Some(ShownSeries {
         series,
         time_zone,
-        bookings: show_all(sight, bookings)?,
+        bookings: show_all(view, bookings)?,
     })
 }
 
-fn lay_series(sight: &Sight<'_>, wanted: &NewSeries) -> Result<Laid, Failure> {
-    let desk = query::desk(sight.store, wanted.desk).ok_or(Failure::NotFound("desk"))?;
-    let space = query::space(sight.store, desk.space).ok_or(Failure::NotFound("space"))?;
-    let space = space.for_zone(query::zone_rules(sight.store, &desk).as_ref());
+fn lay_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<Laid, Failure> {
+    let desk = query::desk(view.store, wanted.desk).ok_or(Failure::NotFound("desk"))?;
+    let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
+    let space = space.for_zone(query::zone_rules(view.store, &desk).as_ref());
     let schedule = Schedule::of(&space)?;
     let slot_end = || schedule.slot_end(wanted.starts_at);
     let ends_at = wanted.ends_at.unwrap_or_else(slot_end);

@@ -17,7 +17,7 @@ use mesto_booking::{
 
 use super::booking::{beyond_the_calendar, interval};
 use crate::{
-    Caller, Consistency, Failure, Seen, Service, Sight,
+    Caller, Consistency, Failure, Indexed, ReadView, Service,
     limits::SUGGESTIONS_MAX,
     spaces::{availability::Wanted, schedule::Schedule},
 };
@@ -75,12 +75,12 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         wanted: &Seats,
-    ) -> Result<Seen<Suggested>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| free(sight, wanted));
-        let Seen { value, index } = seen.await?;
+    ) -> Result<Indexed<Suggested>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| free(view, wanted));
+        let Indexed { value, index } = seen.await?;
         // Which of them are near each other is worked out when nothing has to wait for it any more.
         let value = value?.suggest(wanted.seats);
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 }
 
@@ -108,10 +108,10 @@ impl Free {
     }
 }
 
-fn free(sight: &Sight<'_>, wanted: &Seats) -> Result<Free, Failure> {
-    let space = query::space_by_id_or_slug(sight.store, &wanted.space);
+fn free(view: &ReadView<'_>, wanted: &Seats) -> Result<Free, Failure> {
+    let space = query::space_by_id_or_slug(view.store, &wanted.space);
     let space = space.ok_or(Failure::NotFound("space"))?;
-    let zones = query::zone_rules_of_space(sight.store, space.id);
+    let zones = query::zone_rules_of_space(view.store, space.id);
     let as_space = placed(&space, wanted.starts_at, wanted.ends_at)?;
     let interval = as_space.interval;
     let mut in_zones: BTreeMap<ZoneId, Placement> = BTreeMap::new();
@@ -120,8 +120,8 @@ fn free(sight: &Sight<'_>, wanted: &Seats) -> Result<Free, Failure> {
         let placement = placed(&space, interval.starts(), Some(interval.ends()))?;
         in_zones.insert(*zone, placement);
     }
-    let halls = query::halls(sight.store, space.id);
-    let mut desks = query::desks_of_space(sight.store, space.id);
+    let halls = query::halls(view.store, space.id);
+    let mut desks = query::desks_of_space(view.store, space.id);
     let filter = Wanted {
         hall: wanted.hall.clone(),
         zone: wanted.zone.clone(),
@@ -129,7 +129,7 @@ fn free(sight: &Sight<'_>, wanted: &Seats) -> Result<Free, Failure> {
         ..Wanted::day(as_space.local.date)
     };
     desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));
-    let mut sieve = Sieve::for_anybody(sight.store, sight.now);
+    let mut sieve = Sieve::for_anybody(view.store, view.now);
     desks.retain(|desk| {
         let in_zone = desk.zone.and_then(|zone| in_zones.get(&zone));
         sieve.passes(desk, in_zone.unwrap_or(&as_space))

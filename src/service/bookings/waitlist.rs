@@ -14,7 +14,7 @@ use mesto_booking::{
 
 use super::booking::{Shown, beyond_the_calendar, interval, rights_first};
 use crate::{
-    Caller, Consistency, Context, Failure, Proposed, Seen, Service, Sight, Write,
+    Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected, limits::CATCH_UP_TRIES, spaces::schedule::Schedule,
 };
 use std::collections::BTreeSet;
@@ -58,7 +58,7 @@ impl Service {
         write: &Write,
         space: Option<&str>,
         wanted: &NewWait,
-    ) -> Result<Seen<Waiting>, Failure> {
+    ) -> Result<Indexed<Waiting>, Failure> {
         let lay_out = || async {
             let command = self.lay_out_wait(space, wanted).await;
             let user = wanted.user.unwrap_or(caller.user);
@@ -79,13 +79,13 @@ impl Service {
             (None, Wish::Zone(zone)) => Some(self.space_with_zone(zone).await?),
             _ => None,
         };
-        let laid = self.read(None, Consistency::Linearizable, |sight| {
+        let laid = self.read(None, Consistency::Linearizable, |view| {
             let space = match (space, found) {
-                (Some(name), _) => query::space_by_id_or_slug(sight.store, name),
-                (None, Some(id)) => query::space(sight.store, id),
-                (None, None) => space_of(sight, wanted.wanted)?,
+                (Some(name), _) => query::space_by_id_or_slug(view.store, name),
+                (None, Some(id)) => query::space(view.store, id),
+                (None, None) => space_of(view, wanted.wanted)?,
             };
-            command(sight, &space.ok_or(Failure::NotFound("space"))?, wanted)
+            command(view, &space.ok_or(Failure::NotFound("space"))?, wanted)
         });
         laid.await?.value
     }
@@ -95,9 +95,9 @@ impl Service {
         self.freshen(Consistency::Linearizable).await?;
         let mut after = None;
         loop {
-            let seen = self.look(|sight| {
-                let space = query::spaces(sight.store, after, 1).items.pop()?.id;
-                let halls = query::halls(sight.store, space);
+            let seen = self.look(|view| {
+                let space = query::spaces(view.store, after, 1).items.pop()?.id;
+                let halls = query::halls(view.store, space);
                 let mut zones = halls.iter().flat_map(|hall| &hall.zones);
                 Some((space, zones.any(|known| known.id == zone)))
             })?;
@@ -111,7 +111,7 @@ impl Service {
     }
 
     /// What to show of an entry that was just made: its place is the one that it has now.
-    async fn show_waiting(&self, proposed: Proposed) -> Result<Seen<Waiting>, Failure> {
+    async fn show_waiting(&self, proposed: Proposed) -> Result<Indexed<Waiting>, Failure> {
         let Proposed { index, outcome } = proposed;
         let Outcome::Waiting(wait) = outcome else {
             return Err(unexpected());
@@ -120,10 +120,10 @@ impl Service {
         reached
             .await
             .map_err(|error| Failure::from(error).after())?;
-        let seen = self.look(|sight| query::waiting(sight.store, wait));
+        let seen = self.look(|view| query::waiting(view.store, wait));
         let value = seen.map_err(Failure::after)?.value;
         let value = value.ok_or(Failure::Internal("a list's space is not there").after())?;
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 
     /// Waits no longer; what is held is given back.
@@ -150,7 +150,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wait: WaitId,
-    ) -> Result<Seen<Shown>, Failure> {
+    ) -> Result<Indexed<Shown>, Failure> {
         let command = Command::ConfirmHold { wait };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
@@ -165,9 +165,9 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Seen<Vec<Waiting>>, Failure> {
-        self.read(Some(caller), consistency, |sight| {
-            query::waits_of_user(sight.store, caller.user)
+    ) -> Result<Indexed<Vec<Waiting>>, Failure> {
+        self.read(Some(caller), consistency, |view| {
+            query::waits_of_user(view.store, caller.user)
         })
         .await
     }
@@ -181,12 +181,12 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         wait: WaitId,
-    ) -> Result<Seen<Waiting>, Failure> {
-        let seen = self.read(Some(caller), consistency, |sight| {
-            let waiting = query::wait(sight.store, wait)?;
+    ) -> Result<Indexed<Waiting>, Failure> {
+        let seen = self.read(Some(caller), consistency, |view| {
+            let waiting = query::wait(view.store, wait)?;
             let Wait { user, space, .. } = waiting.wait;
             let sees = |by: Caller| by.user == user || by.manages(space);
-            sight.caller.is_some_and(sees).then_some(waiting)
+            view.caller.is_some_and(sees).then_some(waiting)
         });
         seen.await?.found_or(Failure::NotFound("waitlist entry"))
     }
@@ -217,20 +217,20 @@ impl Service {
     /// The next step of placing lists anew, if there is one that this node can take. A list that it cannot place now does not
     /// keep the others from being placed.
     fn replacing(&self) -> Option<Command> {
-        let seen = self.look(|sight| {
-            let mut spaces = query::outdated_lists(sight.store).into_iter();
-            spaces.find_map(|space| replacing_in(sight, space))
+        let seen = self.look(|view| {
+            let mut spaces = query::outdated_lists(view.store).into_iter();
+            spaces.find_map(|space| replacing_in(view, space))
         });
         seen.ok()?.value
     }
 }
 
-fn replacing_in(sight: &Sight<'_>, space: SpaceId) -> Option<Command> {
-    let (space, waits) = query::outdated_waits(sight.store, space)?;
+fn replacing_in(view: &ReadView<'_>, space: SpaceId) -> Option<Command> {
+    let (space, waits) = query::outdated_waits(view.store, space)?;
     let is_done = waits.is_empty();
     let anew = |wait: Wait| {
         let hall = wait.wanted.hall;
-        let placed = place(sight, &space, hall, wait.placements.interval());
+        let placed = place(view, &space, hall, wait.placements.interval());
         Some((wait.id, settled(placed)?))
     };
     let waits: Vec<_> = waits.into_iter().filter_map(anew).collect();
@@ -239,7 +239,7 @@ fn replacing_in(sight: &Sight<'_>, space: SpaceId) -> Option<Command> {
         return None;
     }
     let space = space.id;
-    Some(Command::ReplaceWaits { space, waits })
+    Some(Command::ResolveWaitlist { space, waits })
 }
 
 /// What a try to place an entry anew settles: its placements, or for good that there are none. Nothing where only this node
@@ -256,22 +256,22 @@ fn settled(placed: Result<ZonePlacements, Failure>) -> Option<Option<ZonePlaceme
 }
 
 /// The space of the desk or hall that is wanted; a zone does not lead to its own.
-fn space_of(sight: &Sight<'_>, wish: Wish) -> Result<Option<Space>, Failure> {
+fn space_of(view: &ReadView<'_>, wish: Wish) -> Result<Option<Space>, Failure> {
     let (space, what) = match wish {
-        Wish::Desk(id) => (query::desk(sight.store, id).map(|desk| desk.space), "desk"),
-        Wish::Hall(id) => (query::hall(sight.store, id).map(|hall| hall.space), "hall"),
+        Wish::Desk(id) => (query::desk(view.store, id).map(|desk| desk.space), "desk"),
+        Wish::Hall(id) => (query::hall(view.store, id).map(|hall| hall.space), "hall"),
         Wish::Zone(_) => (None, "zone"),
     };
     let space = space.ok_or(Failure::NotFound(what))?;
-    Ok(query::space(sight.store, space))
+    Ok(query::space(view.store, space))
 }
 
-fn command(sight: &Sight<'_>, space: &Space, new: &NewWait) -> Result<Command, Failure> {
-    let (hall, zone, desk) = find(sight, space.id, new.wanted)?;
+fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command, Failure> {
+    let (hall, zone, desk) = find(view, space.id, new.wanted)?;
     let own = match desk {
         None => None,
         Some(desk) => {
-            query::desk(sight.store, desk).and_then(|desk| query::zone_rules(sight.store, &desk))
+            query::desk(view.store, desk).and_then(|desk| query::zone_rules(view.store, &desk))
         }
     };
     let shown = space.clone().for_zone(own.as_ref());
@@ -288,32 +288,32 @@ fn command(sight: &Sight<'_>, space: &Space, new: &NewWait) -> Result<Command, F
             desk,
             features: new.features.clone(),
         },
-        placements: place(sight, space, hall, interval)?,
+        placements: place(view, space, hall, interval)?,
         hold: new.hold,
     })
 }
 
 /// The hall of what is wanted, which must be of the space.
 fn find(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     space: SpaceId,
     wish: Wish,
 ) -> Result<(HallId, Option<ZoneId>, Option<DeskId>), Failure> {
     match wish {
         Wish::Desk(id) => {
-            let desk = query::desk(sight.store, id).filter(|desk| desk.space == space);
+            let desk = query::desk(view.store, id).filter(|desk| desk.space == space);
             let desk = desk.ok_or(Failure::NotFound("desk"))?;
             Ok((desk.hall, None, Some(id)))
         }
         Wish::Zone(id) => {
-            let halls = query::halls(sight.store, space);
+            let halls = query::halls(view.store, space);
             let hall = halls
                 .iter()
                 .find(|hall| hall.zones.iter().any(|zone| zone.id == id));
             Ok((hall.ok_or(Failure::NotFound("zone"))?.id, Some(id), None))
         }
         Wish::Hall(id) => {
-            let hall = query::hall(sight.store, id).filter(|hall| hall.space == space);
+            let hall = query::hall(view.store, id).filter(|hall| hall.space == space);
             Ok((hall.ok_or(Failure::NotFound("hall"))?.id, None, None))
         }
     }
@@ -321,7 +321,7 @@ fn find(
 
 /// Places an interval for desks under the space's own rules, and for those of each zone of the hall with rules of its own.
 fn place(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     space: &Space,
     hall: HallId,
     interval: Interval,
@@ -331,8 +331,8 @@ fn place(
             .place(interval)
             .ok_or_else(beyond_the_calendar)
     };
-    let hall = query::hall(sight.store, hall).ok_or(Failure::NotFound("hall"))?;
-    let mut rules = query::zone_rules_of_space(sight.store, space.id);
+    let hall = query::hall(view.store, hall).ok_or(Failure::NotFound("hall"))?;
+    let mut rules = query::zone_rules_of_space(view.store, space.id);
     rules.retain(|zone, _| hall.zones.iter().any(|known| known.id == *zone));
     let zones = rules
         .iter()

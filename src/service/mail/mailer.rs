@@ -57,7 +57,7 @@ pub struct Mailer {
     /// From which address letters come.
     pub sender: String,
     /// How many letters go in a second at most.
-    pub letters_per_second: u32,
+    pub emails_per_second: u32,
 }
 
 /// What a turn came to.
@@ -122,7 +122,7 @@ impl Mailer {
     /// How long so many letters are to take.
     fn pace(&self, letters: usize) -> Duration {
         let letters = u32::try_from(letters).unwrap_or(u32::MAX);
-        PAUSE.max(Duration::from_secs(1) * letters / self.letters_per_second.max(1))
+        PAUSE.max(Duration::from_secs(1) * letters / self.emails_per_second.max(1))
     }
 
     async fn turn(&self, looked: &mut u64) -> Result<Turn, Failure> {
@@ -210,7 +210,7 @@ impl Mailer {
             settled.push(self.tried(id, trouble, attempts));
         }
         if !settled.is_empty() {
-            let index = self.service.settle_letters(context, settled).await?;
+            let index = self.service.settle_emails(context, settled).await?;
             let deadline = Duration::from_millis(self.service.limits().read_ms);
             self.service.replica().wait_applied(index, deadline).await?;
         }
@@ -235,7 +235,7 @@ impl Mailer {
 
     fn tried(
         &self,
-        letter: mesto_booking::ids::LetterId,
+        letter: mesto_booking::ids::EmailId,
         trouble: Option<Trouble>,
         attempts: u16,
     ) -> Tried {

@@ -5,10 +5,10 @@
 
 use mesto_booking::{
     Actor, Command, Interval, Outcome,
-    ids::{BookingId, LetterId, SpaceId, UserId, WaitId},
+    ids::{BookingId, EmailId, SpaceId, UserId, WaitId},
     ledger::{EndOfWait, Event, EventKind},
     mail::{
-        Demand, MailOutbox, MessagesCommand, Preferences, StuckLetter, Subject, Topic, Tried,
+        Demand, FailedEmail, MailOutbox, MessagesCommand, Preferences, Subject, Topic, Tried,
         demand, demand_of_any_age,
     },
     query::{self, Page},
@@ -17,7 +17,7 @@ use mesto_booking::{
 
 use super::Occasion;
 use crate::{
-    Admin, Caller, Consistency, Context, Failure, Seen, Service, Sight, Write,
+    Admin, Caller, Consistency, Context, Failure, Indexed, ReadView, Service, Write,
     bookings::{feeds::event_of, ical},
     failure::unexpected,
 };
@@ -41,7 +41,7 @@ pub struct Batch {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Letter {
     /// Its name.
-    pub id: LetterId,
+    pub id: EmailId,
     /// Whose it is.
     pub user: UserId,
     /// Whether its address is known to be theirs.
@@ -54,7 +54,7 @@ pub struct Letter {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Again {
     /// Its name.
-    pub id: LetterId,
+    pub id: EmailId,
     /// How often it was tried.
     pub attempts: u16,
     /// The letter; `None` if it is demanded no more.
@@ -67,16 +67,16 @@ pub struct MailState {
     /// How far the ledger has been worked off.
     pub outbox: MailOutbox,
     /// A page of stuck letters.
-    pub stuck: Page<ShownLetter, LetterId>,
+    pub stuck: Page<ShownEmail, EmailId>,
     /// Webhooks with something that could not be delivered.
     pub failing: Vec<Webhook>,
 }
 
 /// A stuck letter, with what it is about.
 #[derive(Debug, Clone)]
-pub struct ShownLetter {
+pub struct ShownEmail {
     /// The letter.
-    pub stuck: StuckLetter,
+    pub stuck: FailedEmail,
     /// Its event.
     pub event: Option<Event>,
 }
@@ -94,24 +94,24 @@ impl Service {
         (records, letters): (usize, usize),
     ) -> Result<Batch, Failure> {
         let cluster = self.cluster_name();
-        let look = |sight: &Sight<'_>| {
-            let from = query::mail_outbox(sight.store).cursor;
-            let begin = LetterId::from_number(from.max(looked)).origin();
-            let found = query::ledger(sight.store, begin, records);
+        let look = |view: &ReadView<'_>| {
+            let from = query::mail_outbox(view.store).cursor;
+            let begin = EmailId::from_number(from.max(looked)).origin();
+            let found = query::ledger(view.store, begin, records);
             let (mut to, mut new) = (from.max(looked), Vec::new());
             let mut more = found.len() == records;
             for record in found {
                 let event = record.event;
-                if let Some(demand) = demand(sight.store, &event, sight.now) {
+                if let Some(demand) = demand(view.store, &event, view.now) {
                     if new.len() == letters {
                         more = true;
                         break;
                     }
-                    new.extend(letter(sight, &event, demand, sender, &cluster));
+                    new.extend(letter(view, &event, demand, sender, &cluster));
                 }
-                to = LetterId::assigned(event.index, event.ordinal).number() + 1;
+                to = EmailId::assigned(event.index, event.ordinal).number() + 1;
             }
-            let again = due(sight, letters, sender, &cluster);
+            let again = due(view, letters, sender, &cluster);
             Batch {
                 from,
                 to,
@@ -129,8 +129,8 @@ impl Service {
             return true;
         }
         let (to, now_ms) = (&letter.occasion.to, self.now_ms());
-        let may = self.letters_unproven.check(to, now_ms).is_ok();
-        self.letters_unproven.failed(to, now_ms);
+        let may = self.emails_unverified.check(to, now_ms).is_ok();
+        self.emails_unverified.failed(to, now_ms);
         may
     }
 
@@ -141,7 +141,7 @@ impl Service {
         from: u64,
         to: u64,
         stuck: Vec<Tried>,
-    ) -> Result<Seen<u64>, Failure> {
+    ) -> Result<Indexed<u64>, Failure> {
         let command = MessagesCommand::AdvanceMail { from, to, stuck };
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
@@ -150,16 +150,16 @@ impl Service {
             return Err(unexpected());
         };
         let index = proposed.index;
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 
     /// Says what became of stuck letters that were tried again.
-    pub(crate) async fn settle_letters(
+    pub(crate) async fn settle_emails(
         &self,
         context: &Context,
         letters: Vec<Tried>,
     ) -> Result<u64, Failure> {
-        let command = MessagesCommand::SettleLetters { letters };
+        let command = MessagesCommand::SettleEmails { letters };
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
             .await?;
@@ -174,22 +174,22 @@ impl Service {
         &self,
         admin: &Admin,
         consistency: Consistency,
-        after: Option<LetterId>,
+        after: Option<EmailId>,
         limit: usize,
-    ) -> Result<Seen<MailState>, Failure> {
-        self.read_as_admin_at(admin, consistency, |sight| {
-            let page = query::stuck_letters(sight.store, after, limit);
-            let show = |stuck: StuckLetter| ShownLetter {
-                event: query::event_of_letter(sight.store, stuck.letter),
+    ) -> Result<Indexed<MailState>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
+            let page = query::failed_emails(view.store, after, limit);
+            let show = |stuck: FailedEmail| ShownEmail {
+                event: query::event_of_email(view.store, stuck.letter),
                 stuck,
             };
             MailState {
-                outbox: query::mail_outbox(sight.store),
+                outbox: query::mail_outbox(view.store),
                 stuck: Page {
                     items: page.items.into_iter().map(show).collect(),
                     next: page.next,
                 },
-                failing: query::webhooks(sight.store)
+                failing: query::webhooks(view.store)
                     .into_iter()
                     .filter(|hook| hook.failing.is_some())
                     .collect(),
@@ -202,17 +202,17 @@ impl Service {
     ///
     /// # Errors
     /// Where there is none of that name, or it could not be decided.
-    pub async fn decide_letter(
+    pub async fn decide_email(
         &self,
         admin: &Admin,
         write: &Write,
-        letter: LetterId,
+        letter: EmailId,
         retry: bool,
     ) -> Result<u64, Failure> {
         let command = if retry {
-            MessagesCommand::RetryLetter { letter }
+            MessagesCommand::RetryEmail { letter }
         } else {
-            MessagesCommand::DropLetter { letter }
+            MessagesCommand::DropEmail { letter }
         };
         let command: Command = command.into();
         let proposed = self.propose(admin.actor(), write, command).await?;
@@ -227,9 +227,9 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Seen<Preferences>, Failure> {
-        self.read(Some(caller), consistency, |sight| {
-            query::preferences(sight.store, caller.user)
+    ) -> Result<Indexed<Preferences>, Failure> {
+        self.read(Some(caller), consistency, |view| {
+            query::preferences(view.store, caller.user)
         })
         .await
     }
@@ -254,20 +254,20 @@ impl Service {
 }
 
 /// Stuck letters whose time has come.
-fn due(sight: &Sight<'_>, limit: usize, sender: &str, cluster: &str) -> Vec<Again> {
+fn due(view: &ReadView<'_>, limit: usize, sender: &str, cluster: &str) -> Vec<Again> {
     let mut found = Vec::new();
     let mut after = None;
     loop {
-        let page = query::stuck_letters(sight.store, after, query::MAX_PAGE_ITEMS);
-        let is_due = |stuck: &StuckLetter| stuck.retry_at.is_some_and(|at| at <= sight.now);
+        let page = query::failed_emails(view.store, after, query::MAX_PAGE_ITEMS);
+        let is_due = |stuck: &FailedEmail| stuck.retry_at.is_some_and(|at| at <= view.now);
         for stuck in page.items.into_iter().filter(is_due) {
             if found.len() == limit {
                 return found;
             }
-            let event = query::event_of_letter(sight.store, stuck.letter);
+            let event = query::event_of_email(view.store, stuck.letter);
             let demanded = event.and_then(|event| {
-                let demand = demand_of_any_age(sight.store, &event, sight.now)?;
-                letter(sight, &event, demand, sender, cluster)
+                let demand = demand_of_any_age(view.store, &event, view.now)?;
+                letter(view, &event, demand, sender, cluster)
             });
             found.push(Again {
                 id: stuck.letter,
@@ -284,19 +284,19 @@ fn due(sight: &Sight<'_>, limit: usize, sender: &str, cluster: &str) -> Vec<Agai
 
 /// The letter that an event demands.
 fn letter(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     event: &Event,
     demand: Demand,
     sender: &str,
     cluster: &str,
 ) -> Option<Letter> {
-    let user = query::user(sight.store, demand.user)?;
+    let user = query::user(view.store, demand.user)?;
     let about = match demand.subject {
-        Subject::Booking(booking) => about_booking(sight, event, booking, demand.topic)?,
-        Subject::Wait(wait) => about_wait(sight, wait)?,
+        Subject::Booking(booking) => about_booking(view, event, booking, demand.topic)?,
+        Subject::Wait(wait) => about_wait(view, wait)?,
     };
-    let space = query::space(sight.store, about.space)?;
-    let preferences = query::preferences(sight.store, demand.user);
+    let space = query::space(view.store, about.space)?;
+    let preferences = query::preferences(view.store, demand.user);
     let is_proven = user.email_verified_at.is_some();
     Some(Letter {
         id: demand.letter,
@@ -312,7 +312,7 @@ fn letter(
                 .map(|name| name.to_string()),
             language: preferences
                 .language
-                .unwrap_or_else(|| query::settings(sight.store).language),
+                .unwrap_or_else(|| query::settings(view.store).language),
             topic: demand.topic,
             by_another: event.actor != Actor::Member(demand.user),
             at: event.at,
@@ -352,12 +352,12 @@ struct About {
 }
 
 fn about_booking(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     event: &Event,
     booking: BookingId,
     topic: Topic,
 ) -> Option<About> {
-    let booking = query::booking(sight.store, booking)?;
+    let booking = query::booking(view.store, booking)?;
     let (desk, interval) = match &event.kind {
         EventKind::Moved { to_desk, to, .. } => (*to_desk, *to),
         EventKind::Booked { desk, interval, .. }
@@ -365,11 +365,11 @@ fn about_booking(
         | EventKind::NoShow { desk, interval, .. } => (*desk, *interval),
         _ => (booking.desk, booking.interval),
     };
-    let desk = query::desk(sight.store, desk)?;
+    let desk = query::desk(view.store, desk)?;
     // One letter speaks for all dates of a series that are cancelled, and takes one event back. So reminders put in none.
     let is_put_in = booking.series.is_none() || topic != Topic::Reminder;
-    let shown = is_put_in.then(|| event_of(sight, &booking));
-    let details = query::booking_details(sight.store, booking);
+    let shown = is_put_in.then(|| event_of(view, &booking));
+    let details = query::booking_details(view.store, booking);
     Some(About {
         space: desk.space,
         place: desk.label.to_string(),
@@ -380,20 +380,20 @@ fn about_booking(
 }
 
 /// What somebody waited for who waits no more: a desk, a zone or a hall.
-fn about_wait(sight: &Sight<'_>, wait: WaitId) -> Option<About> {
-    let joined = query::event_of_wait(sight.store, wait)?;
+fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
+    let joined = query::event_of_wait(view.store, wait)?;
     let EventKind::WaitJoined {
         interval, wanted, ..
     } = joined.kind
     else {
         return None;
     };
-    let hall = query::hall(sight.store, wanted.hall)?;
+    let hall = query::hall(view.store, wanted.hall)?;
     let zone = wanted.zone.and_then(|id| {
         let zone = hall.zones.iter().find(|zone| zone.id == id)?;
         Some(zone.name.to_string())
     });
-    let desk = wanted.desk.and_then(|id| query::desk(sight.store, id));
+    let desk = wanted.desk.and_then(|id| query::desk(view.store, id));
     let desk = desk.map(|desk| desk.label.to_string());
     Some(About {
         space: hall.space,

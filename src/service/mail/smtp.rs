@@ -104,7 +104,7 @@ impl Carrier for SmtpCarrier {
                 };
                 // Servers say the same code of a letter and of whoever brings it: 454 of an address that they do not relay to, and
                 // of themselves. If this one blames nobody else and can still be greeted, it was the letter, and others may go.
-                let is_letter = is_about_letters(code)
+                let is_letter = is_about_emails(code)
                     && !blames_sender(&error)
                     && self.server.test_connection().await.unwrap_or(false);
                 Err(if is_letter {
@@ -144,7 +144,7 @@ fn unanswered(error: &lettre::transport::smtp::Error) -> Undelivered {
 }
 
 /// Whether a code can be about one letter (RFC 5321, RFC 4954). The others are about the conversation, or who may have one.
-fn is_about_letters(code: u16) -> bool {
+fn is_about_emails(code: u16) -> bool {
     !matches!(code, 421 | 500 | 502..=504 | 530 | 534 | 535 | 538)
 }
 
@@ -193,11 +193,11 @@ mod tests {
             (501, Trouble::Refused { code: 501 }),
             (550, Trouble::Refused { code: 550 }),
         ] {
-            assert!(is_about_letters(code), "{code}");
+            assert!(is_about_emails(code), "{code}");
             assert_eq!(trouble(code), Undelivered::Letter(expected));
         }
         for code in [421, 500, 503, 535] {
-            assert!(!is_about_letters(code), "{code}");
+            assert!(!is_about_emails(code), "{code}");
         }
     }
 

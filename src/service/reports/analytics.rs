@@ -20,7 +20,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    Admin, Consistency, Failure, Seen, Service, Sight, limits::ANALYTICS_MONTHS_MAX,
+    Admin, Consistency, Failure, Indexed, ReadView, Service, limits::ANALYTICS_MONTHS_MAX,
     spaces::schedule::Schedule,
 };
 
@@ -130,19 +130,19 @@ impl Service {
         consistency: Consistency,
         space: &str,
         wanted: &Wanted,
-    ) -> Result<Seen<Analytics>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |sight| layout(sight.store, space));
-        let Seen { value, index } = seen.await?;
+    ) -> Result<Indexed<Analytics>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |view| layout(view.store, space));
+        let Indexed { value, index } = seen.await?;
         let mut material = value.ok_or(Failure::NotFound("space"))?;
         // Commits wait for who looks at the state, so each month is a look of its own, never an older one than the last. A
         // booking that is moved from one month to another in between may be counted in both, or in neither.
         for month in wanted.months() {
             let look =
-                |sight: &Sight<'_>| query::desk_months(sight.store, material.space.id, month);
+                |view: &ReadView<'_>| query::desk_months(view.store, material.space.id, month);
             let row = self.look(look)?.value;
             material.months.push((month, row));
         }
-        Ok(Seen {
+        Ok(Indexed {
             value: add_up(material, wanted)?,
             index,
         })

@@ -10,7 +10,9 @@ use mesto_booking::{
     text::{Name, Slug, TimeZoneName},
 };
 
-use crate::{Admin, Consistency, Failure, Seen, Service, Sight, accounts::user_list::user_named};
+use crate::{
+    Admin, Consistency, Failure, Indexed, ReadView, Service, accounts::user_list::user_named,
+};
 
 /// Which records, from where on.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -86,8 +88,8 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         wanted: &AuditWanted,
-    ) -> Result<Seen<Page<ShownRecord, Place>>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |sight| list(sight, wanted));
+    ) -> Result<Indexed<Page<ShownRecord, Place>>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |view| list(view, wanted));
         seen.await?.transpose()
     }
 
@@ -100,10 +102,10 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         from: Walked,
-    ) -> Result<Seen<Proof>, Failure> {
-        self.read_as_admin_at(admin, consistency, |sight| {
-            let head = query::head(sight.store);
-            match query::walk(sight.store, from, MAX_WALKED) {
+    ) -> Result<Indexed<Proof>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
+            let head = query::head(view.store);
+            match query::walk(view.store, from, MAX_WALKED) {
                 Ok((walked, complete)) => Proof {
                     walked: Ok(walked),
                     complete,
@@ -120,11 +122,11 @@ impl Service {
     }
 }
 
-fn list(sight: &Sight<'_>, wanted: &AuditWanted) -> Result<Page<ShownRecord, Place>, Failure> {
+fn list(view: &ReadView<'_>, wanted: &AuditWanted) -> Result<Page<ShownRecord, Place>, Failure> {
     let space = match &wanted.space {
         None => None,
         Some(name) => {
-            let space = query::space_by_id_or_slug(sight.store, name);
+            let space = query::space_by_id_or_slug(view.store, name);
             Some(space.ok_or(Failure::NotFound("space"))?.id)
         }
     };
@@ -133,13 +135,13 @@ fn list(sight: &Sight<'_>, wanted: &AuditWanted) -> Result<Page<ShownRecord, Pla
         Some(WantedActor::Operator) => Some(Actor::Operator),
         Some(WantedActor::System) => Some(Actor::System),
         Some(WantedActor::User(name)) => {
-            let user = user_named(sight, name).ok_or(Failure::NotFound("user"))?;
+            let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
             Some(Actor::Member(user.id))
         }
     };
     let account = match &wanted.account {
         None => None,
-        Some(name) => Some(user_named(sight, name).ok_or(Failure::NotFound("user"))?.id),
+        Some(name) => Some(user_named(view, name).ok_or(Failure::NotFound("user"))?.id),
     };
     let filter = AuditFilter {
         account,
@@ -150,24 +152,24 @@ fn list(sight: &Sight<'_>, wanted: &AuditWanted) -> Result<Page<ShownRecord, Pla
         from: wanted.from,
         to: wanted.to,
     };
-    let page = query::audit(sight.store, &filter, wanted.before, wanted.limit);
+    let page = query::audit(view.store, &filter, wanted.before, wanted.limit);
     let items = page.items.into_iter().map(|record| {
         let space = record.event.space;
-        let space = space.and_then(|space| query::space(sight.store, space));
+        let space = space.and_then(|space| query::space(view.store, space));
         let space = space.map(|space| space.details);
         let user = match record.event.actor {
-            Actor::Member(user) => query::user(sight.store, user),
+            Actor::Member(user) => query::user(view.store, user),
             Actor::Operator | Actor::System => None,
         };
         let account = record.event.kind.account();
         let (hall, desk) = match record.event.kind {
-            EventKind::HallChanged { hall } => (query::hall(sight.store, hall), None),
-            EventKind::DeskChanged { desk } => (None, query::desk(sight.store, desk)),
+            EventKind::HallChanged { hall } => (query::hall(view.store, hall), None),
+            EventKind::DeskChanged { desk } => (None, query::desk(view.store, desk)),
             _ => (None, None),
         };
         ShownRecord {
             user,
-            account: account.and_then(|user| query::user(sight.store, user)),
+            account: account.and_then(|user| query::user(view.store, user)),
             time_zone: space.as_ref().map(|space| space.time_zone.clone()),
             space: space.map(|space| (space.slug, space.name)),
             hall: hall.map(|hall| hall.name),

@@ -27,8 +27,8 @@ use super::{
     schedule::{Schedule, Slot},
 };
 use crate::{
-    Consistency, Failure, Seen, Service, Sight,
-    cache::{Basis, Kept, Text},
+    Consistency, Failure, Indexed, ReadView, Service,
+    cache::{Basis, Cached, Text},
 };
 
 /// What is asked for.
@@ -163,24 +163,24 @@ impl Service {
         space: &str,
         wanted: &Wanted,
         show: impl FnOnce(&Availability) -> Vec<u8>,
-    ) -> Result<Seen<Text>, Failure> {
+    ) -> Result<Indexed<Text>, Failure> {
         let question = (space.to_owned(), wanted.clone());
-        let seen = self.read(None, consistency, |sight| {
+        let seen = self.read(None, consistency, |view| {
             if let Some(kept) = self.free.0.get(&question)
-                && kept.basis.holds(sight)
+                && kept.basis.holds(view)
             {
-                return Some(Ok(Found::Kept(kept.text)));
+                return Some(Ok(Found::Cached(kept.text)));
             }
-            let whole = self.whole_space(sight, query::space_id(sight.store, space)?)?;
-            Some(free(sight, whole, wanted).map(|(free, basis)| Found::New(free, basis)))
+            let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
+            Some(free(view, whole, wanted).map(|(free, basis)| Found::New(free, basis)))
         });
         let seen = seen.await?;
         let value = match seen.value.ok_or(Failure::NotFound("space"))?? {
-            Found::Kept(text) => text,
+            Found::Cached(text) => text,
             // Only here is it certain that all of the state could be read.
             Found::New(free, basis) => {
                 let text = Text::from(show(&free));
-                let kept = Kept {
+                let kept = Cached {
                     text: text.clone(),
                     basis,
                 };
@@ -188,7 +188,7 @@ impl Service {
                 text
             }
         };
-        Ok(Seen {
+        Ok(Indexed {
             value,
             index: seen.index,
         })
@@ -196,7 +196,7 @@ impl Service {
 }
 
 enum Found {
-    Kept(Text),
+    Cached(Text),
     New(Availability, Basis),
 }
 
@@ -204,7 +204,7 @@ enum Found {
 type Question = (String, Wanted);
 
 /// The answers that were given lately.
-pub(crate) struct Answers(Cache<Question, Kept, Cost>);
+pub(crate) struct Answers(Cache<Question, Cached, Cost>);
 
 impl Answers {
     /// Answers of some `max_bytes`.
@@ -217,8 +217,8 @@ impl Answers {
 #[derive(Clone)]
 struct Cost;
 
-impl Weighter<Question, Kept> for Cost {
-    fn weight(&self, (space, wanted): &Question, kept: &Kept) -> u64 {
+impl Weighter<Question, Cached> for Cost {
+    fn weight(&self, (space, wanted): &Question, kept: &Cached) -> u64 {
         const BASE_BYTES: usize = 512;
         let names = [&wanted.hall, &wanted.zone].into_iter().flatten();
         let names = names.map(String::len).sum::<usize>();
@@ -291,7 +291,7 @@ impl Variant {
 }
 
 fn free(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     whole: Arc<WholeSpace>,
     wanted: &Wanted,
 ) -> Result<(Availability, Basis), Failure> {
@@ -309,7 +309,7 @@ fn free(
         });
     let desks: Vec<_> = places.filter(|(_, desk)| is_wanted(desk)).collect();
     let zones: BTreeSet<ZoneId> = desks.iter().filter_map(|(_, desk)| desk.zone).collect();
-    let takes = |slot: &Slot| wanted.takes_slot(slot, sight.now);
+    let takes = |slot: &Slot| wanted.takes_slot(slot, view.now);
     let as_space = variant(space, wanted.date, takes)?;
     let mut variants = BTreeMap::new();
     let own = whole.zone_rules.iter();
@@ -330,13 +330,13 @@ fn free(
     let basis = Basis {
         space: space.id,
         around,
-        index: sight.index,
-        since: sight.now,
+        index: view.index,
+        since: view.now,
         until: slots.first().map(|slot| slot.interval.starts()),
     };
     let free = match around {
         Some(around) if space.details.open => {
-            free_desks(sight, space.id, &desks, (&slots, around), of_desk)
+            free_desks(view, space.id, &desks, (&slots, around), of_desk)
         }
         _ => Vec::new(),
     };
@@ -367,7 +367,7 @@ pub(crate) fn variant(
 }
 
 fn free_desks<'a>(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     space: SpaceId,
     desks: &[((usize, usize), &Desk)],
     (slots, around): (&[Slot], Interval),
@@ -377,8 +377,8 @@ fn free_desks<'a>(
     let Some((first, last)) = ids.clone().min().zip(ids.max()) else {
         return Vec::new();
     };
-    let taken = query::occupied_among(sight.store, space, &(first..=last), around);
-    let blocked = query::blocked(sight.store, space);
+    let taken = query::occupied_among(view.store, space, &(first..=last), around);
+    let blocked = query::blocked(view.store, space);
     let with_free = desks.iter().map(|(place, desk)| {
         let sheets = Sheets {
             bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),

@@ -11,7 +11,7 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-use crate::{Consistency, Failure, Proposed, Seen, Service, Staff, Write, failure::unexpected};
+use crate::{Consistency, Failure, Indexed, Proposed, Service, Staff, Write, failure::unexpected};
 
 /// A block to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -43,7 +43,7 @@ impl Service {
         write: &Write,
         space: &str,
         wanted: NewBlock,
-    ) -> Result<Seen<(ShownBlock, u32)>, Failure> {
+    ) -> Result<Indexed<(ShownBlock, u32)>, Failure> {
         let found = self.space_of(staff, space).await;
         let NewBlock {
             draft,
@@ -79,7 +79,7 @@ impl Service {
             block,
             time_zone: zone,
         };
-        Ok(Seen {
+        Ok(Indexed {
             value: (shown, bookings_cancelled),
             index,
         })
@@ -118,9 +118,9 @@ impl Service {
         space: &str,
         after: Option<BlockId>,
         limit: usize,
-    ) -> Result<Seen<(Vec<ShownBlock>, Option<BlockId>)>, Failure> {
-        self.read_as_staff(staff, consistency, space, |sight, space| {
-            let page = query::blocks(sight.store, space.id, after, limit);
+    ) -> Result<Indexed<(Vec<ShownBlock>, Option<BlockId>)>, Failure> {
+        self.read_as_staff(staff, consistency, space, |view, space| {
+            let page = query::blocks(view.store, space.id, after, limit);
             let show = |block| ShownBlock {
                 block,
                 time_zone: space.details.time_zone.clone(),
@@ -141,9 +141,9 @@ impl Service {
         space: &str,
         after: Option<BlockCursor>,
         limit: usize,
-    ) -> Result<Seen<Page<Block, BlockCursor>>, Failure> {
-        self.read_as_staff(staff, consistency, space, |sight, space| {
-            query::blocks_by_end(sight.store, space.id, after, limit, sight.now)
+    ) -> Result<Indexed<Page<Block, BlockCursor>>, Failure> {
+        self.read_as_staff(staff, consistency, space, |view, space| {
+            query::blocks_by_end(view.store, space.id, after, limit, view.now)
         })
         .await
     }
@@ -160,7 +160,7 @@ impl Service {
         let Outcome::Blocked { block, .. } = &proposed.outcome else {
             return Err(unexpected());
         };
-        let seen = self.look(|sight| query::space(sight.store, block.space))?;
+        let seen = self.look(|view| query::space(view.store, block.space))?;
         seen.value
             .map(|space| space.details.time_zone)
             .ok_or_else(unexpected)

@@ -22,7 +22,7 @@ use super::{
     layout::WholeSpace,
     schedule::{Schedule, Slot},
 };
-use crate::{Caller, Consistency, Failure, Seen, Service, Sight};
+use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
 
 /// How many days after the wanted one are looked through for one with a slot that has not started.
 const DAYS_LOOKED_AHEAD: usize = 14;
@@ -110,13 +110,13 @@ impl Service {
         space: &str,
         which: Which,
         moving: Option<BookingId>,
-    ) -> Result<Seen<Day>, Failure> {
-        let seen = self.read(caller, consistency, |sight| {
-            let whole = self.whole_space(sight, query::space_id(sight.store, space)?)?;
-            Some(day(sight, &whole, which, moving))
+    ) -> Result<Indexed<Day>, Failure> {
+        let seen = self.read(caller, consistency, |view| {
+            let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
+            Some(day(view, &whole, which, moving))
         });
         let seen = seen.await?;
-        Ok(Seen {
+        Ok(Indexed {
             value: seen.value.ok_or(Failure::NotFound("space"))??,
             index: seen.index,
         })
@@ -124,7 +124,7 @@ impl Service {
 }
 
 fn day(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     whole: &WholeSpace,
     which: Which,
     moving: Option<BookingId>,
@@ -132,9 +132,9 @@ fn day(
     let beyond = || Failure::NotFound("day");
     let space = &whole.space;
     let schedule = Schedule::of(space)?;
-    let today = schedule.date_of(sight.now).ok_or_else(beyond)?;
+    let today = schedule.date_of(view.now).ok_or_else(beyond)?;
     // What starts now has started.
-    let bookable = sight.now.plus_ms(least_notice_ms(whole).max(1));
+    let bookable = view.now.plus_ms(least_notice_ms(whole).max(1));
     let date = match which {
         Which::On(date) => date,
         Which::Next => next_with_slots(&schedule, today, bookable).unwrap_or(today),
@@ -154,16 +154,16 @@ fn day(
         desks,
         opens,
         blocks,
-    } = cells(sight, whole, date, moving)?;
+    } = cells(view, whole, date, moving)?;
     Ok(Day {
         halls: whole.halls.iter().map(|(hall, _)| hall.clone()).collect(),
         date,
         today,
         last,
-        now: sight.now,
+        now: view.now,
         bookable,
         closure,
-        opens: opens.filter(|from| *from > sight.now),
+        opens: opens.filter(|from| *from > view.now),
         blocks,
         slots,
         desks,
@@ -200,7 +200,7 @@ struct Cells {
 }
 
 fn cells(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     whole: &WholeSpace,
     date: LocalDate,
     moving: Option<BookingId>,
@@ -238,15 +238,15 @@ fn cells(
         });
     };
     let around = span.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
-    let mut taken = query::occupied(sight.store, space.id, around);
+    let mut taken = query::occupied(view.store, space.id, around);
     for row in taken.values_mut() {
         row.retain(|taken| Some(taken.booking) != moving);
     }
-    let blocked = query::blocked(sight.store, space.id);
-    let mine: BTreeSet<BookingId> = sight
+    let blocked = query::blocked(view.store, space.id);
+    let mine: BTreeSet<BookingId> = view
         .caller
         .iter()
-        .flat_map(|caller| query::stays(sight.store, caller.user, span))
+        .flat_map(|caller| query::stays(view.store, caller.user, span))
         .map(|stay| stay.booking)
         .collect();
     let rows = desks.into_iter().map(|desk| {
@@ -260,9 +260,9 @@ fn cells(
             Hold::Taken(booking) if mine.contains(&booking) && sits(&sheets, booking, slot) => {
                 Cell::Mine(booking)
             }
-            _ if slot.interval.starts() <= sight.now => Cell::Over,
-            _ if variant.bookable_from.is_none_or(|from| from > sight.now) => Cell::Shut,
-            _ if slot.interval.starts().ms_since(sight.now) < variant.notice_ms => Cell::Over,
+            _ if slot.interval.starts() <= view.now => Cell::Over,
+            _ if variant.bookable_from.is_none_or(|from| from > view.now) => Cell::Shut,
+            _ if slot.interval.starts().ms_since(view.now) < variant.notice_ms => Cell::Over,
             _ if !desk.active || !space.details.open => Cell::Blocked,
             Hold::Blocked(_) => Cell::Blocked,
             Hold::Taken(_) => Cell::Taken,
@@ -272,8 +272,8 @@ fn cells(
         (desk, row)
     });
     let rows = rows.collect();
-    let blocks = match sight.caller {
-        Some(_) => reasons(sight, space.id, span, &blocked),
+    let blocks = match view.caller {
+        Some(_) => reasons(view, space.id, span, &blocked),
         None => Vec::new(),
     };
     Ok(Cells {
@@ -286,7 +286,7 @@ fn cells(
 
 /// Why desks are blocked within a time. A block is of many desks, and is read once.
 fn reasons(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     space: SpaceId,
     within: Interval,
     blocked: &BTreeMap<DeskId, Vec<Blocked>>,
@@ -295,7 +295,7 @@ fn reasons(
     let mut found = Vec::new();
     for (desk, blocks) in blocked {
         for one in blocks.iter().filter(|one| one.interval.overlaps(within)) {
-            let read = || query::block(sight.store, space, one.block)?.reason;
+            let read = || query::block(view.store, space, one.block)?.reason;
             let reason = known.entry(one.block).or_insert_with(read);
             found.extend(reason.clone().map(|reason| (*desk, one.interval, reason)));
         }

@@ -134,8 +134,8 @@ impl Service {
         let place = Arc::clone(&self.events.places)
             .try_acquire_owned()
             .map_err(|_| Failure::Busy)?;
-        let seen = self.read(None, consistency, |sight| {
-            let space = query::space_by_id_or_slug(sight.store, space)?;
+        let seen = self.read(None, consistency, |view| {
+            let space = query::space_by_id_or_slug(view.store, space)?;
             Some((space.id, space.details.time_zone))
         });
         let seen = seen.await?;
@@ -180,7 +180,7 @@ impl Service {
         index: u64,
     ) -> Result<(Vec<Arc<Change>>, u64, bool), Failure> {
         let seen =
-            self.look(|sight| query::changes_of(sight.store, space, index, EVENT_PAGE_ITEMS))?;
+            self.look(|view| query::changes_of(view.store, space, index, EVENT_PAGE_ITEMS))?;
         let query::Changes { events, upto, more } = seen.value;
         let upto = if more { upto } else { seen.index.max(index) };
         Ok((group(events), upto, more))

@@ -14,8 +14,8 @@ use mesto_booking::{
 
 use super::layout::{WholeSpace, whole};
 use crate::{
-    Admin, Consistency, Failure, Proposed, Seen, Service, Sight, Staff, Write, failure::unexpected,
-    write::concluded,
+    Admin, Consistency, Failure, Indexed, Proposed, ReadView, Service, Staff, Write,
+    failure::unexpected, write::concluded,
 };
 
 /// How often a change of a space is tried anew because somebody else has changed it in between.
@@ -54,12 +54,12 @@ impl Service {
         consistency: Consistency,
         after: Option<SpaceId>,
         limit: usize,
-    ) -> Result<Seen<Page<SpaceCounts, SpaceId>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |sight| {
-            let page = query::spaces(sight.store, after, limit);
+    ) -> Result<Indexed<Page<SpaceCounts, SpaceId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
+            let page = query::spaces(view.store, after, limit);
             let count = |space: Space| SpaceCounts {
-                halls: query::halls(sight.store, space.id).len(),
-                desks: query::number_of_desks(sight.store, space.id),
+                halls: query::halls(view.store, space.id).len(),
+                desks: query::number_of_desks(view.store, space.id),
                 space,
             };
             Page {
@@ -82,7 +82,7 @@ impl Service {
         name: &str,
         expected_revision: Option<u32>,
         change: impl Fn(SpaceDetails) -> Result<SpaceDetails, Failure>,
-    ) -> Result<Seen<WholeSpace>, Failure> {
+    ) -> Result<Indexed<WholeSpace>, Failure> {
         let actor = admin.actor();
         let whole_key = write.dedup(self, actor);
         let mut attempt = 0_u8;
@@ -129,9 +129,9 @@ impl Service {
         let Outcome::Space { id, .. } = proposed.outcome else {
             return Err(unexpected());
         };
-        self.after(&proposed, |sight| {
-            let space = query::space(sight.store, id)?;
-            Some(whole(sight.store, space))
+        self.after(&proposed, |view| {
+            let space = query::space(view.store, id)?;
+            Some(whole(view.store, space))
         })
         .await
     }
@@ -145,9 +145,9 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         name: &str,
-    ) -> Result<Seen<WholeSpace>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |sight| {
-            query::space_by_id_or_slug(sight.store, name).map(|space| whole(sight.store, space))
+    ) -> Result<Indexed<WholeSpace>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |view| {
+            query::space_by_id_or_slug(view.store, name).map(|space| whole(view.store, space))
         });
         seen.await?.found_or(Failure::NotFound("space"))
     }
@@ -162,12 +162,12 @@ impl Service {
         consistency: Consistency,
         space: &str,
         hall: &str,
-    ) -> Result<Seen<Floor>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |sight| {
+    ) -> Result<Indexed<Floor>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |view| {
             let space =
-                query::space_by_id_or_slug(sight.store, space).ok_or(Failure::NotFound("space"))?;
-            let hall = hall_named(sight, space.id, hall).ok_or(Failure::NotFound("hall"))?;
-            Ok::<_, Failure>(floor(sight, hall))
+                query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
+            let hall = hall_named(view, space.id, hall).ok_or(Failure::NotFound("hall"))?;
+            Ok::<_, Failure>(floor(view, hall))
         });
         seen.await?.transpose()
     }
@@ -184,14 +184,14 @@ impl Service {
         (space, hall): (&str, Option<&str>),
         draft: FloorDraft,
         expected_version: Option<u32>,
-    ) -> Result<Seen<Floor>, Failure> {
-        let found = self.read_as_admin(admin, |sight| {
+    ) -> Result<Indexed<Floor>, Failure> {
+        let found = self.read_as_admin(admin, |view| {
             let space =
-                query::space_by_id_or_slug(sight.store, space).ok_or(Failure::NotFound("space"))?;
+                query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
             let hall = match hall {
                 None => None,
                 Some(name) => {
-                    let hall = hall_named(sight, space.id, name);
+                    let hall = hall_named(view, space.id, name);
                     Some(hall.ok_or(Failure::NotFound("hall"))?.id)
                 }
             };
@@ -213,8 +213,8 @@ impl Service {
         let Outcome::Hall { id, .. } = proposed.outcome else {
             return Err(unexpected());
         };
-        self.after(&proposed, |sight| {
-            query::hall(sight.store, id).map(|hall| floor(sight, hall))
+        self.after(&proposed, |view| {
+            query::hall(view.store, id).map(|hall| floor(view, hall))
         })
         .await
     }
@@ -228,8 +228,8 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         desk: DeskId,
-    ) -> Result<Seen<Desk>, Failure> {
-        let look = |sight: &Sight<'_>| query::desk(sight.store, desk);
+    ) -> Result<Indexed<Desk>, Failure> {
+        let look = |view: &ReadView<'_>| query::desk(view.store, desk);
         self.read_as_admin_at(admin, consistency, look)
             .await?
             .found_or(Failure::NotFound("desk"))
@@ -245,10 +245,10 @@ impl Service {
         write: &Write,
         desk: DeskId,
         active: bool,
-    ) -> Result<Seen<Desk>, Failure> {
+    ) -> Result<Indexed<Desk>, Failure> {
         let command = Command::SetDeskActive { desk, active };
         let proposed = self.propose(admin.actor(), write, command).await?;
-        self.after(&proposed, |sight| query::desk(sight.store, desk))
+        self.after(&proposed, |view| query::desk(view.store, desk))
             .await
     }
 
@@ -259,7 +259,7 @@ impl Service {
         space: SpaceId,
         details: SpaceDetails,
     ) -> Result<SpaceDetails, Failure> {
-        let zones = self.look(|sight| query::zone_rules_of_space(sight.store, space))?;
+        let zones = self.look(|view| query::zone_rules_of_space(view.store, space))?;
         for rules in zones.value.values() {
             if let Err(invalid) = rules.limits(details.rules).validate() {
                 let pointer = format!("/rules/{}", invalid.field());
@@ -274,8 +274,8 @@ impl Service {
     pub(crate) async fn after<T>(
         &self,
         proposed: &Proposed,
-        look: impl FnOnce(&Sight<'_>) -> Option<T>,
-    ) -> Result<Seen<T>, Failure> {
+        look: impl FnOnce(&ReadView<'_>) -> Option<T>,
+    ) -> Result<Indexed<T>, Failure> {
         let seen = async {
             let deadline = self.read_deadline();
             self.replica.wait_applied(proposed.index, deadline).await?;
@@ -286,16 +286,16 @@ impl Service {
     }
 }
 
-fn hall_named(sight: &Sight<'_>, space: SpaceId, name: &str) -> Option<Hall> {
+fn hall_named(view: &ReadView<'_>, space: SpaceId, name: &str) -> Option<Hall> {
     let id = name.parse::<HallId>().ok();
-    let mut halls = query::halls(sight.store, space).into_iter();
+    let mut halls = query::halls(view.store, space).into_iter();
     halls.find(|hall| Some(hall.id) == id || hall.name.as_str() == name)
 }
 
-fn floor(sight: &Sight<'_>, hall: Hall) -> Floor {
+fn floor(view: &ReadView<'_>, hall: Hall) -> Floor {
     Floor {
-        desks: query::desks_of_hall(sight.store, &hall),
-        zone_rules: query::zone_rules_of_space(sight.store, hall.space),
+        desks: query::desks_of_hall(view.store, &hall),
+        zone_rules: query::zone_rules_of_space(view.store, hall.space),
         hall,
     }
 }

@@ -1,6 +1,6 @@
 //! Webhooks: what administrators do about them, and what a courier finds to deliver.
 //!
-//! The loop that delivers is [`Courier`](super::dispatcher::Courier); here are the looks at the state and the proposals that it is
+//! The loop that delivers is [`Dispatcher`](super::dispatcher::Courier); here are the looks at the state and the proposals that it is
 //! made of.
 
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ use url::Url;
 
 use super::ssrf::could_ever_call;
 use crate::{
-    Admin, Consistency, Context, Failure, Proposed, Seen, Service, Sight, Write,
+    Admin, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected,
 };
 
@@ -103,7 +103,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         wanted: NewWebhook,
-    ) -> Result<Seen<(Webhook, SigningSecret)>, Failure> {
+    ) -> Result<Indexed<(Webhook, SigningSecret)>, Failure> {
         // What secrets follow from follows from a key that signs access tokens, so there must be one.
         self.newest_key(&write.context).await?;
         let space = self.space_of_webhook(admin, wanted.space.as_deref());
@@ -132,7 +132,7 @@ impl Service {
         write: &Write,
         webhook: WebhookId,
         overlap_hours: u16,
-    ) -> Result<Seen<(Webhook, SigningSecret)>, Failure> {
+    ) -> Result<Indexed<(Webhook, SigningSecret)>, Failure> {
         let command = WebhookCommand::RotateSecret {
             webhook,
             overlap_ms: u64::from(overlap_hours) * HOUR_MS,
@@ -146,7 +146,7 @@ impl Service {
         &self,
         outcome: Outcome,
         index: u64,
-    ) -> Result<Seen<(Webhook, SigningSecret)>, Failure> {
+    ) -> Result<Indexed<(Webhook, SigningSecret)>, Failure> {
         let Outcome::Webhook(webhook) = outcome else {
             return Err(unexpected());
         };
@@ -155,11 +155,11 @@ impl Service {
         let applied = self.replica.wait_applied(index, deadline).await;
         applied.map_err(|error| Failure::from(error).after())?;
         let secret = self
-            .look(|sight| query::webhook_secret(sight.store, webhook.id, webhook.generation))?
+            .look(|view| query::webhook_secret(view.store, webhook.id, webhook.generation))?
             .value;
         let no_key = || Failure::Internal("there is no key for secrets of webhooks").after();
         let value = (webhook, secret.ok_or_else(no_key)?);
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 
     /// Changes a webhook.
@@ -172,7 +172,7 @@ impl Service {
         write: &Write,
         webhook: WebhookId,
         change: WebhookChange,
-    ) -> Result<Seen<Webhook>, Failure> {
+    ) -> Result<Indexed<Webhook>, Failure> {
         if let Some(Err(failure)) = change.url.as_ref().map(|url| self.check_callable(url)) {
             let first = self.original(admin.actor(), write, failure).await?;
             return changed(first);
@@ -197,7 +197,7 @@ impl Service {
         write: &Write,
         webhook: WebhookId,
         index: u64,
-    ) -> Result<Seen<Webhook>, Failure> {
+    ) -> Result<Indexed<Webhook>, Failure> {
         let command = WebhookCommand::ReplayFrom { webhook, index };
         self.decide_webhook(admin, write, command).await
     }
@@ -212,7 +212,7 @@ impl Service {
         write: &Write,
         webhook: WebhookId,
         message: MessageId,
-    ) -> Result<Seen<Webhook>, Failure> {
+    ) -> Result<Indexed<Webhook>, Failure> {
         let command = WebhookCommand::ReplayOne { webhook, message };
         self.decide_webhook(admin, write, command).await
     }
@@ -222,7 +222,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         command: WebhookCommand,
-    ) -> Result<Seen<Webhook>, Failure> {
+    ) -> Result<Indexed<Webhook>, Failure> {
         let proposed = self.propose(admin.actor(), write, command.into()).await?;
         changed(proposed)
     }
@@ -247,14 +247,14 @@ impl Service {
         admin: &Admin,
         write: &Write,
         webhook: WebhookId,
-    ) -> Result<Seen<MessageId>, Failure> {
+    ) -> Result<Indexed<MessageId>, Failure> {
         let command = WebhookCommand::Ping { webhook };
         let proposed = self.propose(admin.actor(), write, command.into()).await?;
         let Outcome::Message(value) = proposed.outcome else {
             return Err(unexpected());
         };
         let index = proposed.index;
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 
     /// Removes a webhook.
@@ -282,9 +282,9 @@ impl Service {
         consistency: Consistency,
         after: Option<WebhookId>,
         limit: usize,
-    ) -> Result<Seen<Page<Webhook, WebhookId>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |sight| {
-            query::webhooks_page(sight.store, after, limit)
+    ) -> Result<Indexed<Page<Webhook, WebhookId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
+            query::webhooks_page(view.store, after, limit)
         })
         .await
     }
@@ -298,9 +298,8 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         id: WebhookId,
-    ) -> Result<Seen<Webhook>, Failure> {
-        let seen =
-            self.read_as_admin_at(admin, consistency, |sight| query::webhook(sight.store, id));
+    ) -> Result<Indexed<Webhook>, Failure> {
+        let seen = self.read_as_admin_at(admin, consistency, |view| query::webhook(view.store, id));
         seen.await?.found_or(Failure::NotFound("webhook"))
     }
 
@@ -313,8 +312,8 @@ impl Service {
         let Some(name) = name else {
             return Ok(None);
         };
-        let found = self.read_as_admin(admin, |sight| {
-            query::space_by_id_or_slug(sight.store, name).map(|space| space.id)
+        let found = self.read_as_admin(admin, |view| {
+            query::space_by_id_or_slug(view.store, name).map(|space| space.id)
         });
         let found = found.await?.value;
         let unknown = || Failure::field("/space", "not_found", "there is no such space");
@@ -328,11 +327,11 @@ impl Service {
         looked: &Looked,
         (records, messages): (usize, usize),
     ) -> Result<Vec<Due>, Failure> {
-        let seen = self.look(|sight| {
-            let hooks = query::webhooks(sight.store).into_iter();
-            let ready = hooks.filter(|hook| hook.is_ready(sight.now));
+        let seen = self.look(|view| {
+            let hooks = query::webhooks(view.store).into_iter();
+            let ready = hooks.filter(|hook| hook.is_ready(view.now));
             ready
-                .filter_map(|hook| due(sight, &hook, looked, (records, messages)))
+                .filter_map(|hook| due(view, &hook, looked, (records, messages)))
                 .collect()
         })?;
         Ok(seen.value)
@@ -340,7 +339,7 @@ impl Service {
 
     /// Whether there are webhooks at all.
     pub(crate) fn has_webhooks(&self) -> Result<bool, Failure> {
-        let seen = self.look(|sight| !query::webhooks(sight.store).is_empty())?;
+        let seen = self.look(|view| !query::webhooks(view.store).is_empty())?;
         Ok(seen.value)
     }
 
@@ -350,7 +349,7 @@ impl Service {
         context: &Context,
         webhook: WebhookId,
         progress: Progress,
-    ) -> Result<Seen<u64>, Failure> {
+    ) -> Result<Indexed<u64>, Failure> {
         let command = WebhookCommand::Advance { webhook, progress };
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
@@ -359,12 +358,12 @@ impl Service {
             return Err(unexpected());
         };
         let index = proposed.index;
-        Ok(Seen { value, index })
+        Ok(Indexed { value, index })
     }
 }
 
 fn due(
-    sight: &Sight<'_>,
+    view: &ReadView<'_>,
     hook: &Webhook,
     looked: &Looked,
     (records, messages): (usize, usize),
@@ -373,7 +372,7 @@ fn due(
         |reach: &&Reach| (reach.version, reach.cursor) == (hook.version, hook.cursor);
     let looked = looked.get(&hook.id).filter(is_as_it_was);
     let begin = looked.map_or(hook.cursor, |reach| reach.upto);
-    let found = query::ledger(sight.store, MessageId::from_number(begin).origin(), records);
+    let found = query::ledger(view.store, MessageId::from_number(begin).origin(), records);
     let (mut to, mut new) = (begin, Vec::new());
     for record in found {
         let event = record.event;
@@ -382,19 +381,19 @@ fn due(
             if new.len() == messages {
                 break;
             }
-            new.push(message(sight, id, event));
+            new.push(message(view, id, event));
         }
         to = id.number() + 1;
     }
     let again = hook.again.iter().map(|id| {
-        let event = query::event_of_message(sight.store, *id).filter(|event| hook.wants(event));
-        (*id, event.map(|event| message(sight, *id, event)))
+        let event = query::event_of_message(view.store, *id).filter(|event| hook.wants(event));
+        (*id, event.map(|event| message(view, *id, event)))
     });
     let is_new = to > begin || !hook.again.is_empty();
     is_new.then(|| Due {
         webhook: hook.id,
         url: hook.url.clone(),
-        secrets: query::webhook_secrets(sight.store, hook, sight.now),
+        secrets: query::webhook_secrets(view.store, hook, view.now),
         attempts: hook.failing.map_or(0, |failing| failing.attempts),
         version: hook.version,
         from: hook.cursor,
@@ -405,14 +404,14 @@ fn due(
 }
 
 /// A webhook as a command has left it.
-fn changed(Proposed { index, outcome }: Proposed) -> Result<Seen<Webhook>, Failure> {
+fn changed(Proposed { index, outcome }: Proposed) -> Result<Indexed<Webhook>, Failure> {
     match outcome {
-        Outcome::Webhook(value) => Ok(Seen { value, index }),
+        Outcome::Webhook(value) => Ok(Indexed { value, index }),
         _ => Err(unexpected()),
     }
 }
 
-fn message(sight: &Sight<'_>, id: MessageId, event: Event) -> Message {
+fn message(view: &ReadView<'_>, id: MessageId, event: Event) -> Message {
     let user = match &event.kind {
         EventKind::WaitJoined { user, .. }
         | EventKind::WaitLeft { user, .. }
@@ -423,7 +422,7 @@ fn message(sight: &Sight<'_>, id: MessageId, event: Event) -> Message {
         | EventKind::HoldExpired { user, .. } => Some(*user),
         kind => kind
             .booking()
-            .and_then(|booking| query::booking(sight.store, booking))
+            .and_then(|booking| query::booking(view.store, booking))
             .map(|booking| booking.user),
     };
     Message { id, event, user }

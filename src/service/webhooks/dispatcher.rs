@@ -53,7 +53,7 @@ const PAUSE: Duration = Duration::from_millis(50);
 const UNDECIDED: Duration = Duration::from_secs(1);
 
 /// Delivers what webhooks are told.
-pub struct Courier {
+pub struct Dispatcher {
     /// The node's service.
     pub service: Arc<Service>,
     /// Who delivers.
@@ -72,7 +72,7 @@ struct Memory {
     rests: BTreeMap<WebhookId, Instant>,
 }
 
-impl Courier {
+impl Dispatcher {
     /// Goes on until told to stop; what is under way then is finished first.
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
         let mut applied = self.service.replica().applied();

@@ -82,7 +82,7 @@ mod tests {
         Instant, Interval,
         ids::{BookingId, DeskId, SpaceId, WebhookId},
         secret::KeySecret,
-        webhooks::{WebhookDeed, WebhookEvent},
+        webhooks::{WebhookAction, WebhookEvent},
     };
 
     fn event(kind: EventKind) -> Event {
@@ -116,7 +116,7 @@ mod tests {
         });
         assert_eq!(body, expected);
         let webhook = WebhookId::from_number(9 << 16);
-        let what = WebhookDeed::Pinged;
+        let what = WebhookAction::Pinged;
         let ping = event(EventKind::Webhook(WebhookEvent { webhook, what }));
         let body: Value = serde_json::from_str(&write(&ping, None)).expect("JSON");
         assert_eq!(

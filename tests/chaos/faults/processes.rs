@@ -10,7 +10,7 @@ use crate::nodes::OPERATOR;
 use crate::stalls::Patience;
 
 /// How many entries stay in a log after a snapshot, by the nodes' configuration.
-const KEPT_ENTRIES: u64 = 200;
+const CACHE_ENTRIES: u64 = 200;
 
 impl Chaos<'_> {
     pub(super) async fn kill(&mut self, leader: bool) -> anyhow::Result<Held> {
@@ -120,7 +120,7 @@ impl Chaos<'_> {
         while self.least(&others, "purged").await? <= had {
             anyhow::ensure!(!patience.is_over(), "the log after {had} is not purged");
             tokio::time::sleep(Duration::from_millis(300)).await;
-            if self.least(&others, "last_log").await? > had + KEPT_ENTRIES {
+            if self.least(&others, "last_log").await? > had + CACHE_ENTRIES {
                 for other in &others {
                     self.snapshot_on(*other).await?;
                 }

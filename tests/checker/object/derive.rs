@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use super::steps::{BookingStep, HolderStep, Standing};
 use super::{Clock, Items, Name, Object};
-use crate::checker::history::{Action, Id, Outcome, Refusal, Sight};
+use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
 use crate::checker::merge::Operation;
 use crate::checker::order::spoken_for;
 use crate::checker::search::Item;
@@ -228,16 +228,12 @@ impl Derivation {
                 Action::Create {
                     user, desk, slots, ..
                 },
-                Some(Outcome::Booking(sight)),
+                Some(Outcome::Booking(view)),
             ) => {
-                if sight.desk != *desk
-                    || sight.slots != *slots
-                    || !sight.active
-                    || sight.version != 1
-                {
+                if view.desk != *desk || view.slots != *slots || !view.active || view.version != 1 {
                     return wrong("another booking was made than was asked for");
                 }
-                self.made(user, desk, slots, Some(&sight.booking));
+                self.made(user, desk, slots, Some(&view.booking));
             }
             (
                 Action::Create {
@@ -267,16 +263,16 @@ impl Derivation {
                     slots,
                     ..
                 },
-                Some(Outcome::Booking(sight)),
+                Some(Outcome::Booking(view)),
             ) => {
-                if sight.booking != *booking
-                    || sight.desk != *desk
-                    || sight.slots != *slots
-                    || !sight.active
+                if view.booking != *booking
+                    || view.desk != *desk
+                    || view.slots != *slots
+                    || !view.active
                 {
                     return wrong("the booking was moved elsewhere than was asked");
                 }
-                self.moved(user, booking, desk, slots, Some(sight.version));
+                self.moved(user, booking, desk, slots, Some(view.version));
             }
             (
                 Action::Move {
@@ -292,11 +288,11 @@ impl Derivation {
                 self.refused(booking, refusal);
             }
             (Action::Cancel { user, booking, .. }, None) => self.cancelled(user, booking, None),
-            (Action::Cancel { user, booking, .. }, Some(Outcome::Booking(sight))) => {
-                if sight.booking != *booking || sight.active {
+            (Action::Cancel { user, booking, .. }, Some(Outcome::Booking(view))) => {
+                if view.booking != *booking || view.active {
                     return wrong("the booking was not cancelled");
                 }
-                self.cancelled(user, booking, Some(sight));
+                self.cancelled(user, booking, Some(view));
             }
             (
                 Action::Cancel { booking, .. } | Action::Get { booking, .. },
@@ -304,14 +300,14 @@ impl Derivation {
             ) => {
                 self.refused(booking, refusal);
             }
-            (Action::Get { user, booking, .. }, Some(Outcome::Booking(sight))) => {
-                if sight.booking != *booking {
+            (Action::Get { user, booking, .. }, Some(Outcome::Booking(view))) => {
+                if view.booking != *booking {
                     return wrong("another booking was shown than was asked for");
                 }
-                self.shown(user, sight);
+                self.shown(user, view);
             }
             (Action::List { user, .. }, Some(Outcome::Bookings { items, whole })) => {
-                if items.iter().any(|sight| !sight.active) {
+                if items.iter().any(|view| !view.active) {
                     return wrong("a cancelled booking is in a list of active ones");
                 }
                 self.listed(user, items, *whole);
@@ -355,10 +351,10 @@ impl Derivation {
         self.standing(booking, BookingStep::Move(place, version));
     }
 
-    fn cancelled(&mut self, user: &Id, booking: &Id, sight: Option<&Sight>) {
+    fn cancelled(&mut self, user: &Id, booking: &Id, view: Option<&ReadView>) {
         let number = self.booking(booking);
         self.leave(user, number, None);
-        let seen = sight.map(|sight| (self.place(&sight.desk, &sight.slots), sight.version));
+        let seen = view.map(|view| (self.place(&view.desk, &view.slots), view.version));
         self.standing(booking, BookingStep::Cancel(seen));
     }
 
@@ -439,14 +435,14 @@ impl Derivation {
     }
 
     /// A booking was seen, active or not.
-    fn shown(&mut self, user: &Id, sight: &Sight) {
-        let Sight {
+    fn shown(&mut self, user: &Id, view: &ReadView) {
+        let ReadView {
             booking,
             desk,
             slots,
             active,
             version,
-        } = sight;
+        } = view;
         let (number, place, version) = (self.booking(booking), self.place(desk, slots), *version);
         if *active {
             for slot in slots {
@@ -474,18 +470,14 @@ impl Derivation {
         }
     }
 
-    fn listed(&mut self, user: &Id, items: &[Sight], whole: bool) {
-        for sight in items {
-            self.shown(user, sight);
+    fn listed(&mut self, user: &Id, items: &[ReadView], whole: bool) {
+        for view in items {
+            self.shown(user, view);
         }
         if !whole {
             return;
         }
-        let held: BTreeSet<u64> = items
-            .iter()
-            .flat_map(|sight| &sight.slots)
-            .copied()
-            .collect();
+        let held: BTreeSet<u64> = items.iter().flat_map(|view| &view.slots).copied().collect();
         let free = self
             .slots_of
             .get(user)
@@ -493,7 +485,7 @@ impl Derivation {
         for slot in free.unwrap_or_default() {
             self.holder(Name::User(user.clone(), slot), HolderStep::Free);
         }
-        let shown: BTreeSet<Id> = items.iter().map(|sight| sight.booking.clone()).collect();
+        let shown: BTreeSet<Id> = items.iter().map(|view| view.booking.clone()).collect();
         let others = self
             .bookings_of
             .get(user)

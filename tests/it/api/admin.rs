@@ -39,11 +39,11 @@ async fn accounts_are_listed_by_role_status_and_the_beginning_of_an_address() {
         world.register(&format!("{name}@example.com")).await;
     }
     let root = world.admin("root@example.com").await;
-    let barred = patch(&format!("{USERS}/vera@example.com")).token(&root);
-    let barred = world
-        .send(barred.json(&json!({"status": "disabled"})))
+    let suspended = patch(&format!("{USERS}/vera@example.com")).token(&root);
+    let suspended = world
+        .send(suspended.json(&json!({"status": "disabled"})))
         .await;
-    assert_eq!(barred.body["status"], "disabled", "{barred:?}");
+    assert_eq!(suspended.body["status"], "disabled", "{suspended:?}");
 
     let list = |query: &str| format!("{USERS}?limit=1{query}");
     let emails = all(&world, &list(""), "email").await;

@@ -66,7 +66,7 @@ impl Leader {
             service: Arc::clone(&world.service),
             carrier,
             sender: "mesto@example.com".to_owned(),
-            letters_per_second: 10_000,
+            emails_per_second: 10_000,
         };
         let task = tokio::spawn(mailer.run(stopped));
         Self { stop, task }

@@ -25,7 +25,7 @@ use mesto_booking::{
 };
 use mesto_service::webhooks::{
     HttpMessenger, HttpMessengerOptions, Messenger, Post, Resolve, Signed, SystemResolver,
-    dispatcher::Courier,
+    dispatcher::Dispatcher,
 };
 use parking_lot::Mutex;
 use serde_json::{Value, json};
@@ -151,11 +151,11 @@ impl Leader {
 
     fn with(world: &World, messenger: HttpMessenger) -> Self {
         let (stop, stopped) = watch::channel(false);
-        let courier = Courier {
+        let dispatcher = Dispatcher {
             service: Arc::clone(&world.service),
             messenger: Arc::new(messenger),
         };
-        let task = tokio::spawn(courier.run(stopped));
+        let task = tokio::spawn(dispatcher.run(stopped));
         Self { stop, task }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::world::World;
-use crate::checker::history::{Action, History, Id, Outcome, Record, Refusal, Sight};
+use crate::checker::history::{Action, History, Id, Outcome, ReadView, Record, Refusal};
 use crate::checker::search::{Item, Step};
 
 /// Whether some order of `items` is possible, by trying all.
@@ -42,7 +42,7 @@ pub(super) fn is_sensible(history: &History) -> bool {
             let answer = record.answer.as_ref();
             answer.is_some_and(|answer| answer.at <= by)
         });
-        before.any(|record| sights(record).any(|sight| sight == booking))
+        before.any(|record| sights(record).any(|view| view == booking))
     };
     let mut records = history.records.iter();
     records.all(|record| {
@@ -85,7 +85,7 @@ fn sights(record: &Record) -> impl Iterator<Item = &Id> {
     let answer = record.answer.iter();
     answer
         .flat_map(|answer| answer.outcome.sights())
-        .map(|sight| &sight.booking)
+        .map(|view| &view.booking)
 }
 
 struct Brute<'a> {
@@ -152,14 +152,14 @@ impl Brute<'_> {
                     .filter(|name| !world.bookings.contains_key(*name));
                 let made = |booking: &Id| {
                     let (booking, desk, slots) = (booking.clone(), desk.clone(), slots.clone());
-                    let sight = Sight {
+                    let view = ReadView {
                         booking,
                         desk,
                         slots,
                         active: true,
                         version: 1,
                     };
-                    world.explains(&record.action, &Outcome::Booking(sight))
+                    world.explains(&record.action, &Outcome::Booking(view))
                 };
                 names.chain([&anonymous]).filter_map(made).collect()
             }

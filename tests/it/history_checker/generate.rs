@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use super::world::{Random, World};
-use crate::checker::history::{Action, Answer, History, Id, Outcome, Record, Refusal, Sight};
+use crate::checker::history::{Action, Answer, History, Id, Outcome, ReadView, Record, Refusal};
 
 /// How a history is made.
 #[derive(Clone, Copy)]
@@ -158,7 +158,7 @@ pub(super) fn spoil(history: &mut History, random: &mut Random) {
     if answered.is_empty() {
         return;
     }
-    let bookings: Vec<Sight> = history
+    let bookings: Vec<ReadView> = history
         .records
         .iter()
         .filter_map(|record| record.answer.as_ref())
@@ -177,7 +177,12 @@ pub(super) fn spoil(history: &mut History, random: &mut Random) {
     }
 }
 
-fn other(action: &Action, outcome: &Outcome, bookings: &[Sight], random: &mut Random) -> Outcome {
+fn other(
+    action: &Action,
+    outcome: &Outcome,
+    bookings: &[ReadView],
+    random: &mut Random,
+) -> Outcome {
     let mut outcome = outcome.clone();
     match (&mut outcome, action) {
         (Outcome::Free(free), Action::Availability { desks, slots, .. }) => {
@@ -191,23 +196,23 @@ fn other(action: &Action, outcome: &Outcome, bookings: &[Sight], random: &mut Ra
             drop(items.pop());
         }
         (Outcome::Bookings { items, .. }, _) => {
-            let sight = bookings
+            let view = bookings
                 .iter()
-                .find(|sight| !items.iter().any(|item| item.booking == sight.booking));
-            items.extend(sight.cloned().map(|sight| Sight {
+                .find(|view| !items.iter().any(|item| item.booking == view.booking));
+            items.extend(view.cloned().map(|view| ReadView {
                 active: true,
-                ..sight
+                ..view
             }));
         }
-        (Outcome::Booking(sight), Action::Get { .. }) if random.one_in(2) => {
-            sight.active = !sight.active;
+        (Outcome::Booking(view), Action::Get { .. }) if random.one_in(2) => {
+            view.active = !view.active;
         }
-        (Outcome::Booking(sight), _) if random.one_in(3) => sight.version += 1,
+        (Outcome::Booking(view), _) if random.one_in(3) => view.version += 1,
         (_, Action::Create { desk, slots, .. }) => {
             outcome = match random.below(3) {
                 0 => Outcome::Refused(Refusal::SlotTaken(slots[..1].to_vec())),
                 1 => Outcome::Refused(Refusal::UserBooked),
-                _ => Outcome::Booking(Sight {
+                _ => Outcome::Booking(ReadView {
                     booking: "made-up".into(),
                     desk: desk.clone(),
                     slots: slots.clone(),
@@ -228,7 +233,7 @@ fn other(action: &Action, outcome: &Outcome, bookings: &[Sight], random: &mut Ra
             outcome = match random.below(3) {
                 0 => Outcome::Refused(Refusal::SlotTaken(slots[..1].to_vec())),
                 1 => Outcome::Refused(Refusal::BookingCancelled),
-                _ => Outcome::Booking(Sight {
+                _ => Outcome::Booking(ReadView {
                     booking: booking.clone(),
                     desk: desk.clone(),
                     slots: slots.clone(),

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::checker::history::{Action, Id, Outcome, Refusal, Sight};
+use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
 
 /// Random numbers from a seed.
 #[derive(Clone)]
@@ -44,7 +44,7 @@ pub(super) struct World {
 }
 
 impl World {
-    fn sight(&self, booking: &Id) -> Sight {
+    fn view(&self, booking: &Id) -> ReadView {
         let Booked {
             desk,
             slots,
@@ -52,7 +52,7 @@ impl World {
             version,
             ..
         } = self.bookings[booking].clone();
-        Sight {
+        ReadView {
             booking: booking.clone(),
             desk,
             slots,
@@ -105,13 +105,13 @@ impl World {
                     version: 1,
                 };
                 self.bookings.insert(fresh.clone(), booked);
-                Outcome::Booking(self.sight(fresh))
+                Outcome::Booking(self.view(fresh))
             }
             Action::Cancel { booking, .. } => {
                 let booked = self.bookings.get_mut(booking).expect("it has an owner");
                 booked.version += u64::from(booked.active);
                 booked.active = false;
-                Outcome::Booking(self.sight(booking))
+                Outcome::Booking(self.view(booking))
             }
             Action::Move {
                 booking,
@@ -120,13 +120,13 @@ impl World {
                 slots,
                 ..
             } => self.shift(booking, user, desk, slots),
-            Action::Get { booking, .. } => Outcome::Booking(self.sight(booking)),
+            Action::Get { booking, .. } => Outcome::Booking(self.view(booking)),
             Action::List { user, .. } => {
                 let own = self
                     .bookings
                     .iter()
                     .filter(|(_, booked)| booked.active && booked.user == *user);
-                let items = own.map(|(id, _)| self.sight(id)).collect();
+                let items = own.map(|(id, _)| self.view(id)).collect();
                 Outcome::Bookings { items, whole: true }
             }
             Action::Availability { desks, slots, .. } => {
@@ -155,7 +155,7 @@ impl World {
             booked.slots = slots.to_vec();
             booked.version += 1;
         }
-        Outcome::Booking(self.sight(booking))
+        Outcome::Booking(self.view(booking))
     }
 
     /// Whether the answer is the one of a correct system, given what the checker takes refusals of several slots to say;
@@ -163,7 +163,7 @@ impl World {
     pub(super) fn explains(&self, action: &Action, outcome: &Outcome) -> Option<Self> {
         let mut after = self.clone();
         let fresh = match (action, outcome) {
-            (Action::Create { .. }, Outcome::Booking(sight)) => sight.booking.clone(),
+            (Action::Create { .. }, Outcome::Booking(view)) => view.booking.clone(),
             _ => "unused".into(),
         };
         if matches!(action, Action::Create { .. }) && self.bookings.contains_key(&fresh) {

@@ -30,7 +30,7 @@ const PAGES: [&str; 19] = [
 ];
 
 /// Everything that a form or a module sends.
-const DEEDS: [&str; 21] = [
+const ACTIONS: [&str; 21] = [
     "/admin/spaces",
     "/admin/spaces/nevsky",
     "/admin/spaces/nevsky/halls/{hall}/desks/dsk_0000000002000",
@@ -109,8 +109,8 @@ async fn only_administrators_see_any_of_it() {
         assert_eq!(answer.status, StatusCode::OK, "{path}: {}", answer.text);
     }
     assert!(!member.open("/").await.text.contains("/admin"));
-    for deed in DEEDS {
-        let path = deed.replace("{hall}", &hall);
+    for action in ACTIONS {
+        let path = action.replace("{hall}", &hall);
         let form = member.open("/profile").await.form("/profile/name");
         let answer = stranger.send(sent(post(&path), &form)).await;
         assert_eq!(answer.status, StatusCode::SEE_OTHER, "{path}");
@@ -276,9 +276,9 @@ async fn people_are_barred_and_let_in_again() {
         .collect();
     let bar = forms.iter().find(|form| form.value("status") == "disabled");
     let bar = bar.expect("a form that bars");
-    let barred = root.submit(bar).await;
+    let suspended = root.submit(bar).await;
     assert!(
-        root.follow(&barred)
+        root.follow(&suspended)
             .await
             .text
             .contains("User suspended and signed out")

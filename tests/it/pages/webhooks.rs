@@ -8,7 +8,7 @@ use std::sync::{
 
 use axum::{Router, http::StatusCode};
 use mesto_service::webhooks::{
-    HttpMessenger, HttpMessengerOptions, SystemResolver, dispatcher::Courier,
+    HttpMessenger, HttpMessengerOptions, SystemResolver, dispatcher::Dispatcher,
 };
 use tokio::{net::TcpListener, sync::watch};
 
@@ -36,18 +36,18 @@ async fn receiver(takes: Arc<AtomicBool>) -> String {
 }
 
 /// A node that leads, as far as webhooks go, until this is dropped.
-fn courier(world: &World) -> watch::Sender<bool> {
+fn dispatcher(world: &World) -> watch::Sender<bool> {
     let (stop, stopped) = watch::channel(false);
     let allowed = "127.0.0.1".parse().expect("a network");
     let messenger = HttpMessenger::new(HttpMessengerOptions {
         allowed: vec![allowed],
         resolver: Arc::new(SystemResolver),
     });
-    let courier = Courier {
+    let dispatcher = Dispatcher {
         service: Arc::clone(&world.service),
         messenger: Arc::new(messenger),
     };
-    tokio::spawn(courier.run(stopped));
+    tokio::spawn(dispatcher.run(stopped));
     stop
 }
 
@@ -91,7 +91,7 @@ async fn a_webhook_is_said_to_deliver_when_it_has_and_not_before() {
         assert!(!page.text.contains("Active"), "{}", page.text);
     }
 
-    let _leads = courier(&world);
+    let _leads = dispatcher(&world);
     let ping = root.open(&path).await.form(&format!("{path}/ping"));
     let pinged = root.submit(&ping).await;
     assert_eq!(pinged.status, StatusCode::SEE_OTHER, "{}", pinged.text);

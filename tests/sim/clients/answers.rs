@@ -4,7 +4,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::Client;
-use crate::checker::history::{Action, Id, Outcome, Refusal, Sight};
+use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
 use crate::coverage::Event;
 use crate::front::Response;
 use crate::town::Town;
@@ -26,14 +26,14 @@ impl Client {
             Action::List { .. } => {
                 let items = response.body["items"].as_array()?;
                 Some(Outcome::Bookings {
-                    items: items.iter().filter_map(sight).collect(),
+                    items: items.iter().filter_map(view).collect(),
                     whole: response.body["next_cursor"].is_null(),
                 })
             }
             Action::Create { .. }
             | Action::Cancel { .. }
             | Action::Move { .. }
-            | Action::Get { .. } => sight(&response.body).map(Outcome::Booking),
+            | Action::Get { .. } => view(&response.body).map(Outcome::Booking),
         }
     }
 }
@@ -99,9 +99,9 @@ fn free(response: &Response, desks: &[Id], slots: &[u64]) -> Vec<(Id, u64)> {
 }
 
 /// A booking as an answer shows it.
-pub(super) fn sight(body: &Value) -> Option<Sight> {
+pub(super) fn view(body: &Value) -> Option<ReadView> {
     let (from, to) = (hour(&body["starts_at"])?, hour(&body["ends_at"])?);
-    Some(Sight {
+    Some(ReadView {
         booking: Id::from(body["id"].as_str()?),
         desk: Id::from(body["desk"].as_str()?),
         slots: (from..to).collect(),

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{Client, DAY, Ended, FIRST_SLOT, SPACE, instant, sight, user_name};
+use super::{Client, DAY, Ended, FIRST_SLOT, SPACE, instant, user_name, view};
 use crate::checker::history::{Action, Id};
 use crate::coverage::Event;
 use crate::front::Request;
@@ -21,10 +21,10 @@ impl Client {
         };
         let request = Request::new("POST", "/api/v1/bookings").body(body);
         if let Ended::Answered(response) = self.write(user, action, request).await
-            && let Some(sight) = sight(&response.body)
+            && let Some(view) = view(&response.body)
         {
             self.town.count(Event::Booked);
-            self.town.bookings.lock().push((user, sight.booking));
+            self.town.bookings.lock().push((user, view.booking));
         }
     }
 

@@ -45,7 +45,7 @@ impl Client {
                 .as_u64()
                 .is_some_and(|many| many > 0)
             {
-                self.town.count(Event::Cleared);
+                self.town.count(Event::BulkCancelled);
             }
             if response.body["more"] != true {
                 return;

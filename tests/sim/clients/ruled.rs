@@ -6,7 +6,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Client, PATIENCE_MS, SPACE, instant, sight};
+use super::{Client, PATIENCE_MS, SPACE, instant, view};
 use crate::checker::history::Id;
 use crate::coverage::Event;
 use crate::front::{Request, Response};
@@ -136,11 +136,11 @@ impl Client {
         };
         let user = FIRST_USER + self.dice.below(USERS);
         if let Some(response) = self.write_there(Some(user), request).await
-            && let Some(sight) = sight(&response.body)
+            && let Some(view) = view(&response.body)
         {
             self.town.count(Event::RuledBooked);
             let mut bookings = self.town.ruled_bookings.lock();
-            bookings.push((user, sight.booking));
+            bookings.push((user, view.booking));
         }
     }
 

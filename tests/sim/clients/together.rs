@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{Client, FIRST_SLOT, PATIENCE_MS, email, instant, sight, user_name};
+use super::{Client, FIRST_SLOT, PATIENCE_MS, email, instant, user_name, view};
 use crate::checker::history::{Action, Answer, Id, Outcome, Record, Refusal};
 use crate::coverage::Event;
 use crate::front::{Request, Response};
@@ -248,9 +248,9 @@ fn not_applied() -> Outcome {
     Outcome::Refused(Refusal::NotApplied)
 }
 
-fn sights(response: &Response) -> Vec<crate::checker::history::Sight> {
+fn sights(response: &Response) -> Vec<crate::checker::history::ReadView> {
     let bookings: Option<&Vec<Value>> = response.body["bookings"].as_array();
-    bookings.into_iter().flatten().filter_map(sight).collect()
+    bookings.into_iter().flatten().filter_map(view).collect()
 }
 
 /// The day on which a series begins is the one that all clients fight for.

@@ -5,7 +5,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Client, email, instant_ms, sight};
+use super::{Client, email, instant_ms, view};
 use crate::checker::history::Id;
 use crate::clock::START_MS;
 use crate::coverage::Event;
@@ -102,11 +102,11 @@ impl Client {
             json!({"desk": &*desk, "starts_at": instant_ms(from), "ends_at": instant_ms(to)});
         let request = Request::new("POST", "/api/v1/bookings").body(body);
         if let Some(response) = self.write_there(Some(user), request).await
-            && let Some(sight) = sight(&response.body)
+            && let Some(view) = view(&response.body)
         {
             self.town.count(Event::WatchedBooked);
             let mut bookings = self.town.watched_bookings.lock();
-            bookings.push((user, sight.booking));
+            bookings.push((user, view.booking));
         }
     }
 

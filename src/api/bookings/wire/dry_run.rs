@@ -197,7 +197,7 @@ impl RuleBody {
             members: refusal.map(refusal::members).unwrap_or_default(),
         };
         match &finding.verdict {
-            Verdict::Kept => said("pass", None),
+            Verdict::Satisfied => said("pass", None),
             Verdict::Broken(refusal) => said("fail", Some(refusal)),
             Verdict::Open => said("unknown", None),
         }

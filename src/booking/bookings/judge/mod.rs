@@ -152,7 +152,7 @@ impl Rule {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// It is kept.
-    Kept,
+    Satisfied,
     /// It is broken, which is refused so.
     Broken(Refusal),
     /// It cannot be told, because a rule before it, on which it builds, is broken.
@@ -364,14 +364,14 @@ impl<'a> Case<'a> {
     pub(crate) fn broken(&self, rules: &[Rule]) -> Option<Refusal> {
         rules.iter().find_map(|rule| match self.judge(*rule) {
             Verdict::Broken(refusal) => Some(refusal),
-            Verdict::Kept | Verdict::Open => None,
+            Verdict::Satisfied | Verdict::Open => None,
         })
     }
 
     /// What a rule says.
     pub(crate) fn judge(&self, rule: Rule) -> Verdict {
         if self.stays_put() && !matches!(rule, Rule::NotCancelled | Rule::NotBegun) {
-            return Verdict::Kept;
+            return Verdict::Satisfied;
         }
         match rule {
             Rule::NotCancelled | Rule::NotBegun | Rule::CancelDeadline => self.leaving(rule),
@@ -419,7 +419,7 @@ impl<'a> Case<'a> {
             at_any_time,
         }) = self.wish.moving
         else {
-            return Verdict::Kept;
+            return Verdict::Satisfied;
         };
         let change = may_change(booking, self.now);
         match (rule, change) {
@@ -431,12 +431,12 @@ impl<'a> Case<'a> {
                 let gives_nothing_up =
                     booking.desk == self.desk.id && self.interval().covers(booking.interval);
                 if at_any_time || gives_nothing_up {
-                    return Verdict::Kept;
+                    return Verdict::Satisfied;
                 }
                 may_give_up(self.store, booking, self.now)
-                    .map_or_else(Verdict::Broken, |()| Verdict::Kept)
+                    .map_or_else(Verdict::Broken, |()| Verdict::Satisfied)
             }
-            _ => Verdict::Kept,
+            _ => Verdict::Satisfied,
         }
     }
 
@@ -459,7 +459,7 @@ impl<'a> Case<'a> {
     /// The proposer names the first of the three that is broken, and does not look at those behind it.
     fn grid(&self, rule: Rule) -> Verdict {
         let (broken, refusal) = match self.wish.placement.grid {
-            Ok(_) if self.slots().is_some() => return Verdict::Kept,
+            Ok(_) if self.slots().is_some() => return Verdict::Satisfied,
             Ok(_) | Err(GridRefusal::OffGrid) => (Rule::Grid, Refusal::OffGrid),
             Err(GridRefusal::OutsideOpeningHours) => {
                 (Rule::OpeningHours, Refusal::OutsideOpeningHours)
@@ -467,7 +467,7 @@ impl<'a> Case<'a> {
             Err(GridRefusal::Closed) => (Rule::Closures, Refusal::Closed),
         };
         match rule.cmp(&broken) {
-            std::cmp::Ordering::Less => Verdict::Kept,
+            std::cmp::Ordering::Less => Verdict::Satisfied,
             std::cmp::Ordering::Equal => Verdict::Broken(refusal),
             std::cmp::Ordering::Greater => Verdict::Open,
         }
@@ -493,7 +493,7 @@ impl<'a> Case<'a> {
 
     fn shortest(&self) -> Verdict {
         let Some(min) = self.rules.shortest_slots else {
-            return Verdict::Kept;
+            return Verdict::Satisfied;
         };
         self.slots().map_or(Verdict::Open, |slots| {
             kept(slots >= min, || Refusal::TooShort { min })
@@ -506,7 +506,7 @@ impl<'a> Case<'a> {
         let in_the_way = sheet
             .iter()
             .find(|blocked| blocked.interval.overlaps(interval));
-        in_the_way.map_or(Verdict::Kept, |blocked| {
+        in_the_way.map_or(Verdict::Satisfied, |blocked| {
             let block = keys::block::get(self.store, space, blocked.block);
             Verdict::Broken(Refusal::DeskBlocked {
                 blocked: blocked.interval,
@@ -528,14 +528,14 @@ impl<'a> Case<'a> {
                 });
             }
         }
-        Verdict::Kept
+        Verdict::Satisfied
     }
 
     /// Bookings that overlap are none of its business, nor are the user's own: see [`Rules::buffer_minutes`].
     fn buffer(&self) -> Verdict {
         let (interval, minutes) = (self.interval(), self.rules.buffer_minutes);
         if minutes == 0 {
-            return Verdict::Kept;
+            return Verdict::Satisfied;
         }
         let around = interval.widened(u64::from(minutes) * MINUTE_MS);
         for day in around.days().take(MAX_DAYS_TOUCHED + 2) {
@@ -550,7 +550,7 @@ impl<'a> Case<'a> {
                 }
             }
         }
-        Verdict::Kept
+        Verdict::Satisfied
     }
 
     fn is_the_users(&self, taken: &Taken) -> bool {
@@ -572,7 +572,7 @@ impl<'a> Case<'a> {
                 });
             }
         }
-        Verdict::Kept
+        Verdict::Satisfied
     }
 
     /// The UTC days that the interval touches; of one that is longer than any booking, as many as a booking can touch.
@@ -583,7 +583,7 @@ impl<'a> Case<'a> {
 
 fn kept(holds: bool, otherwise: impl FnOnce() -> Refusal) -> Verdict {
     if holds {
-        Verdict::Kept
+        Verdict::Satisfied
     } else {
         Verdict::Broken(otherwise())
     }

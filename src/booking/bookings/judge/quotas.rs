@@ -54,7 +54,7 @@ impl Case<'_> {
 
     pub(super) fn open_bookings(&self) -> Verdict {
         let Some(max) = self.rules.open_bookings_per_user else {
-            return Verdict::Kept;
+            return Verdict::Satisfied;
         };
         let today = self.now.day();
         let stays = keys::user_sheet::from_day(self.store, self.wish.user, today, MAX_OPEN_SHEETS);
@@ -67,7 +67,7 @@ impl Case<'_> {
 
     pub(super) fn hours_per_week(&self) -> Verdict {
         let Some(max) = self.rules.hours_per_week else {
-            return Verdict::Kept;
+            return Verdict::Satisfied;
         };
         let week = self.wish.placement.week;
         let (first, sheets) = (week.starts().day(), week.days().count());

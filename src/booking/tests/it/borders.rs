@@ -5,7 +5,7 @@
 use mesto_booking::{
     Actor, Interval, Outcome, Refusal,
     bookings::{
-        bulk_cancel::{Clearing, MAX_CLEARED_DAYS, MAX_CLEARED_DESKS},
+        bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_DAYS, MAX_BULK_CANCEL_DESKS},
         waitlist::{Wanted, ZonePlacements, is_within_bounds},
     },
     command::Command,
@@ -51,22 +51,22 @@ fn a_block_and_a_clearing_have_so_many_desks_and_days() {
     assert_eq!(more, Err(Invalid::BlockDesks));
     assert_eq!(block(0, MINUTE_MS), Err(Invalid::BlockDesks));
 
-    let clearing = |number, ms| {
-        let clearing = Clearing {
+    let bulk_cancel = |number, ms| {
+        let bulk_cancel = BulkCancel {
             interval: lasting(ms),
             hall: None,
             zone: None,
             desks: desks(number),
             notice: None,
         };
-        clearing.validate()
+        bulk_cancel.validate()
     };
-    let longest = MAX_CLEARED_DAYS * DAY_MS;
-    assert_eq!(clearing(MAX_CLEARED_DESKS, longest), Ok(()));
-    let longer = clearing(MAX_CLEARED_DESKS, longest + MINUTE_MS);
-    assert_eq!(longer, Err(Invalid::ClearedLength));
-    for more in [MAX_CLEARED_DESKS + 1, MAX_CLEARED_DESKS + 2] {
-        assert_eq!(clearing(more, longest), Err(Invalid::ClearedDesks));
+    let longest = MAX_BULK_CANCEL_DAYS * DAY_MS;
+    assert_eq!(bulk_cancel(MAX_BULK_CANCEL_DESKS, longest), Ok(()));
+    let longer = bulk_cancel(MAX_BULK_CANCEL_DESKS, longest + MINUTE_MS);
+    assert_eq!(longer, Err(Invalid::BulkCancelLength));
+    for more in [MAX_BULK_CANCEL_DESKS + 1, MAX_BULK_CANCEL_DESKS + 2] {
+        assert_eq!(bulk_cancel(more, longest), Err(Invalid::BulkCancelDesks));
     }
 }
 

@@ -10,14 +10,14 @@ use mesto_booking::{
         invite::MAX_INVITES,
     },
     bookings::{
-        bulk_cancel::{Clearing, MAX_SHEETS_LOOKED_AT},
+        bulk_cancel::{BulkCancel, MAX_SHEETS_LOOKED_AT},
         waitlist::{MAX_WAITS_PER_USER, Wanted, ZonePlacements},
     },
     command::Command,
-    ids::{DeskId, HallId, LetterId, SpaceId, UserId},
+    ids::{DeskId, EmailId, HallId, SpaceId, UserId},
     instant::DAY_MS,
     mail::{
-        MAX_ATTEMPTS, MAX_DEAD_LETTERS, MAX_REPORTED, MAX_WAITING_LETTERS, MessagesCommand, Tried,
+        MAX_ATTEMPTS, MAX_DEAD_EMAILS, MAX_REPORTED, MAX_RETRYING_EMAILS, MessagesCommand, Tried,
         Trouble,
     },
     query::{self, AuditFilter, BookingFilter, UserFilter},
@@ -86,16 +86,19 @@ fn fill(world: &mut World, space: SpaceId, desk: DeskId, name: &str, days: Range
 
 /// Clears forty days of a hall in which nobody is, of which one entry can look at so many sheets a day.
 fn clear_in_vain(world: &mut World, space: SpaceId, hall: HallId, sheets_a_day: usize) {
-    let clearing = Clearing {
+    let bulk_cancel = BulkCancel {
         interval: Interval::new(moment(2, 0), moment(42, 0)).unwrap(),
         hall: Some(hall),
         zone: None,
         desks: BTreeSet::new(),
         notice: None,
     };
-    let cleared = world.must(Actor::Operator, Command::ClearBookings { space, clearing });
+    let cleared = world.must(
+        Actor::Operator,
+        Command::ClearBookings { space, bulk_cancel },
+    );
     let days = MAX_SHEETS_LOOKED_AT.div_ceil(sheets_a_day) as u64;
-    let expected = Outcome::Cleared {
+    let expected = Outcome::BulkCancelled {
         cancelled: 0,
         resume_at: Some(moment(2 + days, 0)),
     };
@@ -137,28 +140,28 @@ fn of_letters_that_were_given_up_the_newest_are_kept() {
     let mut report = |number: usize| {
         // The cursor is where the report before has put it; the letters are those of the entry before.
         let (from, index) = (query::mail_outbox(&world.store).cursor, world.index);
-        let letters = (0..number).map(|n| LetterId::assigned(index, u16::try_from(n).unwrap()));
+        let letters = (0..number).map(|n| EmailId::assigned(index, u16::try_from(n).unwrap()));
         let stuck = letters.map(|letter| Tried {
             letter,
             trouble: Some(Trouble::Malformed),
             retry_in_ms: 0,
         });
-        let to = LetterId::assigned(index + 1, 0).number();
+        let to = EmailId::assigned(index + 1, 0).number();
         let stuck = stuck.collect();
         let advance = MessagesCommand::AdvanceMail { from, to, stuck };
         world.submit(Actor::System, advance.into()).result
     };
     assert_eq!(report(MAX_REPORTED + 1), Err(Refusal::BadCommand));
-    let reports = usize::from(MAX_DEAD_LETTERS) / MAX_REPORTED;
+    let reports = usize::from(MAX_DEAD_EMAILS) / MAX_REPORTED;
     for _ in 0..=reports {
         assert!(matches!(report(MAX_REPORTED), Ok(Outcome::Cursor(_))));
     }
-    assert_eq!(query::mail_outbox(&world.store).dead, MAX_DEAD_LETTERS);
-    let oldest = query::stuck_letters(&world.store, None, 1).items[0].letter;
-    assert_eq!(oldest, LetterId::assigned(2, 0));
-    let found = query::stuck_letter(&world.store, oldest);
+    assert_eq!(query::mail_outbox(&world.store).dead, MAX_DEAD_EMAILS);
+    let oldest = query::failed_emails(&world.store, None, 1).items[0].letter;
+    assert_eq!(oldest, EmailId::assigned(2, 0));
+    let found = query::failed_email(&world.store, oldest);
     assert_eq!(found.map(|it| it.letter), Some(oldest));
-    let gone = query::stuck_letter(&world.store, LetterId::assigned(1, 0));
+    let gone = query::failed_email(&world.store, EmailId::assigned(1, 0));
     assert_eq!(gone, None);
 }
 
@@ -166,7 +169,7 @@ fn of_letters_that_were_given_up_the_newest_are_kept() {
 fn a_letter_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
     let mut world = World::new();
     let tried = |index, n: usize| Tried {
-        letter: LetterId::assigned(index, u16::try_from(n).unwrap()),
+        letter: EmailId::assigned(index, u16::try_from(n).unwrap()),
         trouble: Some(Trouble::Postponed { code: 451 }),
         retry_in_ms: 0,
     };
@@ -174,22 +177,22 @@ fn a_letter_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
         let outbox = query::mail_outbox(&world.store);
         (outbox.waiting, outbox.dead)
     };
-    for round in 0..=usize::from(MAX_WAITING_LETTERS) / MAX_REPORTED {
+    for round in 0..=usize::from(MAX_RETRYING_EMAILS) / MAX_REPORTED {
         let (from, index) = (query::mail_outbox(&world.store).cursor, world.index);
-        let one_more = round * MAX_REPORTED == usize::from(MAX_WAITING_LETTERS);
+        let one_more = round * MAX_REPORTED == usize::from(MAX_RETRYING_EMAILS);
         let number = if one_more { 1 } else { MAX_REPORTED };
         let advance = MessagesCommand::AdvanceMail {
             from,
-            to: LetterId::assigned(index + 1, 0).number(),
+            to: EmailId::assigned(index + 1, 0).number(),
             stuck: (0..number).map(|n| tried(index, n)).collect(),
         };
         world.must(Actor::System, advance.into());
     }
-    assert_eq!(numbers(&world), (MAX_WAITING_LETTERS, 1));
+    assert_eq!(numbers(&world), (MAX_RETRYING_EMAILS, 1));
 
     let mut settle = |number| {
         let letters = (0..number).map(|n| tried(0, n)).collect();
-        let settle = MessagesCommand::SettleLetters { letters };
+        let settle = MessagesCommand::SettleEmails { letters };
         world.submit(Actor::System, settle.into()).result
     };
     assert_eq!(settle(MAX_REPORTED + 1), Err(Refusal::BadCommand));
@@ -197,12 +200,12 @@ fn a_letter_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
     for _ in 2..MAX_ATTEMPTS {
         assert_eq!(settle(MAX_REPORTED), Ok(Outcome::Done));
     }
-    assert_eq!(numbers(&world), (MAX_WAITING_LETTERS, 1));
-    let settle = MessagesCommand::SettleLetters {
+    assert_eq!(numbers(&world), (MAX_RETRYING_EMAILS, 1));
+    let settle = MessagesCommand::SettleEmails {
         letters: vec![tried(0, 0)],
     };
     world.must(Actor::System, settle.into());
-    assert_eq!(numbers(&world), (MAX_WAITING_LETTERS - 1, 2));
+    assert_eq!(numbers(&world), (MAX_RETRYING_EMAILS - 1, 2));
 }
 
 #[test]

@@ -19,7 +19,7 @@ use mesto_booking::{
     command::{Command, Draw, Grid, ImportRow},
     decode_reply,
     ids::{
-        BlockId, BookingId, DeskId, GroupId, HallId, KeyId, LetterId, SeriesId, SessionId, SpaceId,
+        BlockId, BookingId, DeskId, EmailId, GroupId, HallId, KeyId, SeriesId, SessionId, SpaceId,
         UserId, WaitId, ZoneId,
     },
     mail::{MessagesCommand, Preferences, Topic, Tried, Trouble},
@@ -367,7 +367,7 @@ fn bundle_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
 }
 
 fn advance_mail() -> Command {
-    let letter = LetterId::from_number(0x6_0000);
+    let letter = EmailId::from_number(0x6_0000);
     let (trouble, retry_in_ms) = (Some(Trouble::Postponed { code: 451 }), 60_000);
     let stuck = vec![Tried {
         letter,

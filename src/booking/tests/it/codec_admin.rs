@@ -5,7 +5,7 @@
 use mesto_booking::{
     Actor, Interval, Refusal,
     accounts::account::Role,
-    bookings::bulk_cancel::Clearing,
+    bookings::bulk_cancel::BulkCancel,
     command::{Command, ImportRow},
     ids::{DeskId, HallId, SpaceId, UserId, ZoneId},
     reply::Invalid,
@@ -71,7 +71,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
             Actor::Operator,
             Command::ClearBookings {
                 space,
-                clearing: Clearing {
+                bulk_cancel: BulkCancel {
                     interval,
                     hall: Some(HallId::from_number(0x4_0000)),
                     zone: None,
@@ -96,7 +96,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
 pub(crate) fn refusals() -> [Refusal; 3] {
     [
         Refusal::Invalid(Invalid::FloorDesks),
-        Refusal::Invalid(Invalid::ClearedDesks),
-        Refusal::Invalid(Invalid::ClearedLength),
+        Refusal::Invalid(Invalid::BulkCancelDesks),
+        Refusal::Invalid(Invalid::BulkCancelLength),
     ]
 }

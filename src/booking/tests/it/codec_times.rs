@@ -108,7 +108,7 @@ fn waiting_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         (
             "replace_waits",
             system,
-            Command::ReplaceWaits {
+            Command::ResolveWaitlist {
                 space,
                 waits: vec![(wait(3), Some(placements(14)))],
             },

@@ -3,8 +3,8 @@
 mod audit;
 mod borders;
 mod bounded_work;
+mod bulk_cancel;
 mod bundles;
-mod clearing;
 mod codec;
 mod codec_access;
 mod codec_admin;

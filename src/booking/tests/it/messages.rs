@@ -4,7 +4,7 @@
 
 use mesto_booking::{
     Actor, Command,
-    ids::LetterId,
+    ids::EmailId,
     ledger::EventKind,
     mail::{Demand, MessagesCommand, Preferences, Subject, Topic, Tried, Trouble, demand},
     query,
@@ -34,7 +34,7 @@ impl Story {
                     .map(|demand| self::tried(demand.letter, trouble));
                 let stuck = tried.filter(|tried| tried.trouble.is_some()).collect();
                 let ahead = line.number("ahead").unwrap_or(0);
-                let to = LetterId::assigned(self.world.index + 1 + ahead, 0).number();
+                let to = EmailId::assigned(self.world.index + 1 + ahead, 0).number();
                 (system, MessagesCommand::AdvanceMail { from, to, stuck })
             }
             ["try", "again"] => {
@@ -45,15 +45,15 @@ impl Story {
                 let letters = due
                     .map(|letter| self::tried(letter.letter, trouble(line)))
                     .collect();
-                (system, MessagesCommand::SettleLetters { letters })
+                (system, MessagesCommand::SettleEmails { letters })
             }
             [who, "retries", number] => {
                 let letter = self.nth(number);
-                (self.actor(who), MessagesCommand::RetryLetter { letter })
+                (self.actor(who), MessagesCommand::RetryEmail { letter })
             }
             [who, "drops", number] => {
                 let letter = self.nth(number);
-                (self.actor(who), MessagesCommand::DropLetter { letter })
+                (self.actor(who), MessagesCommand::DropEmail { letter })
             }
             [who, "silences", topics, "of", user] => {
                 let wanted = |topic: &Topic| topics.split(',').any(|name| name == topic.name());
@@ -76,21 +76,21 @@ impl Story {
     }
 
     fn demanded(&self) -> Vec<Demand> {
-        let from = LetterId::from_number(self.cursor()).origin();
+        let from = EmailId::from_number(self.cursor()).origin();
         let records = query::ledger(&self.world.store, from, 1_000).into_iter();
         records
             .filter_map(|record| demand(&self.world.store, &record.event, self.world.now))
             .collect()
     }
 
-    fn stuck(&self) -> Vec<mesto_booking::mail::StuckLetter> {
-        query::stuck_letters(&self.world.store, None, 100).items
+    fn stuck(&self) -> Vec<mesto_booking::mail::FailedEmail> {
+        query::failed_emails(&self.world.store, None, 100).items
     }
 
-    fn nth(&self, number: &str) -> LetterId {
+    fn nth(&self, number: &str) -> EmailId {
         let number: usize = number.parse().unwrap();
         let letter = self.stuck().get(number - 1).copied();
-        letter.map_or(LetterId::from_number(0), |letter| letter.letter)
+        letter.map_or(EmailId::from_number(0), |letter| letter.letter)
     }
 
     /// Who is to be told what, and which letters are stuck.
@@ -121,8 +121,8 @@ impl Story {
         text
     }
 
-    fn about(&self, letter: LetterId) -> String {
-        let event = query::event_of_letter(&self.world.store, letter).unwrap();
+    fn about(&self, letter: EmailId) -> String {
+        let event = query::event_of_email(&self.world.store, letter).unwrap();
         let (topic, subject) = mesto_booking::mail::subject(&event.kind).unwrap();
         let (user, about) = match subject {
             Subject::Booking(booking) => {
@@ -150,7 +150,7 @@ fn trouble(line: &Line<'_>) -> Option<Trouble> {
     })
 }
 
-fn tried(letter: LetterId, trouble: Option<Trouble>) -> Tried {
+fn tried(letter: EmailId, trouble: Option<Trouble>) -> Tried {
     Tried {
         letter,
         trouble,

@@ -48,7 +48,7 @@ pub(crate) struct Leaving {
 pub(crate) const MAX_LATE_MS: u64 = 10_000;
 
 /// Neither cancelled nor released.
-pub(crate) fn is_held(booking: &Booking) -> bool {
+pub(crate) fn is_active(booking: &Booking) -> bool {
     booking.cancelled_at.is_none() && booking.released_at.is_none()
 }
 
@@ -71,7 +71,7 @@ impl Model {
         let mut due: Vec<usize> = (0..self.bookings.len()).collect();
         due.retain(|at| {
             let booking = &self.bookings[*at];
-            let is_awaited = is_held(booking) && booking.checked_in_at.is_none();
+            let is_awaited = is_active(booking) && booking.checked_in_at.is_none();
             is_awaited && late(booking) && !self.spared.contains(&booking.id)
         });
         for at in &due {
@@ -124,8 +124,8 @@ impl Model {
         let Actor::Member(id) = actor else {
             return Some(Role::Admin);
         };
-        let (_, role, barred) = self.users.iter().find(|(user, ..)| *user == id)?;
-        (!barred).then_some(*role)
+        let (_, role, suspended) = self.users.iter().find(|(user, ..)| *user == id)?;
+        (!suspended).then_some(*role)
     }
 
     /// Whether the actor, who may act at all, may do so for that user at a desk of that space.
@@ -284,7 +284,7 @@ impl Model {
         let others = || {
             self.bookings
                 .iter()
-                .filter(|b| is_held(b) && Some(b.id) != moving)
+                .filter(|b| is_active(b) && Some(b.id) != moving)
         };
         let theirs = || others().filter(|b| b.user == user && b.space == *space);
         let here = self.zone_of.get(&desk).copied();
@@ -390,7 +390,7 @@ impl Model {
         let mut in_the_way: Vec<&mut Booking> = self
             .bookings
             .iter_mut()
-            .filter(|b| b.desk == desk && is_held(b))
+            .filter(|b| b.desk == desk && is_active(b))
             .filter(|b| {
                 b.interval.starts() < interval.ends() && interval.starts() < b.interval.ends()
             })

@@ -30,7 +30,7 @@ use mesto_booking::{
 
 use crate::{
     counted,
-    model::{Model, is_held},
+    model::{Model, is_active},
     steps::{DESKS, Step, Time, USERS, a_step},
     world::{World, desk_draft, hall_draft, moment},
 };
@@ -221,7 +221,7 @@ impl Pair {
                 .into_iter()
                 .filter_map(|finding| match finding.verdict {
                     Verdict::Broken(refusal) => Some(refusal),
-                    Verdict::Kept | Verdict::Open => None,
+                    Verdict::Satisfied | Verdict::Open => None,
                 });
             broken.into_iter().next()
         });
@@ -238,7 +238,9 @@ impl Pair {
         let (store, now) = (&self.world.store, self.world.now);
         let of_people = [Rule::OpenBookings, Rule::HoursPerWeek, Rule::UserFree];
         let others = findings.iter().filter(|it| !of_people.contains(&it.rule));
-        let broken: Vec<_> = others.filter(|it| it.verdict != Verdict::Kept).collect();
+        let broken: Vec<_> = others
+            .filter(|it| it.verdict != Verdict::Satisfied)
+            .collect();
         let desk = query::desk(store, desk).unwrap();
         let offered = Sieve::for_anybody(store, now).passes(&desk, placement);
         assert!(broken.is_empty() || !offered, "{broken:?}");
@@ -528,7 +530,12 @@ impl Pair {
     fn check(&self) {
         assert_eq!(self.world.store, self.replica, "two replicas differ");
         self.check_bookings(&self.model.bookings);
-        let active: Vec<&Booking> = self.model.bookings.iter().filter(|b| is_held(b)).collect();
+        let active: Vec<&Booking> = self
+            .model
+            .bookings
+            .iter()
+            .filter(|b| is_active(b))
+            .collect();
         for (at, a) in active.iter().enumerate() {
             for b in &active[at + 1..] {
                 let apart = !a.interval.overlaps(b.interval);

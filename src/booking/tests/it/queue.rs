@@ -5,7 +5,7 @@
 use mesto_booking::{
     Actor, Interval, Outcome,
     bookings::{
-        bulk_cancel::Clearing,
+        bulk_cancel::BulkCancel,
         waitlist::{Wanted, ZonePlacements},
     },
     command::Command,
@@ -120,7 +120,7 @@ fn who_came_first_is_served_first_though_it_takes_several_entries() {
     all.book(other, desks[5], hours(9, 10));
 
     // All of the first hour is free at once, what the second has elsewhere too.
-    let clearing = Clearing {
+    let bulk_cancel = BulkCancel {
         interval: hours(9, 10),
         hall: None,
         zone: None,
@@ -129,9 +129,9 @@ fn who_came_first_is_served_first_though_it_takes_several_entries() {
     };
     let clear = Command::ClearBookings {
         space: all.space,
-        clearing,
+        bulk_cancel,
     };
-    let Outcome::Cleared {
+    let Outcome::BulkCancelled {
         resume_at: None, ..
     } = all.world.must(Actor::Operator, clear)
     else {

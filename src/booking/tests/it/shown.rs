@@ -10,7 +10,7 @@ use mesto_booking::{
         group_and_series::Conflict,
         judge::Verdict,
     },
-    ids::{DeskId, LetterId, SessionId},
+    ids::{DeskId, EmailId, SessionId},
     instant::{DAY_MS, MINUTE_MS},
     ledger::EventKind,
     query,
@@ -288,10 +288,10 @@ impl Story {
                     .display_name
                     .as_ref()
                     .map_or(String::new(), |name| format!(" {name:?}"));
-                let barred = if user.is_active() { "" } else { " barred" };
+                let suspended = if user.is_active() { "" } else { " barred" };
                 let verified = user.email_verified_at.map_or("", |_| " verified");
                 format!(
-                    "user {}{name} {role}{barred}{verified} v{}",
+                    "user {}{name} {role}{suspended}{verified} v{}",
                     email.split('@').next().unwrap(),
                     user.version
                 )
@@ -325,7 +325,7 @@ impl Story {
             }
             Outcome::Feed(feed) => format!("feed open since {}", show_time(feed.created_at)),
             Outcome::Cursor(cursor) => {
-                format!("cursor {}", LetterId::from_number(*cursor).origin().0)
+                format!("cursor {}", EmailId::from_number(*cursor).origin().0)
             }
             Outcome::Webhook(hook) => self.show_webhook(hook),
             Outcome::Message(message) => format!("message {}", message.origin().0),
@@ -336,7 +336,7 @@ impl Story {
                 block,
                 bookings_cancelled,
             } => format!("{}, {bookings_cancelled} cancelled", self.show_block(block)),
-            Outcome::Cleared {
+            Outcome::BulkCancelled {
                 cancelled,
                 resume_at,
             } => {
@@ -394,7 +394,7 @@ impl Story {
         let told = findings
             .iter()
             .filter_map(|finding| match &finding.verdict {
-                Verdict::Kept => None,
+                Verdict::Satisfied => None,
                 Verdict::Open => Some(format!("{}: ?", finding.rule.name())),
                 Verdict::Broken(refusal) => Some(format!(
                     "{}: {}",

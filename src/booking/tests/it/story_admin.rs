@@ -5,7 +5,7 @@
 use mesto_booking::{
     Actor,
     accounts::account::{Role, UserStatus},
-    bookings::{booking::BookingStatus, bulk_cancel::Clearing},
+    bookings::{booking::BookingStatus, bulk_cancel::BulkCancel},
     command::Command,
     ids::{HallId, ZoneId},
     query::{self, BookingFilter, UserFilter},
@@ -32,7 +32,10 @@ impl Story {
                 Command::ChangeUser {
                     user: self.user(user),
                     role: line.options.get("role").map(|role| role_named(role)),
-                    disabled: line.options.get("barred").map(|barred| *barred == "yes"),
+                    disabled: line
+                        .options
+                        .get("barred")
+                        .map(|suspended| *suspended == "yes"),
                     expected_version,
                 },
             ),
@@ -49,7 +52,7 @@ impl Story {
                 self.actor(who),
                 Command::ClearBookings {
                     space: self.space(space),
-                    clearing: Clearing {
+                    bulk_cancel: BulkCancel {
                         interval: self.interval(interval),
                         hall: line.options.get("hall").map(|name| self.hall(name)),
                         zone: line.options.get("zone").map(|name| self.zone(name)),

@@ -74,7 +74,7 @@ impl Story {
             .get("by")
             .map_or(Actor::System, |who| self.actor(who));
         let space = space.id;
-        (actor, Command::ReplaceWaits { space, waits })
+        (actor, Command::ResolveWaitlist { space, waits })
     }
 
     /// A desk by its label, a hall by its name, or `hall/zone`.

@@ -180,7 +180,7 @@ impl Pair {
                 Some(guest) => {
                     let user = self.user(*guest);
                     let known = self.model.users.iter().find(|(id, ..)| *id == user);
-                    let active = known.filter(|(_, _, barred)| !barred);
+                    let active = known.filter(|(_, _, suspended)| !suspended);
                     active.map(|_| user).ok_or(Refusal::NotFound(Kind::User))
                 }
             };

@@ -10,7 +10,7 @@ use unic_langid::LanguageIdentifier;
 
 pub use fluent_bundle::FluentValue;
 
-use super::locale::{Language, Reader};
+use super::locale::{Language, Locale};
 
 type Bundle = FluentBundle<FluentResource>;
 
@@ -80,7 +80,7 @@ pub fn is_known(language: Language, id: &str) -> bool {
     of(language).has_message(id)
 }
 
-impl Reader {
+impl Locale {
     /// A message in the reader's language.
     #[must_use]
     pub fn say(&self, id: &str) -> String {

@@ -15,7 +15,7 @@ use mesto_booking::{
     spaces::layout::{Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Space, ZoneRules},
 };
 
-use crate::{Consistency, Failure, Seen, Service, Sight, limits::KEPT_LAYOUTS_BYTES};
+use crate::{Consistency, Failure, Indexed, ReadView, Service, limits::LAYOUT_CACHE_BYTES};
 
 /// A space with its halls and their desks.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub(crate) struct Layouts {
 impl Default for Layouts {
     fn default() -> Self {
         Self {
-            spaces: Mutex::new(Cache::with_weighter(KEPT_LAYOUTS_BYTES, Cost)),
+            spaces: Mutex::new(Cache::with_weighter(LAYOUT_CACHE_BYTES, Cost)),
             has_time_zones: Mutex::default(),
         }
     }
@@ -62,7 +62,7 @@ const _: () = assert!(
     Cost::of(
         MAX_HALLS_PER_SPACE,
         MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL
-    ) <= KEPT_LAYOUTS_BYTES / 4 * 3
+    ) <= LAYOUT_CACHE_BYTES / 4 * 3
 );
 
 impl Weighter<SpaceId, (Arc<WholeSpace>, u64)> for Cost {
@@ -88,9 +88,9 @@ impl Service {
         consistency: Consistency,
         after: Option<SpaceId>,
         limit: usize,
-    ) -> Result<Seen<query::Page<Space, SpaceId>>, Failure> {
-        self.read(None, consistency, |sight| {
-            query::spaces(sight.store, after, limit)
+    ) -> Result<Indexed<query::Page<Space, SpaceId>>, Failure> {
+        self.read(None, consistency, |view| {
+            query::spaces(view.store, after, limit)
         })
         .await
     }
@@ -101,16 +101,16 @@ impl Service {
     /// # Errors
     /// Where the state cannot be read.
     pub fn has_time_zones(&self) -> Result<bool, Failure> {
-        let seen = self.look(|sight| {
-            let changed = query::layouts_changed_at(sight.store);
+        let seen = self.look(|view| {
+            let changed = query::layouts_changed_at(view.store);
             let mut kept = self.layouts.has_time_zones.lock();
             if let Some((has, index)) = *kept
                 && changed.is_some_and(|changed| changed <= index)
             {
                 return has;
             }
-            let has = has_time_zones(sight.store);
-            *kept = changed.map(|_| (has, sight.index));
+            let has = has_time_zones(view.store);
+            *kept = changed.map(|_| (has, view.index));
             has
         });
         Ok(seen?.value)
@@ -124,32 +124,32 @@ impl Service {
         &self,
         consistency: Consistency,
         name: &str,
-    ) -> Result<Seen<WholeSpace>, Failure> {
+    ) -> Result<Indexed<WholeSpace>, Failure> {
         let seen = self
-            .read(None, consistency, |sight| {
-                query::space_by_id_or_slug(sight.store, name).map(|space| whole(sight.store, space))
+            .read(None, consistency, |view| {
+                query::space_by_id_or_slug(view.store, name).map(|space| whole(view.store, space))
             })
             .await?;
         let value = seen.value.ok_or(Failure::NotFound("space"))?;
-        Ok(Seen {
+        Ok(Indexed {
             value,
             index: seen.index,
         })
     }
 
     /// A space as this very state has it. It is kept, since a layout is looked at far more often than it changes.
-    pub(crate) fn whole_space(&self, sight: &Sight<'_>, id: SpaceId) -> Option<Arc<WholeSpace>> {
-        let changed = query::layouts_changed_at(sight.store);
+    pub(crate) fn whole_space(&self, view: &ReadView<'_>, id: SpaceId) -> Option<Arc<WholeSpace>> {
+        let changed = query::layouts_changed_at(view.store);
         if let Some((kept, index)) = self.layouts.spaces.lock().get(&id)
             && changed.is_some_and(|changed| changed <= *index)
         {
             return Some(Arc::clone(kept));
         }
-        let space = query::space(sight.store, id)?;
-        let whole = Arc::new(whole(sight.store, space));
+        let space = query::space(view.store, id)?;
+        let whole = Arc::new(whole(view.store, space));
         // Not every store tells when layouts changed, and then nobody could tell when to forget it.
         if changed.is_some() {
-            let kept = (Arc::clone(&whole), sight.index);
+            let kept = (Arc::clone(&whole), view.index);
             self.layouts.spaces.lock().insert(id, kept);
         }
         Some(whole)

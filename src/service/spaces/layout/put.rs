@@ -24,7 +24,7 @@ use mesto_booking::{
 };
 
 use super::{WholeSpace, whole};
-use crate::{Admin, Failure, Proposed, Seen, Service, Sight, Write, failure::unexpected};
+use crate::{Admin, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected};
 
 /// How often one step is put anew because someone else had just made what it was to make.
 const ATTEMPTS: u8 = 8;
@@ -189,7 +189,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         plan: SpacePlan,
-    ) -> Result<(Seen<WholeSpace>, bool), Failure> {
+    ) -> Result<(Indexed<WholeSpace>, bool), Failure> {
         let mut work = Work::new(self, admin, write);
         let put = async {
             let (space, is_new) = work.put_details(&plan).await?;
@@ -207,7 +207,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         plan: SpacePlan,
-    ) -> Result<Seen<WholeSpace>, Failure> {
+    ) -> Result<Indexed<WholeSpace>, Failure> {
         let mut work = Work::new(self, admin, write);
         let create = async {
             let command = Command::PutSpace {
@@ -254,7 +254,7 @@ impl<'a> Work<'a> {
         let slug = plan.details.slug.as_str();
         let mut attempt = 0_u8;
         loop {
-            let look = |sight: &Sight<'_>| query::space_by_id_or_slug(sight.store, slug);
+            let look = |view: &ReadView<'_>| query::space_by_id_or_slug(view.store, slug);
             let space = self.service.read_as_admin(self.admin, look).await?.value;
             let details = plan.details(space.as_ref().map(|space| &space.details));
             if let Some(space) = &space
@@ -286,7 +286,7 @@ impl<'a> Work<'a> {
         &mut self,
         space: SpaceId,
         halls: &[HallPlan],
-    ) -> Result<Seen<WholeSpace>, Failure> {
+    ) -> Result<Indexed<WholeSpace>, Failure> {
         let mut present = self.present(space).await?;
         for planned in halls {
             let mut attempt = 0;
@@ -304,21 +304,21 @@ impl<'a> Work<'a> {
             let deadline = self.service.read_deadline();
             self.service.replica.wait_applied(index, deadline).await?;
         }
-        let seen = self.service.look(|sight| {
-            query::space(sight.store, space).map(|space| whole(sight.store, space))
-        })?;
+        let seen = self
+            .service
+            .look(|view| query::space(view.store, space).map(|space| whole(view.store, space)))?;
         let value = seen
             .value
             .ok_or(Failure::Internal("a space that was just put is not there"))?;
-        Ok(Seen {
+        Ok(Indexed {
             value,
             index: seen.index,
         })
     }
 
     async fn present(&self, space: SpaceId) -> Result<WholeSpace, Failure> {
-        let look = |sight: &Sight<'_>| {
-            query::space(sight.store, space).map(|space| whole(sight.store, space))
+        let look = |view: &ReadView<'_>| {
+            query::space(view.store, space).map(|space| whole(view.store, space))
         };
         let seen = self.service.read_as_admin(self.admin, look).await?;
         seen.value

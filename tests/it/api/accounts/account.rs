@@ -422,9 +422,9 @@ async fn failed_sign_ins_are_limited_by_account_and_by_address() {
             .await
             .is_problem(401, "bad_credentials");
     }
-    let barred = world.send(try_in("anna@example.com", PASSWORD)).await;
-    barred.is_problem(429, "too_many_attempts");
-    assert_eq!(barred.header("retry-after"), "900");
+    let suspended = world.send(try_in("anna@example.com", PASSWORD)).await;
+    suspended.is_problem(429, "too_many_attempts");
+    assert_eq!(suspended.header("retry-after"), "900");
     assert_eq!(
         world
             .send(try_in("boris@example.com", PASSWORD))
@@ -471,8 +471,8 @@ async fn refused_registrations_cost_little_and_are_limited_by_address() {
     }
     assert_eq!(world.replica.digest(), state, "nothing reached the log");
     for email in ["person0@example.com", "nobody@example.com"] {
-        let barred = world.send(register(email)).await;
-        barred.is_problem(429, "too_many_attempts");
+        let suspended = world.send(register(email)).await;
+        suspended.is_problem(429, "too_many_attempts");
     }
     world.clock.advance_ms(15 * 60 * 1_000);
     world.register("nobody@example.com").await;

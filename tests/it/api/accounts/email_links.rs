@@ -263,7 +263,7 @@ async fn whoever_must_verify_an_address_books_once_it_is_verified() {
 async fn a_postman_who_has_no_room_is_said_to_have_none_before_anything_is_done() {
     let world = World::new();
     world.register("anna@example.com").await;
-    let limits = world.service.limits().letters_per_account;
+    let limits = world.service.limits().emails_per_account;
     assert!(usize::try_from(limits).is_ok_and(|limit| limit < LETTERS));
     for number in 0..LETTERS {
         let email = format!("user{number}@example.com");

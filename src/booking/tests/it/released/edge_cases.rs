@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval,
-    bookings::bulk_cancel::Clearing,
+    bookings::bulk_cancel::BulkCancel,
     codec,
     command::{Command, MAX_COMMAND_BYTES},
     secret::TokenHash,
@@ -137,7 +137,7 @@ fn texts() -> World {
     });
     try_texts(&mut world, Notice::MAX_CHARS, |n| Command::ClearBookings {
         space,
-        clearing: Clearing {
+        bulk_cancel: BulkCancel {
             interval: hour(n.into()),
             hall: None,
             zone: None,

@@ -4,7 +4,7 @@
 
 use mesto_booking::{
     Actor, Instant, Interval, Outcome,
-    bookings::bulk_cancel::{Clearing, MAX_CLEARED_AT_ONCE},
+    bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS},
     command::{Command, ImportRow},
     query::{self, BookingFilter, bookings_by_start},
 };
@@ -53,15 +53,15 @@ fn a_large_clearing_goes_on_where_it_stopped() {
     let mut starts = Some(moment(1, 0));
     let mut pieces: Vec<u32> = Vec::new();
     while let Some(from) = starts {
-        let clearing = Clearing {
+        let bulk_cancel = BulkCancel {
             interval: Interval::new(from, ends).unwrap(),
             hall: None,
             zone: None,
             desks: BTreeSet::new(),
             notice: None,
         };
-        let clear = Command::ClearBookings { space, clearing };
-        let Outcome::Cleared {
+        let clear = Command::ClearBookings { space, bulk_cancel };
+        let Outcome::BulkCancelled {
             cancelled,
             resume_at,
         } = world.must(Actor::Operator, clear)
@@ -72,7 +72,7 @@ fn a_large_clearing_goes_on_where_it_stopped() {
         pieces.push(cancelled);
         starts = resume_at;
     }
-    let most = u32::try_from(MAX_CLEARED_AT_ONCE).unwrap();
+    let most = u32::try_from(MAX_BULK_CANCEL_BOOKINGS).unwrap();
     let expected = DESKS * (2 * usize::try_from(DAYS).unwrap() - 3);
     assert_eq!(
         pieces.iter().sum::<u32>(),
