@@ -32,11 +32,11 @@
 
 mod chunk;
 mod core;
-mod facts;
 pub(crate) mod fuzzing;
-mod pace;
+mod metadata;
 mod reader;
 mod recovery;
+mod sync_timer;
 mod writer;
 
 use std::sync::Arc;
@@ -45,9 +45,9 @@ use bytes::Bytes;
 use parking_lot::{Condvar, Mutex};
 
 use self::core::{Change, Core, Refusal};
-use self::pace::Pace;
-pub use self::pace::{SYNC_BOUNDS_US, SyncTimes};
 pub(crate) use self::recovery::inspect;
+use self::sync_timer::Pace;
+pub use self::sync_timer::{SYNC_BOUNDS_US, SyncTimes};
 pub use self::writer::LogWriter;
 use crate::{Engine, StorageError};
 
@@ -260,7 +260,7 @@ impl Log {
             if core.floor.is_some_and(|floor| index <= floor) {
                 return Err(Refusal::Nothing);
             }
-            let fact = facts::encode_floor(index, &mark)?;
+            let fact = metadata::encode_floor(index, &mark)?;
             core.purge_to(index, mark);
             Ok((Change::Purge(index, fact), 0))
         });
@@ -272,7 +272,7 @@ impl Log {
     /// `done` gets `TooLarge` for a value above some 7 KiB, or the failure that stopped the log.
     pub fn put_meta(&self, key: &'static str, value: Vec<u8>, durable: bool, done: Done) {
         self.submit(done, |core| {
-            let fact = facts::encode_meta(key, &value)?;
+            let fact = metadata::encode_meta(key, &value)?;
             let bytes = value.len();
             core.meta.insert(key, value);
             Ok((Change::Meta { key, fact, durable }, bytes))
@@ -287,7 +287,7 @@ impl Log {
         if let Some(value) = self.shared.core.lock().meta.get(key) {
             return Ok(Some(value.clone()));
         }
-        facts::read_meta(self.shared.engine.as_ref(), key)
+        metadata::read_meta(self.shared.engine.as_ref(), key)
     }
 
     /// The records with `from <= index < to` that exist, in order, until their sizes pass

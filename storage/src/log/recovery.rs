@@ -2,7 +2,7 @@
 
 use super::chunk::{Assembler, decode, index_of, key};
 use super::reader::chunk_with;
-use super::{Record, facts};
+use super::{Record, metadata};
 use crate::{Engine, Order, StorageError, Tree};
 
 const PAGE_CHUNKS: usize = 64;
@@ -53,8 +53,8 @@ pub(super) fn recover(engine: &dyn Engine) -> Result<Recovered, StorageError> {
 }
 
 fn survey(engine: &dyn Engine) -> Result<(Recovered, Option<u64>), StorageError> {
-    let floor = facts::read_floor(engine)?;
-    let base = facts::read_base(engine)?;
+    let floor = metadata::read_floor(engine)?;
+    let base = metadata::read_base(engine)?;
     let start = match &floor {
         Some((floor, _)) => start_after(engine, *floor)?,
         None => key(0, 0).to_vec(),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::chunk::{self, decode, index_of, key};
 use super::core::{Change, Queued};
 use super::reader::chunk_with;
-use super::{Done, Record, Shared, facts};
+use super::{Done, Record, Shared, metadata};
 use crate::{Engine, Order, Pair, StorageError, Tree};
 
 /// Chunks removed in one go, so that a purge or truncation never holds up a group for long.
@@ -268,13 +268,13 @@ impl LogWriter {
             Change::Purge(index, fact) => {
                 // The state that makes the purged records dispensable must be safe first.
                 engine.flush()?;
-                facts::write_floor(engine, fact)?;
+                metadata::write_floor(engine, fact)?;
                 self.floor = Some(index);
                 self.backlog = true;
                 Ok(true)
             }
             Change::Meta { key, fact, durable } => {
-                facts::write_meta(engine, key, fact)?;
+                metadata::write_meta(engine, key, fact)?;
                 Ok(durable)
             }
         }
@@ -291,7 +291,7 @@ impl LogWriter {
                 .scan(Tree::Log, &[], &[], Order::Ascending, 1)?
                 .is_empty();
         if begins {
-            facts::write_base(engine, front.index)?;
+            metadata::write_base(engine, front.index)?;
         }
         for (key, value) in chunk::pack(run)? {
             engine.insert(Tree::Log, &key, value)?;

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use super::head::{self, Head, StoredHead};
-use super::layer::Live;
+use super::memtable::Live;
 use super::tables::{Filler, Tables};
 use super::writer::answer;
 use super::{Applied, Digest, Inner, Tenant, check_change};

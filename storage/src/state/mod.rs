@@ -37,17 +37,17 @@
 //! # Not here
 //! What keys and values mean; values above [`crate::MAX_VALUE_BYTES`], which are refused.
 
+mod bloom;
 mod cache;
+mod change_tracker;
 mod digest;
-mod filter;
 pub(crate) mod fuzzing;
 mod head;
-mod image;
 mod import;
 mod key;
-mod layer;
-mod marks;
+mod memtable;
 mod merge;
+mod read_snapshot;
 mod scrubber;
 mod stored;
 mod tables;
@@ -60,13 +60,13 @@ use std::time::Duration;
 
 use parking_lot::{Condvar, Mutex, RwLock};
 
+pub use self::change_tracker::Mark;
 pub use self::digest::Digest;
-pub use self::image::Image;
 pub use self::import::Import;
 use self::key::Key;
-use self::layer::{Held, Live};
-pub use self::marks::Mark;
+use self::memtable::{Held, Live};
 use self::merge::{Change, Range};
+pub use self::read_snapshot::Image;
 pub(crate) use self::stored::{gap, recompute};
 use self::tables::Shelf;
 pub use self::transaction::Transaction;

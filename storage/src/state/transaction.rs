@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use super::head::Head;
 use super::key::Key;
-use super::layer::{Held, Live};
+use super::memtable::{Held, Live};
 use super::merge::Range;
 use super::{Inner, check_change};
 use crate::{Order, Pair, StorageError};

@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 use parking_lot::Mutex;
 
 use super::head::StoredHead;
-use super::layer::Frozen;
+use super::memtable::Frozen;
 use super::scrubber::Scrubber;
 use super::tables::{Carry, Partition, Tables};
 use super::{Inner, StateStats};

@@ -9,7 +9,7 @@ use proptest::prelude::{
     Just, ProptestConfig, Strategy, any, prop, prop_assert_eq, prop_oneof, proptest,
 };
 
-use crate::disks::{Kept, answer, ignore, record, settle};
+use crate::fixtures::{Kept, answer, ignore, record, settle};
 use crate::state_model::applied;
 
 fn filled() -> MemoryDisk {
@@ -318,7 +318,10 @@ fn values_and_keys_above_their_limits_are_refused() {
             ..
         })
     ));
-    for disk in [crate::disks::Disk::memory(), crate::disks::Disk::sled()] {
+    for disk in [
+        crate::fixtures::Disk::memory(),
+        crate::fixtures::Disk::sled(),
+    ] {
         let engine = disk.open().engine;
         let long = vec![0; mesto_storage::MAX_KEY_BYTES + 1];
         let value = || Value::try_from(vec![1]).expect("a short value");

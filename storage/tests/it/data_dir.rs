@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use mesto_storage::snapshot::{SnapshotBuild, SnapshotRestore};
 use mesto_storage::{DataDir, DataDirOptions, Log, LogOptions, StorageError, VerifyReport, verify};
 
-use crate::disks::{Kept, ignore, record};
+use crate::fixtures::{Kept, ignore, record};
 use crate::state_model::applied;
 
 fn open(path: &Path) -> Result<DataDir, StorageError> {

@@ -14,7 +14,7 @@ use mesto_storage::{
 };
 
 use crate::corruption::pairs;
-use crate::disks::{Kept, ignore, record, settle};
+use crate::fixtures::{Kept, ignore, record, settle};
 use crate::state_model::applied;
 
 const DATABASE: &str = "database-3.txt";

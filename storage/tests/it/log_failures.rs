@@ -9,7 +9,7 @@ use mesto_storage::{
     Engine, EngineLayer, Log, LogOptions, MemoryDisk, Order, Pair, StorageError, Tree, Value,
 };
 
-use crate::disks::{answer, ignore, record, settle, wait};
+use crate::fixtures::{answer, ignore, record, settle, wait};
 
 fn value(bytes: &[u8]) -> Value {
     Value::try_from(bytes.to_vec()).expect("a short value")

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use mesto_storage::{Log, LogWriter};
 use proptest::prelude::*;
 
-use crate::disks::{Disk, Opened, ignore, open_log, record, settle};
+use crate::fixtures::{Disk, Opened, ignore, open_log, record, settle};
 
 #[derive(Debug, Clone)]
 enum Step {

@@ -2,12 +2,12 @@
 
 mod corruption;
 mod data_dir;
-mod disks;
+mod fixtures;
 mod formats;
 mod log_failures;
 mod log_model;
 mod power_cuts;
+mod read_snapshots;
 mod snapshots;
-mod state_images;
 mod state_model;
 mod state_tables;

@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex};
 
 use mesto_storage::{Log, LogWriter, MemoryDisk, State, StateWriter};
 
-use crate::disks::{Dice, record, settle, small_layers, small_options};
+use crate::fixtures::{Dice, record, settle, small_layers, small_options};
 use crate::state_model::{self, random_commit};
 
 type Versions = BTreeMap<u64, Vec<u8>>;

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use mesto_storage::snapshot::{DirSnapshots, SnapshotBuild, SnapshotRestore, check, read_header};
 use mesto_storage::{MemoryDisk, SnapshotFiles, State, StorageError};
 
-use crate::disks::{Dice, Disk, Kept};
+use crate::fixtures::{Dice, Disk, Kept};
 use crate::state_model::{self, random_commit};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
-fn grown_state(disk: &Disk, seed: u64) -> (crate::disks::Opened, Kept, Model) {
+fn grown_state(disk: &Disk, seed: u64) -> (crate::fixtures::Opened, Kept, Model) {
     let opened = disk.open();
     let state = Kept::open(Arc::clone(&opened.engine));
     let mut model = Model::new();

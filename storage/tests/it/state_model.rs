@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use mesto_storage::{Applied, Digest, Engine, Order, State, StateOptions, StorageError, Tree};
 
-use crate::disks::{Dice, Disk, Kept, Opened, answer, small_layers};
+use crate::fixtures::{Dice, Disk, Kept, Opened, answer, small_layers};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 

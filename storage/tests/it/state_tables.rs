@@ -10,7 +10,7 @@ use mesto_storage::{
     StorageError, Tree, Value,
 };
 
-use crate::disks::{Dice, Kept, answer};
+use crate::fixtures::{Dice, Kept, answer};
 use crate::state_model::{applied, check, left_over};
 
 struct Counting {

@@ -9,7 +9,7 @@
 //! ```
 //!
 //! The engine is dear by the value and cheap by the byte, so it is given blocks of many pairs, under rising keys. A layer puts one
-//! table on top of each partition that it touches, and takes some of those below into it (`carry.rs`); all other partitions stay
+//! table on top of each partition that it touches, and takes some of those below into it (`compaction.rs`); all other partitions stay
 //! as they are. This is a log-structured merge tree with one level of tiered partitions: no merge is larger than a partition, and
 //! history that nobody changes is never written again.
 //!
@@ -22,25 +22,25 @@
 //! # Not here
 //! Partitions that have shrunk are not joined; one that is empty is gone. Nothing is compressed but the beginnings of keys.
 
+mod blob_store;
 pub(super) mod block;
-mod carry;
+mod compaction;
 pub(super) mod manifest;
 mod scrub;
-mod shelf;
 mod table;
 
 use std::sync::Arc;
 
-pub(super) use self::carry::Carry;
+pub(super) use self::blob_store::Shelf;
+use self::blob_store::{Lease, PIECE_BYTES};
+pub(super) use self::compaction::Carry;
 use self::manifest::Listed;
 pub(super) use self::scrub::Scrub;
-pub(super) use self::shelf::Shelf;
-use self::shelf::{Lease, PIECE_BYTES};
 use self::table::TableWriter;
 pub(super) use self::table::{Cursor, Table};
 use super::StateOptions;
 use super::key::Key;
-use super::layer::Held;
+use super::memtable::Held;
 use super::merge::{self, Change, Changes, Range};
 use crate::{Order, Pair, StorageError};
 

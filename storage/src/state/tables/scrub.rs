@@ -11,7 +11,7 @@ use super::block::Block;
 use super::table::{FILTER, INDEX, block_number};
 use super::{Shelf, Table, Tables};
 use crate::StorageError;
-use crate::state::filter::Filter;
+use crate::state::bloom::Filter;
 use crate::state::key::{Key, hash};
 use crate::state::merge::Change;
 

@@ -8,11 +8,11 @@
 
 use std::sync::Arc;
 
+use super::blob_store::{Lease, Shelf};
 use super::block::{Block, BlockWriter};
-use super::shelf::{Lease, Shelf};
-use crate::state::filter::Filter;
+use crate::state::bloom::Filter;
 use crate::state::key::{Key, hash};
-use crate::state::layer::Held;
+use crate::state::memtable::Held;
 use crate::state::merge::{Change, Range};
 use crate::{Order, StorageError};
 

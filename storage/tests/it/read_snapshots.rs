@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use mesto_storage::{Image, MemoryDisk, Order as Direction, StateOptions, StorageError, Tree};
 
 use crate::corruption::pairs;
-use crate::disks::{Dice, Disk, Kept, small_layers, wait_for_room};
+use crate::fixtures::{Dice, Disk, Kept, small_layers, wait_for_room};
 use crate::state_model::{applied, check, content, digest_of, left_over, random_commit};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;

@@ -14,7 +14,7 @@ use super::{Filler, Partition, Shelf, Table, Tables, kind, partition_bytes};
 use crate::StorageError;
 use crate::state::StateOptions;
 use crate::state::key::successor;
-use crate::state::layer::Layer;
+use crate::state::memtable::Layer;
 use crate::state::merge::{self, Change, Range};
 
 /// The most tables of a partition, and so the most that a read looks into.

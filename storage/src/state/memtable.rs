@@ -17,11 +17,11 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::StateOptions;
+use super::bloom::Filter;
 use super::cache::{Cache, Weight};
-use super::filter::Filter;
+use super::change_tracker::Marks;
 use super::head::Head;
 use super::key::{Key, hash};
-use super::marks::Marks;
 use super::merge::{Changes, Range};
 use super::tables::{Shelf, Tables};
 use crate::{Pair, StorageError};

@@ -22,8 +22,8 @@ use parking_lot::Mutex;
 
 use super::block::Block;
 use crate::frame::{frame, unframe};
+use crate::state::bloom::Filter;
 use crate::state::cache::{Cache, Weight};
-use crate::state::filter::Filter;
 use crate::{Engine, Order, StorageError, Tree, hex};
 
 const PREFIX: u8 = 1;

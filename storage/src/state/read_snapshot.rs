@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::head::Head;
 use super::key::successor;
-use super::layer::Frozen;
+use super::memtable::Frozen;
 use super::merge::Range;
 use super::tables::Tables;
 use super::{Applied, Digest, Inner, Tenant};
