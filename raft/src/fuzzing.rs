@@ -11,15 +11,15 @@ use serde::de::DeserializeOwned;
 
 use crate::backup::Provenance;
 use crate::codec;
-use crate::machine::AppliedRecord;
-use crate::messages::{
+use crate::group_commit::Traced;
+use crate::network::TransferLeader;
+use crate::peer::messages::{
     ControlAnswer, ControlRequest, Introduction, Outcome, PeerStatus, ProposeBatch, SnapshotAnswer,
     SnapshotChunk,
 };
-use crate::network::TransferLeader;
-use crate::submit::Traced;
+use crate::peer::wire::{self, ClusterId, ClusterKey, Kind, Party};
+use crate::state_machine::AppliedRecord;
 use crate::types::{Command, Entry, NodeId, StorageId, Types, Vote, decode_entry, encode_entry};
-use crate::wire::{self, ClusterId, ClusterKey, Kind, Party};
 
 /// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given. `Err` says which
 /// promise was broken.
@@ -163,7 +163,7 @@ fn raft_message(bytes: &[u8]) -> Result<(), String> {
         4 => again::<ControlRequest>(body),
         5 => again::<Introduction>(body),
         6 => {
-            drop(crate::report::decode::<PeerStatus>(body));
+            drop(crate::peer::report::decode::<PeerStatus>(body));
             again::<PeerStatus>(body)
         }
         7 => again::<Vec<Outcome>>(body),

@@ -13,8 +13,8 @@ use parking_lot::RwLock;
 use thiserror::Error;
 
 use crate::log_store::{MetaError, get_meta, put_meta};
+use crate::peer::wire::{ClusterId, Party};
 use crate::types::{NodeId, StorageId};
-use crate::wire::{ClusterId, Party};
 
 const CLUSTER_META: &str = "cluster";
 const FOUNDED_META: &str = "founded";

@@ -27,30 +27,24 @@
 
 mod app;
 mod backup;
-mod barrier;
 mod blocking;
 mod codec;
-mod complaints;
 #[doc(hidden)]
 pub mod fuzzing;
+mod group_commit;
 mod health;
 mod identity;
-mod listener;
+mod log_compaction;
 mod log_store;
-mod machine;
-mod messages;
+mod log_throttle;
 mod network;
 mod node;
-mod peers;
-mod purge;
-mod receiver;
-mod refound;
-mod report;
+mod peer;
+mod read_barrier;
+mod restore;
 mod runtime;
-mod submit;
-mod transport;
+mod state_machine;
 mod types;
-mod wire;
 
 #[cfg(test)]
 mod tests;
@@ -60,16 +54,18 @@ pub use backup::{Backup, BackupInfo};
 pub use blocking::Blocking;
 pub use health::{Problem, ProblemKind, Severity, describe_ms};
 pub use identity::describe_formats;
-pub use listener::serve_peers;
 pub use node::{
     Address, ControlError, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
     ProposeError, ReadError, SNAPSHOT_TIMEOUT, Seen, StartError, Status, Tuning, Vitals,
 };
-pub use refound::{
+pub use peer::listener::serve_peers;
+pub use peer::report::Build;
+pub use peer::transport::{
+    HttpTransport, Lane, MAX_FRAME_BYTES, Receive, Transport, TransportError,
+};
+pub use peer::wire::{ClusterId, ClusterKey, Refusal};
+pub use restore::{
     Home, INDEX_LEAP, Origin, RefoundError, Refounded, Remains, RemainsInfo, refound,
 };
-pub use report::Build;
 pub use runtime::{random_u64, random_u128, seed_this_thread};
-pub use transport::{HttpTransport, Lane, MAX_FRAME_BYTES, Receive, Transport, TransportError};
 pub use types::{Member, NodeId, StorageId};
-pub use wire::{ClusterId, ClusterKey, Refusal};

@@ -23,13 +23,13 @@ use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use crate::blocking::Blocking;
-use crate::machine::SnapshotFile;
-use crate::messages::{SnapshotAnswer, SnapshotChunk};
-use crate::peers::{CallError, Peers};
-use crate::purge::Holds;
-use crate::transport::Lane;
+use crate::log_compaction::Holds;
+use crate::peer::client::{CallError, Peers};
+use crate::peer::messages::{SnapshotAnswer, SnapshotChunk};
+use crate::peer::transport::Lane;
+use crate::peer::wire::Kind;
+use crate::state_machine::SnapshotFile;
 use crate::types::{Member, NodeId, StoredLogId, Types, Vote};
-use crate::wire::Kind;
 
 /// The size of the pieces that a snapshot travels in, in bytes.
 const SNAPSHOT_CHUNK_BYTES: usize = 1 << 20;

@@ -29,12 +29,13 @@ use tokio::time::Instant;
 
 mod checks;
 mod control;
+mod divergence;
 mod errors;
 mod failure;
-mod forks;
 mod inspect;
 mod monitor;
 mod other_clusters;
+mod receiver;
 mod start;
 mod status;
 mod transfer;
@@ -50,21 +51,21 @@ pub(crate) use start::run_writer;
 pub use status::{MemberStatus, Seen, Status};
 pub use tuning::Tuning;
 
+use self::receiver::Receiver;
 use crate::app::{App, Clock};
-use crate::barrier::{Barrier, NoIndex, ReadIndex, barrier};
 use crate::blocking::Blocking;
+use crate::group_commit::{Queue, Submission, Traced, batcher};
 use crate::identity::Identity;
+use crate::log_compaction::Holds;
 use crate::log_store::{LogStore, completed};
-use crate::machine::{Machine, Progress};
-use crate::messages::{Outcome, ProposeBatch};
 use crate::network::Network;
-use crate::peers::{CallError, Peers};
-use crate::purge::Holds;
-use crate::receiver::Receiver;
-use crate::submit::{Queue, Submission, Traced, batcher};
-use crate::transport::{Lane, Receive, Transport};
+use crate::peer::client::{CallError, Peers};
+use crate::peer::messages::{Outcome, ProposeBatch};
+use crate::peer::transport::{Lane, Receive, Transport};
+use crate::peer::wire::{ClusterKey, Kind};
+use crate::read_barrier::{Barrier, NoIndex, ReadIndex, barrier};
+use crate::state_machine::{Machine, Progress};
 use crate::types::{Command, Member, NodeId, StorageId, StoredMembership, Types};
-use crate::wire::{ClusterKey, Kind};
 
 /// The most that one command may take, in bytes; below what one record of the log may.
 pub const MAX_COMMAND_BYTES: usize = 512 << 10;

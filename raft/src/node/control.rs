@@ -23,12 +23,12 @@ use super::errors::{CHANGE_UNDER_WAY, broken, refused};
 use super::{CallError, ControlError, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT};
 use crate::backup::Backup;
 use crate::identity::describe_formats;
-use crate::messages::{ControlAnswer, ControlRequest, Introduction};
-use crate::report::Build;
+use crate::peer::messages::{ControlAnswer, ControlRequest, Introduction};
+use crate::peer::report::Build;
+use crate::peer::transport::Lane;
+use crate::peer::wire::{ClusterId, Kind, Refusal};
 use crate::runtime::random_u128;
-use crate::transport::Lane;
 use crate::types::{Member, NodeId};
-use crate::wire::{ClusterId, Kind, Refusal};
 
 /// How long a change of the membership may take, with a learner catching up.
 const MEMBERSHIP_TIMEOUT: Duration = Duration::from_secs(60);

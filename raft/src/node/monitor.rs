@@ -15,8 +15,8 @@ use super::{Address, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT, Tuning};
 use crate::app::Clock;
 use crate::health::clocks::{Clocks, Comparison, Reading};
 use crate::health::{Problem, Severity, describe_ms};
+use crate::peer::wire::ClusterId;
 use crate::types::NodeId;
-use crate::wire::ClusterId;
 
 /// How often the monitor checks.
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);

@@ -21,14 +21,14 @@ use super::{
     NodeParts, PERSIST_INTERVAL, Peers, Queue, Receiver, SMALL_TIMEOUT, STATUS_INTERVAL,
     StartError, Submission, answer_all, barrier, batcher, completed, write_batch,
 };
-use crate::barrier::NoIndex;
-use crate::complaints::Complaints;
+use crate::group_commit::Pace;
+use crate::log_compaction::{Holds, keep_purged};
 use crate::log_store::get_vote;
-use crate::machine::{SnapshotFile, is_damaged};
-use crate::messages::Outcome;
-use crate::purge::{Holds, keep_purged};
+use crate::log_throttle::Complaints;
+use crate::peer::messages::Outcome;
+use crate::read_barrier::NoIndex;
 use crate::runtime::random_u64;
-use crate::submit::Pace;
+use crate::state_machine::{SnapshotFile, is_damaged};
 
 impl Node {
     /// Starts a node on what its disk holds. It takes part in a cluster as soon as it belongs to one: since an earlier

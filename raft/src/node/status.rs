@@ -12,8 +12,8 @@ use tokio::time::Instant;
 use super::{CallError, Inner, Node, SMALL_TIMEOUT};
 use crate::health::Severity;
 use crate::health::clocks::Reading;
-use crate::messages::PeerStatus;
-use crate::report::{Build, Report};
+use crate::peer::messages::PeerStatus;
+use crate::peer::report::{Build, Report};
 use crate::types::{Member, NodeId};
 
 /// The cluster as this node sees it.

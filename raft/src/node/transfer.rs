@@ -5,7 +5,7 @@ use openraft::async_runtime::watch::WatchReceiver;
 use super::errors::broken;
 use super::status::Seen;
 use super::{ControlError, HANDOVER_TIMEOUT, Inner};
-use crate::messages::ControlAnswer;
+use crate::peer::messages::ControlAnswer;
 use crate::types::NodeId;
 
 impl Inner {

@@ -88,7 +88,7 @@ impl Tuning {
             max_payload_entries: self.max_append_entries,
             snapshot_policy: SnapshotPolicy::LogsSinceLast(self.snapshot_every_entries),
             replication_lag_threshold: self.snapshot_every_entries + self.keep_log_entries,
-            // The log is purged by `purge.rs` instead.
+            // The log is purged by `log_compaction.rs` instead.
             max_in_snapshot_log_to_keep: u64::MAX,
             enable_pre_vote: Some(true),
             // Followers are sent entries while the leader's own sync is on its way. Measured against the default, side by

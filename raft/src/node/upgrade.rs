@@ -12,7 +12,7 @@ use futures_util::future::BoxFuture;
 use super::errors::broken;
 use super::{ControlError, Inner, Node};
 use crate::identity::describe_formats;
-use crate::messages::{ControlAnswer, ControlRequest};
+use crate::peer::messages::{ControlAnswer, ControlRequest};
 use crate::types::Command;
 
 /// How often a leader checks whether its state lags behind the format of its disk.

@@ -9,9 +9,9 @@ use mesto_storage::MemoryDisk;
 
 use super::harness::{Cluster, place, snapshots_every};
 use crate::node::{Address, ControlError, ProposeError, ReadError, Tuning};
+use crate::peer::wire::{ClusterId, ClusterKey, Kind, Party, Refusal, seal_request};
 use crate::runtime::{random_u128, seed_this_thread};
 use crate::types::StorageId;
-use crate::wire::{ClusterId, ClusterKey, Kind, Party, Refusal, seal_request};
 
 const SOON: Duration = Duration::from_secs(2);
 

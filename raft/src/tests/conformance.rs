@@ -16,7 +16,7 @@ use tempfile::TempDir;
 use super::harness::REGISTER;
 use crate::blocking::Blocking;
 use crate::log_store::LogStore;
-use crate::machine::Machine;
+use crate::state_machine::Machine;
 use crate::types::{Command, Entry, StoredLogId, Types};
 
 fn open(engine: Arc<dyn Engine>, snapshots: Arc<dyn SnapshotFiles>) -> (LogStore, Machine) {

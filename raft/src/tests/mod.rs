@@ -5,7 +5,7 @@ mod conformance;
 mod failures;
 mod harness;
 mod health;
-mod refound;
+mod restore;
 mod snapshots;
 mod upgrade;
 mod write_behind;

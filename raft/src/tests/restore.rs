@@ -11,7 +11,7 @@ use crate::app::App;
 use crate::backup::BackupInfo;
 use crate::blocking::Blocking;
 use crate::node::Tuning;
-use crate::refound::{Home, INDEX_LEAP, Origin, RefoundError, Refounded, Remains, refound};
+use crate::restore::{Home, INDEX_LEAP, Origin, RefoundError, Refounded, Remains, refound};
 use crate::runtime::{random_u128, seed_this_thread};
 use crate::types::{NodeId, StorageId};
 

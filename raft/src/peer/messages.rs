@@ -3,10 +3,10 @@
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
+use crate::group_commit::Traced;
 use crate::node::ControlError;
-use crate::submit::Traced;
+use crate::peer::wire::ClusterId;
 use crate::types::{NodeId, SnapshotMeta, StorageId, Types, Vote};
-use crate::wire::ClusterId;
 
 /// A piece of a snapshot's file.
 #[derive(Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 //!
 //! A connection begins as a request of HTTP/1.1 that asks for an upgrade. The answer brings a challenge, which only a peer can
 //! meet; from then on the connection carries frames: a question, its answer, the next question. A request of HTTP for each frame
-//! cost a sixth of all processor time of a lone booking. The other end is [`crate::listener`].
+//! cost a sixth of all processor time of a lone booking. The other end is [`crate::peer::listener`].
 //!
 //! Four lanes keep what is urgent from queueing behind what is large: each lane has connections of its own, so a
 //! heartbeat never waits for a big append, nor a client's command for a snapshot. Every call has a deadline.
@@ -24,7 +24,7 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::sync::oneshot;
 use tokio::time::Instant;
 
-use crate::wire::{Challenge, ClusterKey};
+use crate::peer::wire::{Challenge, ClusterKey};
 
 /// The most that one frame may take, in bytes.
 pub const MAX_FRAME_BYTES: usize = 8 << 20;

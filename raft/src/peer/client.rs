@@ -12,11 +12,11 @@ use thiserror::Error;
 use crate::codec;
 use crate::health::divergence::Divergence;
 use crate::identity::Identity;
-use crate::messages::{Introduction, PeerStatus};
-use crate::report::{self, Report};
-use crate::transport::{Lane, Transport, TransportError};
+use crate::peer::messages::{Introduction, PeerStatus};
+use crate::peer::report::{self, Report};
+use crate::peer::transport::{Lane, Transport, TransportError};
+use crate::peer::wire::{self, ClusterId, ClusterKey, Kind, Party, Refusal};
 use crate::types::{FIRST_FORMAT, Member, NodeId, StorageId};
-use crate::wire::{self, ClusterId, ClusterKey, Kind, Party, Refusal};
 
 /// Why a call has no answer.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]

@@ -15,7 +15,7 @@ use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 
-use crate::messages::Outcome;
+use crate::peer::messages::Outcome;
 
 /// The most commands in one batch.
 pub(crate) const MAX_BATCH_COMMANDS: usize = 512;

@@ -13,16 +13,18 @@ use serde::de::DeserializeOwned;
 use tokio::sync::Mutex;
 
 use crate::codec;
-use crate::complaints::Complaints;
 use crate::identity::Identity;
-use crate::machine::{Filled, Progress, SnapshotFile, snapshot_name};
-use crate::messages::{ControlRequest, Introduction, ProposeBatch, SnapshotAnswer, SnapshotChunk};
+use crate::log_throttle::Complaints;
 use crate::network::TransferLeader;
 use crate::node::Inner;
-use crate::report;
-use crate::transport::Receive;
+use crate::peer::messages::{
+    ControlRequest, Introduction, ProposeBatch, SnapshotAnswer, SnapshotChunk,
+};
+use crate::peer::report;
+use crate::peer::transport::Receive;
+use crate::peer::wire::{ClusterKey, FrameError, Kind, Party, Refusal, Request, open_request};
+use crate::state_machine::{Filled, Progress, SnapshotFile, snapshot_name};
 use crate::types::{LogId, NodeId, SnapshotMeta, Types, Vote};
-use crate::wire::{ClusterKey, FrameError, Kind, Party, Refusal, Request, open_request};
 
 /// Receives frames for one node.
 pub(crate) struct Receiver {

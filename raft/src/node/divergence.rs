@@ -7,10 +7,10 @@ use openraft::raft::AppendEntriesRequest;
 use tokio::time::Instant;
 
 use super::Inner;
-use crate::messages::PeerStatus;
-use crate::report::Report;
+use crate::peer::messages::PeerStatus;
+use crate::peer::report::Report;
+use crate::peer::wire::{Kind, Refusal};
 use crate::types::{LogId, NodeId, StoredLogId, Types, decode_entry};
-use crate::wire::{Kind, Refusal};
 
 /// How far this node had come at one moment.
 #[derive(Clone, Copy)]

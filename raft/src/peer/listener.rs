@@ -1,4 +1,4 @@
-//! The other end of [`crate::transport`]: where peers connect.
+//! The other end of [`crate::peer::transport`]: where peers connect.
 //!
 //! The port may be within reach of strangers, so nothing that they do may cost a node much. Whoever connects has a few seconds
 //! to ask for the upgrade and to meet the challenge, and only so many may be about it at once. No frame is read of who has not
@@ -22,9 +22,9 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
 
-use crate::complaints::Complaints;
-use crate::transport::{CHALLENGE, Frames, Receive, UPGRADE};
-use crate::wire::{Challenge, ClusterKey};
+use crate::log_throttle::Complaints;
+use crate::peer::transport::{CHALLENGE, Frames, Receive, UPGRADE};
+use crate::peer::wire::{Challenge, ClusterKey};
 
 /// How long somebody may take to ask for the upgrade, and then to meet the challenge.
 const GREETING: Duration = Duration::from_secs(2);
@@ -173,7 +173,7 @@ mod tests {
     use tokio::time::Instant;
 
     use super::*;
-    use crate::transport::{
+    use crate::peer::transport::{
         HttpTransport, IDLE_TIME, Lane, MAX_FRAME_BYTES, READ_BYTES, Transport, TransportError,
     };
 

@@ -1,0 +1,8 @@
+//! The peer protocol: authenticated frames, their messages, and the connections that carry them.
+
+pub(crate) mod client;
+pub(crate) mod listener;
+pub(crate) mod messages;
+pub(crate) mod report;
+pub(crate) mod transport;
+pub(crate) mod wire;
