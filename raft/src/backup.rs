@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::blocking::Blocking;
 use crate::codec;
-use crate::peer::wire::ClusterId;
+use crate::types::ClusterId;
 
 /// What is read of a backup at a time, in bytes.
 const PIECE_BYTES: usize = 256 << 10;

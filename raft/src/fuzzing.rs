@@ -11,15 +11,15 @@ use serde::de::DeserializeOwned;
 
 use crate::backup::Provenance;
 use crate::codec;
-use crate::group_commit::Traced;
-use crate::network::TransferLeader;
 use crate::peer::messages::{
     ControlAnswer, ControlRequest, Introduction, Outcome, PeerStatus, ProposeBatch, SnapshotAnswer,
-    SnapshotChunk,
+    SnapshotChunk, Traced, TransferLeader,
 };
-use crate::peer::wire::{self, ClusterId, ClusterKey, Kind, Party};
+use crate::peer::wire::{self, ClusterKey, Kind};
 use crate::state_machine::AppliedRecord;
-use crate::types::{Command, Entry, NodeId, StorageId, Types, Vote, decode_entry, encode_entry};
+use crate::types::{
+    ClusterId, Command, Entry, NodeId, Party, StorageId, Types, Vote, decode_entry, encode_entry,
+};
 
 /// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given. `Err` says which
 /// promise was broken.

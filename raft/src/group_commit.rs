@@ -11,11 +11,9 @@ use std::future::Future;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use bytes::Bytes;
-use serde::{Deserialize, Serialize};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 
-use crate::peer::messages::Outcome;
+use crate::peer::messages::{Outcome, Traced};
 
 /// The most commands in one batch.
 pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
@@ -43,13 +41,6 @@ impl Pace {
         in_flight: 3,
         crowd: None,
     };
-}
-
-/// A command and the id of the request that it came with, which follows it into the leader's log lines.
-#[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Traced {
-    pub(crate) request_id: Arc<str>,
-    pub(crate) bytes: Bytes,
 }
 
 /// A command on its way into a batch.
@@ -164,6 +155,8 @@ fn gather(first: Submission, receiver: &mut mpsc::Receiver<Submission>) -> Vec<S
 
 #[cfg(test)]
 mod tests {
+    use bytes::Bytes;
+
     use std::sync::Mutex;
 
     use super::*;

@@ -13,8 +13,7 @@ use parking_lot::RwLock;
 use thiserror::Error;
 
 use crate::log_store::{MetaError, get_meta, put_meta};
-use crate::peer::wire::{ClusterId, Party};
-use crate::types::{NodeId, StorageId};
+use crate::types::{ClusterId, NodeId, Party, StorageId};
 
 const CLUSTER_META: &str = "cluster";
 const FOUNDED_META: &str = "founded";

@@ -45,6 +45,7 @@ mod restore;
 mod runtime;
 mod state_machine;
 mod types;
+mod writers;
 
 #[cfg(test)]
 mod tests;
@@ -55,17 +56,18 @@ pub use blocking::Blocking;
 pub use health::{Problem, ProblemKind, Severity, describe_ms};
 pub use identity::describe_formats;
 pub use node::{
-    Address, ControlError, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
-    ProposeError, ReadError, SNAPSHOT_TIMEOUT, Seen, StartError, Status, Tuning, Vitals,
+    Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts, ProposeError, ReadError,
+    SNAPSHOT_TIMEOUT, Seen, StartError, Status, Tuning, Vitals,
 };
 pub use peer::listener::serve_peers;
+pub use peer::messages::ControlError;
 pub use peer::report::Build;
 pub use peer::transport::{
     HttpTransport, Lane, MAX_FRAME_BYTES, Receive, Transport, TransportError,
 };
-pub use peer::wire::{ClusterId, ClusterKey, Refusal};
+pub use peer::wire::{ClusterKey, Refusal};
 pub use restore::{
     Home, INDEX_LEAP, Origin, RefoundError, Refounded, Remains, RemainsInfo, refound,
 };
 pub use runtime::{random_u64, random_u128, seed_this_thread};
-pub use types::{Member, NodeId, StorageId};
+pub use types::{Address, ClusterId, Member, NodeId, StorageId};

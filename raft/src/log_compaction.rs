@@ -7,16 +7,10 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
-use openraft::async_runtime::watch::WatchReceiver;
 use parking_lot::Mutex;
 
-use crate::node::Inner;
 use crate::types::NodeId;
-
-/// How often it is looked whether more can be purged; a new snapshot is looked at in no time.
-const PURGE_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The members that are being brought up, each with the last index of the snapshot that it was sent.
 #[derive(Clone, Default)]
@@ -34,7 +28,7 @@ impl Holds {
     }
 
     /// Keeps only what `needed` still says of a member and its snapshot, and gives the lowest index among them.
-    fn lowest(&self, needed: impl Fn(NodeId, u64) -> bool) -> Option<u64> {
+    pub(crate) fn lowest(&self, needed: impl Fn(NodeId, u64) -> bool) -> Option<u64> {
         let mut held = self.0.lock();
         held.retain(|member, index| needed(*member, *index));
         held.values().copied().min()
@@ -45,48 +39,16 @@ impl Holds {
 ///
 /// `snapshot` is covered; of that, `keep` entries stay. Behind `held` everything stays, but no more than `most` entries
 /// before `last`.
-fn purge_to(snapshot: u64, keep: u64, held: Option<u64>, last: u64, most: u64) -> Option<u64> {
+pub(crate) fn purge_to(
+    snapshot: u64,
+    keep: u64,
+    held: Option<u64>,
+    last: u64,
+    most: u64,
+) -> Option<u64> {
     let behind_snapshot = snapshot.checked_sub(keep)?;
     let held = held.map_or(u64::MAX, |held| held.max(last.saturating_sub(most)));
     Some(behind_snapshot.min(held))
-}
-
-/// Purges the log of this node whenever more of it can go, until the node ends.
-pub(crate) async fn keep_purged(inner: Arc<Inner>, keep: u64, most: u64) {
-    let mut snapshots = inner.progress.snapshot_index.subscribe();
-    loop {
-        tokio::select! {
-            changed = snapshots.changed() => if changed.is_err() {
-                return;
-            },
-            () = tokio::time::sleep(PURGE_INTERVAL) => {}
-        }
-        let Some(snapshot) = *snapshots.borrow_and_update() else {
-            continue;
-        };
-        let (upto, purged) = {
-            let metrics = inner.raft.metrics();
-            let metrics = metrics.borrow_watched();
-            let last = metrics.last_log_index.unwrap_or(0);
-            let replication = metrics.replication.as_ref();
-            let held = inner.brought_up.lowest(|member, index| {
-                let matched = replication.and_then(|all| all.get(&member));
-                // Who does not lead brings up nobody.
-                matched.is_some_and(|matched| {
-                    let matched = matched.as_ref().map_or(0, |id| id.index);
-                    matched < index || last - matched.min(last) > keep
-                })
-            });
-            let upto = purge_to(snapshot, keep, held, last, most);
-            (upto, metrics.purged.as_ref().map(|id| id.index))
-        };
-        if upto > purged
-            && let Some(upto) = upto
-            && inner.raft.trigger().purge_log(upto).await.is_err()
-        {
-            return;
-        }
-    }
 }
 
 #[cfg(test)]

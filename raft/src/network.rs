@@ -25,7 +25,7 @@ use tokio::time::Instant;
 use crate::blocking::Blocking;
 use crate::log_compaction::Holds;
 use crate::peer::client::{CallError, Peers};
-use crate::peer::messages::{SnapshotAnswer, SnapshotChunk};
+use crate::peer::messages::{SnapshotAnswer, SnapshotChunk, TransferLeader};
 use crate::peer::transport::Lane;
 use crate::peer::wire::Kind;
 use crate::state_machine::SnapshotFile;
@@ -261,14 +261,6 @@ where
         }
         Some((request, (input, wanted)))
     })
-}
-
-/// A request to hand leadership over; openraft's own type does not travel.
-#[derive(Serialize, serde::Deserialize)]
-pub(crate) struct TransferLeader {
-    pub(crate) from_leader: Vote,
-    pub(crate) to: NodeId,
-    pub(crate) last_log_id: Option<StoredLogId>,
 }
 
 impl Client {

@@ -48,11 +48,12 @@ use crate::blocking::Blocking;
 use crate::codec;
 use crate::identity::{Identity, stored, stored_format};
 use crate::log_store::{LogStore, completed, get_vote};
-use crate::node::{Address, run_writer};
-use crate::peer::wire::ClusterId;
 use crate::runtime::random_u128;
 use crate::state_machine::{AppliedRecord, Machine, snapshot_name};
-use crate::types::{Entry, Member, Members, NodeId, StorageId, StoredLogId, Vote, decode_entry};
+use crate::types::{
+    Address, ClusterId, Entry, Member, Members, NodeId, StorageId, StoredLogId, Vote, decode_entry,
+};
+use crate::writers::run_writer;
 
 /// How far beyond the old state's index the new log begins at the least: more than any cluster writes between two backups.
 pub const INDEX_LEAP: u64 = 1_000_000_000;

@@ -122,6 +122,39 @@ impl fmt::Display for StorageId {
     }
 }
 
+/// Names a cluster: made at random when it is bootstrapped.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct ClusterId(pub u128);
+
+impl fmt::Debug for ClusterId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:032x}", self.0)
+    }
+}
+
+impl fmt::Display for ClusterId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Debug::fmt(self, f)
+    }
+}
+
+/// One end of a message: a node, the incarnation of its disk, and the format of that disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Party {
+    pub(crate) node: NodeId,
+    pub(crate) storage: StorageId,
+    pub(crate) format: u32,
+}
+
+/// Where a node is to be found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Address {
+    /// `host:port` where it serves its peers.
+    pub peer: String,
+    /// `host:port` where it serves clients.
+    pub http: String,
+}
+
 /// A member of the cluster: where it is, and which disk it is known by.
 #[derive(Clone, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Member {

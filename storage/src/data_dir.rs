@@ -41,7 +41,8 @@ use parking_lot::Mutex;
 use crate::disk_engine::DiskEngine;
 use crate::frame::{frame, unframe};
 use crate::journal::SEGMENT_BYTES;
-use crate::snapshot::{DirSnapshots, SnapshotFiles, sync_directory};
+use crate::snapshot::{DirSnapshots, SnapshotFiles};
+use crate::util::sync_directory;
 use crate::{Engine, Order, StorageError, Tree};
 
 const LOCK_FILE: &str = "lock";

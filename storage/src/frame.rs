@@ -9,7 +9,8 @@
 //! The key is part of the checksum, so that a value found under another key is noticed.
 
 use crate::engine::MAX_VALUE_BYTES;
-use crate::{StorageError, Tree, Value, hex};
+use crate::util::hex;
+use crate::{StorageError, Tree, Value};
 
 const VERSION: u8 = 1;
 const HEADER_BYTES: usize = 5;

@@ -10,6 +10,7 @@ use bytes::Bytes;
 
 use crate::frame::{frame, unframe};
 use crate::snapshot::{self, SnapshotReader};
+use crate::util::same;
 use crate::{Record, StorageError, Tree, journal, log, state};
 
 /// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given. `Err` says which
@@ -86,12 +87,4 @@ fn snapshot_file(bytes: &[u8]) -> Result<(), String> {
         drop(snapshot::check(reader.as_ref()));
     }
     Ok(())
-}
-
-pub(crate) fn same<T: PartialEq + std::fmt::Debug>(one: &T, other: &T) -> Result<(), String> {
-    if one == other {
-        Ok(())
-    } else {
-        Err(format!("{one:?} came back as {other:?}"))
-    }
 }

@@ -61,6 +61,7 @@ mod sled_engine;
 pub mod snapshot;
 mod state;
 pub mod sync_repair;
+mod util;
 mod verify;
 
 pub use data_dir::{DataDir, DataDirOptions};
@@ -79,13 +80,3 @@ pub use state::{
     StateStats, StateWriter, Transaction, View,
 };
 pub use verify::{VerifyReport, verify, verify_with};
-
-/// Bytes as hexadecimal digits, for messages that name a key.
-pub(crate) fn hex(bytes: &[u8]) -> String {
-    use std::fmt::Write as _;
-    let mut text = String::with_capacity(bytes.len() * 2);
-    for byte in bytes {
-        write!(text, "{byte:02x}").expect("writing to a string cannot fail");
-    }
-    text
-}

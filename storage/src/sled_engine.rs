@@ -261,7 +261,7 @@ fn guarded<T>(call: impl FnOnce() -> sled::Result<T>) -> sled::Result<T> {
 
 fn reading(tree: Tree, key: &[u8], error: sled::Error) -> StorageError {
     failed(
-        &format!("read {} at key {}", tree.name(), crate::hex(key)),
+        &format!("read {} at key {}", tree.name(), crate::util::hex(key)),
         error,
     )
 }

@@ -4,9 +4,9 @@ use std::io;
 
 use mesto_storage::StorageError;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, RaftError};
-use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+use crate::peer::messages::ControlError;
 use crate::types::Types;
 
 pub(super) const CHANGE_UNDER_WAY: &str =
@@ -67,26 +67,6 @@ pub enum ReadError {
     /// Too many reads wait.
     #[error("too many reads wait")]
     Overloaded,
-}
-
-/// Why an operator's request was not carried out.
-#[derive(Clone, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
-pub enum ControlError {
-    /// There is a cluster already.
-    #[error("there is a cluster already")]
-    AlreadyInitialized,
-    /// There is none yet.
-    #[error("there is no cluster yet")]
-    NotInitialized,
-    /// No leader was found in time, so nothing was done.
-    #[error("no leader was found in time")]
-    NoLeader,
-    /// It cannot be done as asked.
-    #[error("{0}")]
-    Refused(String),
-    /// It may or may not have been done.
-    #[error("the outcome is not known")]
-    Unknown,
 }
 
 /// What openraft refused, in an operator's words.

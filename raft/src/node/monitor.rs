@@ -11,12 +11,11 @@ use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use super::checks::DAY_MS;
-use super::{Address, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT, Tuning};
+use super::{Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT, Tuning};
 use crate::app::Clock;
 use crate::health::clocks::{Clocks, Comparison, Reading};
 use crate::health::{Problem, Severity, describe_ms};
-use crate::peer::wire::ClusterId;
-use crate::types::NodeId;
+use crate::types::{Address, ClusterId, NodeId};
 
 /// How often the monitor checks.
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);

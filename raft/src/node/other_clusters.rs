@@ -10,8 +10,7 @@ use tokio::time::Instant;
 use super::checks::name_nodes;
 use super::{Inner, SMALL_TIMEOUT};
 use crate::health::{Problem, ProblemKind, Severity};
-use crate::peer::wire::ClusterId;
-use crate::types::NodeId;
+use crate::types::{ClusterId, NodeId};
 
 impl Inner {
     /// Asks the configured nodes that do not answer as members which cluster they belong to.

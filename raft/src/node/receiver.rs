@@ -12,19 +12,18 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::sync::Mutex;
 
+use super::Inner;
 use crate::codec;
 use crate::identity::Identity;
 use crate::log_throttle::Complaints;
-use crate::network::TransferLeader;
-use crate::node::Inner;
 use crate::peer::messages::{
-    ControlRequest, Introduction, ProposeBatch, SnapshotAnswer, SnapshotChunk,
+    ControlRequest, Introduction, ProposeBatch, SnapshotAnswer, SnapshotChunk, TransferLeader,
 };
 use crate::peer::report;
 use crate::peer::transport::Receive;
-use crate::peer::wire::{ClusterKey, FrameError, Kind, Party, Refusal, Request, open_request};
+use crate::peer::wire::{ClusterKey, FrameError, Kind, Refusal, Request, open_request};
 use crate::state_machine::{Filled, Progress, SnapshotFile, snapshot_name};
-use crate::types::{LogId, NodeId, SnapshotMeta, Types, Vote};
+use crate::types::{LogId, NodeId, Party, SnapshotMeta, Types, Vote};
 
 /// Receives frames for one node.
 pub(crate) struct Receiver {

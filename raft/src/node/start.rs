@@ -1,34 +1,36 @@
 //! Putting a node together, and the tasks that it runs.
 
-use std::ops::RangeInclusive;
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use mesto_storage::{Log, LogWriter, State, StateWriter};
+use mesto_storage::{Log, State};
 use openraft::Raft;
-use openraft::async_runtime::watch::WatchReceiver;
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::Notify;
-use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
 use super::monitor::{self, Monitor};
-use super::upgrade::finish_raises;
-use super::{
-    Barrier, Blocking, FRESHNESS_INTERVAL, Identity, Inner, LogStore, Machine, Network, Node,
-    NodeParts, PERSIST_INTERVAL, Peers, Queue, Receiver, SMALL_TIMEOUT, STATUS_INTERVAL,
-    StartError, Submission, answer_all, barrier, batcher, completed, write_batch,
+use super::propose::{answer_all, write_batch};
+use super::receiver::Receiver;
+use super::tasks::{
+    check_snapshot, keep_fresh, keep_persisted, keep_purged, keep_status, send_heartbeats,
+    tell_leaders, watch_addresses,
 };
-use crate::group_commit::Pace;
-use crate::log_compaction::{Holds, keep_purged};
-use crate::log_store::get_vote;
+use super::upgrade::finish_raises;
+use super::{Inner, Node, NodeParts, StartError};
+use crate::group_commit::{Pace, Queue, Submission, batcher};
+use crate::identity::Identity;
+use crate::log_compaction::Holds;
+use crate::log_store::{LogStore, get_vote};
 use crate::log_throttle::Complaints;
+use crate::network::Network;
+use crate::peer::client::Peers;
 use crate::peer::messages::Outcome;
-use crate::read_barrier::NoIndex;
-use crate::runtime::random_u64;
-use crate::state_machine::{SnapshotFile, is_damaged};
+use crate::read_barrier::{Barrier, NoIndex, barrier};
+use crate::state_machine::Machine;
+use crate::writers::run_writer;
 
 impl Node {
     /// Starts a node on what its disk holds. It takes part in a cluster as soon as it belongs to one: since an earlier
@@ -165,94 +167,6 @@ impl Node {
     }
 }
 
-/// What writes in the background: of the log, or of the state.
-pub(crate) trait Writer: Send + 'static {
-    /// The name of its thread.
-    const NAME: &'static str;
-
-    fn run(self);
-    /// The first half of a step, up to where the disk takes its time; `false` when nothing waits.
-    fn begin(&mut self) -> bool;
-    /// The other half.
-    fn end(&mut self);
-    fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>);
-}
-
-impl Writer for LogWriter {
-    const NAME: &'static str = "log-writer";
-
-    fn run(self) {
-        Self::run(self);
-    }
-
-    fn begin(&mut self) -> bool {
-        self.write()
-    }
-
-    fn end(&mut self) {
-        self.flush();
-    }
-
-    fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>) {
-        Self::on_work(self, wake);
-    }
-}
-
-impl Writer for StateWriter {
-    const NAME: &'static str = "state-writer";
-
-    fn run(self) {
-        Self::run(self);
-    }
-
-    fn begin(&mut self) -> bool {
-        self.step()
-    }
-
-    fn end(&mut self) {}
-
-    fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>) {
-        Self::on_work(self, wake);
-    }
-}
-
-/// Runs a writer: on a thread of its own, or, in a simulation, as a task. Nothing takes any time of its own there, so
-/// each step takes one of `simulated_ms`, during which what was written is in no safety yet.
-pub(crate) fn run_writer<W: Writer>(
-    mut writer: W,
-    blocking: Blocking,
-    simulated_ms: RangeInclusive<u64>,
-) -> Option<JoinHandle<()>> {
-    match blocking {
-        Blocking::Threads => {
-            // It ends by itself when the last handle of what it writes is gone.
-            std::thread::Builder::new()
-                .name(W::NAME.to_owned())
-                .spawn(move || writer.run())
-                .expect("a process that cannot start a thread cannot run");
-            None
-        }
-        Blocking::Inline => {
-            let work = Arc::new(Notify::new());
-            let wake = Arc::clone(&work);
-            writer.on_work(Box::new(move || wake.notify_one()));
-            Some(tokio::spawn(async move {
-                loop {
-                    while writer.begin() {
-                        let (least, most) = (*simulated_ms.start(), *simulated_ms.end());
-                        match least + random_u64() % (most - least + 1) {
-                            0 => tokio::task::yield_now().await,
-                            ms => tokio::time::sleep(Duration::from_millis(ms)).await,
-                        }
-                        writer.end();
-                    }
-                    work.notified().await;
-                }
-            }))
-        }
-    }
-}
-
 /// A queue whose batches go to `send`.
 fn queue<Sent: Future<Output = ()> + Send + 'static>(
     capacity: usize,
@@ -281,99 +195,4 @@ fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()>
             }
         }
     })
-}
-
-/// Establishes again and again how fresh the local state is: a read index that began at some moment and was applied
-/// proves that everything acknowledged before that moment is here.
-async fn keep_fresh(inner: Arc<Inner>) {
-    let mut applied = inner.progress.applied.subscribe();
-    loop {
-        tokio::time::sleep(FRESHNESS_INTERVAL).await;
-        let began = Instant::now();
-        let Some(waiting) = inner.barrier.read().clone() else {
-            return;
-        };
-        let Ok(Some(Ok(index))) = tokio::time::timeout(SMALL_TIMEOUT, waiting.index()).await else {
-            continue;
-        };
-        drop(waiting);
-        let reached =
-            tokio::time::timeout(SMALL_TIMEOUT, applied.wait_for(|applied| *applied >= index))
-                .await;
-        if matches!(reached, Ok(Ok(_))) {
-            let mut fresh_at = inner.fresh_at.lock();
-            *fresh_at = (*fresh_at).max(Some(began));
-        }
-    }
-}
-
-/// Puts what was applied on the disk now and then, also where it is too little to be carried there by itself. A node that comes back
-/// without a majority knows no more than that: only a leader can tell it what of its log is committed.
-async fn keep_persisted(inner: Arc<Inner>) {
-    loop {
-        tokio::time::sleep(PERSIST_INTERVAL).await;
-        if completed(|done| inner.state.persist(done)).await.is_err() {
-            // The state has failed, which ends the node.
-            return;
-        }
-    }
-}
-
-/// Reads the snapshot that an earlier run has left, and has another one built if it is damaged: the log before it is gone, so
-/// nothing else could bring up a member that is far behind.
-async fn check_snapshot(inner: Arc<Inner>, file: SnapshotFile) {
-    if is_damaged(&file, inner.blocking).await {
-        tracing::error!(file = %file.name, "the snapshot is damaged; another one is built in its place");
-        if let Err(error) = inner.raft.trigger().snapshot().await {
-            tracing::warn!(%error, "no snapshot could be built in the place of a damaged one");
-        }
-    }
-}
-
-/// Asks the other members again and again how they are, and sooner where the health monitor needs to know.
-async fn keep_status(inner: Arc<Inner>) {
-    loop {
-        inner.ask_members().await;
-        let _ = tokio::time::timeout(STATUS_INTERVAL, inner.monitor.poll_now.notified()).await;
-    }
-}
-
-/// Looks for other clusters again and again.
-async fn watch_addresses(inner: Arc<Inner>) {
-    loop {
-        tokio::time::sleep(STATUS_INTERVAL / 2).await;
-        inner.look_for_other_clusters().await;
-    }
-}
-
-/// Has a leader send its heartbeats; see [`Tuning`](super::Tuning).
-async fn send_heartbeats(inner: Arc<Inner>, interval: Duration) {
-    loop {
-        tokio::time::sleep(interval).await;
-        if inner.raft.is_leader() && inner.raft.trigger().heartbeat().await.is_err() {
-            return;
-        }
-    }
-}
-
-/// Logs who leads, whenever that changes.
-async fn tell_leaders(inner: Arc<Inner>) {
-    let mut metrics = inner.raft.server_metrics();
-    let mut before = None;
-    loop {
-        let (leader, term) = {
-            let metrics = metrics.borrow_and_update();
-            (metrics.current_leader, metrics.vote.leader_id.term)
-        };
-        if leader != before {
-            match leader {
-                Some(leader) => tracing::info!(leader, term, "a leader was elected"),
-                None => tracing::warn!(term, "there is no leader"),
-            }
-            before = leader;
-        }
-        if metrics.changed().await.is_err() {
-            return;
-        }
-    }
 }

@@ -9,9 +9,10 @@ use openraft::ServerState;
 use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
-use super::{CallError, Inner, Node, SMALL_TIMEOUT};
+use super::{Inner, Node, SMALL_TIMEOUT};
 use crate::health::Severity;
 use crate::health::clocks::Reading;
+use crate::peer::client::CallError;
 use crate::peer::messages::PeerStatus;
 use crate::peer::report::{Build, Report};
 use crate::types::{Member, NodeId};

@@ -1,12 +1,17 @@
 //! Transfers leadership to another voter.
 
+use std::time::Duration;
+
 use openraft::async_runtime::watch::WatchReceiver;
 
+use super::Inner;
 use super::errors::broken;
 use super::status::Seen;
-use super::{ControlError, HANDOVER_TIMEOUT, Inner};
-use crate::peer::messages::ControlAnswer;
+use crate::peer::messages::{ControlAnswer, ControlError};
 use crate::types::NodeId;
+
+/// How long leadership may take to be handed over.
+const HANDOVER_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Inner {
     /// Hands leadership over and waits until another node leads.

@@ -10,9 +10,9 @@ use std::time::Duration;
 use futures_util::future::BoxFuture;
 
 use super::errors::broken;
-use super::{ControlError, Inner, Node};
+use super::{Inner, Node};
 use crate::identity::describe_formats;
-use crate::peer::messages::{ControlAnswer, ControlRequest};
+use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
 use crate::types::Command;
 
 /// How often a leader checks whether its state lags behind the format of its disk.

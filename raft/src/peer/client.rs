@@ -15,8 +15,8 @@ use crate::identity::Identity;
 use crate::peer::messages::{Introduction, PeerStatus};
 use crate::peer::report::{self, Report};
 use crate::peer::transport::{Lane, Transport, TransportError};
-use crate::peer::wire::{self, ClusterId, ClusterKey, Kind, Party, Refusal};
-use crate::types::{FIRST_FORMAT, Member, NodeId, StorageId};
+use crate::peer::wire::{self, ClusterKey, Kind, Refusal};
+use crate::types::{ClusterId, FIRST_FORMAT, Member, NodeId, Party, StorageId};
 
 /// Why a call has no answer.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]

@@ -1,12 +1,12 @@
 //! The bodies of the messages that are this package's own; those of Raft itself are openraft's.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
+use thiserror::Error;
 
-use crate::group_commit::Traced;
-use crate::node::ControlError;
-use crate::peer::wire::ClusterId;
-use crate::types::{NodeId, SnapshotMeta, StorageId, Types, Vote};
+use crate::types::{ClusterId, NodeId, SnapshotMeta, StorageId, StoredLogId, Types, Vote};
 
 /// A piece of a snapshot's file.
 #[derive(Serialize, Deserialize)]
@@ -42,6 +42,13 @@ pub(crate) enum Outcome {
     Overloaded,
     /// It may or may not take effect.
     Unknown,
+}
+
+/// A command and the id of the request that it came with, which follows it into the leader's log lines.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Traced {
+    pub(crate) request_id: Arc<str>,
+    pub(crate) bytes: Bytes,
 }
 
 /// Commands for the leader.
@@ -92,3 +99,31 @@ pub(crate) enum ControlRequest {
 }
 
 pub(crate) type ControlAnswer = Result<(), ControlError>;
+
+/// Why an operator's request was not carried out.
+#[derive(Clone, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
+pub enum ControlError {
+    /// There is a cluster already.
+    #[error("there is a cluster already")]
+    AlreadyInitialized,
+    /// There is none yet.
+    #[error("there is no cluster yet")]
+    NotInitialized,
+    /// No leader was found in time, so nothing was done.
+    #[error("no leader was found in time")]
+    NoLeader,
+    /// It cannot be done as asked.
+    #[error("{0}")]
+    Refused(String),
+    /// It may or may not have been done.
+    #[error("the outcome is not known")]
+    Unknown,
+}
+
+/// A request to hand leadership over; openraft's own type does not travel.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct TransferLeader {
+    pub(crate) from_leader: Vote,
+    pub(crate) to: NodeId,
+    pub(crate) last_log_id: Option<StoredLogId>,
+}

@@ -25,7 +25,7 @@ use thiserror::Error;
 
 use crate::codec;
 use crate::runtime::random_u128;
-use crate::types::{NodeId, StorageId};
+use crate::types::{ClusterId, NodeId, Party, StorageId};
 
 /// The version of the protocol between peers.
 pub(crate) const PROTOCOL: u16 = 2;
@@ -86,30 +86,6 @@ impl Challenge {
         let key = blake3::derive_key(CHALLENGE_CONTEXT, &key.0);
         blake3::keyed_hash(&key, &self.0.to_be_bytes())
     }
-}
-
-/// Names a cluster: made at random when it is bootstrapped.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct ClusterId(pub u128);
-
-impl fmt::Debug for ClusterId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:032x}", self.0)
-    }
-}
-
-impl fmt::Display for ClusterId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(self, f)
-    }
-}
-
-/// One end of a message: a node, the incarnation of its disk, and the format of that disk.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Party {
-    pub(crate) node: NodeId,
-    pub(crate) storage: StorageId,
-    pub(crate) format: u32,
 }
 
 /// What a message asks for.

@@ -8,10 +8,11 @@ use bytes::Bytes;
 use mesto_storage::MemoryDisk;
 
 use super::harness::{Cluster, place, snapshots_every};
-use crate::node::{Address, ControlError, ProposeError, ReadError, Tuning};
-use crate::peer::wire::{ClusterId, ClusterKey, Kind, Party, Refusal, seal_request};
+use crate::ControlError;
+use crate::node::{ProposeError, ReadError, Tuning};
+use crate::peer::wire::{ClusterKey, Kind, Refusal, seal_request};
 use crate::runtime::{random_u128, seed_this_thread};
-use crate::types::StorageId;
+use crate::types::{Address, ClusterId, Party, StorageId};
 
 const SOON: Duration = Duration::from_secs(2);
 

@@ -8,8 +8,9 @@ use mesto_storage::{Engine, EngineLayer, LogWriter, StorageError};
 
 use super::harness::{Cluster, place};
 use crate::blocking::Blocking;
-use crate::node::{Node, Tuning, Writer};
+use crate::node::{Node, Tuning};
 use crate::types::NodeId;
+use crate::writers::Writer;
 
 /// Nobody has this number.
 const NOBODY: NodeId = 0;

@@ -14,10 +14,10 @@ use parking_lot::Mutex;
 
 use crate::app::{App, Clock, Stamp};
 use crate::blocking::Blocking;
-use crate::node::{Address, Decided, Node, NodeParts, StartError, Tuning};
+use crate::node::{Decided, Node, NodeParts, StartError, Tuning};
 use crate::peer::transport::{Lane, Receive, Transport, TransportError};
 use crate::peer::wire::ClusterKey;
-use crate::types::{NodeId, StorageId};
+use crate::types::{Address, NodeId, StorageId};
 
 /// A register a key: `key=value` writes and answers `old>new@index`. The same command again answers as the first time,
 /// which is what an application must do. `format` holds the active format, blanks do nothing, and `defect=N` is decided otherwise on node N.

@@ -7,10 +7,11 @@ use std::time::Duration;
 use tokio::time::sleep;
 
 use super::harness::{Cluster, place};
+use crate::ControlError;
 use crate::health::{ProblemKind, Severity};
-use crate::node::{Address, ControlError, Tuning};
+use crate::node::Tuning;
 use crate::runtime::seed_this_thread;
-use crate::types::NodeId;
+use crate::types::{Address, NodeId};
 
 const NOW_MS: u64 = 1_800_000_000_000;
 const MINUTE_MS: i64 = 60_000;

@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use super::harness::{Cluster, snapshots_every};
-use crate::node::ControlError;
+use crate::ControlError;
 use crate::runtime::seed_this_thread;
 
 #[tokio::test(start_paused = true)]

@@ -5,8 +5,9 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use super::harness::{Cluster, NEW, REGISTER, place, snapshots_every};
+use crate::ControlError;
 use crate::codec;
-use crate::node::{ControlError, Tuning};
+use crate::node::Tuning;
 use crate::runtime::seed_this_thread;
 use crate::types::{Command, NodeId};
 

@@ -47,7 +47,7 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 
 use self::segment::{Draft, HEADER_BYTES, Header};
-use crate::snapshot::sync_directory;
+use crate::util::sync_directory;
 use crate::{Order, Pair, StorageError, Tree, Value, sync_repair};
 
 /// The size of a segment, in bytes.

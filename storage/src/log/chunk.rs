@@ -47,7 +47,7 @@ pub(super) fn key(index: u64, fragment: u16) -> [u8; KEY_BYTES] {
 /// `Corruption` when it is not a key of this tree.
 pub(super) fn index_of(key: &[u8]) -> Result<u64, StorageError> {
     let malformed =
-        || StorageError::corruption(format!("log key {} is malformed", crate::hex(key)));
+        || StorageError::corruption(format!("log key {} is malformed", crate::util::hex(key)));
     if key.len() != KEY_BYTES {
         return Err(malformed());
     }

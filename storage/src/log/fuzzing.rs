@@ -45,7 +45,7 @@ fn repack(records: &[Record]) -> Result<(), String> {
         let pairs = records.iter().map(|r| (r.index, r.bytes.to_vec()));
         pairs.collect()
     };
-    crate::fuzzing::same(&plain(records), &plain(&again))
+    crate::util::same(&plain(records), &plain(&again))
 }
 
 pub(crate) fn examples(records: &[Record]) -> Vec<Vec<u8>> {

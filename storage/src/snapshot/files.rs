@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 use super::{SnapshotFiles, SnapshotReader, SnapshotWriter};
 use crate::StorageError;
+use crate::util::sync_directory;
 
 const ASIDE: &str = ".aside";
 const MAX_NAME_BYTES: usize = 128;
@@ -218,13 +219,6 @@ pub(crate) fn check_name(name: &str) -> Result<(), StorageError> {
             "{name:?} is no name for a snapshot"
         )))
     }
-}
-
-/// Makes created, renamed and removed names in `directory` durable.
-pub(crate) fn sync_directory(directory: &Path) -> Result<(), StorageError> {
-    File::open(directory)
-        .and_then(|file| file.sync_all())
-        .map_err(|error| StorageError::file("sync", directory, error))
 }
 
 fn entries(directory: &Path) -> Result<Vec<std::ffi::OsString>, StorageError> {

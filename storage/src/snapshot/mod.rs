@@ -32,8 +32,8 @@ mod stream;
 use std::sync::Arc;
 
 pub use self::build::SnapshotBuild;
+pub(crate) use self::files::check_name;
 pub use self::files::{DirSnapshots, open_file};
-pub(crate) use self::files::{check_name, sync_directory};
 pub use self::format::{SnapshotHeader, read_header};
 pub use self::restore::{SnapshotRestore, SnapshotSummary, check};
 pub use self::stream::StreamCheck;

@@ -130,7 +130,7 @@ impl Check {
             if self.last_key.as_ref().is_some_and(|last| *last >= key) {
                 return Err(StorageError::corruption(format!(
                     "the snapshot's key {} does not rise",
-                    crate::hex(&key)
+                    crate::util::hex(&key)
                 )));
             }
             self.digest.add(&key, &value);

@@ -58,7 +58,7 @@ fn pair_hash(key: &[u8], value: &[u8]) -> [u8; 16] {
 /// 32 hexadecimal digits.
 impl fmt::Display for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&crate::hex(&self.0))
+        f.write_str(&crate::util::hex(&self.0))
     }
 }
 

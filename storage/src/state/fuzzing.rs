@@ -3,7 +3,7 @@
 use super::head::{Head, StoredHead};
 use super::tables::block::{Block, BlockWriter};
 use super::tables::manifest;
-use crate::fuzzing::same;
+use crate::util::same;
 use crate::{Applied, Digest};
 
 pub(crate) fn head(bytes: &[u8]) -> Result<(), String> {

@@ -50,7 +50,7 @@ impl Import {
             if self.last_key.as_ref().is_some_and(|last| *last >= key) {
                 return Err(StorageError::corruption(format!(
                     "the imported key {} does not rise",
-                    crate::hex(&key)
+                    crate::util::hex(&key)
                 )));
             }
             check_change((&key, Some(&value)))?;

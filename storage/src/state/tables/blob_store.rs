@@ -24,7 +24,8 @@ use super::block::Block;
 use crate::frame::{frame, unframe};
 use crate::state::bloom::Filter;
 use crate::state::cache::{Cache, Weight};
-use crate::{Engine, Order, StorageError, Tree, hex};
+use crate::util::hex;
+use crate::{Engine, Order, StorageError, Tree};
 
 const PREFIX: u8 = 1;
 /// The longest piece. sled keeps up to some twenty values in a page, and reads a page whole.

@@ -1,0 +1,214 @@
+//! The write path: proposes a command, forwards it to the leader, and appends it to the log there.
+//!
+//! Two rules decide what an error means. A command that was certainly never appended may be tried elsewhere at once. A
+//! command whose fate is unknown is tried again only because the application remembers it by a key of its own and
+//! answers the second try as the first; an application without such keys must not be run on this.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::StreamExt;
+use openraft::async_runtime::watch::WatchReceiver;
+use openraft::errors::ClientWriteError;
+use tokio::time::Instant;
+
+use super::errors::ProposeError;
+use super::{Inner, Node, RETRY_PAUSE, Route};
+use crate::group_commit::Submission;
+use crate::peer::client::CallError;
+use crate::peer::messages::{Outcome, ProposeBatch, Traced};
+use crate::peer::transport::Lane;
+use crate::peer::wire::Kind;
+use crate::types::{Command, Member, NodeId};
+
+/// The most that one command may take, in bytes; below what one record of the log may.
+pub const MAX_COMMAND_BYTES: usize = 512 << 10;
+/// How long a peer may take to answer a batch of forwarded commands.
+const FORWARD_TIMEOUT: Duration = Duration::from_secs(5);
+/// A command that was decided.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decided {
+    /// Its place in the log.
+    pub index: u64,
+    /// The application's reply.
+    pub reply: Bytes,
+}
+
+impl Node {
+    /// Has `command` decided and gives its reply; ends within `deadline`.
+    ///
+    /// The command may be handed to consensus more than once, after a failure that leaves its fate unknown. The
+    /// application must therefore know it again. `request_id` is for log lines, on this node and on the leader.
+    pub async fn propose(
+        &self,
+        command: Bytes,
+        deadline: Duration,
+        request_id: &str,
+    ) -> Result<Decided, ProposeError> {
+        if command.len() > MAX_COMMAND_BYTES {
+            return Err(ProposeError::TooLarge);
+        }
+        if self.inner.peers.identity.cluster().is_none() {
+            return Err(ProposeError::NoCluster);
+        }
+        let command = Traced {
+            request_id: Arc::from(request_id),
+            bytes: command,
+        };
+        let end = Instant::now() + deadline;
+        let mut server = self.inner.raft.server_metrics();
+        let mut uncertain = false;
+        loop {
+            match self.inner.submit(&command, end, true).await {
+                Outcome::Applied { index, reply } => return Ok(Decided { index, reply }),
+                Outcome::Overloaded if uncertain => return Err(ProposeError::Unknown),
+                Outcome::Overloaded => return Err(ProposeError::Overloaded),
+                Outcome::Unknown => uncertain = true,
+                Outcome::NotLeader => {}
+            }
+            let pause = RETRY_PAUSE.min(end.saturating_duration_since(Instant::now()));
+            if pause.is_zero() {
+                return Err(if uncertain {
+                    ProposeError::Unknown
+                } else {
+                    ProposeError::NoLeader
+                });
+            }
+            if let Ok(Err(_)) = tokio::time::timeout(pause, server.changed()).await {
+                // Consensus has ended, so there is nothing more to wait for.
+                return Err(if uncertain {
+                    ProposeError::Unknown
+                } else {
+                    ProposeError::NoLeader
+                });
+            }
+        }
+    }
+}
+
+impl Inner {
+    /// One try: into the log where this node leads, to the leader where it may be forwarded.
+    async fn submit(&self, command: &Traced, end: Instant, may_forward: bool) -> Outcome {
+        let queue = match self.route() {
+            Route::Here => &self.local,
+            Route::To(_) if may_forward => &self.remote,
+            Route::To(_) | Route::Nowhere => return Outcome::NotLeader,
+        };
+        let Some(mut ticket) = queue.put(command.clone()) else {
+            return Outcome::Overloaded;
+        };
+        match tokio::time::timeout_at(end, &mut ticket.answer).await {
+            Ok(Ok(outcome)) => outcome,
+            Ok(Err(_)) | Err(_) if ticket.withdraw() => Outcome::NotLeader,
+            Ok(Err(_)) | Err(_) => Outcome::Unknown,
+        }
+    }
+
+    /// Commands that a peer forwarded. They are never forwarded again: one hop at most.
+    pub(crate) async fn propose_for_peer(&self, commands: Vec<Traced>) -> Vec<Outcome> {
+        let end = Instant::now() + FORWARD_TIMEOUT.mul_f32(0.9);
+        let tries = commands.iter().map(|command| async move {
+            let outcome = self.submit(command, end, false).await;
+            if let Outcome::Applied { index, .. } = &outcome {
+                tracing::info!(request_id = %command.request_id, index, "decided for a peer");
+            }
+            outcome
+        });
+        futures_util::future::join_all(tries).await
+    }
+
+    /// Hands a batch to the leader.
+    pub(super) async fn forward(&self, batch: Vec<Submission>) {
+        let outcomes = match self.route() {
+            Route::To(leader) => match self.member(leader) {
+                Some(member) => self.forward_to(leader, &member, &batch).await,
+                None => Err(Outcome::NotLeader),
+            },
+            Route::Here | Route::Nowhere => Err(Outcome::NotLeader),
+        };
+        match outcomes {
+            Ok(outcomes) if outcomes.len() == batch.len() => {
+                for (submission, outcome) in batch.into_iter().zip(outcomes) {
+                    submission.answer(outcome);
+                }
+            }
+            Ok(_) => answer_all(batch, &Outcome::Unknown),
+            Err(outcome) => answer_all(batch, &outcome),
+        }
+    }
+
+    async fn forward_to(
+        &self,
+        leader: NodeId,
+        member: &Member,
+        batch: &[Submission],
+    ) -> Result<Vec<Outcome>, Outcome> {
+        let message = ProposeBatch {
+            commands: batch
+                .iter()
+                .map(|submission| submission.command.clone())
+                .collect(),
+        };
+        let call = self.peers.call(
+            Lane::Forward,
+            Kind::Propose,
+            (leader, member),
+            &message,
+            FORWARD_TIMEOUT,
+        );
+        let Some(answer) = self.while_leading(leader, call).await else {
+            return Err(Outcome::Unknown);
+        };
+        answer.map_err(|error| match error {
+            // Refused and unreachable mean never delivered; only a lost answer leaves doubt.
+            CallError::Unreachable(_) | CallError::Refused(_) | CallError::NoCluster => {
+                Outcome::NotLeader
+            }
+            CallError::Lost(_) => Outcome::Unknown,
+        })
+    }
+}
+
+/// Writes a batch into the log of this node, the leader, and answers each command as it is applied.
+pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
+    // A leader that hears no majority's clocks could commit nothing either.
+    let Some(clocks) = inner.await_clocks().await else {
+        return answer_all(batch, &Outcome::NotLeader);
+    };
+    let format = inner.peers.identity.format();
+    let stamped = |submission: &Submission| {
+        Command::new(clocks.now_ms, format, submission.command.bytes.clone())
+    };
+    let commands: Vec<_> = batch.iter().map(stamped).collect();
+    let mut answers = match inner.raft.client_write_many(commands).await {
+        Ok(answers) => answers,
+        Err(_) => return answer_all(batch, &Outcome::Unknown),
+    };
+    let mut waiting = batch.into_iter();
+    while let Some(submission) = waiting.next() {
+        match answers.next().await {
+            Some(Ok(Ok(written))) => {
+                let index = written.log_id.index;
+                submission.answer(Outcome::Applied {
+                    index,
+                    reply: written.response.0,
+                });
+            }
+            Some(Ok(Err(ClientWriteError::ForwardToLeader(_)))) => {
+                submission.answer(Outcome::NotLeader);
+            }
+            Some(Ok(Err(_))) => submission.answer(Outcome::Unknown),
+            Some(Err(_)) | None => {
+                submission.answer(Outcome::Unknown);
+                return answer_all(waiting.collect(), &Outcome::Unknown);
+            }
+        }
+    }
+}
+
+pub(super) fn answer_all(batch: Vec<Submission>, outcome: &Outcome) {
+    for submission in batch {
+        submission.answer(outcome.clone());
+    }
+}

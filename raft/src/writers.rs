@@ -1,0 +1,100 @@
+//! Runs the background writers of the log and the state: as threads, or as tasks in a simulation.
+
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+use std::time::Duration;
+
+use mesto_storage::{LogWriter, StateWriter};
+use tokio::sync::Notify;
+use tokio::task::JoinHandle;
+
+use crate::blocking::Blocking;
+use crate::runtime::random_u64;
+
+/// What writes in the background: of the log, or of the state.
+pub(crate) trait Writer: Send + 'static {
+    /// The name of its thread.
+    const NAME: &'static str;
+
+    fn run(self);
+    /// The first half of a step, up to where the disk takes its time; `false` when nothing waits.
+    fn begin(&mut self) -> bool;
+    /// The other half.
+    fn end(&mut self);
+    fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>);
+}
+
+impl Writer for LogWriter {
+    const NAME: &'static str = "log-writer";
+
+    fn run(self) {
+        Self::run(self);
+    }
+
+    fn begin(&mut self) -> bool {
+        self.write()
+    }
+
+    fn end(&mut self) {
+        self.flush();
+    }
+
+    fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>) {
+        Self::on_work(self, wake);
+    }
+}
+
+impl Writer for StateWriter {
+    const NAME: &'static str = "state-writer";
+
+    fn run(self) {
+        Self::run(self);
+    }
+
+    fn begin(&mut self) -> bool {
+        self.step()
+    }
+
+    fn end(&mut self) {}
+
+    fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>) {
+        Self::on_work(self, wake);
+    }
+}
+
+/// Runs a writer: on a thread of its own, or, in a simulation, as a task. Nothing takes any time of its own there, so
+/// each step takes one of `simulated_ms`, during which what was written is in no safety yet.
+pub(crate) fn run_writer<W: Writer>(
+    mut writer: W,
+    blocking: Blocking,
+    simulated_ms: RangeInclusive<u64>,
+) -> Option<JoinHandle<()>> {
+    match blocking {
+        Blocking::Threads => {
+            // It ends by itself when the last handle of what it writes is gone.
+            std::thread::Builder::new()
+                .name(W::NAME.to_owned())
+                .spawn(move || writer.run())
+                .expect("a process that cannot start a thread cannot run");
+            None
+        }
+        Blocking::Inline => {
+            let work = Arc::new(Notify::new());
+            let wake = Arc::clone(&work);
+            writer.on_work(Box::new(move || wake.notify_one()));
+            Some(tokio::spawn(async move {
+                loop {
+                    while writer.begin() {
+                        let (least, most) = (*simulated_ms.start(), *simulated_ms.end());
+                        match least + random_u64() % (most - least + 1) {
+                            0 => tokio::task::yield_now().await,
+                            ms => tokio::time::sleep(Duration::from_millis(ms)).await,
+                        }
+                        writer.end();
+                    }
+                    work.notified().await;
+                }
+            }))
+        }
+    }
+}
