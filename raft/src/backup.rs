@@ -1,6 +1,6 @@
 //! Backups: a snapshot of this node's state, handed out as it lies there.
 //!
-//! A snapshot file has what a backup needs: one image of the state at one log index, read while entries are applied;
+//! A snapshot file has what a backup needs: one read snapshot of the state at one log index, read while entries are applied;
 //! checksums of every part; the digest of the whole, which is compared when it is built and whenever it is read; a
 //! version in front and an end that cannot be missed. So a backup is no format of its own. What a snapshot says besides
 //! is where it comes from ([`Provenance`]): whoever restores one wants to know, and the reader of a backup must run its
@@ -79,14 +79,14 @@ impl BackupInfo {
     }
 
     /// Reads all of a backup: every checksum, the order of the keys, the counts, the digest. Gives what it says of itself
-    /// and how many pairs it has.
+    /// and how many entries it has.
     ///
     /// # Errors
     /// What of it is damaged; what keeps it from being read.
     pub fn check(reader: &dyn SnapshotReader) -> io::Result<(Self, u64)> {
         let info = Self::read(reader)?;
         let summary = snapshot::check(reader).map_err(io::Error::other)?;
-        Ok((info, summary.pairs))
+        Ok((info, summary.entries))
     }
 }
 

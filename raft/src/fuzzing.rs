@@ -13,7 +13,7 @@ use crate::backup::Provenance;
 use crate::codec;
 use crate::peer::messages::{
     ControlAnswer, ControlRequest, Introduction, Outcome, PeerStatus, ProposeBatch, SnapshotAnswer,
-    SnapshotChunk, Traced, TransferLeader,
+    SnapshotChunk, TracedCommand, TransferLeader,
 };
 use crate::peer::wire::{self, ClusterKey, Kind};
 use crate::state_machine::AppliedRecord;
@@ -76,7 +76,7 @@ fn seal(kind: Kind, body: Vec<u8>) -> wire::Sealed {
 }
 
 fn batch() -> ProposeBatch {
-    let command = Traced {
+    let command = TracedCommand {
         request_id: "req_1".into(),
         bytes: Bytes::from_static(b"command"),
     };

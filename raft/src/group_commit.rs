@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use tokio::sync::{Semaphore, mpsc, oneshot};
 
-use crate::peer::messages::{Outcome, Traced};
+use crate::peer::messages::{Outcome, TracedCommand};
 
 /// The most commands in one batch.
 pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
@@ -22,30 +22,30 @@ pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
 
 /// When a batch may follow those that are on their way.
 #[derive(Clone, Copy)]
-pub(crate) struct Pace {
+pub(crate) struct Pipelining {
     /// The most batches on their way at once.
     in_flight: usize,
     /// None follows a batch of so many commands until that is answered.
-    crowd: Option<usize>,
+    large_batch: Option<usize>,
 }
 
-impl Pace {
+impl Pipelining {
     /// Into the log. Overlapping hides the time of a slow disk while there are few commands. In a crowd it only splits them over
     /// more syncs: 40 % more with 256 clients, at no higher rate.
     pub(crate) const LOG: Self = Self {
         in_flight: 3,
-        crowd: Some(32),
+        large_batch: Some(32),
     };
     /// To the leader, which gathers anew.
     pub(crate) const FORWARD: Self = Self {
         in_flight: 3,
-        crowd: None,
+        large_batch: None,
     };
 }
 
 /// A command on its way into a batch.
 pub(crate) struct Submission {
-    pub(crate) command: Traced,
+    pub(crate) command: TracedCommand,
     /// Set by whoever comes first: the batcher that sends it, or the proposer that gives it up.
     claimed: Arc<AtomicBool>,
     answer: oneshot::Sender<Outcome>,
@@ -83,7 +83,7 @@ pub(crate) struct Queue {
 
 impl Queue {
     /// Puts a command in; `None` where the queue is full or closed.
-    pub(crate) fn put(&self, command: Traced) -> Option<Ticket> {
+    pub(crate) fn put(&self, command: TracedCommand) -> Option<Ticket> {
         let (answer, receiver) = oneshot::channel();
         let claimed = Arc::new(AtomicBool::new(false));
         let submission = Submission {
@@ -99,11 +99,11 @@ impl Queue {
     }
 }
 
-/// Makes a queue of at most `capacity` commands whose batches go to `send` at this `pace`. The batcher
+/// Makes a queue of at most `capacity` commands whose batches go to `send` at this `pipelining`. The batcher
 /// ends when every [`Queue`] is gone.
 pub(crate) fn batcher<F, Fut>(
     capacity: usize,
-    pace: Pace,
+    pipelining: Pipelining,
     send: F,
 ) -> (Queue, impl Future<Output = ()>)
 where
@@ -112,7 +112,7 @@ where
 {
     let (sender, mut receiver) = mpsc::channel::<Submission>(capacity);
     let run = async move {
-        let permits = Arc::new(Semaphore::new(pace.in_flight));
+        let permits = Arc::new(Semaphore::new(pipelining.in_flight));
         while let Some(first) = receiver.recv().await {
             // While the permit is waited for, more commands gather behind the first.
             let Ok(permit) = Arc::clone(&permits).acquire_owned().await else {
@@ -122,13 +122,15 @@ where
             if batch.is_empty() {
                 continue;
             }
-            let is_crowd = pace.crowd.is_some_and(|crowd| batch.len() >= crowd);
+            let is_large = pipelining
+                .large_batch
+                .is_some_and(|large_batch| batch.len() >= large_batch);
             let sending = send(batch);
             let sent = tokio::spawn(async move {
                 sending.await;
                 drop(permit);
             });
-            if is_crowd {
+            if is_large {
                 // However it ends, its proposers hear of it through their tickets.
                 let _ = sent.await;
             }
@@ -161,8 +163,8 @@ mod tests {
 
     use super::*;
 
-    fn traced(bytes: &'static [u8]) -> Traced {
-        Traced {
+    fn traced(bytes: &'static [u8]) -> TracedCommand {
+        TracedCommand {
             request_id: Arc::from("test"),
             bytes: Bytes::from_static(bytes),
         }
@@ -170,15 +172,15 @@ mod tests {
 
     type Sizes = Arc<Mutex<Vec<usize>>>;
 
-    const ONE_BY_ONE: Pace = Pace {
+    const ONE_BY_ONE: Pipelining = Pipelining {
         in_flight: 1,
-        crowd: None,
+        large_batch: None,
     };
 
-    fn recorder(capacity: usize, pace: Pace, gate: &Arc<Semaphore>) -> (Queue, Sizes) {
+    fn recorder(capacity: usize, pipelining: Pipelining, gate: &Arc<Semaphore>) -> (Queue, Sizes) {
         let sizes = Sizes::default();
         let (recorded, gate) = (Arc::clone(&sizes), Arc::clone(gate));
-        let (queue, run) = batcher(capacity, pace, move |batch: Vec<Submission>| {
+        let (queue, run) = batcher(capacity, pipelining, move |batch: Vec<Submission>| {
             let (recorded, gate) = (Arc::clone(&recorded), Arc::clone(&gate));
             async move {
                 recorded
@@ -230,7 +232,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn nothing_follows_a_crowd_until_it_is_answered() {
         let gate = Arc::new(Semaphore::new(0));
-        let (queue, sizes) = recorder(100, Pace::LOG, &gate);
+        let (queue, sizes) = recorder(100, Pipelining::LOG, &gate);
         // A paused clock goes on only when no task can.
         let settle = || tokio::time::sleep(std::time::Duration::from_secs(1));
         for commands in [31, 32, 1, 1] {

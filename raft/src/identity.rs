@@ -16,7 +16,7 @@ use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::types::{ClusterId, NodeId, Party, StorageId};
 
 const CLUSTER_META: &str = "cluster";
-const FOUNDED_META: &str = "founded";
+const BOOTSTRAP_META: &str = "founded";
 const NODE_META: &str = "node";
 const FORMAT_META: &str = "format";
 /// The format of disks on which none is written down.
@@ -153,15 +153,18 @@ impl Identity {
     }
 
     /// The cluster whose bootstrap was begun here.
-    pub(crate) fn founded(&self) -> Result<Option<ClusterId>, MetaError> {
-        get_meta(&self.log, FOUNDED_META)
+    pub(crate) fn begun_bootstrap(&self) -> Result<Option<ClusterId>, MetaError> {
+        get_meta(&self.log, BOOTSTRAP_META)
     }
 
     /// Begins the bootstrap of `cluster`, or goes on with one that was begun, and gives its id. That it began here is
     /// stored first: a disk that another node admitted must never be taken for one that may bootstrap.
-    pub(crate) async fn found(&self, cluster: ClusterId) -> Result<ClusterId, IdentityError> {
-        let cluster = self.founded()?.unwrap_or(cluster);
-        put_meta(&self.log, FOUNDED_META, &cluster).await?;
+    pub(crate) async fn begin_bootstrap(
+        &self,
+        cluster: ClusterId,
+    ) -> Result<ClusterId, IdentityError> {
+        let cluster = self.begun_bootstrap()?.unwrap_or(cluster);
+        put_meta(&self.log, BOOTSTRAP_META, &cluster).await?;
         self.join(cluster).await?;
         Ok(cluster)
     }

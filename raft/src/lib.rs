@@ -56,8 +56,8 @@ pub use blocking::Blocking;
 pub use health::{Problem, ProblemKind, Severity, describe_ms};
 pub use identity::describe_formats;
 pub use node::{
-    Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts, ProposeError, ReadError,
-    SNAPSHOT_TIMEOUT, Seen, StartError, Status, Tuning, Vitals,
+    Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts, ObservedStatus,
+    ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status, Tuning, Vitals,
 };
 pub use peer::listener::serve_peers;
 pub use peer::messages::ControlError;
@@ -67,7 +67,8 @@ pub use peer::transport::{
 };
 pub use peer::wire::{ClusterKey, Refusal};
 pub use restore::{
-    Home, INDEX_LEAP, Origin, RefoundError, Refounded, Remains, RemainsInfo, refound,
+    INDEX_LEAP, RestoreError, RestoreSource, RestoreTarget, Restored, SurvivingDisk,
+    SurvivingDiskInfo, restore,
 };
 pub use runtime::{random_u64, random_u128, seed_this_thread};
 pub use types::{Address, ClusterId, Member, NodeId, StorageId};

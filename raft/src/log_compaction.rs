@@ -1,4 +1,4 @@
-//! How far the log is purged: behind a snapshot, but not away from under a member that is being brought up.
+//! How far the log is purged: behind a snapshot, but not away from under a member that is catching up.
 //!
 //! A member that is too far behind is sent a snapshot and then needs what came after it. If the log were purged behind
 //! each newer snapshot meanwhile, a member that takes longer to install one than it takes to write the next would be sent
@@ -12,11 +12,11 @@ use parking_lot::Mutex;
 
 use crate::types::NodeId;
 
-/// The members that are being brought up, each with the last index of the snapshot that it was sent.
+/// The members that are catching up, each with the last index of the snapshot that it was sent.
 #[derive(Clone, Default)]
-pub(crate) struct Holds(Arc<Mutex<BTreeMap<NodeId, u64>>>);
+pub(crate) struct LogRetention(Arc<Mutex<BTreeMap<NodeId, u64>>>);
 
-impl Holds {
+impl LogRetention {
     /// A snapshot up to `index` is on its way to `member`.
     pub(crate) fn begin(&self, member: NodeId, index: u64) {
         self.0.lock().insert(member, index);
@@ -39,7 +39,7 @@ impl Holds {
 ///
 /// `snapshot` is covered; of that, `keep` entries stay. Behind `held` everything stays, but no more than `most` entries
 /// before `last`.
-pub(crate) fn purge_to(
+pub(crate) fn compaction_limit(
     snapshot: u64,
     keep: u64,
     held: Option<u64>,
@@ -57,33 +57,33 @@ mod tests {
 
     #[test]
     fn what_a_snapshot_covers_goes_but_for_what_is_kept() {
-        assert_eq!(purge_to(100, 20, None, 130, 1_000), Some(80));
-        assert_eq!(purge_to(100, 0, None, 130, 1_000), Some(100));
-        assert_eq!(purge_to(10, 20, None, 30, 1_000), None);
+        assert_eq!(compaction_limit(100, 20, None, 130, 1_000), Some(80));
+        assert_eq!(compaction_limit(100, 0, None, 130, 1_000), Some(100));
+        assert_eq!(compaction_limit(10, 20, None, 30, 1_000), None);
     }
 
     #[test]
     fn what_a_member_needs_stays_up_to_the_bound() {
-        assert_eq!(purge_to(300, 20, Some(100), 330, 1_000), Some(100));
-        assert_eq!(purge_to(300, 20, Some(290), 330, 1_000), Some(280));
-        assert_eq!(purge_to(300, 20, Some(100), 330, 150), Some(180));
+        assert_eq!(compaction_limit(300, 20, Some(100), 330, 1_000), Some(100));
+        assert_eq!(compaction_limit(300, 20, Some(290), 330, 1_000), Some(280));
+        assert_eq!(compaction_limit(300, 20, Some(100), 330, 150), Some(180));
     }
 
     #[test]
     fn the_one_that_is_furthest_behind_counts_until_it_has_caught_up() {
-        let holds = Holds::default();
-        holds.begin(2, 100);
-        holds.begin(3, 50);
-        assert_eq!(holds.lowest(|_, _| true), Some(50));
-        assert_eq!(holds.lowest(|member, _| member != 3), Some(100));
-        assert_eq!(holds.lowest(|_, _| true), Some(100), "3 is forgotten");
-        holds.begin(2, 200);
+        let retention = LogRetention::default();
+        retention.begin(2, 100);
+        retention.begin(3, 50);
+        assert_eq!(retention.lowest(|_, _| true), Some(50));
+        assert_eq!(retention.lowest(|member, _| member != 3), Some(100));
+        assert_eq!(retention.lowest(|_, _| true), Some(100), "3 is forgotten");
+        retention.begin(2, 200);
         assert_eq!(
-            holds.lowest(|_, _| true),
+            retention.lowest(|_, _| true),
             Some(200),
             "it was sent a newer one"
         );
-        holds.give_up(2);
-        assert_eq!(holds.lowest(|_, _| true), None);
+        retention.give_up(2);
+        assert_eq!(retention.lowest(|_, _| true), None);
     }
 }

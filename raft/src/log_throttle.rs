@@ -7,9 +7,9 @@ use tokio::time::Instant;
 /// Lets a complaint about peers through every few seconds, and counts those that it holds back: a peer that is wrong
 /// is wrong many times a second.
 #[derive(Default)]
-pub(crate) struct Complaints(parking_lot::Mutex<(Option<Instant>, u64)>);
+pub(crate) struct LogThrottle(parking_lot::Mutex<(Option<Instant>, u64)>);
 
-impl Complaints {
+impl LogThrottle {
     const INTERVAL: Duration = Duration::from_secs(5);
 
     /// Whether to complain now, and how many complaints were held back since the last.
@@ -30,16 +30,16 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn complaints_are_held_back_for_a_while_and_counted() {
-        let complaints = Complaints::default();
-        assert_eq!(complaints.due(), Some(0));
-        assert_eq!(complaints.due(), None);
-        tokio::time::advance(Complaints::INTERVAL / 2).await;
-        assert_eq!(complaints.due(), None);
-        tokio::time::advance(Complaints::INTERVAL / 2).await;
-        assert_eq!(complaints.due(), Some(2));
-        assert_eq!(complaints.due(), None);
-        tokio::time::advance(Complaints::INTERVAL).await;
-        assert_eq!(complaints.due(), Some(1));
+    async fn log_lines_are_suppressed_for_a_while_and_counted() {
+        let log_throttle = LogThrottle::default();
+        assert_eq!(log_throttle.due(), Some(0));
+        assert_eq!(log_throttle.due(), None);
+        tokio::time::advance(LogThrottle::INTERVAL / 2).await;
+        assert_eq!(log_throttle.due(), None);
+        tokio::time::advance(LogThrottle::INTERVAL / 2).await;
+        assert_eq!(log_throttle.due(), Some(2));
+        assert_eq!(log_throttle.due(), None);
+        tokio::time::advance(LogThrottle::INTERVAL).await;
+        assert_eq!(log_throttle.due(), Some(1));
     }
 }

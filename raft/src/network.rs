@@ -23,7 +23,7 @@ use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use crate::blocking::Blocking;
-use crate::log_compaction::Holds;
+use crate::log_compaction::LogRetention;
 use crate::peer::client::{CallError, Peers};
 use crate::peer::messages::{SnapshotAnswer, SnapshotChunk, TransferLeader};
 use crate::peer::transport::Lane;
@@ -53,7 +53,7 @@ pub(crate) struct Network {
     /// Told when a follower waits to hear what is committed.
     pub(crate) commit_wanted: Arc<Notify>,
     /// Whom snapshots are sent to.
-    pub(crate) brought_up: Holds,
+    pub(crate) retention: LogRetention,
     /// Set once consensus runs. openraft keeps a client when its member's address changes, so each call looks the address up.
     pub(crate) server: Arc<OnceLock<ServerMetrics>>,
 }
@@ -210,9 +210,9 @@ impl RaftNetworkV2<Types> for Client {
         cancel: impl Future<Output = ReplicationClosed> + Send + 'static,
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
-        let holds = &self.network.brought_up;
+        let retention = &self.network.retention;
         let index = snapshot.meta.last_log_id.map_or(0, |id| id.index);
-        holds.begin(self.target, index);
+        retention.begin(self.target, index);
         let transfer = self.transfer(vote, snapshot, option.hard_ttl());
         let sent = tokio::select! {
             closed = cancel => Err(StreamingError::Closed(closed)),
@@ -221,7 +221,7 @@ impl RaftNetworkV2<Types> for Client {
             }),
         };
         if sent.is_err() {
-            holds.give_up(self.target);
+            retention.give_up(self.target);
         }
         sent
     }
@@ -282,7 +282,7 @@ impl Client {
         };
         let file = &snapshot.snapshot;
         let unreadable = |error: &dyn std::fmt::Display| {
-            file.suspicion.raise();
+            file.damage_check.raise();
             network_error(error)
         };
         let reader = file.files.open(&file.name);
@@ -318,7 +318,7 @@ impl Client {
                 SnapshotAnswer::Done(response) => return Ok(response),
                 SnapshotAnswer::Failed => {
                     // It may be the receiver's disk, or our own file.
-                    file.suspicion.raise();
+                    file.damage_check.raise();
                     return Err(network_error(&"the receiver could not store it"));
                 }
                 SnapshotAnswer::Continue { offset: wanted } => {

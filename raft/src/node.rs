@@ -45,20 +45,20 @@ pub use errors::{ProposeError, ReadError, StartError};
 pub use inspect::{EntryMark, Vitals};
 pub use propose::{Decided, MAX_COMMAND_BYTES};
 pub use snapshots::SNAPSHOT_TIMEOUT;
-pub use status::{MemberStatus, Seen, Status};
+pub use status::{MemberStatus, ObservedStatus, Status};
 pub use tuning::Tuning;
 
 use self::receiver::Receiver;
 use crate::app::{App, Clock};
 use crate::blocking::Blocking;
 use crate::group_commit::Queue;
-use crate::log_compaction::Holds;
+use crate::log_compaction::LogRetention;
 use crate::log_store::completed;
 use crate::peer::client::{CallError, Peers};
 use crate::peer::transport::{Receive, Transport};
 use crate::peer::wire::ClusterKey;
 use crate::read_barrier::Barrier;
-use crate::state_machine::{Machine, Progress};
+use crate::state_machine::{Progress, StateMachine};
 use crate::types::{Address, Member, NodeId, StorageId, StoredMembership, Types};
 
 /// How long a peer may take to answer what is small.
@@ -111,7 +111,7 @@ pub struct Node {
 
 /// What the tasks of a node share.
 pub(crate) struct Inner {
-    pub(crate) raft: Raft<Types, Machine>,
+    pub(crate) raft: Raft<Types, StateMachine>,
     pub(crate) files: Arc<dyn SnapshotFiles>,
     pub(crate) blocking: Blocking,
     log: Log,
@@ -121,7 +121,7 @@ pub(crate) struct Inner {
     /// Told when a follower waits to hear what is committed.
     pub(crate) commit_wanted: Arc<Notify>,
     /// Whom snapshots are sent to.
-    pub(crate) brought_up: Holds,
+    pub(crate) retention: LogRetention,
     local: Queue,
     remote: Queue,
     barrier: RwLock<Option<Barrier>>,
@@ -133,7 +133,7 @@ pub(crate) struct Inner {
     monitor: monitor::Monitor,
     /// The highest term of a leader that has called this node.
     highest_term: AtomicU64,
-    /// One change of the membership at a time; see [`Inner::turn_to_change`].
+    /// One change of the membership at a time; see [`Inner::lock_membership`].
     changing: tokio::sync::Mutex<()>,
 }
 
@@ -150,7 +150,7 @@ impl Node {
         &self.inner.state
     }
 
-    /// What of the state is in memory only, and how much was carried to the disk.
+    /// What of the state is in memory only, and how much was flushed to the disk.
     pub fn state_stats(&self) -> StateStats {
         self.inner.state.stats()
     }

@@ -2,12 +2,12 @@
 //!
 //! ```text
 //!   backup ────────────────┐  state    ┌──────────┐  snapshot   ┌─────────────┐
-//!                          ├─────────► │ 1st home │ ──────────► │ other homes │
+//!                          ├─────────► │ 1st target │ ──────────► │ other targets │
 //!   remains: state, and ───┘  entries  └──────────┘             └─────────────┘
 //!   the entries behind it
 //! ```
 //!
-//! A home is the empty store of a node that is to be. In the end each holds the same state, at the same index, with the
+//! A target is the empty store of a node that is to be. In the end each holds the same state, at the same index, with the
 //! same members, and nothing in its log; started, they elect a leader and go on. Nothing here speaks to another node.
 //!
 //! # What is new, and why
@@ -34,8 +34,8 @@ use std::sync::Arc;
 use futures_util::future::BoxFuture;
 use mesto_storage::snapshot::SnapshotRestore;
 use mesto_storage::{
-    Engine, Image, Import, Log, LogOptions, SnapshotFiles, SnapshotReader, State, StateOptions,
-    StorageError,
+    Engine, Import, Log, LogOptions, ReadSnapshot, SnapshotFiles, SnapshotReader, State,
+    StateOptions, StorageError,
 };
 use openraft::EntryPayload;
 use openraft::storage::{RaftLogStorage, RaftSnapshotBuilder, RaftStateMachine};
@@ -49,7 +49,7 @@ use crate::codec;
 use crate::identity::{Identity, stored, stored_format};
 use crate::log_store::{LogStore, completed, get_vote};
 use crate::runtime::random_u128;
-use crate::state_machine::{AppliedRecord, Machine, snapshot_name};
+use crate::state_machine::{AppliedRecord, StateMachine, snapshot_name};
 use crate::types::{
     Address, ClusterId, Entry, Member, Members, NodeId, StorageId, StoredLogId, Vote, decode_entry,
 };
@@ -57,16 +57,16 @@ use crate::writers::run_writer;
 
 /// How far beyond the old state's index the new log begins at the least: more than any cluster writes between two backups.
 pub const INDEX_LEAP: u64 = 1_000_000_000;
-/// How much further it may begin. How far follows from the new cluster's id, so that two clusters which were founded on the same
+/// How much further it may begin. How far follows from the new cluster's id, so that two clusters which were restored from the same
 /// state do not give the same index to different things.
 const INDEX_SPREAD: u64 = 1 << 40;
 /// No log may come near what an index can be.
 const INDEX_MAX: u64 = 1 << 47;
-/// What is read of a log or an image at a time, in bytes.
+/// What is read of a log or a read snapshot at a time, in bytes.
 const PIECE_BYTES: usize = 1 << 20;
 
 /// Where a node of the new cluster will live.
-pub struct Home {
+pub struct RestoreTarget {
     /// Its number.
     pub id: NodeId,
     /// Where it is to be found.
@@ -79,17 +79,17 @@ pub struct Home {
     pub snapshots: Arc<dyn SnapshotFiles>,
 }
 
-/// What a new cluster is founded on.
-pub enum Origin {
+/// What a new cluster is restored from.
+pub enum RestoreSource {
     /// A backup.
     Backup(Arc<dyn SnapshotReader>),
     /// What a stopped node's disk holds.
-    Remains(Box<Remains>),
+    SurvivingDisk(Box<SurvivingDisk>),
 }
 
-/// Why no cluster was founded.
+/// Why no cluster was restored.
 #[derive(Debug, Error)]
-pub enum RefoundError {
+pub enum RestoreError {
     /// A store cannot be read or written.
     #[error(transparent)]
     Storage(#[from] StorageError),
@@ -103,7 +103,7 @@ pub enum RefoundError {
 
 /// The new cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refounded {
+pub struct Restored {
     /// Its id.
     pub cluster: String,
     /// The last index of the old cluster that the state contains.
@@ -117,7 +117,7 @@ pub struct Refounded {
 }
 
 /// What a stopped node's disk holds of its cluster. Opening it changes nothing that a start of the node would not.
-pub struct Remains {
+pub struct SurvivingDisk {
     log: Log,
     state: State,
     record: AppliedRecord,
@@ -129,7 +129,7 @@ pub struct Remains {
 
 /// The remains in figures: what they vouch for, and what not.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RemainsInfo {
+pub struct SurvivingDiskInfo {
     /// The node whose disk it is.
     pub node: Option<NodeId>,
     /// Its cluster.
@@ -145,7 +145,7 @@ pub struct RemainsInfo {
     pub members: Vec<(NodeId, Address, bool)>,
 }
 
-impl Remains {
+impl SurvivingDisk {
     /// Opens what `engine` holds in one of these formats.
     ///
     /// # Errors
@@ -153,16 +153,16 @@ impl Remains {
     pub fn open(
         engine: Arc<dyn Engine>,
         formats: &RangeInclusive<u32>,
-    ) -> Result<Self, RefoundError> {
+    ) -> Result<Self, RestoreError> {
         // Both writers are dropped: nothing is written here any more.
         let (log, _) = Log::open(Arc::clone(&engine), LogOptions::default())?;
         let format =
-            stored_format(&log, formats).map_err(|error| RefoundError::Unfit(error.to_string()))?;
+            stored_format(&log, formats).map_err(|error| RestoreError::Unfit(error.to_string()))?;
         let (state, _) = State::open(engine, &log, StateOptions::default())?;
         let record = AppliedRecord::decode(&state.applied())?;
         let (node, cluster) = stored(&log).map_err(io::Error::from)?;
         let term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
-        let remains = Self {
+        let survivor = Self {
             log,
             state,
             record,
@@ -171,19 +171,19 @@ impl Remains {
             term,
             format,
         };
-        if remains.cluster.is_none() {
-            return Err(RefoundError::Unfit(
+        if survivor.cluster.is_none() {
+            return Err(RestoreError::Unfit(
                 "this disk has never belonged to a cluster".to_owned(),
             ));
         }
-        Ok(remains)
+        Ok(survivor)
     }
 
     /// The figures.
     ///
     /// # Errors
     /// What keeps the log from being read.
-    pub fn info(&self) -> io::Result<RemainsInfo> {
+    pub fn info(&self) -> io::Result<SurvivingDiskInfo> {
         let mut members = self.record.members().clone();
         let mut from = next_index(&self.state)?;
         while let Some(entries) = self.entries(&mut from)? {
@@ -198,7 +198,7 @@ impl Remains {
             peer: member.peer.clone(),
             http: member.http.clone(),
         };
-        Ok(RemainsInfo {
+        Ok(SurvivingDiskInfo {
             node: self.node,
             cluster: self.cluster.map(|cluster| cluster.to_string()),
             applied: self.state.applied().index,
@@ -257,65 +257,71 @@ impl Remains {
     }
 }
 
-/// Founds a new cluster of the nodes that will live in `homes` on the state of `origin`. `app` must run the old
+/// Founds a new cluster of the nodes that will live in `targets` on the state of `source`. `app` must run the old
 /// cluster's format. With `reset_time_ms`, the new cluster's time is no later than that. When this returns, everything is durable.
 ///
 /// # Errors
-/// What keeps a store from being read or written. The homes are of no use then.
-pub fn refound(
-    origin: Origin,
-    homes: Vec<Home>,
+/// What keeps a store from being read or written. The targets are of no use then.
+pub fn restore(
+    source: RestoreSource,
+    targets: Vec<RestoreTarget>,
     app: Arc<dyn App>,
     blocking: Blocking,
     reset_time_ms: Option<u64>,
-) -> BoxFuture<'static, Result<Refounded, RefoundError>> {
-    Box::pin(found(origin, homes, app, blocking, reset_time_ms))
+) -> BoxFuture<'static, Result<Restored, RestoreError>> {
+    Box::pin(restore_cluster(
+        source,
+        targets,
+        app,
+        blocking,
+        reset_time_ms,
+    ))
 }
 
-async fn found(
-    origin: Origin,
-    homes: Vec<Home>,
+async fn restore_cluster(
+    source: RestoreSource,
+    targets: Vec<RestoreTarget>,
     app: Arc<dyn App>,
     blocking: Blocking,
     reset_time_ms: Option<u64>,
-) -> Result<Refounded, RefoundError> {
+) -> Result<Restored, RestoreError> {
     let cluster = ClusterId(random_u128());
-    let members = members_of(&homes);
-    let mut homes = homes.into_iter();
-    let first = homes
+    let members = members_of(&targets);
+    let mut targets = targets.into_iter();
+    let first = targets
         .next()
-        .ok_or_else(|| RefoundError::Unfit("a cluster needs a node to begin with".to_owned()))?;
-    let format = match &origin {
-        Origin::Backup(reader) => BackupInfo::read(reader.as_ref())?.format,
-        Origin::Remains(remains) => remains.format,
+        .ok_or_else(|| RestoreError::Unfit("a cluster needs a node to begin with".to_owned()))?;
+    let format = match &source {
+        RestoreSource::Backup(reader) => BackupInfo::read(reader.as_ref())?.format,
+        RestoreSource::SurvivingDisk(survivor) => survivor.format,
     };
     if !app.formats().contains(&format) {
-        return Err(RefoundError::Unfit(format!(
+        return Err(RestoreError::Unfit(format!(
             "this build cannot run format {format}"
         )));
     }
-    let first = Room::open(first, cluster, format, blocking).await?;
-    let term = match &origin {
-        Origin::Backup(reader) => {
-            first.restore(Arc::clone(reader)).await?;
+    let first = OpenTarget::open(first, cluster, format, blocking).await?;
+    let term = match &source {
+        RestoreSource::Backup(reader) => {
+            first.import_snapshot(Arc::clone(reader)).await?;
             0
         }
-        Origin::Remains(remains) => {
-            first.copy(remains).await?;
-            remains.term
+        RestoreSource::SurvivingDisk(survivor) => {
+            first.copy(survivor).await?;
+            survivor.term
         }
     };
     let mut machine = first.machine(&app)?;
-    if let Origin::Remains(remains) = &origin {
+    if let RestoreSource::SurvivingDisk(survivor) = &source {
         let mut from = next_index(&first.state)?;
-        while let Some(entries) = remains.entries(&mut from)? {
+        while let Some(entries) = survivor.entries(&mut from)? {
             machine.replay(entries).await?;
         }
     }
     let old = AppliedRecord::decode(&first.state.applied())?.log_id;
     let old = old.unwrap_or(StoredLogId { term: 0, index: 0 });
     if old.index > INDEX_MAX {
-        return Err(RefoundError::Unfit(format!(
+        return Err(RestoreError::Unfit(format!(
             "index {} is too great to go on from",
             old.index
         )));
@@ -329,25 +335,28 @@ async fn found(
         first.state.digest().to_string(),
         first.state.applied().now_ms,
     );
-    machine.begin_anew(begin, members, reset_time_ms).await?;
+    machine
+        .begin_new_cluster(begin, members, reset_time_ms)
+        .await?;
     let snapshot = machine
         .get_snapshot_builder()
         .await
         .build_snapshot()
         .await?;
     if snapshot.meta.last_log_id != Some(begin.into()) {
-        return Err(RefoundError::Io(io::Error::other(
+        return Err(RestoreError::Io(io::Error::other(
             "no snapshot of the new state was built",
         )));
     }
     let name = snapshot_name(&snapshot.meta);
-    for home in homes {
-        let room = Room::open(home, cluster, format, blocking).await?;
-        room.restore(first.home.snapshots.open(&name)?).await?;
-        room.settle(begin).await?;
+    for target in targets {
+        let open = OpenTarget::open(target, cluster, format, blocking).await?;
+        open.import_snapshot(first.target.snapshots.open(&name)?)
+            .await?;
+        open.finish(begin).await?;
     }
-    first.settle(begin).await?;
-    Ok(Refounded {
+    first.finish(begin).await?;
+    Ok(Restored {
         cluster: cluster.to_string(),
         old_index: old.index,
         index: begin.index,
@@ -362,14 +371,16 @@ fn next_index(state: &State) -> io::Result<u64> {
     Ok(applied.map_or(0, |id| id.index + 1))
 }
 
-fn members_of(homes: &[Home]) -> Members {
-    let member = |home: &Home| Member {
-        peer: home.address.peer.clone(),
-        http: home.address.http.clone(),
-        storage: home.storage_id,
+fn members_of(targets: &[RestoreTarget]) -> Members {
+    let member = |target: &RestoreTarget| Member {
+        peer: target.address.peer.clone(),
+        http: target.address.http.clone(),
+        storage: target.storage_id,
     };
-    let nodes: BTreeMap<NodeId, Member> =
-        homes.iter().map(|home| (home.id, member(home))).collect();
+    let nodes: BTreeMap<NodeId, Member> = targets
+        .iter()
+        .map(|target| (target.id, member(target)))
+        .collect();
     let voters: BTreeSet<NodeId> = nodes.keys().copied().collect();
     Members {
         voters: vec![voters],
@@ -377,9 +388,9 @@ fn members_of(homes: &[Home]) -> Members {
     }
 }
 
-/// A home while it is being furnished.
-struct Room {
-    home: Home,
+/// A target while it is being furnished.
+struct OpenTarget {
+    target: RestoreTarget,
     identity: Identity,
     log: Log,
     state: State,
@@ -387,25 +398,26 @@ struct Room {
     writers: Vec<JoinHandle<()>>,
 }
 
-impl Room {
+impl OpenTarget {
     async fn open(
-        home: Home,
+        target: RestoreTarget,
         cluster: ClusterId,
         format: u32,
         blocking: Blocking,
-    ) -> Result<Self, RefoundError> {
-        let (log, writer) = Log::open(Arc::clone(&home.engine), LogOptions::default())?;
+    ) -> Result<Self, RestoreError> {
+        let (log, writer) = Log::open(Arc::clone(&target.engine), LogOptions::default())?;
         let log_writer = run_writer(writer, blocking, 0..=0);
-        let (state, writer) = State::open(Arc::clone(&home.engine), &log, StateOptions::default())?;
+        let (state, writer) =
+            State::open(Arc::clone(&target.engine), &log, StateOptions::default())?;
         let state_writer = run_writer(writer, blocking, 1..=1);
-        let failed = |error: &dyn std::fmt::Display| RefoundError::Unfit(error.to_string());
-        let identity = Identity::open(log.clone(), home.id, home.storage_id, format..=format)
+        let failed = |error: &dyn std::fmt::Display| RestoreError::Unfit(error.to_string());
+        let identity = Identity::open(log.clone(), target.id, target.storage_id, format..=format)
             .await
             .map_err(|error| failed(&error))?;
         if state.applied().index > 0 || log.last().is_some() || identity.cluster().is_some() {
-            return Err(RefoundError::Unfit(format!(
+            return Err(RestoreError::Unfit(format!(
                 "the store of node {} is not empty",
-                home.id
+                target.id
             )));
         }
         identity
@@ -413,7 +425,7 @@ impl Room {
             .await
             .map_err(|error| failed(&error))?;
         Ok(Self {
-            home,
+            target,
             identity,
             log,
             state,
@@ -422,11 +434,11 @@ impl Room {
         })
     }
 
-    fn machine(&self, app: &Arc<dyn App>) -> io::Result<Machine> {
-        let (machine, _) = Machine::open(
+    fn machine(&self, app: &Arc<dyn App>) -> io::Result<StateMachine> {
+        let (machine, _) = StateMachine::open(
             self.state.clone(),
             Arc::clone(app),
-            Arc::clone(&self.home.snapshots),
+            Arc::clone(&self.target.snapshots),
             self.blocking,
             self.identity.own_cluster(),
         )?;
@@ -434,33 +446,33 @@ impl Room {
     }
 
     /// Takes in a whole snapshot.
-    async fn restore(&self, reader: Arc<dyn SnapshotReader>) -> Result<(), RefoundError> {
-        let restore = SnapshotRestore::new(reader, &self.state)?;
-        self.blocking.run(restore, SnapshotRestore::step).await??;
+    async fn import_snapshot(&self, reader: Arc<dyn SnapshotReader>) -> Result<(), RestoreError> {
+        let job = SnapshotRestore::new(reader, &self.state)?;
+        self.blocking.run(job, SnapshotRestore::step).await??;
         Ok(())
     }
 
-    /// Takes in the stored state of `remains`.
-    async fn copy(&self, remains: &Remains) -> Result<(), RefoundError> {
-        let image = remains.state.image();
-        let copy = Copy {
+    /// Takes in the stored state of `survivor`.
+    async fn copy(&self, survivor: &SurvivingDisk) -> Result<(), RestoreError> {
+        let read_snapshot = survivor.state.read_snapshot();
+        let copy = StateCopy {
             import: Some(self.state.import()?),
-            image,
+            read_snapshot,
         };
-        self.blocking.run(copy, Copy::step).await??;
+        self.blocking.run(copy, StateCopy::step).await??;
         Ok(())
     }
 
     /// Lets the log begin behind `begin`, whose term is the one that the node knows, and makes everything durable.
-    async fn settle(self, begin: StoredLogId) -> Result<(), RefoundError> {
+    async fn finish(self, begin: StoredLogId) -> Result<(), RestoreError> {
         let mut store = LogStore::new(
             self.log.clone(),
             self.state.clone(),
             PIECE_BYTES,
-            self.home.id,
+            self.target.id,
         );
         store
-            .save_vote(&Vote::new(begin.term, self.home.id))
+            .save_vote(&Vote::new(begin.term, self.target.id))
             .await?;
         store.purge(begin.into()).await?;
         completed(|done| self.state.persist(done))
@@ -475,22 +487,25 @@ impl Room {
 }
 
 /// One state becoming another, page by page.
-struct Copy {
-    image: Image,
+struct StateCopy {
+    read_snapshot: ReadSnapshot,
     import: Option<Import>,
 }
 
-impl Copy {
+impl StateCopy {
     fn step(&mut self) -> Result<bool, StorageError> {
         let Some(import) = self.import.as_mut() else {
             return Ok(true);
         };
-        if let Some(page) = self.image.next_page(PIECE_BYTES)? {
+        if let Some(page) = self.read_snapshot.next_page(PIECE_BYTES)? {
             import.put_page(page)?;
             return Ok(false);
         }
         let import = self.import.take().expect("it was there a moment ago");
-        import.finish(self.image.applied().clone(), self.image.digest())?;
+        import.finish(
+            self.read_snapshot.applied().clone(),
+            self.read_snapshot.digest(),
+        )?;
         Ok(true)
     }
 }

@@ -1,12 +1,12 @@
 //! The replicated state machine: applies entries in groups, and keeps snapshots.
 //!
 //! A group is one transaction and one commit: data, digest, and the record of what was applied (log id, membership, the
-//! nodes that were ever removed). It is a commit in memory, and clients are answered right after it; the state is carried
+//! nodes that were ever removed). It is a commit in memory, and clients are answered right after it; the state is flushed
 //! to the disk in the background, never ahead of the log that can rebuild it. So a restart finds an earlier commit, says
-//! so by [`Machine::applied_state`], and is given the entries after it again. Applying waits only while the disk is so
+//! so by [`StateMachine::applied_state`], and is given the entries after it again. Applying waits only while the disk is so
 //! far behind that memory would grow without bound.
 //!
-//! A snapshot is a consistent image of the state in a file of its own, built page by page while entries are applied.
+//! A snapshot is a consistent read snapshot of the state in a file of its own, built page by page while entries are applied.
 //! Exactly one snapshot is current; it is found again at start by the greatest index in its header. Before it is
 //! announced the state on the disk has reached it, because consensus may then purge the log up to there, and must not
 //! have to wait.
@@ -32,7 +32,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex as AsyncMutex, watch};
 
 use self::snapshots::{
-    Builder, BuiltSnapshot, Suspicion, index_of, make_current, newest_snapshot, remove_later,
+    Builder, BuiltSnapshot, DamageCheck, index_of, make_current, newest_snapshot, remove_later,
 };
 pub(crate) use self::snapshots::{Filled, SnapshotFile, is_damaged, snapshot_name};
 use crate::app::{App, Stamp};
@@ -160,14 +160,14 @@ impl Progress {
     }
 }
 
-pub(crate) struct Machine {
+pub(crate) struct StateMachine {
     state: State,
     app: Arc<dyn App>,
     files: Arc<dyn SnapshotFiles>,
     blocking: Blocking,
     progress: Arc<Progress>,
     current: Arc<Mutex<Option<(SnapshotMeta, String)>>>,
-    suspicion: Arc<Suspicion>,
+    damage_check: Arc<DamageCheck>,
     cluster: OwnCluster,
     building: Arc<AsyncMutex<()>>,
     /// In a mutex only to make it `Sync`, which a transaction is not; it is never locked.
@@ -206,7 +206,7 @@ impl Group {
     }
 }
 
-impl Machine {
+impl StateMachine {
     pub(crate) fn open(
         state: State,
         app: Arc<dyn App>,
@@ -243,7 +243,7 @@ impl Machine {
             blocking,
             progress: Arc::clone(&progress),
             current,
-            suspicion: Arc::default(),
+            damage_check: Arc::default(),
             cluster,
             building: Arc::default(),
             group,
@@ -261,7 +261,7 @@ impl Machine {
 
     /// Forgets the cluster that the state came from: what follows is another one's, which has had no members but
     /// `members`, and whose log goes on behind `log_id`. With `reset_time_ms`, its time is no later than that.
-    pub(crate) async fn begin_anew(
+    pub(crate) async fn begin_new_cluster(
         &mut self,
         log_id: StoredLogId,
         members: Members,
@@ -367,7 +367,7 @@ impl Machine {
     }
 }
 
-impl RaftStateMachine<Types> for Machine {
+impl RaftStateMachine<Types> for StateMachine {
     type SnapshotData = SnapshotFile;
     type SnapshotBuilder = Builder;
 
@@ -405,7 +405,7 @@ impl RaftStateMachine<Types> for Machine {
             blocking: self.blocking,
             progress: Arc::clone(&self.progress),
             current: Arc::clone(&self.current),
-            suspicion: Arc::clone(&self.suspicion),
+            damage_check: Arc::clone(&self.damage_check),
             cluster: Arc::clone(&self.cluster),
             building: Arc::clone(&self.building),
             is_needed: false,
@@ -450,7 +450,7 @@ impl RaftStateMachine<Types> for Machine {
             return Ok(None);
         };
         let snapshot = self.file(name);
-        if self.suspicion.is_due(&snapshot.name) {
+        if self.damage_check.is_due(&snapshot.name) {
             // Entries are applied meanwhile, which to wait here would hold up. This one is sent once more, perhaps in vain.
             let builder = self.get_snapshot_builder().await;
             tokio::spawn(builder.replace_if_damaged(snapshot.clone()));
@@ -459,7 +459,7 @@ impl RaftStateMachine<Types> for Machine {
     }
 }
 
-impl Machine {
+impl StateMachine {
     /// The file of the current snapshot, if there is one.
     pub(crate) fn current_file(&self) -> Option<SnapshotFile> {
         let name = self.current.lock().as_ref().map(|(_, name)| name.clone());
@@ -470,7 +470,7 @@ impl Machine {
         SnapshotFile {
             name,
             files: Arc::clone(&self.files),
-            suspicion: Arc::clone(&self.suspicion),
+            damage_check: Arc::clone(&self.damage_check),
             filled: Filled::default(),
         }
     }

@@ -1,6 +1,6 @@
 //! The store beside the physical limit: groups appended durably through the log, and the same
 //! bytes into a bare file with one `fdatasync` a group, one that grows and one whose length and
-//! blocks are there already; state commits (with the writer carrying them at the same time), gets
+//! blocks are there already; state commits (with the writer flushing them at the same time), gets
 //! and scans.
 //!
 //! `cargo bench -p mesto-storage`
@@ -213,10 +213,10 @@ fn state(c: &mut Criterion) {
                 .expect("a scan succeeds")
         });
     });
-    group.bench_function("image of all", |bencher| {
+    group.bench_function("read snapshot of all", |bencher| {
         bencher.iter(|| {
-            let mut image = state.image();
-            while let Some(page) = image.next_page(256 * 1024).expect("a page is read") {
+            let mut read_snapshot = state.read_snapshot();
+            while let Some(page) = read_snapshot.next_page(256 * 1024).expect("a page is read") {
                 black_box(page);
             }
         });

@@ -1,5 +1,5 @@
-//! What a booking costs the state in the long run, carrying it to the disk included: bookings of
-//! eight pairs over a million that are there already, and the processor's time for each.
+//! What a booking costs the state in the long run, flushing it to the disk included: bookings of
+//! eight entries over a million that are there already, and the processor's time for each.
 //!
 //! `cargo bench -p mesto-storage --bench sustained`; `MESTO_BENCH_EXISTING` and
 //! `MESTO_BENCH_BOOKINGS` choose other numbers. Wall times depend on what else the machine does;
@@ -41,19 +41,19 @@ fn main() {
     let (log, _log_writer) =
         Log::open(directory.engine(), LogOptions::default()).expect("the log opens");
     let mib = usize::try_from(number("MESTO_BENCH_LAYER_MIB", 8)).expect("a small number");
-    let layers = StateOptions {
-        max_layer_bytes: mib << 20,
+    let options = StateOptions {
+        max_memtable_bytes: mib << 20,
         ..StateOptions::default()
     };
-    let (state, writer) = State::open(directory.engine(), &log, layers).expect("the state opens");
-    let carrier = std::thread::Builder::new()
+    let (state, writer) = State::open(directory.engine(), &log, options).expect("the state opens");
+    let state_writer = std::thread::Builder::new()
         .name("state-writer".to_owned())
         .spawn(move || writer.run())
         .expect("a thread starts");
     let began = Instant::now();
-    let pairs = fill(&state, existing);
+    let entries = fill(&state, existing);
     println!(
-        "{existing} bookings are there, {pairs} pairs, filled in {:.1} s",
+        "{existing} bookings are there, {entries} entries, filled in {:.1} s",
         began.elapsed().as_secs_f64()
     );
     let mut next = existing;
@@ -62,7 +62,7 @@ fn main() {
     }
     readers(&state, bookings / 4, &mut next);
     drop(state);
-    carrier.join().expect("the writer ends");
+    state_writer.join().expect("the writer ends");
 }
 
 /// Books `count` in groups of `group` as fast as it goes, and tells what it cost.
@@ -77,13 +77,13 @@ fn run(state: &State, group: u64, count: u64, next: &mut u64) {
         times.push(at.elapsed());
     }
     wait_for(|done| state.persist(done));
-    while state.stats().layers > 1 {
+    while state.stats().memtables > 1 {
         std::thread::sleep(Duration::from_millis(1));
     }
     let took = began.elapsed();
     let per_booking = |nanoseconds: u64| nanoseconds as f64 / 1000.0 / count as f64;
     times.sort_unstable();
-    println!("groups of {group}: {count} bookings, all of it carried");
+    println!("groups of {group}: {count} bookings, all of it flushed");
     println!(
         "  {:.0} bookings a second; a commit p50 {:?}, p99 {:?}, max {:?}",
         count as f64 / took.as_secs_f64(),
@@ -106,7 +106,7 @@ fn run(state: &State, group: u64, count: u64, next: &mut u64) {
     println!("  {:?}", state.stats());
 }
 
-/// How long one reader waits for 40 pairs while layers are carried.
+/// How long one reader waits for 40 entries while memtables are flushed.
 fn readers(state: &State, count: u64, next: &mut u64) {
     let ended = std::sync::atomic::AtomicBool::new(false);
     let mut times = std::thread::scope(|scope| {
@@ -210,7 +210,7 @@ fn desk_and_day(number: u64) -> (u64, u64) {
     (scramble(number) % DESKS, scramble(number) / DESKS % 60)
 }
 
-/// Puts `existing` bookings there at once, and gives the number of pairs.
+/// Puts `existing` bookings there at once, and gives the number of entries.
 fn fill(state: &State, existing: u64) -> u64 {
     let mut import = state.import().expect("no other import is alive");
     let mut digest = Digest::EMPTY;
@@ -252,17 +252,17 @@ fn fill(state: &State, existing: u64) -> u64 {
         }
     }
     import.put_page(page).expect("a page is written");
-    let pairs = import.pairs();
+    let entries = import.entries();
     let applied = Applied {
         index: existing,
         now_ms: 0,
         record: vec![0; 100],
     };
     import.finish(applied, digest).expect("the digest is right");
-    pairs
+    entries
 }
 
-/// Like a booking: five new pairs, three that change, one that goes.
+/// Like a booking: five new entries, three that change, one that goes.
 fn book(state: &State, group: u64, next: &mut u64) {
     let mut transaction = state.transaction();
     for _ in 0..group {

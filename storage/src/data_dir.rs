@@ -4,7 +4,7 @@
 //! DIR/lock           held for as long as the directory is open
 //! DIR/mesto.marker   says that the database was made, and with which storage id
 //! DIR/mesto.unfinished  only while the directory is being filled from elsewhere
-//! DIR/db/journal/    the log and small facts
+//! DIR/db/journal/    the log and metadata
 //! DIR/db/state/      the state, in sled
 //! DIR/snapshots/     snapshot files
 //! ```
@@ -24,11 +24,11 @@
 //! last seal (of a process that was killed) is not covered.
 //!
 //! A directory that is filled from elsewhere, from a backup for instance, is of no use until that is
-//! done. It carries a file that says so from before anything else is in it, and no node opens it
+//! done. It holds a file that says so from before anything else is in it, and no node opens it
 //! before that file is gone.
 //!
-//! Not here: whether the storage belongs to the right node and cluster; the layers above store
-//! that as facts of their own.
+//! Not here: whether the storage belongs to the right node and cluster; the callers store
+//! that as metadata values of their own.
 
 use std::fs::{self, DirBuilder, File, TryLockError};
 use std::io::{self, Write};
@@ -54,7 +54,7 @@ const ID_KEY: &[u8] = b"storage.id";
 const SEAL_KEY: &[u8] = b"storage.seal";
 /// What the marker begins with; behind it comes [`FORMAT`].
 const MARKER_TITLE: &str = "mesto storage ";
-/// The number of the format in which everything in a data directory is stored, its layout included. The bytes of the layers above
+/// The number of the format in which everything in a data directory is stored, its layout included. The bytes of the callers
 /// have a number of their own, which they check themselves.
 const FORMAT: u32 = 2;
 
@@ -212,8 +212,8 @@ impl DataDir {
             seals: marker.seals + 1,
             ..*marker
         };
-        let fact = frame(SEAL_KEY, &next.seals.to_be_bytes())?;
-        self.engine.stamp(SEAL_KEY, &fact)?;
+        let meta_value = frame(SEAL_KEY, &next.seals.to_be_bytes())?;
+        self.engine.stamp(SEAL_KEY, &meta_value)?;
         self.engine.flush()?;
         write_marker(&self.path, next)?;
         *marker = next;
@@ -327,7 +327,7 @@ fn check_part(id: Option<u128>, seals: u64, marker: Marker) -> Result<(), Storag
              damaged; replace this node under a new id",
         )),
         Some(stored) if stored != marker.storage_id => Err(StorageError::refused(
-            "the marker and the database carry different storage ids; they do not belong together",
+            "the marker and the database have different storage ids; they do not belong together",
         )),
         Some(_) if seals < marker.seals => Err(StorageError::refused(format!(
             "the end of the database is missing: it was sealed {} times, but what can be read of \
@@ -358,7 +358,7 @@ fn stored_number<const BYTES: usize>(
     match <[u8; BYTES]>::try_from(content.as_slice()) {
         Ok(bytes) => Ok(Some(bytes)),
         Err(_) => Err(StorageError::corruption(format!(
-            "the fact {} in the database is malformed",
+            "the metadata value {} in the database is malformed",
             String::from_utf8_lossy(key)
         ))),
     }
@@ -400,7 +400,7 @@ fn parse_marker(text: &str) -> Option<Marker> {
     let storage_id = u128::from_str_radix(lines.next()?, 16).ok()?;
     let seals = lines.next()?.strip_prefix("sealed ")?.parse().ok()?;
     let marker = Marker { storage_id, seals };
-    // Title and checksum are right if writing the same facts gives the same text.
+    // Title and checksum are right if writing the same fields gives the same text.
     (text == marker_text(marker)).then_some(marker)
 }
 
@@ -441,13 +441,13 @@ fn initialise(path: &Path, engine: &DiskEngine) -> Result<Marker, StorageError> 
 }
 
 fn write_marker(path: &Path, marker: Marker) -> Result<(), StorageError> {
-    let aside = path.join(format!("{MARKER_FILE}.aside"));
-    let failed = |error| StorageError::file("write", &aside, error);
-    let mut file = File::create(&aside).map_err(failed)?;
+    let temp = path.join(format!("{MARKER_FILE}.aside"));
+    let failed = |error| StorageError::file("write", &temp, error);
+    let mut file = File::create(&temp).map_err(failed)?;
     file.write_all(marker_text(marker).as_bytes())
         .map_err(failed)?;
     file.sync_all().map_err(failed)?;
-    fs::rename(&aside, path.join(MARKER_FILE)).map_err(failed)?;
+    fs::rename(&temp, path.join(MARKER_FILE)).map_err(failed)?;
     sync_directory(path)
 }
 

@@ -1,12 +1,12 @@
-//! The engine of a real node: the journal for the log and the small facts, sled for the state.
+//! The engine of a real node: the journal for the log and the metadata, sled for the state.
 //!
 //! They are different in what they are asked for. The log is appended, synced before anybody is
 //! answered, read from its end and soon purged; the state is large, read at random, and need not
 //! be synced before the log that can rebuild it is purged. So each has files of its own, and an
 //! order of writes of its own; [`Engine::flush`] makes both durable, [`Engine::flush_log`] the
-//! log and the facts only.
+//! log and the metadata only.
 //!
-//! Both stores carry the storage id and the count of seals, so that each is noticed when it is
+//! Both stores hold the storage id and the count of seals, so that each is noticed when it is
 //! missing, exchanged or cut off.
 
 use std::path::Path;
@@ -17,7 +17,7 @@ use parking_lot::{Mutex, RwLock};
 use crate::engine::check_key;
 use crate::journal::Journal;
 use crate::sled_engine::SledEngine;
-use crate::{Engine, EngineStats, Order, Pair, StorageError, Tree, Value, sync_repair};
+use crate::{Engine, EngineStats, Entry, Order, StorageError, Tree, Value, sync_repair};
 
 const STATE: &str = "state";
 const JOURNAL: &str = "journal";
@@ -68,10 +68,10 @@ impl DiskEngine {
         }
     }
 
-    /// Writes a fact about the store itself into both of its parts.
-    pub(crate) fn stamp(&self, key: &[u8], fact: &Value) -> Result<(), StorageError> {
-        self.insert(Tree::Meta, key, fact.clone())?;
-        self.write_state(|state| state.insert(Tree::Meta, key, fact.clone()))
+    /// Writes a metadata value about the store itself into both of its parts.
+    pub(crate) fn stamp(&self, key: &[u8], meta_value: &Value) -> Result<(), StorageError> {
+        self.insert(Tree::Meta, key, meta_value.clone())?;
+        self.write_state(|state| state.insert(Tree::Meta, key, meta_value.clone()))
     }
 
     /// What [`DiskEngine::stamp`] wrote, in the journal and beside the state.
@@ -138,7 +138,7 @@ impl Engine for DiskEngine {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         self.healthy()?;
         match tree {
             Tree::State => self.state.scan(tree, from, to, order, limit),

@@ -25,7 +25,7 @@ pub const MAX_KEY_BYTES: usize = 1024;
 pub enum Tree {
     /// Packed chunks of log records.
     Log,
-    /// Small facts: vote, purge mark, storage id.
+    /// Metadata: vote, purge mark, storage id.
     Meta,
     /// The replicated state.
     State,
@@ -98,7 +98,7 @@ pub enum Order {
 }
 
 /// A key and its value.
-pub type Pair = (Vec<u8>, Vec<u8>);
+pub type Entry = (Vec<u8>, Vec<u8>);
 
 /// What an engine has done so far; for metrics.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -122,7 +122,7 @@ pub trait Engine: Send + Sync + 'static {
     /// `Io`, `Corruption` or `Poisoned`.
     fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError>;
 
-    /// At most `limit` pairs whose keys lie in `[from, to)`, in `order`. An empty `to` means no
+    /// At most `limit` entries whose keys lie in `[from, to)`, in `order`. An empty `to` means no
     /// upper bound.
     ///
     /// # Errors
@@ -134,7 +134,7 @@ pub trait Engine: Send + Sync + 'static {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError>;
+    ) -> Result<Vec<Entry>, StorageError>;
 
     /// Sets one key. Fast when keys come in order.
     ///
@@ -194,7 +194,7 @@ pub trait EngineLayer: Send + Sync + 'static {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         self.below().scan(tree, from, to, order, limit)
     }
 
@@ -235,7 +235,7 @@ impl<L: EngineLayer> Engine for L {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         EngineLayer::scan(self, tree, from, to, order, limit)
     }
 

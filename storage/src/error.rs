@@ -1,7 +1,7 @@
 //! What can go wrong when bytes are stored, in one type.
 //!
 //! The variants are few because a caller can do few different things: stop the node
-//! (`Io`, `Corruption`, `Poisoned`), refuse to start (`Refused`, `Locked`), or mend its own
+//! (`Io`, `Corruption`, `Poisoned`), refuse to start (`Refused`, `Locked`), or fix its own
 //! call (`TooLarge`, `Misuse`). The type is `Clone` because one failed flush answers
 //! everyone who waited for it.
 
@@ -33,7 +33,7 @@ pub enum StorageError {
         /// The first failure.
         reason: Arc<str>,
     },
-    /// A key, value, record or image is larger than its limit.
+    /// A key, value, record or read snapshot is larger than its limit.
     #[error("{what} of {bytes} bytes exceeds the limit of {limit_bytes} bytes")]
     TooLarge {
         /// What was too large.

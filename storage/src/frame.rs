@@ -1,4 +1,4 @@
-//! The frame around each small stored fact (vote, purge mark, storage id, the state's head), and each piece of a table.
+//! The frame around each metadata value (vote, purge mark, storage id, the state's head), and each piece of a table.
 //!
 //! ```text
 //! 0      version, 1
@@ -20,7 +20,7 @@ pub(crate) const MAX_CONTENT_BYTES: usize = MAX_VALUE_BYTES - HEADER_BYTES;
 
 /// Wraps `content` for storing under `key`.
 pub(crate) fn frame(key: &[u8], content: &[u8]) -> Result<Value, StorageError> {
-    StorageError::check_length("stored fact", content, MAX_CONTENT_BYTES)?;
+    StorageError::check_length("metadata value", content, MAX_CONTENT_BYTES)?;
     let mut bytes = Vec::with_capacity(HEADER_BYTES + content.len());
     bytes.push(VERSION);
     bytes.extend_from_slice(&checksum(key, content).to_le_bytes());
@@ -42,13 +42,13 @@ pub(crate) fn unframe(tree: Tree, key: &[u8], value: &[u8]) -> Result<Vec<u8>, S
     };
     let (header, content) = value
         .split_first_chunk::<HEADER_BYTES>()
-        .ok_or_else(|| damaged("a cut-off fact"))?;
+        .ok_or_else(|| damaged("a cut-off metadata value"))?;
     let [version, stored @ ..] = *header;
     if version != VERSION {
-        return Err(damaged("an unknown version of a fact"));
+        return Err(damaged("an unknown version of a metadata value"));
     }
     if u32::from_le_bytes(stored) != checksum(key, content) {
-        return Err(damaged("a wrong checksum of a fact"));
+        return Err(damaged("a wrong checksum of a metadata value"));
     }
     Ok(content.to_vec())
 }

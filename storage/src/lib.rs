@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   Log       records, durable in order         ┐          ┌──► journal + sled (disk_engine.rs)
-//!   State     pairs + applied index + digest    ├──► Engine┤
+//!   State     entries + applied index + digest    ├──► Engine┤
 //!   snapshot  the whole state as one file       ┘          └──► MemoryDisk     (memory.rs)
 //!   DataDir   lock, marker, seal: is this what was left here?
 //! ```
@@ -12,19 +12,19 @@
 //! 1. **What was acknowledged is there.** A [`Done`] of the log comes after the flush that made
 //!    its change durable. A failed flush is final: everything after it is refused, nothing is
 //!    tried again, because after a failed sync nobody knows what the disk holds.
-//! 2. **What was not acknowledged is there as a prefix.** Writes of the log and its facts become
+//! 2. **What was not acknowledged is there as a prefix.** Writes of the log and its metadata become
 //!    durable in the order in which they were made, each whole; so do those of the state,
-//!    which is carried to the disk in the background, after the log records that it contains are
+//!    which is flushed to the disk in the background, after the log records that it contains are
 //!    durable ([`Log::when_durable`]), and so can never outrun the log. The log in turn keeps
 //!    whatever the state on the disk lacks ([`State::persist_to`]).
 //! 3. **Data, applied index and digest are one.** [`State::commit`] changes them in one step in
 //!    memory, and what a crash leaves of the state is a commit that was. Two replicas that
 //!    applied the same index have the same digest, or differ.
-//! 4. **Damage is noticed, and never taken for an empty store.** Log chunks, small facts, the
-//!    state's head and tables, and snapshot pages carry checksums; the log must be contiguous;
-//!    the pairs must have their digest; the database must be whole up to its last seal
+//! 4. **Damage is noticed, and never taken for an empty store.** Log chunks, metadata, the
+//!    state's head and tables, and snapshot pages have checksums; the log must be contiguous;
+//!    the entries must have their digest; the database must be whole up to its last seal
 //!    ([`DataDir::seal`]). [`verify`] checks all of it on a stopped node.
-//! 5. **Memory is bounded**, whatever is stored: recent records, queues, layers of the state
+//! 5. **Memory is bounded**, whatever is stored: recent records, queues, memtables of the state
 //!    and caches each by an option. sled evicts late, and may hold some hundred megabytes more than it is told.
 //!
 //! The log lies in a journal of its own (`journal/`), one `fdatasync` away from whoever waits for
@@ -66,7 +66,7 @@ mod verify;
 
 pub use data_dir::{DataDir, DataDirOptions};
 pub use engine::{
-    Engine, EngineLayer, EngineStats, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Pair, Tree, Value,
+    Engine, EngineLayer, EngineStats, Entry, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Tree, Value,
 };
 pub use error::StorageError;
 pub use log::{
@@ -76,7 +76,7 @@ pub use memory::{DiskCounts, MemoryDisk, PowerLoss, TailLoss};
 pub use panics::panic_is_caught;
 pub use snapshot::{SnapshotFiles, SnapshotReader, SnapshotWriter};
 pub use state::{
-    Applied, Digest, Image, Import, MAX_APPLIED_RECORD_BYTES, Mark, State, StateOptions,
+    Applied, Digest, Import, MAX_APPLIED_RECORD_BYTES, Mark, ReadSnapshot, State, StateOptions,
     StateStats, StateWriter, Transaction, View,
 };
 pub use verify::{VerifyReport, verify, verify_with};

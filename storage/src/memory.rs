@@ -1,6 +1,6 @@
 //! A disk in memory that can lose, tear and fail: the faulty twin of the real one.
 //!
-//! It keeps the live content and, for log and facts and for the state, a journal of how to undo
+//! It keeps the live content and, for log and metadata and for the state, a journal of how to undo
 //! each write since the last flush. A power cut undoes a random suffix of each, which is exactly
 //! what the contract of [`Engine`] allows: what was flushed stays, of the rest a prefix of either
 //! order. Nothing here has a thread, a clock or randomness of its own: equal calls
@@ -24,7 +24,7 @@ use parking_lot::Mutex;
 
 use crate::engine::check_key;
 use crate::snapshot::{SnapshotFiles, SnapshotReader, SnapshotWriter, check_name};
-use crate::{Engine, EngineStats, Order, Pair, StorageError, Tree, Value};
+use crate::{Engine, EngineStats, Entry, Order, StorageError, Tree, Value};
 
 /// A disk in memory. Clones share it.
 #[derive(Clone, Default)]
@@ -52,7 +52,7 @@ pub struct DiskCounts {
 /// What a power cut took away.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct PowerLoss {
-    /// Of the log and the facts.
+    /// Of the log and the metadata.
     pub log: TailLoss,
     /// Of the state.
     pub state: TailLoss,
@@ -65,8 +65,8 @@ pub struct TailLoss {
     pub unflushed: usize,
     /// Those of them that are gone; the others stayed.
     pub lost: usize,
-    /// Pairs that lost writes had added, where there was none before.
-    pub lost_pairs: usize,
+    /// Entries that lost writes had added, where there was none before.
+    pub lost_entries: usize,
 }
 
 impl TailLoss {
@@ -81,7 +81,7 @@ impl TailLoss {
 struct Disk {
     trees: [BTreeMap<Vec<u8>, Vec<u8>>; 3],
     /// One entry per insert or removal since the last flush: the value that it replaced. First of
-    /// the log and the facts, then of the state.
+    /// the log and the metadata, then of the state.
     journals: [Vec<Undo>; 2],
     files: BTreeMap<String, Arc<Vec<u8>>>,
     /// Handles of an earlier life are dead.
@@ -197,7 +197,7 @@ impl MemoryDisk {
         self.inner.lock().lying = lie;
     }
 
-    /// Flips one bit of a stored value that `seed` chooses; returns the key of the pair.
+    /// Flips one bit of a stored value that `seed` chooses; returns the key of the entry.
     pub fn corrupt_value(&self, tree: Tree, seed: u64) -> Option<Vec<u8>> {
         let mut disk = self.inner.lock();
         let map = &mut disk.trees[tree.number()];
@@ -252,10 +252,10 @@ impl Disk {
         let mut loss = TailLoss {
             unflushed,
             lost: unflushed - keep,
-            lost_pairs: 0,
+            lost_entries: 0,
         };
         for undo in journal.drain(keep..).rev() {
-            loss.lost_pairs += usize::from(undo.previous.is_none());
+            loss.lost_entries += usize::from(undo.previous.is_none());
             self.restore(undo);
         }
         loss
@@ -271,12 +271,12 @@ impl Disk {
     }
 
     fn bytes(&self) -> u64 {
-        let pairs = self
+        let entries = self
             .trees
             .iter()
             .flatten()
             .map(|(key, value)| key.len() + value.len());
-        let total = pairs
+        let total = entries
             .chain(self.files.values().map(|file| file.len()))
             .sum::<usize>();
         u64::try_from(total).expect("a length fits 64 bits")
@@ -386,7 +386,7 @@ impl Engine for Handle {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         let disk = self.disk()?;
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());

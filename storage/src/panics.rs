@@ -6,7 +6,7 @@
 //! words, and is not shown a backtrace as well.
 //!
 //! It also panics if the last sync fails while it is dropped, which would end a process whose disk
-//! has failed with a panic instead of its error. [`LetGo`] drops it through `catching`, too.
+//! has failed with a panic instead of its error. [`CatchOnDrop`] drops it through `catching`, too.
 
 use std::cell::Cell;
 use std::ops::Deref;
@@ -39,15 +39,15 @@ pub(crate) fn catching<T>(work: impl FnOnce() -> T) -> Result<T, String> {
 }
 
 /// Something of the store below whose panic while it is dropped is logged and goes no further.
-pub(crate) struct LetGo<T>(Option<T>);
+pub(crate) struct CatchOnDrop<T>(Option<T>);
 
-impl<T> LetGo<T> {
+impl<T> CatchOnDrop<T> {
     pub(crate) fn new(held: T) -> Self {
         Self(Some(held))
     }
 }
 
-impl<T> Deref for LetGo<T> {
+impl<T> Deref for CatchOnDrop<T> {
     type Target = T;
 
     fn deref(&self) -> &T {
@@ -55,7 +55,7 @@ impl<T> Deref for LetGo<T> {
     }
 }
 
-impl<T> Drop for LetGo<T> {
+impl<T> Drop for CatchOnDrop<T> {
     fn drop(&mut self) {
         let held = self.0.take();
         if let Err(reason) = catching(|| drop(held)) {
@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_panic_while_something_is_let_go_goes_no_further() {
+    fn a_panic_in_drop_is_caught() {
         struct Failing {
             number: u8,
         }
@@ -78,7 +78,7 @@ mod tests {
                 panic!("the last sync failed");
             }
         }
-        let held = LetGo::new(Failing { number: 7 });
+        let held = CatchOnDrop::new(Failing { number: 7 });
         assert_eq!(held.number, 7);
         drop(held);
         assert!(!panic_is_caught());

@@ -22,8 +22,8 @@ use std::time::{Duration, Instant};
 use parking_lot::{Mutex, RwLock};
 
 use crate::engine::check_key;
-use crate::panics::{LetGo, catching};
-use crate::{Engine, EngineStats, Order, Pair, StorageError, Tree, Value, sync_repair};
+use crate::panics::{CatchOnDrop, catching};
+use crate::{Engine, EngineStats, Entry, Order, StorageError, Tree, Value, sync_repair};
 
 const FLUSH_EVERY_MS: u64 = 500;
 const LOCK_PATIENCE: Duration = Duration::from_secs(5);
@@ -38,7 +38,7 @@ struct Open {
 
 /// A sled database with the trees of [`Tree`].
 pub(crate) struct SledEngine {
-    open: LetGo<Open>,
+    open: CatchOnDrop<Open>,
     one_write: Mutex<()>,
     one_flush: Mutex<()>,
     failure: RwLock<Option<StorageError>>,
@@ -64,7 +64,7 @@ impl SledEngine {
             open(Tree::State.name())?,
         ];
         let engine = SledEngine {
-            open: LetGo::new(Open { db, trees }),
+            open: CatchOnDrop::new(Open { db, trees }),
             one_write: Mutex::new(()),
             one_flush: Mutex::new(()),
             failure: RwLock::new(None),
@@ -147,7 +147,7 @@ impl Engine for SledEngine {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         self.healthy()?;
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());

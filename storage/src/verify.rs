@@ -5,11 +5,11 @@
 //! the database takes. The directory is locked meanwhile: a running node is refused.
 //!
 //! What is checked: the marker against the database, every log record's checksum and
-//! continuity, every pair of the state against its digest, every snapshot file, that the log
+//! continuity, every entry of the state against its digest, every snapshot file, that the log
 //! reaches as far as the state, unless that was installed as a snapshot, and that it begins no later
 //! than where the state ends.
 //!
-//! What is not: entries that were written after the last seal and are gone altogether. A node that
+//! What is not: log records that were written after the last seal and are gone altogether. A node that
 //! was stopped has sealed last of all; nothing on disk tells whether one was killed, so the report
 //! always says how far it vouches.
 //!
@@ -31,7 +31,7 @@ use crate::panics::catching;
 use crate::snapshot::{self, DirSnapshots, SnapshotFiles, SnapshotSummary};
 use crate::{Digest, StorageError, state};
 
-const ASIDE: &str = "verify.aside";
+const TEMP_NAME: &str = "verify.aside";
 const CACHE_BYTES: u64 = 64 * 1024 * 1024;
 
 /// What was found in a data directory.
@@ -49,8 +49,8 @@ pub struct VerifyReport {
     pub purged_index: Option<u64>,
     /// The last index that the state contains.
     pub applied_index: u64,
-    /// The number of pairs in the state.
-    pub pairs: u64,
+    /// The number of entries in the state.
+    pub entries: u64,
     /// The state's digest, computed anew.
     pub digest: Digest,
     /// Each sound snapshot file, with its name.
@@ -88,16 +88,16 @@ impl fmt::Display for VerifyReport {
         }
         writeln!(
             f,
-            "state     {} pairs at index {}",
-            self.pairs, self.applied_index
+            "state     {} entries at index {}",
+            self.entries, self.applied_index
         )?;
         writeln!(f, "digest    {}", self.digest)?;
         for (name, summary) in &self.snapshots {
             let index = summary.header.applied.index;
             writeln!(
                 f,
-                "snapshot  {name}: {} pairs at index {index}",
-                summary.pairs
+                "snapshot  {name}: {} entries at index {index}",
+                summary.entries
             )?;
         }
         for damage in &self.damages {
@@ -117,7 +117,7 @@ pub fn verify(path: &Path) -> Result<VerifyReport, StorageError> {
     verify_with(path, &mut |_, _| {})
 }
 
-/// As [`verify`]; shows each pair of the state to `visit`, in order of key, for whoever knows what they mean. Of a damaged
+/// As [`verify`]; shows each entry of the state to `visit`, in order of key, for whoever knows what they mean. Of a damaged
 /// state it may be shown some or none.
 ///
 /// # Errors
@@ -157,10 +157,10 @@ pub fn verify_with(
             .damages
             .push(format!("{} is missing", database.join(part).display()));
     } else {
-        let aside = Aside(path.join(ASIDE));
-        remove_directory(&aside.0)?;
-        copy_directory(&database, &aside.0)?;
-        check_database(&aside.0, marker, &mut report, visit);
+        let temp = TempCopy(path.join(TEMP_NAME));
+        remove_directory(&temp.0)?;
+        copy_directory(&database, &temp.0)?;
+        check_database(&temp.0, marker, &mut report, visit);
     }
     check_snapshots(&snapshots_path(path), &mut report)?;
     check_reach(&mut report);
@@ -168,9 +168,9 @@ pub fn verify_with(
 }
 
 /// The copy, which goes however the check ends: it may be what has filled the disk.
-struct Aside(PathBuf);
+struct TempCopy(PathBuf);
 
-impl Drop for Aside {
+impl Drop for TempCopy {
     fn drop(&mut self) {
         if let Err(error) = remove_directory(&self.0) {
             tracing::warn!(%error, "a copy was left behind");
@@ -272,11 +272,11 @@ fn check_state(
     match state::recompute(&(Arc::clone(engine) as _), visit) {
         Ok(found) => {
             report.applied_index = found.applied.index;
-            report.pairs = found.pairs;
+            report.entries = found.entries;
             report.digest = found.computed;
             if found.computed != found.stored {
                 report.damages.push(format!(
-                    "state: its pairs have the digest {}, but {} was kept with them",
+                    "state: its entries have the digest {}, but {} was kept with them",
                     found.computed, found.stored
                 ));
             }

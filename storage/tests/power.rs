@@ -4,7 +4,7 @@
 //! file just before it is synced, and the test keeps a copy: the *shadow*, which is what a disk
 //! surely holds. A power cut is the shadow plus a random choice of those 4 KiB blocks in which
 //! the live file differs, each of which the kernel may or may not have written by itself. The
-//! image is put into a directory of its own and opened there, as after a real cut, and the next
+//! disk copy is put into a directory of its own and opened there, as after a real cut, and the next
 //! life goes on from it.
 //!
 //! A shadow belongs to a file and not to its name: the journal's segments are renamed when they begin and when their turn is
@@ -49,11 +49,11 @@ const SEGMENT_BYTES: u32 = 64 << 10;
 static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
 
 #[derive(Clone)]
-struct Dice(u64);
+struct Rng(u64);
 
-impl Dice {
-    fn new(seed: u64) -> Dice {
-        Dice(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1)
+impl Rng {
+    fn new(seed: u64) -> Rng {
+        Rng(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1)
     }
 
     fn below(&mut self, limit: u64) -> u64 {
@@ -130,20 +130,25 @@ fn begin_life(recorder: &SharedRecorder, root: &Path) {
 }
 
 /// Builds what a disk may hold if the power fails now. Syncs wait meanwhile.
-fn cut(recorder: &SharedRecorder, told: &Mutex<Told>, image: &Path, dice: &mut Dice) -> Told {
+fn cut(
+    recorder: &SharedRecorder,
+    told: &Mutex<Acknowledgements>,
+    disk_copy: &Path,
+    rng: &mut Rng,
+) -> Acknowledgements {
     let recorder = recorder.lock();
     let promised = told.lock().clone();
-    copy(&recorder, &recorder.root, image, dice);
+    copy(&recorder, &recorder.root, disk_copy, rng);
     // What is promised was promised before the cut; what may have been asked for, until its end,
     // since writes that need no sync go on meanwhile.
     let purge_asked = told.lock().purge_asked;
-    Told {
+    Acknowledgements {
         purge_asked,
         ..promised
     }
 }
 
-fn copy(recorder: &Recorder, from: &Path, to: &Path, dice: &mut Dice) {
+fn copy(recorder: &Recorder, from: &Path, to: &Path, rng: &mut Rng) {
     fs::create_dir_all(to).expect("a directory is made");
     for entry in fs::read_dir(from).expect("a directory is listed") {
         let path = entry.expect("an entry is read").path();
@@ -153,7 +158,7 @@ fn copy(recorder: &Recorder, from: &Path, to: &Path, dice: &mut Dice) {
                 !path.ends_with("db/state/blobs") || is_empty(&path),
                 "no page became a blob"
             );
-            copy(recorder, &path, &target, dice);
+            copy(recorder, &path, &target, rng);
             continue;
         }
         // A marker being written aside may be renamed at this moment.
@@ -162,10 +167,10 @@ fn copy(recorder: &Recorder, from: &Path, to: &Path, dice: &mut Dice) {
         };
         let shadow = recorder.shadow.get(&inode);
         let durable = match shadow.filter(|_| is_recorded(&path)) {
-            Some(shadow) => mix(shadow, &live, dice),
+            Some(shadow) => mix(shadow, &live, rng),
             None => live,
         };
-        fs::write(&target, durable).expect("an image is written");
+        fs::write(&target, durable).expect("a disk copy is written");
     }
 }
 
@@ -177,14 +182,14 @@ fn is_empty(path: &Path) -> bool {
 }
 
 /// The shadow with some of the live file's differing blocks.
-fn mix(shadow: &[u8], live: &[u8], dice: &mut Dice) -> Vec<u8> {
+fn mix(shadow: &[u8], live: &[u8], rng: &mut Rng) -> Vec<u8> {
     let mut mixed = shadow.to_vec();
     // Sometimes nothing got through, sometimes nearly all.
-    let share = [0, 10, 50, 90, 99][usize::try_from(dice.below(5)).expect("below five")];
+    let share = [0, 10, 50, 90, 99][usize::try_from(rng.below(5)).expect("below five")];
     for (number, block) in live.chunks(BLOCK_BYTES).enumerate() {
         let start = number * BLOCK_BYTES;
         let end = start + block.len();
-        if mixed.get(start..end) == Some(block) || dice.below(100) >= share {
+        if mixed.get(start..end) == Some(block) || rng.below(100) >= share {
             continue;
         }
         if mixed.len() < end {
@@ -197,7 +202,7 @@ fn mix(shadow: &[u8], live: &[u8], dice: &mut Dice) -> Vec<u8> {
 
 /// What the store has promised, and what was asked of it.
 #[derive(Clone, Default)]
-struct Told {
+struct Acknowledgements {
     /// Index and epoch of each record that was acknowledged and not taken back since.
     acknowledged: BTreeMap<u64, u64>,
     vote: u64,
@@ -239,33 +244,34 @@ fn model_at(applied: u64) -> Model {
 }
 
 /// One life of a node: appends, applies, votes, truncates and purges until told to stop.
-fn live(directory: &DataDir, told: &Arc<Mutex<Told>>, stop: &AtomicBool, mut dice: Dice) {
+fn live(directory: &DataDir, told: &Arc<Mutex<Acknowledgements>>, stop: &AtomicBool, mut rng: Rng) {
     let options = LogOptions {
         cache_bytes: 64 * 1024,
         ..LogOptions::default()
     };
     let (log, writer) = Log::open(directory.engine(), options).expect("the log opens");
-    let layers = StateOptions {
-        max_layer_bytes: 4_000 + 120_000 * usize::try_from(dice.below(2)).expect("0 or 1"),
-        portion_pairs: 8,
+    let options = StateOptions {
+        max_memtable_bytes: 4_000 + 120_000 * usize::try_from(rng.below(2)).expect("0 or 1"),
+        step_entries: 8,
         ..StateOptions::default()
     };
-    let (state, carrier) = State::open(directory.engine(), &log, layers).expect("the state opens");
+    let (state, state_writer) =
+        State::open(directory.engine(), &log, options).expect("the state opens");
     let thread = std::thread::spawn(move || writer.run());
-    let carrying = std::thread::spawn(move || carrier.run());
+    let flushing = std::thread::spawn(move || state_writer.run());
     let in_flight = Arc::new(AtomicU64::new(0));
     let horizon = Mutex::new(state.applied().index);
     std::thread::scope(|scope| {
-        let applier_dice = Dice::new(dice.below(u64::MAX));
-        // Layers are carried and the log is flushed at once, so that a flush makes half a layer
+        let applier_rng = Rng::new(rng.below(u64::MAX));
+        // Memtables are flushed and the log is flushed at once, so that a flush makes half a memtable
         // durable.
-        scope.spawn(|| apply_all(&log, &state, &horizon, stop, applier_dice));
+        scope.spawn(|| apply_all(&log, &state, &horizon, stop, applier_rng));
         change_all(
-            directory, &log, &state, &horizon, told, stop, &in_flight, &mut dice,
+            directory, &log, &state, &horizon, told, stop, &in_flight, &mut rng,
         );
     });
     drop((log, state));
-    carrying.join().expect("the state's writer ends");
+    flushing.join().expect("the state's writer ends");
     thread.join().expect("the log's writer ends");
 }
 
@@ -279,18 +285,18 @@ fn change_all(
     log: &Log,
     state: &State,
     horizon: &Mutex<u64>,
-    told: &Arc<Mutex<Told>>,
+    told: &Arc<Mutex<Acknowledgements>>,
     stop: &AtomicBool,
     in_flight: &Arc<AtomicU64>,
-    dice: &mut Dice,
+    rng: &mut Rng,
 ) {
     while !stop.load(Ordering::SeqCst) {
-        match dice.below(40) {
-            0 => truncate(log, horizon, told, dice),
+        match rng.below(40) {
+            0 => truncate(log, horizon, told, rng),
             1 => vote(log, told),
             2 => purge(log, state, told),
             3 => directory.seal().expect("a seal is made"),
-            _ => append(log, told, in_flight, 1 + dice.below(12)),
+            _ => append(log, told, in_flight, 1 + rng.below(12)),
         }
         while in_flight.load(Ordering::SeqCst) > 8 && !stop.load(Ordering::SeqCst) {
             std::thread::yield_now();
@@ -298,14 +304,14 @@ fn change_all(
     }
 }
 
-fn apply_all(log: &Log, state: &State, horizon: &Mutex<u64>, stop: &AtomicBool, mut dice: Dice) {
+fn apply_all(log: &Log, state: &State, horizon: &Mutex<u64>, stop: &AtomicBool, mut rng: Rng) {
     while !stop.load(Ordering::SeqCst) {
-        apply(log, state, horizon, 1 + dice.below(300));
+        apply(log, state, horizon, 1 + rng.below(300));
         std::thread::yield_now();
     }
 }
 
-fn append(log: &Log, told: &Arc<Mutex<Told>>, in_flight: &Arc<AtomicU64>, count: u64) {
+fn append(log: &Log, told: &Arc<Mutex<Acknowledgements>>, in_flight: &Arc<AtomicU64>, count: u64) {
     let next = next_index(log);
     let epoch = told.lock().epoch;
     let records = (next..next + count)
@@ -340,9 +346,9 @@ fn number(bytes: &[u8]) -> u64 {
 }
 
 /// Takes back some records that are not applied yet, as a new leader would.
-fn truncate(log: &Log, horizon: &Mutex<u64>, told: &Arc<Mutex<Told>>, dice: &mut Dice) {
+fn truncate(log: &Log, horizon: &Mutex<u64>, told: &Arc<Mutex<Acknowledgements>>, rng: &mut Rng) {
     let horizon = horizon.lock();
-    let from = (*horizon + 1).max(next_index(log).saturating_sub(dice.below(20)));
+    let from = (*horizon + 1).max(next_index(log).saturating_sub(rng.below(20)));
     {
         let mut told = told.lock();
         told.epoch += 1;
@@ -351,8 +357,8 @@ fn truncate(log: &Log, horizon: &Mutex<u64>, told: &Arc<Mutex<Told>>, dice: &mut
     log.truncate_from(from, Box::new(drop));
 }
 
-fn vote(log: &Log, told: &Arc<Mutex<Told>>) {
-    let stored = log.get_meta("vote").expect("facts can be read");
+fn vote(log: &Log, told: &Arc<Mutex<Acknowledgements>>) {
+    let stored = log.get_meta("vote").expect("metadata can be read");
     let next = stored.map_or(0, |bytes| number(&bytes)) + 1;
     let told = Arc::clone(told);
     log.put_meta(
@@ -367,7 +373,7 @@ fn vote(log: &Log, told: &Arc<Mutex<Told>>) {
     );
 }
 
-fn purge(log: &Log, state: &State, told: &Arc<Mutex<Told>>) {
+fn purge(log: &Log, state: &State, told: &Arc<Mutex<Acknowledgements>>) {
     let upto = state.applied().index.saturating_sub(60);
     if upto > 0 {
         {
@@ -425,10 +431,10 @@ fn apply(log: &Log, state: &State, horizon: &Mutex<u64>, count: u64) {
 }
 
 /// Everything that was promised is there, and what is there fits together.
-fn check(directory: &DataDir, told: &Told) -> Result<(), String> {
+fn check(directory: &DataDir, told: &Acknowledgements) -> Result<(), String> {
     let said = |error: StorageError| error.to_string();
     let (log, _writer) = Log::open(directory.engine(), LogOptions::default()).map_err(said)?;
-    let (state, _carrier) =
+    let (state, _state_writer) =
         State::open(directory.engine(), &log, StateOptions::default()).map_err(said)?;
     let purged = log.purge_mark().map_or(0, |mark| number(&mark));
     if purged > told.purge_asked {
@@ -473,16 +479,16 @@ fn check_state(state: &State, purged: u64, next: u64) -> Result<(), String> {
             "the state is at {applied}, the log has {purged}..{next}"
         ));
     }
-    let pairs = state.read(|view| view.scan(&[], &[], Order::Ascending, usize::MAX));
-    let pairs: Model = pairs
+    let entries = state.read(|view| view.scan(&[], &[], Order::Ascending, usize::MAX));
+    let entries: Model = entries
         .map_err(|error| error.to_string())?
         .into_iter()
         .collect();
-    if pairs != model_at(applied) {
-        return Err(format!("the state at {applied} has wrong pairs"));
+    if entries != model_at(applied) {
+        return Err(format!("the state at {applied} has wrong entries"));
     }
     let mut digest = Digest::EMPTY;
-    for (key, value) in &pairs {
+    for (key, value) in &entries {
         digest.add(key, value);
     }
     if digest != state.digest() {
@@ -503,11 +509,11 @@ fn open(path: &Path) -> Result<DataDir, StorageError> {
 fn live_and_cut(
     recorder: &SharedRecorder,
     path: &Path,
-    image: &Path,
-    before: Told,
+    disk_copy: &Path,
+    before: Acknowledgements,
     repair: Repair,
-    dice: &mut Dice,
-) -> Result<Told, String> {
+    rng: &mut Rng,
+) -> Result<Acknowledgements, String> {
     begin_life(recorder, path);
     let directory = open(path).map_err(|error| error.to_string())?;
     check(&directory, &before)?;
@@ -516,8 +522,8 @@ fn live_and_cut(
     let stop = Arc::new(AtomicBool::new(false));
     let worker = {
         let (told, stop) = (Arc::clone(&told), Arc::clone(&stop));
-        let dice = Dice::new(dice.below(u64::MAX));
-        std::thread::spawn(move || live(&directory, &told, &stop, dice))
+        let rng = Rng::new(rng.below(u64::MAX));
+        std::thread::spawn(move || live(&directory, &told, &stop, rng))
     };
     if repair == Repair::Off {
         // There must be something to lose, also on a machine that is busy with other things.
@@ -526,8 +532,8 @@ fn live_and_cut(
             std::thread::sleep(Duration::from_millis(1));
         }
     }
-    std::thread::sleep(Duration::from_millis(5 + dice.below(120)));
-    let promised = cut(recorder, &told, image, dice);
+    std::thread::sleep(Duration::from_millis(5 + rng.below(120)));
+    let promised = cut(recorder, &told, disk_copy, rng);
     stop.store(true, Ordering::SeqCst);
     worker.join().expect("the life ends well");
     set_repair_for_tests(Repair::On);
@@ -548,13 +554,13 @@ fn no_power_cut_loses_what_was_acknowledged() {
     let seed = from_environment("MESTO_POWER_SEED", 1);
     let recorder = record_syncs();
     let root = tempfile::tempdir().expect("a temporary directory");
-    let mut dice = Dice::new(seed);
-    let mut told = Told::default();
+    let mut rng = Rng::new(seed);
+    let mut told = Acknowledgements::default();
     let mut acknowledged = 0;
     for number in 0..cuts {
         let path = root.path().join(format!("life-{number}"));
-        let image = root.path().join(format!("life-{}", number + 1));
-        told = live_and_cut(&recorder, &path, &image, told, Repair::On, &mut dice)
+        let disk_copy = root.path().join(format!("life-{}", number + 1));
+        told = live_and_cut(&recorder, &path, &disk_copy, told, Repair::On, &mut rng)
             .unwrap_or_else(|what| panic!("cut {number} of MESTO_POWER_SEED={seed}: {what}"));
         acknowledged = acknowledged.max(told.acknowledged.keys().next_back().copied().unwrap_or(0));
         assert!(recorder.lock().syncs > 0, "syncs were seen");
@@ -579,22 +585,22 @@ fn no_power_cut_loses_what_was_acknowledged() {
 fn without_the_repair_power_cuts_lose_acknowledged_data() {
     let _one = ONE_AT_A_TIME.lock();
     let recorder = record_syncs();
-    let mut dice = Dice::new(2);
+    let mut rng = Rng::new(2);
     let mut losses = Vec::new();
     for _ in 0..6 {
         let root = tempfile::tempdir().expect("a temporary directory");
-        let (path, image) = (root.path().join("life"), root.path().join("image"));
+        let (path, disk_copy) = (root.path().join("life"), root.path().join("image"));
         let told = live_and_cut(
             &recorder,
             &path,
-            &image,
-            Told::default(),
+            &disk_copy,
+            Acknowledgements::default(),
             Repair::Off,
-            &mut dice,
+            &mut rng,
         )
         .expect("a new directory opens");
         // sled may even panic on what it finds.
-        let outcome = std::panic::catch_unwind(|| match open(&image) {
+        let outcome = std::panic::catch_unwind(|| match open(&disk_copy) {
             Ok(directory) => check(&directory, &told),
             Err(error) => Err(error.to_string()),
         });

@@ -17,26 +17,29 @@ use crate::runtime::random_u128;
 use crate::types::{Address, ClusterId, Member, NodeId};
 
 impl Node {
-    /// Bootstraps a cluster of `founders`, this node among them, and gives its id. All of them must be running and
+    /// Bootstraps a cluster of `initial_members`, this node among them, and gives its id. All of them must be running and
     /// belong to no cluster.
     pub fn initialize(
         &self,
-        founders: BTreeMap<NodeId, Address>,
+        initial_members: BTreeMap<NodeId, Address>,
     ) -> BoxFuture<'_, Result<String, ControlError>> {
         Box::pin(async {
             let inner = Arc::clone(&self.inner);
             // It goes on when nobody waits for it any more: half a bootstrap is worse than a whole one.
-            let work = tokio::spawn(async move { inner.bootstrap(founders).await });
+            let work = tokio::spawn(async move { inner.bootstrap(initial_members).await });
             work.await.unwrap_or(Err(ControlError::Unknown))
         })
     }
 }
 
 impl Inner {
-    async fn bootstrap(&self, founders: BTreeMap<NodeId, Address>) -> Result<String, ControlError> {
+    async fn bootstrap(
+        &self,
+        initial_members: BTreeMap<NodeId, Address>,
+    ) -> Result<String, ControlError> {
         let identity = &self.peers.identity;
         let us = identity.party();
-        let begun = identity.founded().map_err(|error| broken(&error))?;
+        let begun = identity.begun_bootstrap().map_err(|error| broken(&error))?;
         let unfinished = begun.is_some() && begun == identity.cluster();
         let initialized = self
             .raft
@@ -46,14 +49,14 @@ impl Inner {
         if initialized || (identity.cluster().is_some() && !unfinished) {
             return Err(ControlError::AlreadyInitialized);
         }
-        if !founders.contains_key(&us.node) {
+        if !initial_members.contains_key(&us.node) {
             return Err(ControlError::Refused(
-                "this node is not among the founders".to_owned(),
+                "this node is not among the initial members".to_owned(),
             ));
         }
         let mut members = BTreeMap::new();
         let mut format = *identity.formats.end();
-        for (id, address) in founders {
+        for (id, address) in initial_members {
             let storage = if id == us.node {
                 us.storage
             } else {
@@ -69,7 +72,7 @@ impl Inner {
             members.insert(id, member);
         }
         let cluster = identity
-            .found(ClusterId(random_u128()))
+            .begin_bootstrap(ClusterId(random_u128()))
             .await
             .map_err(|error| broken(&error))?;
         let raised = identity.raise_format(format).await;

@@ -36,7 +36,7 @@ impl Inner {
     /// Whether this node has been out of step with a majority for longer than an election takes.
     pub(super) fn is_out_of_step(&self) -> bool {
         let since = self.fresh_at.lock().unwrap_or(*self.member_since.lock());
-        since.elapsed() > self.monitor.patience
+        since.elapsed() > self.monitor.grace_period
     }
 
     fn diverged(&self) -> Option<Problem> {
@@ -102,7 +102,7 @@ impl Inner {
         let (member, own) = (self.member(id)?, self.monitor.configured.get(&id)?);
         // A node that no peer calls is sent no entries, though it may be up to date until the next write.
         let is_uncalled = self.membership().nodes().count() > 1
-            && self.monitor.reached_at.lock().elapsed() > self.monitor.patience;
+            && self.monitor.reached_at.lock().elapsed() > self.monitor.grace_period;
         (member.peer != own.peer || member.http != own.http).then(|| Problem {
             kind: ProblemKind::AddressChanged,
             severity: if is_uncalled { Severity::NotReady } else { Severity::Warning },
@@ -149,7 +149,7 @@ impl Inner {
     fn disk_replaced(&self) -> Option<Problem> {
         let mistaken_at = (*self.monitor.mistaken_at.lock())?;
         let is_empty = self.peers.identity.cluster().is_none();
-        (is_empty && mistaken_at.elapsed() <= self.monitor.patience).then(|| Problem {
+        (is_empty && mistaken_at.elapsed() <= self.monitor.grace_period).then(|| Problem {
             kind: ProblemKind::DiskReplaced,
             severity: Severity::Warning,
             message: format!(

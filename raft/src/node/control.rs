@@ -102,19 +102,19 @@ impl Inner {
             match request {
                 ControlRequest::TransferLeader { to } => inner.hand_over(to).await,
                 ControlRequest::AddNode { id, peer, http } => {
-                    let _turn = inner.turn_to_change().await?;
-                    inner.admit(id, peer, http).await
+                    let _turn = inner.lock_membership().await?;
+                    inner.add_member(id, peer, http).await
                 }
                 ControlRequest::RemoveNode { id } => {
-                    let _turn = inner.turn_to_change().await?;
-                    inner.dismiss(id).await
+                    let _turn = inner.lock_membership().await?;
+                    inner.remove_member(id).await
                 }
                 ControlRequest::Upgrade => {
-                    let _turn = inner.turn_to_change().await?;
+                    let _turn = inner.lock_membership().await?;
                     inner.upgrade().await
                 }
                 ControlRequest::UpdateNode { id, peer, http } => {
-                    let _turn = inner.turn_to_change().await?;
+                    let _turn = inner.lock_membership().await?;
                     inner.change_address(id, peer, http).await
                 }
             }

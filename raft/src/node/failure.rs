@@ -15,7 +15,7 @@ impl Node {
     pub async fn failed(&self) -> String {
         // Every step of consensus changes its metrics, so waiting for a change would wake the caller for each of them.
         let metrics = self.inner.raft.metrics();
-        let mut patience = Patience::new(self.inner.sync_timeout);
+        let mut watchdog = SyncWatchdog::new(self.inner.sync_timeout);
         loop {
             if let Err(fatal) = &metrics.borrow_watched().running_state {
                 return fatal.to_string();
@@ -32,7 +32,7 @@ impl Node {
             if log.failed {
                 return "the log can no longer be written".to_owned();
             }
-            if patience.is_over(&log) {
+            if watchdog.is_over(&log) {
                 return "the disk does not answer: a sync of the log takes too long".to_owned();
             }
             tokio::time::sleep(FAILURE_INTERVAL).await;
@@ -42,18 +42,18 @@ impl Node {
 
 /// How long one and the same sync of the log has been seen under way. Looks are counted and not time, so that a node that stood
 /// still itself does not blame its disk.
-struct Patience {
-    looks: u128,
+struct SyncWatchdog {
+    checks: u128,
     left: u128,
     groups: u64,
 }
 
-impl Patience {
+impl SyncWatchdog {
     fn new(limit: Duration) -> Self {
-        let looks = (limit.as_millis() / FAILURE_INTERVAL.as_millis()).max(1);
+        let checks = (limit.as_millis() / FAILURE_INTERVAL.as_millis()).max(1);
         Self {
-            looks,
-            left: looks,
+            checks,
+            left: checks,
             groups: 0,
         }
     }
@@ -64,7 +64,7 @@ impl Patience {
         self.left = if is_same {
             self.left.saturating_sub(1)
         } else {
-            self.looks
+            self.checks
         };
         self.left == 0
     }

@@ -27,7 +27,7 @@ const APPLIED_INTERVAL: Duration = Duration::from_millis(100);
 impl Inner {
     /// Waits for the changes of the membership that are under way: whoever asks again because no answer came is told
     /// how what was begun has ended.
-    pub(super) async fn turn_to_change(&self) -> Result<MutexGuard<'_, ()>, ControlError> {
+    pub(super) async fn lock_membership(&self) -> Result<MutexGuard<'_, ()>, ControlError> {
         let turn = async {
             let turn = self.changing.lock().await;
             self.last_change_applied().await.map(|()| turn)
@@ -143,7 +143,7 @@ impl Inner {
 
     /// Takes a node in. Asked again, it goes on where it was left: a learner is waited for and promoted, a voter is
     /// what was wanted.
-    pub(super) async fn admit(&self, id: NodeId, peer: String, http: String) -> ControlAnswer {
+    pub(super) async fn add_member(&self, id: NodeId, peer: String, http: String) -> ControlAnswer {
         let refuse = |why: String| Err(ControlError::Refused(why));
         let record = self.progress.record.lock().clone();
         if record.is_removed(id) {
@@ -254,7 +254,7 @@ impl Inner {
     }
 
     /// Removes a node; one that was removed before is gone, as was wanted.
-    pub(super) async fn dismiss(&self, id: NodeId) -> ControlAnswer {
+    pub(super) async fn remove_member(&self, id: NodeId) -> ControlAnswer {
         if self.member(id).is_none() {
             let gone = self.progress.record.lock().is_removed(id);
             let never = || ControlError::Refused(format!("node {id} is not a member"));
@@ -263,7 +263,7 @@ impl Inner {
         let (voters, joint) = self.voters();
         let begun = voters.contains(&id) || joint;
         if begun && !joint && voters.len() > 1 {
-            self.check_the_rest(id, &voters).await?;
+            self.check_remaining_quorum(id, &voters).await?;
         }
         if begun {
             let demote = ChangeMembers::RemoveVoters(BTreeSet::from([id]));
@@ -283,7 +283,7 @@ impl Inner {
 
     /// Makes sure that the voters who are left can go on without `id`. Its removal counts from when it is in the log, and takes a
     /// majority of the rest to be decided: without one nothing would be decided ever after, not even to take it back.
-    async fn check_the_rest(&self, id: NodeId, voters: &BTreeSet<NodeId>) -> ControlAnswer {
+    async fn check_remaining_quorum(&self, id: NodeId, voters: &BTreeSet<NodeId>) -> ControlAnswer {
         let said = self.ask_members().await;
         let answers = |voter: &&NodeId| {
             let seen = said.get(voter).and_then(|answer| answer.as_ref().ok());

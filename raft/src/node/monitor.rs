@@ -32,7 +32,7 @@ pub(super) struct Monitor {
     pub(super) max_skew_ms: u64,
     pub(super) skew_ms: AtomicI64,
     /// Longer than any election that goes well.
-    pub(super) patience: Duration,
+    pub(super) grace_period: Duration,
     /// The nodes of the configuration.
     pub(super) configured: BTreeMap<NodeId, Address>,
     /// Those of them that belong to another cluster.
@@ -62,7 +62,7 @@ impl Monitor {
             clock,
             max_skew_ms,
             skew_ms: AtomicI64::new(0),
-            patience: Duration::from_millis(4 * tuning.election_max_ms),
+            grace_period: Duration::from_millis(4 * tuning.election_max_ms),
             configured,
             other_clusters: Mutex::default(),
             stalled: AtomicBool::new(false),
@@ -131,8 +131,8 @@ impl Node {
 
     /// Whether this node is in step with a majority and has no problem that keeps it from serving.
     pub fn is_ready(&self) -> bool {
-        let patience = self.inner.monitor.patience;
-        self.staleness().is_some_and(|age| age <= patience)
+        let grace_period = self.inner.monitor.grace_period;
+        self.staleness().is_some_and(|age| age <= grace_period)
             && self.problem(Severity::NotReady).is_none()
     }
 
@@ -191,7 +191,7 @@ pub(super) async fn run(inner: Arc<Inner>) {
         unfit_since = is_unfit.then(|| unfit_since.unwrap_or_else(Instant::now));
         let unfit_for = unfit_since.map(|since: Instant| since.elapsed());
         // An unfit node may have the longest log, and then no other can be elected until it has led for a moment.
-        let is_needed = unfit_for > Some(inner.monitor.patience) && inner.is_out_of_step();
+        let is_needed = unfit_for > Some(inner.monitor.grace_period) && inner.is_out_of_step();
         let may_stand = clocks.is_some() && (!is_unfit || is_needed);
         inner.raft.runtime_config().elect(may_stand);
         if is_skewed && unfit_for > Some(HANDOVER_DELAY) && inner.raft.is_leader() {

@@ -17,7 +17,7 @@ use super::errors::ProposeError;
 use super::{Inner, Node, RETRY_PAUSE, Route};
 use crate::group_commit::Submission;
 use crate::peer::client::CallError;
-use crate::peer::messages::{Outcome, ProposeBatch, Traced};
+use crate::peer::messages::{Outcome, ProposeBatch, TracedCommand};
 use crate::peer::transport::Lane;
 use crate::peer::wire::Kind;
 use crate::types::{Command, Member, NodeId};
@@ -52,7 +52,7 @@ impl Node {
         if self.inner.peers.identity.cluster().is_none() {
             return Err(ProposeError::NoCluster);
         }
-        let command = Traced {
+        let command = TracedCommand {
             request_id: Arc::from(request_id),
             bytes: command,
         };
@@ -89,7 +89,7 @@ impl Node {
 
 impl Inner {
     /// One try: into the log where this node leads, to the leader where it may be forwarded.
-    async fn submit(&self, command: &Traced, end: Instant, may_forward: bool) -> Outcome {
+    async fn submit(&self, command: &TracedCommand, end: Instant, may_forward: bool) -> Outcome {
         let queue = match self.route() {
             Route::Here => &self.local,
             Route::To(_) if may_forward => &self.remote,
@@ -106,7 +106,7 @@ impl Inner {
     }
 
     /// Commands that a peer forwarded. They are never forwarded again: one hop at most.
-    pub(crate) async fn propose_for_peer(&self, commands: Vec<Traced>) -> Vec<Outcome> {
+    pub(crate) async fn propose_for_peer(&self, commands: Vec<TracedCommand>) -> Vec<Outcome> {
         let end = Instant::now() + FORWARD_TIMEOUT.mul_f32(0.9);
         let tries = commands.iter().map(|command| async move {
             let outcome = self.submit(command, end, false).await;

@@ -15,7 +15,7 @@ use tokio::sync::Mutex;
 use super::Inner;
 use crate::codec;
 use crate::identity::Identity;
-use crate::log_throttle::Complaints;
+use crate::log_throttle::LogThrottle;
 use crate::peer::messages::{
     ControlRequest, Introduction, ProposeBatch, SnapshotAnswer, SnapshotChunk, TransferLeader,
 };
@@ -32,7 +32,7 @@ pub(crate) struct Receiver {
     pub(crate) progress: Arc<Progress>,
     pub(crate) node: OnceLock<Arc<Inner>>,
     pub(crate) incoming: Mutex<Option<Incoming>>,
-    pub(crate) complaints: Complaints,
+    pub(crate) log_throttle: LogThrottle,
 }
 
 /// A snapshot that is being received; at most one at a time.
@@ -51,7 +51,7 @@ impl Receive for Receiver {
             let request = match open_request(&self.key, &frame) {
                 Ok(request) => request,
                 Err(error) => {
-                    if let Some(silenced) = self.complaints.due() {
+                    if let Some(silenced) = self.log_throttle.due() {
                         tracing::warn!(%error, silenced, "a peer was refused");
                     }
                     // Who is no peer learns nothing, not even which part was wrong.
@@ -65,7 +65,7 @@ impl Receive for Receiver {
                 Ok(()) => self.answer(&request).await,
                 Err(refusal) => {
                     let from = request.header.from.node;
-                    if let Some(silenced) = self.complaints.due() {
+                    if let Some(silenced) = self.log_throttle.due() {
                         let kind = request.header.kind;
                         // The words are for the one who asked: "the peer" in them is this node.
                         tracing::warn!(from, ?kind, told = %refusal, silenced, "a peer was refused");
@@ -322,7 +322,7 @@ impl SnapshotFile {
         Self {
             name,
             files: Arc::clone(&node.files),
-            suspicion: Arc::default(),
+            damage_check: Arc::default(),
             filled: Filled::default(),
         }
     }

@@ -15,21 +15,21 @@ use super::monitor::{self, Monitor};
 use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
 use super::tasks::{
-    check_snapshot, keep_fresh, keep_persisted, keep_purged, keep_status, send_heartbeats,
-    tell_leaders, watch_addresses,
+    check_snapshot, compact_log, flush_periodically, log_leader_changes, poll_status,
+    send_heartbeats, track_staleness, watch_addresses,
 };
 use super::upgrade::finish_raises;
 use super::{Inner, Node, NodeParts, StartError};
-use crate::group_commit::{Pace, Queue, Submission, batcher};
+use crate::group_commit::{Pipelining, Queue, Submission, batcher};
 use crate::identity::Identity;
-use crate::log_compaction::Holds;
+use crate::log_compaction::LogRetention;
 use crate::log_store::{LogStore, get_vote};
-use crate::log_throttle::Complaints;
+use crate::log_throttle::LogThrottle;
 use crate::network::Network;
 use crate::peer::client::Peers;
 use crate::peer::messages::Outcome;
 use crate::read_barrier::{Barrier, NoIndex, barrier};
-use crate::state_machine::Machine;
+use crate::state_machine::StateMachine;
 use crate::writers::run_writer;
 
 impl Node {
@@ -55,7 +55,7 @@ impl Node {
             Arc::clone(&parts.transport),
         );
 
-        let (machine, progress) = Machine::open(
+        let (machine, progress) = StateMachine::open(
             state.clone(),
             Arc::clone(&parts.app),
             Arc::clone(&parts.snapshots),
@@ -65,7 +65,7 @@ impl Node {
         let snapshot = machine.current_file();
         let append_timeout = Duration::from_millis(parts.tuning.append_timeout_ms);
         let commit_wanted = Arc::new(Notify::new());
-        let brought_up = Holds::default();
+        let retention = LogRetention::default();
         let server = Arc::new(OnceLock::new());
         let highest_term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
         let network = Network {
@@ -73,7 +73,7 @@ impl Node {
             append_timeout,
             blocking: parts.blocking,
             commit_wanted: Arc::clone(&commit_wanted),
-            brought_up: brought_up.clone(),
+            retention: retention.clone(),
             server: Arc::clone(&server),
         };
         let raft = Raft::new(
@@ -102,9 +102,9 @@ impl Node {
         }
         let capacity = parts.tuning.max_waiting_commands;
         let own = Arc::new(OnceLock::<Weak<Inner>>::new());
-        let (local, run_local) = queue(capacity, Pace::LOG, Arc::clone(&own), write_batch);
+        let (local, run_local) = queue(capacity, Pipelining::LOG, Arc::clone(&own), write_batch);
         let forward = |inner: Arc<Inner>, batch| async move { inner.forward(batch).await };
-        let (remote, run_remote) = queue(capacity, Pace::FORWARD, Arc::clone(&own), forward);
+        let (remote, run_remote) = queue(capacity, Pipelining::FORWARD, Arc::clone(&own), forward);
         let (reads, run_reads) = reader(Arc::clone(&own));
 
         let inner = Arc::new(Inner {
@@ -116,7 +116,7 @@ impl Node {
             progress: Arc::clone(&progress),
             peers,
             commit_wanted,
-            brought_up,
+            retention,
             local,
             remote,
             barrier: RwLock::new(Some(reads)),
@@ -136,24 +136,24 @@ impl Node {
             progress,
             node: OnceLock::from(Arc::clone(&inner)),
             incoming: tokio::sync::Mutex::new(None),
-            complaints: Complaints::default(),
+            log_throttle: LogThrottle::default(),
         });
         let mut tasks = vec![
             tokio::spawn(run_local),
             tokio::spawn(run_remote),
             tokio::spawn(run_reads),
         ];
-        tasks.push(tokio::spawn(keep_fresh(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(keep_status(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(keep_persisted(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(track_staleness(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(poll_status(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(flush_periodically(Arc::clone(&inner))));
         tasks.push(tokio::spawn(monitor::run(Arc::clone(&inner))));
         tasks.push(tokio::spawn(watch_addresses(Arc::clone(&inner))));
         tasks.push(tokio::spawn(finish_raises(Arc::clone(&inner))));
         let heartbeat = Duration::from_millis(parts.tuning.heartbeat_ms);
         tasks.push(tokio::spawn(send_heartbeats(Arc::clone(&inner), heartbeat)));
-        tasks.push(tokio::spawn(tell_leaders(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(log_leader_changes(Arc::clone(&inner))));
         let (keep, most) = (parts.tuning.keep_log_entries, parts.tuning.hold_log_entries);
-        tasks.push(tokio::spawn(keep_purged(Arc::clone(&inner), keep, most)));
+        tasks.push(tokio::spawn(compact_log(Arc::clone(&inner), keep, most)));
         if let Some(snapshot) = snapshot {
             tasks.push(tokio::spawn(check_snapshot(Arc::clone(&inner), snapshot)));
         }
@@ -170,11 +170,11 @@ impl Node {
 /// A queue whose batches go to `send`.
 fn queue<Sent: Future<Output = ()> + Send + 'static>(
     capacity: usize,
-    pace: Pace,
+    pipelining: Pipelining,
     own: Arc<OnceLock<Weak<Inner>>>,
     send: fn(Arc<Inner>, Vec<Submission>) -> Sent,
 ) -> (Queue, impl Future<Output = ()> + Send + 'static) {
-    batcher(capacity, pace, move |batch: Vec<Submission>| {
+    batcher(capacity, pipelining, move |batch: Vec<Submission>| {
         let inner = own.get().and_then(Weak::upgrade);
         async move {
             match inner {

@@ -58,12 +58,12 @@ pub struct MemberStatus {
     /// Whether it votes.
     pub voter: bool,
     /// What it said of itself last, where it answered lately.
-    pub seen: Option<Seen>,
+    pub seen: Option<ObservedStatus>,
 }
 
 /// What a member said of itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Seen {
+pub struct ObservedStatus {
     /// `leader`, `follower`, `candidate`, `learner` or `stopped`.
     pub state: String,
     /// The last index it applied.
@@ -78,7 +78,7 @@ pub struct Seen {
     pub(super) stalled: bool,
 }
 
-impl Seen {
+impl ObservedStatus {
     fn new(status: PeerStatus, report: Option<Report>) -> Self {
         Self {
             state: status.state,
@@ -95,13 +95,13 @@ impl Seen {
 /// What came of asking one member.
 #[derive(Default)]
 pub(super) struct Answers {
-    last: Option<(Instant, Seen)>,
+    last: Option<(Instant, ObservedStatus)>,
     /// Why the last question got none.
     error: Option<CallError>,
 }
 
 impl Answers {
-    fn recent(&self) -> Option<&Seen> {
+    fn recent(&self) -> Option<&ObservedStatus> {
         let (at, seen) = self.last.as_ref()?;
         (at.elapsed() <= SEEN_FOR).then_some(seen)
     }
@@ -218,12 +218,12 @@ impl Inner {
         }
     }
 
-    pub(super) fn own_seen(&self) -> Seen {
-        Seen::new(self.own_status(), Some(self.report()))
+    pub(super) fn own_seen(&self) -> ObservedStatus {
+        ObservedStatus::new(self.own_status(), Some(self.report()))
     }
 
     /// What another member said of itself, where it answered lately.
-    pub(super) fn seen(&self, id: NodeId) -> Option<Seen> {
+    pub(super) fn seen(&self, id: NodeId) -> Option<ObservedStatus> {
         self.answers.lock().get(&id)?.recent().cloned()
     }
 
@@ -243,12 +243,12 @@ impl Inner {
     }
 
     /// Whether a member that answers can acknowledge what this node sends it.
-    pub(super) fn acknowledges(&self, id: NodeId, seen: &Seen) -> bool {
+    pub(super) fn acknowledges(&self, id: NodeId, seen: &ObservedStatus) -> bool {
         seen.state != STOPPED && self.peers.divergence.index_of(id).is_none()
     }
 
     /// Asks all other members how they are.
-    pub(super) async fn ask_members(&self) -> BTreeMap<NodeId, Result<Seen, CallError>> {
+    pub(super) async fn ask_members(&self) -> BTreeMap<NodeId, Result<ObservedStatus, CallError>> {
         let membership = self.membership();
         let others = membership.nodes().filter(|(id, _)| **id != self.id());
         let asked =
@@ -260,7 +260,11 @@ impl Inner {
     }
 
     /// Asks a member how it is, and compares its clock and its state with this node's.
-    pub(super) async fn ask_member(&self, id: NodeId, member: &Member) -> Result<Seen, CallError> {
+    pub(super) async fn ask_member(
+        &self,
+        id: NodeId,
+        member: &Member,
+    ) -> Result<ObservedStatus, CallError> {
         let (position, began) = (self.position(), Instant::now());
         let answer = self.peers.status((id, member), SMALL_TIMEOUT).await;
         let answer = answer.map(|(status, report)| {
@@ -274,13 +278,13 @@ impl Inner {
                 self.monitor.clocks.lock().record(id, read_at, reading);
             }
             self.compare_status(id, position, &status, report.as_ref());
-            Seen::new(status, report)
+            ObservedStatus::new(status, report)
         });
         self.note_answer(id, answer.clone());
         answer
     }
 
-    fn note_answer(&self, id: NodeId, answer: Result<Seen, CallError>) {
+    fn note_answer(&self, id: NodeId, answer: Result<ObservedStatus, CallError>) {
         let mut answers = self.answers.lock();
         let known = answers.entry(id).or_default();
         let was_up = known.recent().is_some();

@@ -7,7 +7,7 @@ use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
 use super::{Inner, SMALL_TIMEOUT};
-use crate::log_compaction::purge_to;
+use crate::log_compaction::compaction_limit;
 use crate::log_store::completed;
 use crate::state_machine::{SnapshotFile, is_damaged};
 
@@ -18,17 +18,17 @@ const FRESHNESS_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the other nodes are asked for their status.
 const STATUS_INTERVAL: Duration = Duration::from_millis(500);
 /// How often it is looked whether more can be purged; a new snapshot is looked at in no time.
-const PURGE_INTERVAL: Duration = Duration::from_millis(200);
+const COMPACTION_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Purges the log of this node whenever more of it can go, until the node ends.
-pub(super) async fn keep_purged(inner: Arc<Inner>, keep: u64, most: u64) {
+pub(super) async fn compact_log(inner: Arc<Inner>, keep: u64, most: u64) {
     let mut snapshots = inner.progress.snapshot_index.subscribe();
     loop {
         tokio::select! {
             changed = snapshots.changed() => if changed.is_err() {
                 return;
             },
-            () = tokio::time::sleep(PURGE_INTERVAL) => {}
+            () = tokio::time::sleep(COMPACTION_INTERVAL) => {}
         }
         let Some(snapshot) = *snapshots.borrow_and_update() else {
             continue;
@@ -38,7 +38,7 @@ pub(super) async fn keep_purged(inner: Arc<Inner>, keep: u64, most: u64) {
             let metrics = metrics.borrow_watched();
             let last = metrics.last_log_index.unwrap_or(0);
             let replication = metrics.replication.as_ref();
-            let held = inner.brought_up.lowest(|member, index| {
+            let held = inner.retention.lowest(|member, index| {
                 let matched = replication.and_then(|all| all.get(&member));
                 // Who does not lead brings up nobody.
                 matched.is_some_and(|matched| {
@@ -46,7 +46,7 @@ pub(super) async fn keep_purged(inner: Arc<Inner>, keep: u64, most: u64) {
                     matched < index || last - matched.min(last) > keep
                 })
             });
-            let upto = purge_to(snapshot, keep, held, last, most);
+            let upto = compaction_limit(snapshot, keep, held, last, most);
             (upto, metrics.purged.as_ref().map(|id| id.index))
         };
         if upto > purged
@@ -60,7 +60,7 @@ pub(super) async fn keep_purged(inner: Arc<Inner>, keep: u64, most: u64) {
 
 /// Establishes again and again how fresh the local state is: a read index that began at some moment and was applied
 /// proves that everything acknowledged before that moment is here.
-pub(super) async fn keep_fresh(inner: Arc<Inner>) {
+pub(super) async fn track_staleness(inner: Arc<Inner>) {
     let mut applied = inner.progress.applied.subscribe();
     loop {
         tokio::time::sleep(FRESHNESS_INTERVAL).await;
@@ -82,9 +82,9 @@ pub(super) async fn keep_fresh(inner: Arc<Inner>) {
     }
 }
 
-/// Puts what was applied on the disk now and then, also where it is too little to be carried there by itself. A node that comes back
+/// Puts what was applied on the disk now and then, also where it is too little to be flushed there by itself. A node that comes back
 /// without a majority knows no more than that: only a leader can tell it what of its log is committed.
-pub(super) async fn keep_persisted(inner: Arc<Inner>) {
+pub(super) async fn flush_periodically(inner: Arc<Inner>) {
     loop {
         tokio::time::sleep(PERSIST_INTERVAL).await;
         if completed(|done| inner.state.persist(done)).await.is_err() {
@@ -106,7 +106,7 @@ pub(super) async fn check_snapshot(inner: Arc<Inner>, file: SnapshotFile) {
 }
 
 /// Asks the other members again and again how they are, and sooner where the health monitor needs to know.
-pub(super) async fn keep_status(inner: Arc<Inner>) {
+pub(super) async fn poll_status(inner: Arc<Inner>) {
     loop {
         inner.ask_members().await;
         let _ = tokio::time::timeout(STATUS_INTERVAL, inner.monitor.poll_now.notified()).await;
@@ -132,7 +132,7 @@ pub(super) async fn send_heartbeats(inner: Arc<Inner>, interval: Duration) {
 }
 
 /// Logs who leads, whenever that changes.
-pub(super) async fn tell_leaders(inner: Arc<Inner>) {
+pub(super) async fn log_leader_changes(inner: Arc<Inner>) {
     let mut metrics = inner.raft.server_metrics();
     let mut before = None;
     loop {

@@ -6,7 +6,7 @@ use openraft::async_runtime::watch::WatchReceiver;
 
 use super::Inner;
 use super::errors::broken;
-use super::status::Seen;
+use super::status::ObservedStatus;
 use crate::peer::messages::{ControlAnswer, ControlError};
 use crate::types::NodeId;
 
@@ -68,7 +68,7 @@ impl Inner {
     }
 
     /// Why a member that answers cannot lead.
-    fn obstacle(&self, id: NodeId, seen: &Seen) -> Option<String> {
+    fn obstacle(&self, id: NodeId, seen: &ObservedStatus) -> Option<String> {
         if seen.is_refusing {
             return seen.problem.clone();
         }

@@ -22,33 +22,33 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
 
-use crate::log_throttle::Complaints;
+use crate::log_throttle::LogThrottle;
 use crate::peer::transport::{CHALLENGE, Frames, Receive, UPGRADE};
 use crate::peer::wire::{Challenge, ClusterKey};
 
 /// How long somebody may take to ask for the upgrade, and then to meet the challenge.
-const GREETING: Duration = Duration::from_secs(2);
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
 /// How many may be about to ask for the upgrade at once.
-const MAX_GREETINGS: usize = 256;
+const MAX_HANDSHAKES: usize = 256;
 /// How many connections of peers a node has at the most: one for each call at a time, and nodes forward what clients ask.
 const MAX_CONNECTIONS: usize = 4_096;
 /// How long a node waits for the next frame on a connection. Longer than a peer keeps one, so that it is the peer who closes; what
 /// is left are machines that went without a word.
-const SILENCE: Duration = Duration::from_secs(60);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long to wait before accepting again, where the process has run out of what a connection needs.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
 /// The connections of peers, which end with this.
 struct Peers {
-    door: Arc<Door>,
+    acceptor: Arc<Acceptor>,
     connections: Mutex<JoinSet<()>>,
 }
 
 /// Who is let in, and to whom.
-struct Door {
+struct Acceptor {
     receiver: Arc<dyn Receive>,
     key: ClusterKey,
-    complaints: Complaints,
+    log_throttle: LogThrottle,
 }
 
 /// Serves `receiver` on `listener` to who has the key, until `stop` ends, and closes all connections then.
@@ -67,27 +67,27 @@ async fn serve(
     key: ClusterKey,
     mut stop: BoxFuture<'static, ()>,
 ) {
-    let door = Door {
+    let acceptor = Acceptor {
         receiver,
         key,
-        complaints: Complaints::default(),
+        log_throttle: LogThrottle::default(),
     };
     let peers = Peers {
-        door: Arc::new(door),
+        acceptor: Arc::new(acceptor),
         connections: Mutex::default(),
     };
     let router = Router::new()
         .route("/peer", get(upgrade))
         .with_state(Arc::new(peers));
-    let mut greetings = JoinSet::new();
+    let mut handshakes = JoinSet::new();
     loop {
         let accepted = tokio::select! {
-            accepted = listener.accept(), if greetings.len() < MAX_GREETINGS => accepted,
-            Some(_) = greetings.join_next() => continue,
+            accepted = listener.accept(), if handshakes.len() < MAX_HANDSHAKES => accepted,
+            Some(_) = handshakes.join_next() => continue,
             () = &mut stop => return,
         };
         match accepted {
-            Ok((stream, _)) => drop(greetings.spawn(greet(stream, router.clone()))),
+            Ok((stream, _)) => drop(handshakes.spawn(handshake(stream, router.clone()))),
             Err(error) => {
                 tracing::warn!(%error, "a peer's connection could not be accepted");
                 tokio::time::sleep(ACCEPT_PAUSE).await;
@@ -97,7 +97,7 @@ async fn serve(
 }
 
 /// Speaks HTTP with somebody until they ask for the upgrade, or their time is over.
-async fn greet(stream: TcpStream, router: Router) {
+async fn handshake(stream: TcpStream, router: Router) {
     if let Err(error) = stream.set_nodelay(true) {
         tracing::debug!(%error, "cannot switch off Nagle's algorithm for a peer's connection");
     }
@@ -106,7 +106,7 @@ async fn greet(stream: TcpStream, router: Router) {
     let service = TowerToHyperService::new(router);
     let connection = server.serve_connection(TokioIo::new(stream), service);
     // Whoever breaks off is their own affair.
-    let _ = tokio::time::timeout(GREETING, connection.with_upgrades()).await;
+    let _ = tokio::time::timeout(HANDSHAKE_TIMEOUT, connection.with_upgrades()).await;
 }
 
 async fn upgrade(State(peers): State<Arc<Peers>>, mut request: Request) -> Response {
@@ -126,22 +126,26 @@ async fn upgrade(State(peers): State<Arc<Peers>>, mut request: Request) -> Respo
         (header::UPGRADE, UPGRADE),
         (CHALLENGE, challenge.header()),
     ];
-    connections.spawn(attend(upgrade, challenge, Arc::clone(&peers.door)));
+    connections.spawn(authenticate_and_serve(
+        upgrade,
+        challenge,
+        Arc::clone(&peers.acceptor),
+    ));
     (StatusCode::SWITCHING_PROTOCOLS, headers).into_response()
 }
 
 /// Answers somebody who has met the challenge.
-async fn attend(upgrade: OnUpgrade, challenge: Challenge, door: Arc<Door>) {
+async fn authenticate_and_serve(upgrade: OnUpgrade, challenge: Challenge, acceptor: Arc<Acceptor>) {
     let meets = async {
         let mut stream = TokioIo::new(upgrade.await.ok()?);
         let mut said = [0; Challenge::ANSWER_BYTES];
         stream.read_exact(&mut said).await.ok()?;
-        Some((stream, challenge.is_met(&door.key, said)))
+        Some((stream, challenge.is_met(&acceptor.key, said)))
     };
-    match tokio::time::timeout(GREETING, meets).await {
-        Ok(Some((stream, true))) => answer(Frames::new(stream), door.receiver.as_ref()).await,
+    match tokio::time::timeout(HANDSHAKE_TIMEOUT, meets).await {
+        Ok(Some((stream, true))) => answer(Frames::new(stream), acceptor.receiver.as_ref()).await,
         Ok(Some((_, false))) => {
-            if let Some(silenced) = door.complaints.due() {
+            if let Some(silenced) = acceptor.log_throttle.due() {
                 tracing::warn!(
                     silenced,
                     "a peer was refused: has a node another cluster secret?"
@@ -155,7 +159,7 @@ async fn attend(upgrade: OnUpgrade, challenge: Challenge, door: Arc<Door>) {
 /// Answers frame by frame, until the peer goes, falls silent, or is none after all: it learns nothing then, not even which part was
 /// wrong.
 async fn answer(mut frames: Frames<impl AsyncRead + AsyncWrite + Unpin>, receiver: &dyn Receive) {
-    while let Ok(Ok(Some(frame))) = tokio::time::timeout(SILENCE, frames.receive()).await {
+    while let Ok(Ok(Some(frame))) = tokio::time::timeout(IDLE_TIMEOUT, frames.receive()).await {
         let Some(answer) = receiver.receive(frame).await else {
             return;
         };
@@ -313,7 +317,7 @@ mod tests {
         let other = ask(&transport(b"another"), &server, "hello").await;
         assert!(matches!(other, Err(TransportError::Lost(_))));
         // What a peer once said to a challenge is of no use for the next.
-        let greet = || async {
+        let handshake = || async {
             let request = reqwest::Client::new().get(format!("http://{}/peer", server.address));
             let request = request.header(header::CONNECTION, "upgrade");
             let response = request.header(header::UPGRADE, UPGRADE).send().await;
@@ -323,13 +327,13 @@ mod tests {
             (challenge.expect("a challenge"), stream)
         };
         let key = ClusterKey::from_secret(b"secret");
-        let (challenge, mut stream) = greet().await;
+        let (challenge, mut stream) = handshake().await;
         let recorded = challenge.meet(&key);
         stream.write_all(&recorded).await.expect("it listens");
         let mut peer = Frames::new(stream);
         peer.send(b"hello").await.expect("it listens");
         assert_eq!(peer.receive().await.expect("open"), Some("hello".into()));
-        let (_, mut stream) = greet().await;
+        let (_, mut stream) = handshake().await;
         stream.write_all(&recorded).await.expect("it listens");
         let mut stranger = Frames::new(stream);
         // It may be hung up on before it has said all.
@@ -348,7 +352,7 @@ mod tests {
         let answer = peer.receive().await.expect("it still listens");
         assert_eq!(answer, Some("late".into()));
         assert_eq!(peer.receive().await.expect("closed, not broken"), None);
-        assert_eq!(began.elapsed(), IDLE_TIME + SILENCE);
+        assert_eq!(began.elapsed(), IDLE_TIME + IDLE_TIMEOUT);
         serves.await.expect("no panic");
     }
 

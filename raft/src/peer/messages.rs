@@ -46,7 +46,7 @@ pub(crate) enum Outcome {
 
 /// A command and the id of the request that it came with, which follows it into the leader's log lines.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Traced {
+pub(crate) struct TracedCommand {
     pub(crate) request_id: Arc<str>,
     pub(crate) bytes: Bytes,
 }
@@ -54,7 +54,7 @@ pub(crate) struct Traced {
 /// Commands for the leader.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct ProposeBatch {
-    pub(crate) commands: Vec<Traced>,
+    pub(crate) commands: Vec<TracedCommand>,
 }
 
 /// Who a node is.

@@ -29,7 +29,7 @@ pub(crate) struct SnapshotFile {
     pub(crate) name: String,
     pub(crate) files: Arc<dyn SnapshotFiles>,
     /// Raised when it could not be read, or a receiver could not use it, so that this node looks at its own file.
-    pub(crate) suspicion: Arc<Suspicion>,
+    pub(crate) damage_check: Arc<DamageCheck>,
     /// What was read of it into the state already, beside what counts there. Taken by whoever installs it.
     pub(crate) filled: Filled,
 }
@@ -46,7 +46,7 @@ pub(crate) type Filled = Arc<Mutex<Option<SnapshotRestore>>>;
 
 /// Whether the file of the current snapshot may be damaged.
 #[derive(Default)]
-pub(crate) struct Suspicion {
+pub(crate) struct DamageCheck {
     raised: AtomicBool,
     /// The file that was looked at last, and when.
     looked: Mutex<Option<(String, Instant)>>,
@@ -55,7 +55,7 @@ pub(crate) struct Suspicion {
 /// How long a file that was looked at is let be. A receiver that cannot use it may have a full disk, and ask again and again.
 const LOOK_INTERVAL: Duration = Duration::from_secs(10);
 
-impl Suspicion {
+impl DamageCheck {
     pub(crate) fn raise(&self) {
         self.raised.store(true, Ordering::Relaxed);
     }
@@ -90,7 +90,7 @@ pub(crate) struct Builder {
     pub(super) blocking: Blocking,
     pub(super) progress: Arc<Progress>,
     pub(super) current: Arc<Mutex<Option<(SnapshotMeta, String)>>>,
-    pub(super) suspicion: Arc<Suspicion>,
+    pub(super) damage_check: Arc<DamageCheck>,
     pub(super) cluster: OwnCluster,
     /// Held by who builds one: two at once might write the same file.
     pub(super) building: Arc<AsyncMutex<()>>,
@@ -107,16 +107,16 @@ enum Attempt {
 
 impl Builder {
     async fn try_build(&self) -> Result<Attempt, io::Error> {
-        // The image is what the state is now; from here on it is read while entries are applied.
-        let image = self.state.image();
-        let record = AppliedRecord::decode(image.applied())?;
+        // The read snapshot is what the state is now; from here on it is read while entries are applied.
+        let read_snapshot = self.state.read_snapshot();
+        let record = AppliedRecord::decode(read_snapshot.applied())?;
         let meta = record.snapshot_meta()?;
         let name = snapshot_name(&meta);
         let from = codec::encode(&Provenance::of(*self.cluster.read(), record.format()));
         let begun = self
             .files
             .create(&name)
-            .and_then(|writer| SnapshotBuild::new(image, writer, from));
+            .and_then(|writer| SnapshotBuild::new(read_snapshot, writer, from));
         let build = match begun {
             Ok(build) => build,
             Err(error) => return given_up(error),
@@ -199,7 +199,7 @@ impl Builder {
             snapshot: SnapshotFile {
                 name,
                 files,
-                suspicion: Arc::clone(&self.suspicion),
+                damage_check: Arc::clone(&self.damage_check),
                 filled: Filled::default(),
             },
         }

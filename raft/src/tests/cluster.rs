@@ -48,7 +48,7 @@ async fn a_command_is_decided_through_any_node_and_read_on_any_node() {
 async fn many_commands_at_once_are_each_decided_once() {
     seed_this_thread(2);
     let cluster = Cluster::new(3, Tuning::default()).await;
-    let before = cluster.wires.frames.load(Ordering::SeqCst);
+    let before = cluster.network.frames.load(Ordering::SeqCst);
     let proposals = (0..600_u64).map(|number| {
         let node = cluster.nodes[&(number % 3 + 1)].clone();
         async move {
@@ -59,7 +59,7 @@ async fn many_commands_at_once_are_each_decided_once() {
         }
     });
     let mut indexes = futures_util::future::join_all(proposals).await;
-    let frames = cluster.wires.frames.load(Ordering::SeqCst) - before;
+    let frames = cluster.network.frames.load(Ordering::SeqCst) - before;
     indexes.sort_unstable();
     indexes.dedup();
     assert_eq!(indexes.len(), 600, "every command has an entry of its own");
@@ -182,9 +182,9 @@ async fn leadership_is_handed_over_without_a_gap() {
 async fn bootstrap_happens_once() {
     seed_this_thread(8);
     let cluster = Cluster::new(3, Tuning::default()).await;
-    let founders: BTreeMap<_, _> = (1..=3).map(|id| (id, place(id))).collect();
+    let initial_members: BTreeMap<_, _> = (1..=3).map(|id| (id, place(id))).collect();
     for id in 1..=3 {
-        let again = cluster.nodes[&id].initialize(founders.clone()).await;
+        let again = cluster.nodes[&id].initialize(initial_members.clone()).await;
         assert_eq!(again, Err(ControlError::AlreadyInitialized));
     }
 }
@@ -402,8 +402,8 @@ async fn another_secret_is_not_heard() {
         "{refused:?}"
     );
     // Nor does the stranger hear this cluster, where it is asked to take the others in.
-    let founders = BTreeMap::from([(1, place(1)), (4, place(4))]);
-    let refused = cluster.nodes[&4].initialize(founders).await;
+    let initial_members = BTreeMap::from([(1, place(1)), (4, place(4))]);
+    let refused = cluster.nodes[&4].initialize(initial_members).await;
     assert!(
         matches!(refused, Err(ControlError::Refused(_))),
         "{refused:?}"
@@ -483,7 +483,7 @@ fn trace(seed: u64) -> Vec<String> {
             let next = cluster.leader().await;
             cluster.start(leader).await;
             let seen = cluster.converge().await;
-            let frames = cluster.wires.frames.load(Ordering::SeqCst);
+            let frames = cluster.network.frames.load(Ordering::SeqCst);
             trace.push(format!(
                 "{leader} {decided:?} {next} {seen:?} {frames} {:?}",
                 began.elapsed()
@@ -527,8 +527,8 @@ async fn a_crowd_that_a_deposed_leader_lost_does_not_hold_up_its_next_term() {
         let leader = cluster.leader().await;
         let (node, other) = (&cluster.nodes[&leader], cluster.any_but(leader));
         cluster.cut(leader, true);
-        let crowd = (0..64).map(|_| node.propose(command("lost=x"), SOON, "test"));
-        for outcome in futures_util::future::join_all(crowd).await {
+        let large_batch = (0..64).map(|_| node.propose(command("lost=x"), SOON, "test"));
+        for outcome in futures_util::future::join_all(large_batch).await {
             assert!(matches!(outcome, Err(ProposeError::Unknown)), "{outcome:?}");
         }
         // Fewer than it lost, so that its log is longer than the one that counts.
@@ -556,9 +556,12 @@ async fn a_bootstrap_that_is_asked_for_twice_at_once_makes_one_cluster() {
     for id in 1..=3 {
         cluster.start(id).await;
     }
-    let founders: BTreeMap<_, _> = (1..=3).map(|id| (id, place(id))).collect();
+    let initial_members: BTreeMap<_, _> = (1..=3).map(|id| (id, place(id))).collect();
     let node = &cluster.nodes[&1];
-    let (one, two) = tokio::join!(node.initialize(founders.clone()), node.initialize(founders));
+    let (one, two) = tokio::join!(
+        node.initialize(initial_members.clone()),
+        node.initialize(initial_members)
+    );
     let made: Vec<_> = [one, two].into_iter().flatten().collect();
     assert!(!made.is_empty(), "one of them succeeds");
     cluster.leader().await;

@@ -16,10 +16,10 @@ use tempfile::TempDir;
 use super::harness::REGISTER;
 use crate::blocking::Blocking;
 use crate::log_store::LogStore;
-use crate::state_machine::Machine;
+use crate::state_machine::StateMachine;
 use crate::types::{Command, Entry, StoredLogId, Types};
 
-fn open(engine: Arc<dyn Engine>, snapshots: Arc<dyn SnapshotFiles>) -> (LogStore, Machine) {
+fn open(engine: Arc<dyn Engine>, snapshots: Arc<dyn SnapshotFiles>) -> (LogStore, StateMachine) {
     open_with(engine, snapshots, Blocking::Threads)
 }
 
@@ -27,15 +27,15 @@ fn open_with(
     engine: Arc<dyn Engine>,
     snapshots: Arc<dyn SnapshotFiles>,
     blocking: Blocking,
-) -> (LogStore, Machine) {
+) -> (LogStore, StateMachine) {
     let (log, writer) =
         Log::open(Arc::clone(&engine), LogOptions::default()).expect("an empty log opens");
     std::thread::spawn(move || writer.run());
-    let (state, carrier) =
+    let (state, state_writer) =
         State::open(engine, &log, StateOptions::default()).expect("an empty state opens");
-    std::thread::spawn(move || carrier.run());
+    std::thread::spawn(move || state_writer.run());
     let application = Arc::new(REGISTER);
-    let (machine, _) = Machine::open(
+    let (machine, _) = StateMachine::open(
         state.clone(),
         application,
         snapshots,
@@ -53,10 +53,10 @@ enum Store {
 }
 
 /// What has to live as long as a store: the folder of one on sled.
-type Kept = Option<(TempDir, DataDir)>;
+type StoreFixture = Option<(TempDir, DataDir)>;
 
-impl StoreBuilder<Types, LogStore, Machine, Kept> for Store {
-    async fn build(&self) -> Result<(Kept, LogStore, Machine), StorageError<Types>> {
+impl StoreBuilder<Types, LogStore, StateMachine, StoreFixture> for Store {
+    async fn build(&self) -> Result<(StoreFixture, LogStore, StateMachine), StorageError<Types>> {
         let (kept, (log, machine)) = match self {
             Self::OnSled => {
                 let folder = TempDir::new().expect("a temporary folder");

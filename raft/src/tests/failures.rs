@@ -17,53 +17,57 @@ const NOBODY: NodeId = 0;
 
 /// Whose disk does not answer a sync, and whose takes the thread that asks down with it.
 #[derive(Default)]
-struct Moods {
+struct Faults {
     hangs: AtomicU64,
     panics: AtomicU64,
 }
 
-struct Moody {
+struct FaultyEngine {
     node: NodeId,
     below: Arc<dyn Engine>,
-    moods: Arc<Moods>,
+    faults: Arc<Faults>,
 }
 
-impl EngineLayer for Moody {
+impl EngineLayer for FaultyEngine {
     fn below(&self) -> &dyn Engine {
         self.below.as_ref()
     }
 
     fn flush_log(&self) -> Result<(), StorageError> {
-        while self.moods.hangs.load(Ordering::SeqCst) == self.node {
+        while self.faults.hangs.load(Ordering::SeqCst) == self.node {
             std::thread::sleep(Duration::from_millis(5));
         }
         // A thread that writes the log ends in good order; what is to be seen is the end of consensus.
         let is_consensus = std::thread::current().name() != Some(LogWriter::NAME);
         assert!(
-            !is_consensus || self.moods.panics.load(Ordering::SeqCst) != self.node,
+            !is_consensus || self.faults.panics.load(Ordering::SeqCst) != self.node,
             "its disk is in a mood"
         );
         self.below.flush_log()
     }
 }
 
-async fn moody(size: u64, tuning: Tuning) -> (Cluster, Arc<Moods>) {
-    let moods: Arc<Moods> = Arc::default();
+async fn faulty_cluster(size: u64, tuning: Tuning) -> (Cluster, Arc<Faults>) {
+    let faults: Arc<Faults> = Arc::default();
     let mut cluster = Cluster::empty(tuning);
     cluster.blocking = Blocking::Threads;
-    let shared = Arc::clone(&moods);
-    cluster.layer = Some(Box::new(move |node, below| {
-        let moods = Arc::clone(&shared);
-        Arc::new(Moody { node, below, moods })
+    let shared = Arc::clone(&faults);
+    cluster.wrap_engine = Some(Box::new(move |node, below| {
+        let faults = Arc::clone(&shared);
+        Arc::new(FaultyEngine {
+            node,
+            below,
+            faults,
+        })
     }));
     for id in 1..=size {
         cluster.start(id).await;
     }
-    let founders = (1..=size).map(|id| (id, place(id))).collect();
-    let founded = cluster.nodes[&1].initialize(founders).await;
-    founded.expect("a first bootstrap");
+    let initial_members = (1..=size).map(|id| (id, place(id))).collect();
+    let bootstrapped = cluster.nodes[&1].initialize(initial_members).await;
+    bootstrapped.expect("a first bootstrap");
     cluster.leader().await;
-    (cluster, moods)
+    (cluster, faults)
 }
 
 async fn failure(node: &Node) -> String {
@@ -77,25 +81,25 @@ async fn a_node_whose_disk_does_not_answer_ends() {
         sync_timeout_ms: 300,
         ..Tuning::default()
     };
-    let (cluster, moods) = moody(3, tuning).await;
+    let (cluster, faults) = faulty_cluster(3, tuning).await;
     let leader = cluster.leader().await;
     cluster.propose(leader, "desk=taken").await;
     let calm = tokio::time::timeout(Duration::from_millis(600), cluster.nodes[&leader].failed());
     assert!(calm.await.is_err(), "its disk answers");
-    moods.hangs.store(leader, Ordering::SeqCst);
+    faults.hangs.store(leader, Ordering::SeqCst);
     // The others have it on their disks, so it is decided all the same: nobody would notice.
     cluster.propose(leader, "desk=free").await;
     let why = failure(&cluster.nodes[&leader]).await;
     assert!(why.contains("the disk does not answer"), "{why}");
-    moods.hangs.store(NOBODY, Ordering::SeqCst);
+    faults.hangs.store(NOBODY, Ordering::SeqCst);
 }
 
 #[tokio::test]
 async fn a_node_whose_consensus_has_panicked_ends() {
-    let (cluster, moods) = moody(3, Tuning::default()).await;
+    let (cluster, faults) = faulty_cluster(3, Tuning::default()).await;
     let leader = cluster.leader().await;
     let follower = cluster.any_but(leader);
-    moods.panics.store(follower, Ordering::SeqCst);
+    faults.panics.store(follower, Ordering::SeqCst);
     // With a disk that is known to be quick, a follower writes its log where its entries arrive. That may take a while.
     let writes = async {
         for number in 0_u64.. {

@@ -96,7 +96,7 @@ const LARGE_FRAME_BYTES: usize = 64 << 10;
 
 /// A network in memory. Frames take two milliseconds each way; a link that is cut swallows them.
 #[derive(Default)]
-pub(crate) struct Wires {
+pub(crate) struct TestNetwork {
     receivers: Mutex<BTreeMap<String, Arc<dyn Receive>>>,
     cut: Mutex<BTreeSet<(NodeId, String)>>,
     pub(crate) frames: AtomicU64,
@@ -107,12 +107,12 @@ pub(crate) struct Wires {
 }
 
 /// One node's end of the network.
-pub(crate) struct End {
-    wires: Arc<Wires>,
+pub(crate) struct Endpoint {
+    network: Arc<TestNetwork>,
     from: NodeId,
 }
 
-impl Transport for End {
+impl Transport for Endpoint {
     fn call<'a>(
         &'a self,
         _lane: Lane,
@@ -122,25 +122,25 @@ impl Transport for End {
     ) -> BoxFuture<'a, Result<Bytes, TransportError>> {
         Box::pin(async move {
             assert_ne!(address, place(self.from).peer, "no node calls itself");
-            self.wires.frames.fetch_add(1, Ordering::SeqCst);
+            self.network.frames.fetch_add(1, Ordering::SeqCst);
             let lost = || TransportError::Lost(address.to_owned());
             let travel = async {
                 let larger_ms = if frame.len() < LARGE_FRAME_BYTES {
                     0
                 } else {
-                    self.wires.large_frames_ms.load(Ordering::SeqCst)
+                    self.network.large_frames_ms.load(Ordering::SeqCst)
                 };
-                let way_ms = 2 + self.wires.distance_ms.load(Ordering::SeqCst);
+                let way_ms = 2 + self.network.distance_ms.load(Ordering::SeqCst);
                 tokio::time::sleep(Duration::from_millis(way_ms + larger_ms)).await;
                 if self
-                    .wires
+                    .network
                     .cut
                     .lock()
                     .contains(&(self.from, address.to_owned()))
                 {
                     std::future::pending::<()>().await;
                 }
-                let receiver = self.wires.receivers.lock().get(address).cloned();
+                let receiver = self.network.receivers.lock().get(address).cloned();
                 let receiver =
                     receiver.ok_or_else(|| TransportError::Unreachable(address.to_owned()))?;
                 let answer = receiver.receive(frame).await.ok_or_else(lost)?;
@@ -155,21 +155,21 @@ impl Transport for End {
 }
 
 /// What is to lie between a node and its disk.
-pub(crate) type Layer = Box<dyn Fn(NodeId, Arc<dyn Engine>) -> Arc<dyn Engine> + Send + Sync>;
+pub(crate) type WrapEngine = Box<dyn Fn(NodeId, Arc<dyn Engine>) -> Arc<dyn Engine> + Send + Sync>;
 
 /// A cluster in one process.
 pub(crate) struct Cluster {
-    pub(crate) wires: Arc<Wires>,
+    pub(crate) network: Arc<TestNetwork>,
     pub(crate) clock: Arc<TestClock>,
     pub(crate) disks: BTreeMap<NodeId, (MemoryDisk, StorageId)>,
     pub(crate) nodes: BTreeMap<NodeId, Node>,
     pub(crate) tuning: Tuning,
-    pub(crate) layers: StateOptions,
+    pub(crate) state_options: StateOptions,
     pub(crate) secret: &'static [u8],
     /// With threads, time must be real.
     pub(crate) blocking: Blocking,
     /// What lies over the disks of nodes that are started.
-    pub(crate) layer: Option<Layer>,
+    pub(crate) wrap_engine: Option<WrapEngine>,
     /// The build that nodes are started with.
     pub(crate) app: Register,
     /// The configuration that nodes are started with. One that it does not name is at its [`place`].
@@ -200,15 +200,15 @@ impl Cluster {
     /// No node yet.
     pub(crate) fn empty(tuning: Tuning) -> Self {
         Self {
-            wires: Arc::default(),
+            network: Arc::default(),
             clock: Arc::default(),
             disks: BTreeMap::new(),
             nodes: BTreeMap::new(),
             tuning,
-            layers: StateOptions::default(),
+            state_options: StateOptions::default(),
             secret: b"secret",
             blocking: Blocking::Inline,
-            layer: None,
+            wrap_engine: None,
             app: REGISTER,
             configured: BTreeMap::new(),
         }
@@ -234,19 +234,23 @@ impl Cluster {
 
     /// A cluster of nodes 1 to `size`, bootstrapped, with a leader.
     pub(crate) async fn new(size: u64, tuning: Tuning) -> Self {
-        Self::with_layers(size, tuning, StateOptions::default()).await
+        Self::with_state_options(size, tuning, StateOptions::default()).await
     }
 
     /// The same, with other limits of the state.
-    pub(crate) async fn with_layers(size: u64, tuning: Tuning, layers: StateOptions) -> Self {
+    pub(crate) async fn with_state_options(
+        size: u64,
+        tuning: Tuning,
+        state_options: StateOptions,
+    ) -> Self {
         let mut cluster = Self::empty(tuning);
-        cluster.layers = layers;
+        cluster.state_options = state_options;
         for id in 1..=size {
             cluster.start(id).await;
         }
-        let founders = (1..=size).map(|id| (id, place(id))).collect();
+        let initial_members = (1..=size).map(|id| (id, place(id))).collect();
         cluster.nodes[&1]
-            .initialize(founders)
+            .initialize(initial_members)
             .await
             .expect("a first bootstrap");
         cluster.leader().await;
@@ -275,8 +279,8 @@ impl Cluster {
             .entry(id)
             .or_insert_with(|| (MemoryDisk::new(), StorageId(crate::runtime::random_u128())))
             .clone();
-        let engine = match &self.layer {
-            Some(layer) => layer(id, disk.engine()),
+        let engine = match &self.wrap_engine {
+            Some(wrap_engine) => wrap_engine(id, disk.engine()),
             None => disk.engine(),
         };
         let parts = NodeParts {
@@ -286,9 +290,9 @@ impl Cluster {
             snapshots: disk.snapshots(),
             blocking: self.blocking,
             log_options: LogOptions::default(),
-            state_options: self.layers.clone(),
-            transport: Arc::new(End {
-                wires: Arc::clone(&self.wires),
+            state_options: self.state_options.clone(),
+            transport: Arc::new(Endpoint {
+                network: Arc::clone(&self.network),
                 from: id,
             }),
             key: ClusterKey::from_secret(self.secret),
@@ -305,7 +309,10 @@ impl Cluster {
             .configured
             .get(&id)
             .map_or_else(|| address(id), |own| own.peer.clone());
-        self.wires.receivers.lock().insert(address, node.receiver());
+        self.network
+            .receivers
+            .lock()
+            .insert(address, node.receiver());
         self.nodes.insert(id, node);
         Ok(())
     }
@@ -324,7 +331,7 @@ impl Cluster {
     }
 
     async fn end(&mut self, id: NodeId, how: impl FnOnce(&MemoryDisk)) {
-        self.wires.receivers.lock().remove(&address(id));
+        self.network.receivers.lock().remove(&address(id));
         self.cut(id, true);
         let node = self.nodes.remove(&id).expect("it runs");
         how(&self.disks[&id].0);
@@ -332,7 +339,7 @@ impl Cluster {
         self.cut(id, false);
     }
 
-    /// Cuts node `id` off from all others, both ways, or mends that.
+    /// Cuts node `id` off from all others, both ways, or undoes that.
     pub(crate) fn cut(&self, id: NodeId, cut: bool) {
         let all: Vec<NodeId> = self.disks.keys().copied().collect();
         self.cut_from(id, &all, cut);
@@ -340,7 +347,7 @@ impl Cluster {
 
     /// The same from some nodes only; it may be among them.
     pub(crate) fn cut_from(&self, id: NodeId, others: &[NodeId], cut: bool) {
-        let mut links = self.wires.cut.lock();
+        let mut links = self.network.cut.lock();
         for other in others.iter().filter(|other| **other != id) {
             for link in [(id, address(*other)), (*other, address(id))] {
                 if cut {
@@ -413,7 +420,10 @@ impl Cluster {
         let seen = tokio::time::timeout(Duration::from_secs(30), converged)
             .await
             .expect("the nodes converge");
-        assert!(seen.windows(2).all(|pair| pair[0] == pair[1]), "{seen:?}");
+        assert!(
+            seen.windows(2).all(|entry| entry[0] == entry[1]),
+            "{seen:?}"
+        );
         seen.into_iter().next().expect("a node runs")
     }
 

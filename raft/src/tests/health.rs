@@ -131,7 +131,7 @@ async fn a_time_that_most_clocks_have_moved_is_named() {
 async fn distant_followers_restart_without_an_election() {
     seed_this_thread(72);
     let mut cluster = Cluster::new(3, Tuning::default()).await;
-    cluster.wires.distance_ms.store(53, Ordering::SeqCst);
+    cluster.network.distance_ms.store(53, Ordering::SeqCst);
     let leader = cluster.leader().await;
     let term = cluster.nodes[&leader].status().term;
     for id in (1..=3).filter(|id| *id != leader) {
@@ -235,7 +235,7 @@ async fn a_leader_that_cannot_commit_is_not_ready() {
     let (mut cluster, leader, [other, dead]) = three(75).await;
     cluster.kill(dead).await;
     cluster
-        .wires
+        .network
         .large_frames_ms
         .store(60_000, Ordering::SeqCst);
     let large = vec![b' '; 100 << 10].into();
@@ -252,7 +252,7 @@ async fn a_leader_that_cannot_commit_is_not_ready() {
         );
     }
     assert_eq!(ready(&cluster), [0; 0]);
-    cluster.wires.large_frames_ms.store(0, Ordering::SeqCst);
+    cluster.network.large_frames_ms.store(0, Ordering::SeqCst);
     sleep(A_WHILE).await;
     assert_eq!(ready(&cluster).len(), 2);
 }
@@ -313,9 +313,10 @@ async fn of_clusters_at_the_same_addresses_only_one_with_most_of_them_serves() {
             cluster.start(id).await;
         }
         for members in clusters {
-            let founders: BTreeMap<_, _> = members.iter().map(|id| (*id, place(*id))).collect();
+            let initial_members: BTreeMap<_, _> =
+                members.iter().map(|id| (*id, place(*id))).collect();
             cluster.nodes[&members[0]]
-                .initialize(founders)
+                .initialize(initial_members)
                 .await
                 .expect("they are empty");
         }

@@ -1,4 +1,4 @@
-//! Backups, and new clusters founded on them or on what is left of a cluster.
+//! Backups, and new clusters restored from them or on what is left of a cluster.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,7 +11,9 @@ use crate::app::App;
 use crate::backup::BackupInfo;
 use crate::blocking::Blocking;
 use crate::node::Tuning;
-use crate::restore::{Home, INDEX_LEAP, Origin, RefoundError, Refounded, Remains, refound};
+use crate::restore::{
+    INDEX_LEAP, RestoreError, RestoreSource, RestoreTarget, Restored, SurvivingDisk, restore,
+};
 use crate::runtime::{random_u128, seed_this_thread};
 use crate::types::{NodeId, StorageId};
 
@@ -35,17 +37,20 @@ fn reader(bytes: &[u8]) -> Arc<dyn SnapshotReader> {
 
 type Disks = BTreeMap<NodeId, (MemoryDisk, StorageId)>;
 
-async fn found(origin: Origin, ids: &[NodeId]) -> Result<(Refounded, Disks), RefoundError> {
+async fn restore_new(
+    source: RestoreSource,
+    ids: &[NodeId],
+) -> Result<(Restored, Disks), RestoreError> {
     let disk = |id: &NodeId| (*id, (MemoryDisk::new(), StorageId(random_u128())));
     let disks: Disks = ids.iter().map(disk).collect();
-    let founded = found_on(origin, &disks).await?;
-    Ok((founded, disks))
+    let restored = restore_onto(source, &disks).await?;
+    Ok((restored, disks))
 }
 
-async fn found_on(origin: Origin, disks: &Disks) -> Result<Refounded, RefoundError> {
-    refound(
-        origin,
-        homes(disks),
+async fn restore_onto(source: RestoreSource, disks: &Disks) -> Result<Restored, RestoreError> {
+    restore(
+        source,
+        targets(disks),
         Arc::new(REGISTER),
         Blocking::Inline,
         None,
@@ -53,18 +58,18 @@ async fn found_on(origin: Origin, disks: &Disks) -> Result<Refounded, RefoundErr
     .await
 }
 
-fn homes(disks: &Disks) -> Vec<Home> {
-    let home = |(id, (disk, storage_id)): (&NodeId, &(MemoryDisk, StorageId))| Home {
+fn targets(disks: &Disks) -> Vec<RestoreTarget> {
+    let target = |(id, (disk, storage_id)): (&NodeId, &(MemoryDisk, StorageId))| RestoreTarget {
         id: *id,
         address: place(*id),
         storage_id: *storage_id,
         engine: disk.engine(),
         snapshots: disk.snapshots(),
     };
-    disks.iter().map(home).collect()
+    disks.iter().map(target).collect()
 }
 
-/// Starts what was founded.
+/// Starts what was restored.
 async fn start(cluster: &mut Cluster, disks: Disks) {
     let ids: Vec<NodeId> = disks.keys().copied().collect();
     cluster.disks.extend(disks);
@@ -85,25 +90,29 @@ async fn a_backup_becomes_a_new_cluster_with_the_same_state() {
     let follower = cluster.any_but(cluster.leader().await);
     let bytes = backup(&cluster, follower).await;
     cluster.propose(1, "lobby=closed after the backup").await;
-    let (info, pairs) = BackupInfo::check(reader(&bytes).as_ref()).expect("it is sound");
+    let (info, entries) = BackupInfo::check(reader(&bytes).as_ref()).expect("it is sound");
     assert_eq!((info.index, &info.digest), (index, &digest));
     assert_eq!(info.cluster, cluster.nodes[&1].status().cluster);
     assert_eq!(info.format, 6);
     assert_eq!(
-        pairs, 203,
+        entries, 203,
         "a value and an answer for each command, and the format"
     );
 
-    let origin = Origin::Backup(reader(&bytes));
-    let (founded, disks) = found(origin, &[1, 2, 3]).await.expect("a new cluster");
-    assert_eq!((founded.old_index, &founded.digest), (index, &digest));
-    assert!(founded.index >= index + INDEX_LEAP);
-    let origin = Origin::Backup(reader(&bytes));
-    let (other, _) = found(origin, &[1]).await.expect("another new cluster");
+    let source = RestoreSource::Backup(reader(&bytes));
+    let (restored, disks) = restore_new(source, &[1, 2, 3])
+        .await
+        .expect("a new cluster");
+    assert_eq!((restored.old_index, &restored.digest), (index, &digest));
+    assert!(restored.index >= index + INDEX_LEAP);
+    let source = RestoreSource::Backup(reader(&bytes));
+    let (other, _) = restore_new(source, &[1])
+        .await
+        .expect("another new cluster");
     assert_eq!(other.digest, digest);
-    let apart = other.index.abs_diff(founded.index);
+    let apart = other.index.abs_diff(restored.index);
     assert!(apart > 1_000_000, "no index means two things: {apart}");
-    assert_ne!(Some(&founded.cluster), info.cluster.as_ref());
+    assert_ne!(Some(&restored.cluster), info.cluster.as_ref());
     let mut renewed = Cluster::empty(Tuning::default());
     start(&mut renewed, disks).await;
     renewed.leader().await;
@@ -112,25 +121,25 @@ async fn a_backup_becomes_a_new_cluster_with_the_same_state() {
     for id in 1..=3 {
         assert_eq!(renewed.value(id, "lobby").as_deref(), Some("=open"));
         let status = renewed.nodes[&id].status();
-        assert_eq!(status.cluster.as_ref(), Some(&founded.cluster));
+        assert_eq!(status.cluster.as_ref(), Some(&restored.cluster));
         assert!(status.members.iter().all(|member| member.voter));
     }
     let again = renewed.propose(3, "lobby=open").await;
     assert_eq!(again.reply, first.reply, "answers are remembered");
-    assert!(again.index > founded.index);
+    assert!(again.index > restored.index);
     renewed.converge().await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_founded_survives_power_cuts_and_takes_nodes_in() {
+async fn a_restored_cluster_survives_power_cuts_and_takes_nodes_in() {
     seed_this_thread(72);
     let cluster = Cluster::new(3, Tuning::default()).await;
     for number in 0..20 {
         cluster.propose(1, &format!("desk-{number}=taken")).await;
     }
     let bytes = backup(&cluster, 1).await;
-    let origin = Origin::Backup(reader(&bytes));
-    let (_, disks) = found(origin, &[5]).await.expect("a new cluster");
+    let source = RestoreSource::Backup(reader(&bytes));
+    let (_, disks) = restore_new(source, &[5]).await.expect("a new cluster");
     disks[&5].0.power_cut(9);
     let mut renewed = Cluster::empty(snapshots_every(10, 0));
     start(&mut renewed, disks).await;
@@ -166,19 +175,19 @@ async fn the_last_disk_of_a_cluster_gives_all_that_is_in_its_log() {
     for id in [1, 3, 2] {
         cluster.kill(id).await;
     }
-    let refused = Remains::open(cluster.disks[&2].0.engine(), &(7..=8)).err();
+    let refused = SurvivingDisk::open(cluster.disks[&2].0.engine(), &(7..=8)).err();
     assert!(
-        matches!(&refused, Some(RefoundError::Unfit(why)) if why.contains("has format 6")),
+        matches!(&refused, Some(RestoreError::Unfit(why)) if why.contains("has format 6")),
         "another build's: {refused:?}"
     );
-    let remains =
-        Remains::open(cluster.disks[&2].0.engine(), &REGISTER.formats()).expect("it is whole");
-    let info = remains.info().expect("its log reads");
+    let survivor = SurvivingDisk::open(cluster.disks[&2].0.engine(), &REGISTER.formats())
+        .expect("it is whole");
+    let info = survivor.info().expect("its log reads");
     assert_eq!(info.node, Some(2));
     assert_eq!(info.cluster, old);
     assert!(
         info.applied < index,
-        "the state is carried to the disk behind the log: {info:?}"
+        "the state is flushed to the disk behind the log: {info:?}"
     );
     assert_eq!(info.last.1, index);
     let voters: Vec<_> = info
@@ -189,9 +198,9 @@ async fn the_last_disk_of_a_cluster_gives_all_that_is_in_its_log() {
     assert_eq!(voters, [(1, true), (2, true), (3, true)]);
 
     // Under the old number and address, beside the others, which live after all.
-    let origin = Origin::Remains(Box::new(remains));
-    let (founded, disks) = found(origin, &[2]).await.expect("a new cluster");
-    assert_eq!((founded.old_index, &founded.digest), (index, &digest));
+    let source = RestoreSource::SurvivingDisk(Box::new(survivor));
+    let (restored, disks) = restore_new(source, &[2]).await.expect("a new cluster");
+    assert_eq!((restored.old_index, &restored.digest), (index, &digest));
     cluster.start(1).await;
     cluster.start(3).await;
     start(&mut cluster, disks).await;
@@ -211,7 +220,7 @@ async fn the_last_disk_of_a_cluster_gives_all_that_is_in_its_log() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn remains_are_left_as_they_were() {
+async fn a_surviving_disk_is_left_as_it_was() {
     seed_this_thread(74);
     let mut cluster = Cluster::new(3, snapshots_every(20, 5)).await;
     for number in 0..60 {
@@ -222,13 +231,13 @@ async fn remains_are_left_as_they_were() {
         cluster.kill(id).await;
     }
     for id in 1..=3 {
-        let remains =
-            Remains::open(cluster.disks[&id].0.engine(), &REGISTER.formats()).expect("it is whole");
-        let (founded, _) = found(Origin::Remains(Box::new(remains)), &[9])
+        let survivor = SurvivingDisk::open(cluster.disks[&id].0.engine(), &REGISTER.formats())
+            .expect("it is whole");
+        let (restored, _) = restore_new(RestoreSource::SurvivingDisk(Box::new(survivor)), &[9])
             .await
             .expect("a new cluster");
         assert_eq!(
-            (founded.old_index, founded.digest),
+            (restored.old_index, restored.digest),
             before,
             "all have the same"
         );
@@ -262,12 +271,12 @@ async fn a_disk_whose_state_is_ahead_of_its_log_is_as_good() {
     drop((restore, state, log));
     engine.flush().expect("it is flushed");
 
-    let remains = Remains::open(engine, &REGISTER.formats()).expect("it is whole");
-    let info = remains.info().expect("its log reads");
+    let survivor = SurvivingDisk::open(engine, &REGISTER.formats()).expect("it is whole");
+    let info = survivor.info().expect("its log reads");
     assert_eq!((info.applied, info.last.1), (index, index));
-    let origin = Origin::Remains(Box::new(remains));
-    let (founded, _) = found(origin, &[9]).await.expect("a new cluster");
-    assert_eq!((founded.old_index, &founded.digest), (index, &digest));
+    let source = RestoreSource::SurvivingDisk(Box::new(survivor));
+    let (restored, _) = restore_new(source, &[9]).await.expect("a new cluster");
+    assert_eq!((restored.old_index, &restored.digest), (index, &digest));
     cluster.start(away).await;
     cluster.propose(away, "desk-30=taken").await;
     cluster.converge().await;
@@ -285,20 +294,20 @@ async fn damage_is_refused_and_so_is_a_store_that_is_not_empty() {
         let mut damaged = bytes.clone();
         damaged[at] ^= 1;
         assert!(BackupInfo::check(reader(&damaged).as_ref()).is_err());
-        let refused = found(Origin::Backup(reader(&damaged)), &[1]).await;
+        let refused = restore_new(RestoreSource::Backup(reader(&damaged)), &[1]).await;
         assert!(refused.is_err(), "a bit at {at} is noticed");
     }
     let short = &bytes[..bytes.len() - 40];
-    let refused = found(Origin::Backup(reader(short)), &[1]).await;
+    let refused = restore_new(RestoreSource::Backup(reader(short)), &[1]).await;
     assert!(refused.is_err(), "and so is a missing end");
-    let (_, disks) = found(Origin::Backup(reader(&bytes)), &[1, 2])
+    let (_, disks) = restore_new(RestoreSource::Backup(reader(&bytes)), &[1, 2])
         .await
         .expect("the whole one does");
-    let nothing = Remains::open(MemoryDisk::new().engine(), &REGISTER.formats()).err();
+    let nothing = SurvivingDisk::open(MemoryDisk::new().engine(), &REGISTER.formats()).err();
     assert!(nothing.is_some(), "an empty disk is no cluster's");
-    let refused = found_on(Origin::Backup(reader(&bytes)), &disks).await;
+    let refused = restore_onto(RestoreSource::Backup(reader(&bytes)), &disks).await;
     assert!(
-        matches!(&refused, Err(RefoundError::Unfit(why)) if why.contains("not empty")),
+        matches!(&refused, Err(RestoreError::Unfit(why)) if why.contains("not empty")),
         "{refused:?}"
     );
 }
@@ -310,23 +319,23 @@ async fn a_new_cluster_keeps_the_format_and_may_have_its_time_set_back() {
         let mut old = Cluster::empty(Tuning::default());
         old.app = build;
         old.clock.set(900_000);
-        let founders = BTreeMap::from([(1, place(1))]);
+        let initial_members = BTreeMap::from([(1, place(1))]);
         old.start(1)
             .await
-            .initialize(founders)
+            .initialize(initial_members)
             .await
             .expect("a first bootstrap");
         old.propose(1, "desk=taken").await;
-        let origin = Origin::Backup(reader(&backup(&old, 1).await));
+        let source = RestoreSource::Backup(reader(&backup(&old, 1).await));
         let disks = Disks::from([(1, (MemoryDisk::new(), StorageId(1)))]);
-        let founded = refound(
-            origin,
-            homes(&disks),
+        let restored = restore(
+            source,
+            targets(&disks),
             Arc::new(NEW),
             Blocking::Inline,
             Some(1_000),
         );
-        assert_eq!(founded.await.expect("it is restored").old_time_ms, 900_000);
+        assert_eq!(restored.await.expect("it is restored").old_time_ms, 900_000);
 
         let mut new = Cluster::empty(Tuning::default());
         new.app = NEW;

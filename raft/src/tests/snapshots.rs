@@ -78,7 +78,10 @@ async fn a_node_catches_up_though_snapshots_are_built_faster_than_it_takes_one_i
         let command = format!("long-{number}={long}");
         cluster.propose(leader, &command).await;
     }
-    cluster.wires.large_frames_ms.store(2_000, Ordering::SeqCst);
+    cluster
+        .network
+        .large_frames_ms
+        .store(2_000, Ordering::SeqCst);
     cluster.start(away).await;
     let began = tokio::time::Instant::now();
     let mut written = 0;

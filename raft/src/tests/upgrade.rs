@@ -125,9 +125,9 @@ async fn a_new_cluster_begins_at_the_highest_format_of_all_its_nodes() {
             cluster.app = build;
             cluster.start(id).await;
         }
-        let founders = (1..=3).map(|id| (id, place(id))).collect();
+        let initial_members = (1..=3).map(|id| (id, place(id))).collect();
         cluster.nodes[&1]
-            .initialize(founders)
+            .initialize(initial_members)
             .await
             .expect("a first bootstrap");
         assert_eq!(active_format(&cluster, 1, "first").await, format);

@@ -12,11 +12,11 @@ use crate::types::NodeId;
 
 const SOON: Duration = Duration::from_secs(2);
 
-/// Layers of a few commands, carried a few pairs at a time.
-fn small_layers() -> StateOptions {
+/// Memtables of a few commands, flushed a few entries at a time.
+fn small_memtables() -> StateOptions {
     StateOptions {
-        max_layer_bytes: 2_000,
-        portion_pairs: 2,
+        max_memtable_bytes: 2_000,
+        step_entries: 2,
         ..StateOptions::default()
     }
 }
@@ -48,14 +48,15 @@ async fn has_all(cluster: &Cluster, count: u64, seed: u64) {
     }
 }
 
-/// Nodes die while layers are full, half carried and empty; what they had not carried is applied again, and comes to
+/// Nodes die while memtables are full, half flushed and empty; what they had not flushed is applied again, and comes to
 /// the same digest.
 #[tokio::test(start_paused = true)]
-async fn a_restart_in_the_middle_of_layers_applies_the_rest_again() {
+async fn a_restart_in_the_middle_of_memtables_applies_the_rest_again() {
     let mut behind = 0;
     for seed in 200..212 {
         seed_this_thread(seed);
-        let mut cluster = Cluster::with_layers(3, Tuning::default(), small_layers()).await;
+        let mut cluster =
+            Cluster::with_state_options(3, Tuning::default(), small_memtables()).await;
         let mut count = 0;
         for round in 0..4 {
             for _ in 0..=(seed * 7 + round * 5) % 23 {
@@ -65,16 +66,16 @@ async fn a_restart_in_the_middle_of_layers_applies_the_rest_again() {
             }
             let victim = (seed + round) % 3 + 1;
             let applied = cluster.nodes[&victim].status().applied;
-            let carried = persisted(&cluster, victim);
-            assert!(carried <= applied);
+            let flushed = persisted(&cluster, victim);
+            assert!(flushed <= applied);
             cluster.kill(victim).await;
             let other = cluster.any_but(victim);
             cluster.propose(other, &format!("desk-{count}=taken")).await;
             count += 1;
             cluster.start(victim).await;
             // Where it comes back is what its disk has, and only the log can have brought it further since.
-            behind += u64::from(carried < applied);
-            assert!(persisted(&cluster, victim) >= carried);
+            behind += u64::from(flushed < applied);
+            assert!(persisted(&cluster, victim) >= flushed);
         }
         has_all(&cluster, count, seed).await;
     }
@@ -84,7 +85,7 @@ async fn a_restart_in_the_middle_of_layers_applies_the_rest_again() {
     );
 }
 
-/// A purge waits for the state on the disk, however much room its layers have.
+/// A purge waits for the state on the disk, however much room its memtables have.
 #[tokio::test(start_paused = true)]
 async fn a_log_is_purged_only_as_far_as_the_state_was_persisted() {
     seed_this_thread(220);
@@ -107,7 +108,7 @@ async fn a_log_is_purged_only_as_far_as_the_state_was_persisted() {
         assert!(status.purged > Some(100), "{:?}", status.purged);
         assert!(
             persisted(&cluster, id) < status.applied,
-            "layers never fill by themselves here"
+            "memtables never fill by themselves here"
         );
     }
     for id in 1..=3 {
@@ -117,10 +118,10 @@ async fn a_log_is_purged_only_as_far_as_the_state_was_persisted() {
     has_all(&cluster, 200, 220).await;
 }
 
-/// A node that comes back with layers half carried and is sent a snapshot has the snapshot's state, also after it dies
+/// A node that comes back with memtables half flushed and is sent a snapshot has the snapshot's state, also after it dies
 /// right behind it.
 #[tokio::test(start_paused = true)]
-async fn a_snapshot_takes_over_in_the_middle_of_layers() {
+async fn a_snapshot_takes_over_in_the_middle_of_memtables() {
     for seed in 230..236 {
         seed_this_thread(seed);
         let tuning = Tuning {
@@ -128,7 +129,7 @@ async fn a_snapshot_takes_over_in_the_middle_of_layers() {
             snapshot_timeout_ms: 1_000,
             ..snapshots_every(40, 5)
         };
-        let mut cluster = Cluster::with_layers(3, tuning, small_layers()).await;
+        let mut cluster = Cluster::with_state_options(3, tuning, small_memtables()).await;
         let leader = cluster.leader().await;
         let away = cluster.any_but(leader);
         let mut count = 0;
@@ -157,13 +158,13 @@ async fn a_snapshot_takes_over_in_the_middle_of_layers() {
     }
 }
 
-/// Power fails everywhere at once while layers are carried, again and again on the same disks.
+/// Power fails everywhere at once while memtables are flushed, again and again on the same disks.
 #[tokio::test(start_paused = true)]
-async fn power_is_lost_everywhere_in_the_middle_of_layers() {
+async fn power_is_lost_everywhere_in_the_middle_of_memtables() {
     for seed in 240..252 {
         seed_this_thread(seed);
         let tuning = snapshots_every(30, 5);
-        let mut cluster = Cluster::with_layers(3, tuning, small_layers()).await;
+        let mut cluster = Cluster::with_state_options(3, tuning, small_memtables()).await;
         let mut count = 0;
         for round in 0..3 {
             for _ in 0..=(seed * 5 + round * 11) % 40 {
@@ -205,7 +206,7 @@ async fn a_node_that_is_stopped_persists_what_it_applied() {
 #[tokio::test(start_paused = true)]
 async fn long_commands_are_applied_a_few_at_a_time_and_a_newcomer_votes_after_that() {
     seed_this_thread(230);
-    let mut cluster = Cluster::with_layers(3, Tuning::default(), small_layers()).await;
+    let mut cluster = Cluster::with_state_options(3, Tuning::default(), small_memtables()).await;
     let long = "x".repeat(6_000);
     for number in 0..150 {
         cluster.propose(1, &format!("desk-{number}={long}")).await;
@@ -215,5 +216,5 @@ async fn long_commands_are_applied_a_few_at_a_time_and_a_newcomer_votes_after_th
     added.expect("a fresh node is taken in");
     assert!(cluster.value(4, "desk-149").is_some());
     let stats = cluster.nodes[&4].state_stats();
-    assert!(stats.carried_layers > 20, "{stats:?}");
+    assert!(stats.flushed_memtables > 20, "{stats:?}");
 }

@@ -1,6 +1,6 @@
 //! For fuzzing: a segment of the journal, walked as recovery walks it.
 
-use super::segment::{self, Draft, HEADER_BYTES, Header, Record};
+use super::segment::{self, HEADER_BYTES, Header, Record, RecordBuilder};
 use crate::Tree;
 
 const SEQUENCE: u64 = 3;
@@ -9,7 +9,7 @@ const SEQUENCE: u64 = 3;
 pub(crate) fn segment(bytes: &[u8]) -> Result<(), String> {
     walk(bytes)?;
     let mut sealed = header().to_vec();
-    Draft::of(bytes).finish(&mut sealed, SEQUENCE, HEADER_BYTES, 0);
+    RecordBuilder::of(bytes).finish(&mut sealed, SEQUENCE, HEADER_BYTES, 0);
     walk(&sealed)
 }
 
@@ -41,11 +41,11 @@ pub(crate) fn example() -> Vec<u8> {
     let mut bytes = header().to_vec();
     let mut at = HEADER_BYTES;
     for number in 0..3_u8 {
-        let mut draft = Draft::new();
-        draft.write(Tree::Log, &[number; 10], Some(&[number; 50]));
-        draft.write(Tree::Meta, b"fact", (number > 0).then_some(&b"value"[..]));
-        draft.trim(2);
-        draft.finish(&mut bytes, SEQUENCE, at, at);
+        let mut builder = RecordBuilder::new();
+        builder.write(Tree::Log, &[number; 10], Some(&[number; 50]));
+        builder.write(Tree::Meta, b"fact", (number > 0).then_some(&b"value"[..]));
+        builder.trim(2);
+        builder.finish(&mut bytes, SEQUENCE, at, at);
         at = u32::try_from(bytes.len()).unwrap_or(u32::MAX);
     }
     bytes

@@ -1,4 +1,4 @@
-//! The journal: where log records and small facts are written, one after the other, and synced.
+//! The journal: where log records and metadata are written, one after the other, and synced.
 //!
 //! Every acknowledged write waits for a sync of this file, so nothing stands between the two: a
 //! write is appended to a buffer, a flush is one `pwrite` and one `fdatasync` on the caller's
@@ -21,12 +21,12 @@
 //! - **One order.** After a power cut there is what was flushed, and some prefix of the rest. The
 //!   first record that is not valid ends what is read; a new segment begins there, and notes where
 //!   its predecessor ended.
-//! - **Damage is told from a torn end.** Each record carries how much was synced when it was
+//! - **Damage is told from a torn end.** Each record says how much was synced when it was
 //!   written. If a record is invalid and a later one says that it had been synced, the file is
 //!   damaged, and the open is refused.
 //! - **Syncing is cheap.** A segment is extended with zeros some way ahead, and a retired one is
 //!   used again as it is, so that a sync rarely has to write the file's length and extents.
-//! - **Space is bounded.** The oldest segment goes as soon as nothing in it is live; facts that
+//! - **Space is bounded.** The oldest segment goes as soon as nothing in it is live; metadata values that
 //!   still stand in it are written again first.
 //!
 //! Not here: what the keys mean; batches across more than one record; the last group that was
@@ -46,9 +46,9 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 
-use self::segment::{Draft, HEADER_BYTES, Header};
+use self::segment::{HEADER_BYTES, Header, RecordBuilder};
 use crate::util::sync_directory;
-use crate::{Order, Pair, StorageError, Tree, Value, sync_repair};
+use crate::{Entry, Order, StorageError, Tree, Value, sync_repair};
 
 /// The size of a segment, in bytes.
 pub(crate) const SEGMENT_BYTES: u32 = 16 << 20;
@@ -60,7 +60,7 @@ const RETIRED: &str = "retired";
 
 /// Where a live value of the log is.
 #[derive(Debug, Clone, Copy)]
-struct Place {
+struct Location {
     sequence: u64,
     at: u32,
     length: u32,
@@ -73,8 +73,8 @@ struct Segment {
     live: u64,
 }
 
-/// A fact and the segment that its last record stands in.
-struct Fact {
+/// A metadata value and the segment that its last record stands in.
+struct MetaValue {
     sequence: u64,
     value: Vec<u8>,
 }
@@ -82,8 +82,8 @@ struct Fact {
 struct Inner {
     directory: PathBuf,
     segment_bytes: u32,
-    log: BTreeMap<Box<[u8]>, Place>,
-    facts: BTreeMap<Box<[u8]>, Fact>,
+    log: BTreeMap<Box<[u8]>, Location>,
+    metadata: BTreeMap<Box<[u8]>, MetaValue>,
     segments: BTreeMap<u64, Segment>,
     /// The sequence number of the segment that is written to.
     active: u64,
@@ -121,7 +121,7 @@ impl Journal {
             directory: directory.to_owned(),
             segment_bytes,
             log: found.log,
-            facts: found.facts,
+            metadata: found.metadata,
             segments: found.segments,
             active: found.last_sequence,
             buffer: Vec::new(),
@@ -147,7 +147,10 @@ impl Journal {
     pub(crate) fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
         let inner = self.inner.lock();
         if tree == Tree::Meta {
-            return Ok(inner.facts.get(key).map(|fact| fact.value.clone()));
+            return Ok(inner
+                .metadata
+                .get(key)
+                .map(|meta_value| meta_value.value.clone()));
         }
         let Some(place) = inner.log.get(key).copied() else {
             return Ok(None);
@@ -163,7 +166,7 @@ impl Journal {
         (from, to): (&[u8], &[u8]),
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());
         }
@@ -175,11 +178,11 @@ impl Journal {
         let range = (Bound::Included(from), upper);
         let inner = self.inner.lock();
         if tree == Tree::Meta {
-            let pairs = inner.facts.range::<[u8], _>(range);
-            let pairs = pairs.map(|(key, fact)| (key.to_vec(), fact.value.clone()));
+            let entries = inner.metadata.range::<[u8], _>(range);
+            let entries = entries.map(|(key, meta_value)| (key.to_vec(), meta_value.value.clone()));
             return Ok(match order {
-                Order::Ascending => pairs.take(limit).collect(),
-                Order::Descending => pairs.rev().take(limit).collect(),
+                Order::Ascending => entries.take(limit).collect(),
+                Order::Descending => entries.rev().take(limit).collect(),
             });
         }
         let places = inner.log.range::<[u8], _>(range);
@@ -253,7 +256,7 @@ impl Journal {
 /// Where the bytes of a value are to be had.
 enum Source {
     Bytes(Vec<u8>),
-    File(Arc<File>, PathBuf, Place),
+    File(Arc<File>, PathBuf, Location),
 }
 
 impl Source {
@@ -285,7 +288,7 @@ impl Inner {
         outcome
     }
 
-    fn source(&self, place: Place) -> Source {
+    fn source(&self, place: Location) -> Source {
         if place.sequence == self.active && place.at >= self.buffer_at {
             let start = usize::try_from(place.at - self.buffer_at).unwrap_or(usize::MAX);
             let end = start + usize::try_from(place.length).unwrap_or(usize::MAX);
@@ -310,20 +313,20 @@ impl Inner {
         tree: Tree,
         writes: &[(Vec<u8>, Option<Value>)],
     ) -> Result<(), StorageError> {
-        let mut draft = Draft::new();
+        let mut builder = RecordBuilder::new();
         let mut values_at = Vec::with_capacity(writes.len());
         for (key, value) in writes {
             let value = value.as_ref().map(Value::as_bytes);
-            values_at.push(draft.write(tree, key, value));
+            values_at.push(builder.write(tree, key, value));
         }
-        let at = self.append(draft)?;
+        let at = self.append(builder)?;
         for ((key, value), value_at) in writes.iter().zip(values_at) {
             let Some(value) = value else {
                 self.forget(tree, key);
                 continue;
             };
             let length = u32::try_from(value.as_bytes().len()).expect("values are short");
-            let place = Place {
+            let place = Location {
                 sequence: self.active,
                 at: at + u32::try_from(value_at).expect("a record fits a segment"),
                 length,
@@ -333,13 +336,13 @@ impl Inner {
         Ok(())
     }
 
-    fn learn(&mut self, tree: Tree, key: &[u8], place: Place, value: &[u8]) {
+    fn learn(&mut self, tree: Tree, key: &[u8], place: Location, value: &[u8]) {
         if tree == Tree::Meta {
-            let fact = Fact {
+            let meta_value = MetaValue {
                 sequence: place.sequence,
                 value: value.to_vec(),
             };
-            self.facts.insert(key.into(), fact);
+            self.metadata.insert(key.into(), meta_value);
             return;
         }
         self.forget(tree, key);
@@ -349,7 +352,7 @@ impl Inner {
 
     fn forget(&mut self, tree: Tree, key: &[u8]) {
         if tree == Tree::Meta {
-            self.facts.remove(key);
+            self.metadata.remove(key);
         } else if let Some(place) = self.log.remove(key) {
             self.count(place.sequence, -1);
         }
@@ -365,13 +368,13 @@ impl Inner {
     }
 
     /// Puts a record at the end and returns its place in the active segment.
-    fn append(&mut self, draft: Draft) -> Result<u32, StorageError> {
+    fn append(&mut self, builder: RecordBuilder) -> Result<u32, StorageError> {
         let room = self.segment_bytes - HEADER_BYTES;
-        let length = u32::try_from(draft.len()).unwrap_or(u32::MAX);
+        let length = u32::try_from(builder.len()).unwrap_or(u32::MAX);
         if length > room {
             return Err(StorageError::TooLarge {
                 what: "journal record",
-                bytes: draft.len(),
+                bytes: builder.len(),
                 limit_bytes: usize::try_from(room).unwrap_or(usize::MAX),
             });
         }
@@ -380,7 +383,7 @@ impl Inner {
             self.begin_segment()?;
         }
         let at = self.end();
-        draft.finish(&mut self.buffer, self.active, at, self.synced_to);
+        builder.finish(&mut self.buffer, self.active, at, self.synced_to);
         if self.buffer.len() >= BUFFER_BYTES {
             self.write_out()?;
         }
@@ -424,13 +427,13 @@ impl Inner {
     fn begin_segment(&mut self) -> Result<(), StorageError> {
         let sequence = self.active + 1;
         let path = self.directory.join(recovery::file_name(sequence));
-        let (aside, reused) = match self.retired.take() {
+        let (temp, reused) = match self.retired.take() {
             Some(retired) => {
                 // It must have lost its old name for good before it says that it is another.
                 sync_directory(&self.directory)?;
                 (retired, true)
             }
-            None => (self.directory.join(recovery::ASIDE), false),
+            None => (self.directory.join(recovery::TEMP_NAME), false),
         };
         let failed = |error| StorageError::file("begin", &path, error);
         let file = File::options()
@@ -438,7 +441,7 @@ impl Inner {
             .write(true)
             .create(true)
             .truncate(!reused)
-            .open(&aside)
+            .open(&temp)
             .map_err(failed)?;
         let header = Header {
             sequence,
@@ -450,8 +453,8 @@ impl Inner {
         } else {
             HEADER_BYTES
         };
-        sync(&file, &aside)?;
-        fs::rename(&aside, &path).map_err(failed)?;
+        sync(&file, &temp)?;
+        fs::rename(&temp, &path).map_err(failed)?;
         sync_directory(&self.directory)?;
         let segment = Segment {
             file: Arc::new(file),
@@ -483,21 +486,21 @@ impl Inner {
             return Ok(None);
         }
         let standing: Vec<(Box<[u8]>, Vec<u8>)> = self
-            .facts
+            .metadata
             .iter()
-            .filter(|(_, fact)| fact.sequence < oldest)
-            .map(|(key, fact)| (key.clone(), fact.value.clone()))
+            .filter(|(_, meta_value)| meta_value.sequence < oldest)
+            .map(|(key, meta_value)| (key.clone(), meta_value.value.clone()))
             .collect();
-        let mut draft = Draft::new();
+        let mut builder = RecordBuilder::new();
         for (key, value) in &standing {
-            draft.write(Tree::Meta, key, Some(value));
+            builder.write(Tree::Meta, key, Some(value));
         }
-        draft.trim(oldest);
-        self.append(draft)?;
+        builder.trim(oldest);
+        self.append(builder)?;
         let active = self.active;
         for (key, _) in standing {
-            if let Some(fact) = self.facts.get_mut(&key) {
-                fact.sequence = active;
+            if let Some(meta_value) = self.metadata.get_mut(&key) {
+                meta_value.sequence = active;
             }
         }
         Ok(Some(oldest))

@@ -6,17 +6,17 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::segment::{HEADER_BYTES, Header, Record, Step, proof_of_damage};
-use super::{Fact, Place, RETIRED, Segment, sync};
+use super::{Location, MetaValue, RETIRED, Segment, sync};
 use crate::{StorageError, Tree};
 
 const SUFFIX: &str = ".seg";
 /// The name of a segment that is being begun.
-pub(super) const ASIDE: &str = "next.aside";
+pub(super) const TEMP_NAME: &str = "next.aside";
 
 /// What a journal holds.
-pub(super) struct Found {
-    pub(super) log: BTreeMap<Box<[u8]>, Place>,
-    pub(super) facts: BTreeMap<Box<[u8]>, Fact>,
+pub(super) struct Recovered {
+    pub(super) log: BTreeMap<Box<[u8]>, Location>,
+    pub(super) metadata: BTreeMap<Box<[u8]>, MetaValue>,
     pub(super) segments: BTreeMap<u64, Segment>,
     /// The last segment; 0 where there is none.
     pub(super) last_sequence: u64,
@@ -49,8 +49,8 @@ pub(super) fn list(directory: &Path) -> Result<BTreeMap<u64, PathBuf>, StorageEr
 ///
 /// # Errors
 /// `Corruption` where something that was synced is missing or damaged; `Io`.
-pub(super) fn read(directory: &Path) -> Result<Found, StorageError> {
-    for leftover in [ASIDE, RETIRED] {
+pub(super) fn read(directory: &Path) -> Result<Recovered, StorageError> {
+    for leftover in [TEMP_NAME, RETIRED] {
         let path = directory.join(leftover);
         if path.exists() {
             fs::remove_file(&path).map_err(|error| StorageError::file("remove", &path, error))?;
@@ -87,10 +87,13 @@ pub(super) fn read(directory: &Path) -> Result<Found, StorageError> {
 
 /// What the segments hold together, and the oldest of them that is still needed, `oldest` at
 /// least.
-fn replayed(headers: &[(Header, Segment)], mut oldest: u64) -> Result<(Found, u64), StorageError> {
-    let mut found = Found {
+fn replayed(
+    headers: &[(Header, Segment)],
+    mut oldest: u64,
+) -> Result<(Recovered, u64), StorageError> {
+    let mut found = Recovered {
         log: BTreeMap::new(),
-        facts: BTreeMap::new(),
+        metadata: BTreeMap::new(),
         segments: BTreeMap::new(),
         last_sequence: 0,
         last_end: 0,
@@ -131,7 +134,7 @@ fn open(sequence: u64, path: PathBuf) -> Result<(Header, Segment), StorageError>
     Ok((header, segment))
 }
 
-impl Found {
+impl Recovered {
     /// Takes in the records of one segment and returns where they end. `limit`: where the next
     /// segment says that they do.
     fn replay(
@@ -179,7 +182,8 @@ impl Found {
                 ..
             } => {
                 let value = value.to_vec();
-                self.facts.insert(key.into(), Fact { sequence, value });
+                self.metadata
+                    .insert(key.into(), MetaValue { sequence, value });
             }
             Step::Put {
                 key,
@@ -188,7 +192,7 @@ impl Found {
                 ..
             } => {
                 let length = u32::try_from(value.len()).expect("values are short");
-                let place = Place {
+                let place = Location {
                     sequence,
                     at,
                     length,
@@ -199,7 +203,7 @@ impl Found {
                 tree: Tree::Meta,
                 key,
             } => {
-                self.facts.remove(key);
+                self.metadata.remove(key);
             }
             Step::Remove { key, .. } => {
                 self.log.remove(key);

@@ -59,7 +59,7 @@ impl Header {
             sequence: u64::from_le_bytes(*bytes.get(12..)?.first_chunk()?),
             previous_end: u32::from_le_bytes(*bytes.get(20..)?.first_chunk()?),
         };
-        // Magic, version and checksum are right if writing the same facts gives the same bytes.
+        // Magic, version and checksum are right if writing the same fields gives the same bytes.
         (bytes.first_chunk()? == &header.encode()).then_some(header)
     }
 }
@@ -81,13 +81,13 @@ pub(super) enum Step<'a> {
 }
 
 /// A record that is being put together.
-pub(super) struct Draft {
+pub(super) struct RecordBuilder {
     bytes: Vec<u8>,
 }
 
-impl Draft {
-    pub(super) fn new() -> Draft {
-        Draft {
+impl RecordBuilder {
+    pub(super) fn new() -> RecordBuilder {
+        RecordBuilder {
             bytes: vec![0; RECORD_HEADER_BYTES],
         }
     }
@@ -108,10 +108,10 @@ impl Draft {
     }
 
     /// A record with this body, whatever it is; for fuzzing.
-    pub(super) fn of(body: &[u8]) -> Draft {
-        let mut draft = Draft::new();
-        draft.bytes.extend_from_slice(body);
-        draft
+    pub(super) fn of(body: &[u8]) -> RecordBuilder {
+        let mut builder = RecordBuilder::new();
+        builder.bytes.extend_from_slice(body);
+        builder
     }
 
     pub(super) fn trim(&mut self, oldest: u64) {
@@ -254,12 +254,12 @@ mod tests {
         }
         .encode()
         .to_vec();
-        let mut first = Draft::new();
+        let mut first = RecordBuilder::new();
         first.write(Tree::Log, b"key", Some(b"a value"));
         first.write(Tree::Meta, b"gone", None);
         first.finish(&mut bytes, 7, HEADER_BYTES, HEADER_BYTES);
         let at = u32::try_from(bytes.len()).expect("it is short");
-        let mut second = Draft::new();
+        let mut second = RecordBuilder::new();
         second.trim(5);
         second.finish(&mut bytes, 7, at, at);
         bytes

@@ -28,7 +28,7 @@ fn remove(journal: &Journal, tree: Tree, key: &[u8]) {
         .expect("a removal succeeds");
 }
 
-fn all(journal: &Journal, tree: Tree) -> Vec<Pair> {
+fn all(journal: &Journal, tree: Tree) -> Vec<Entry> {
     journal
         .scan(tree, (&[], &[]), Order::Ascending, usize::MAX)
         .expect("a scan succeeds")
@@ -116,7 +116,7 @@ proptest! {
                 }
             }
             for log in [false, true] {
-                let expected: Vec<Pair> = models[usize::from(log)].clone().into_iter().collect();
+                let expected: Vec<Entry> = models[usize::from(log)].clone().into_iter().collect();
                 prop_assert_eq!(all(&journal, tree(log)), expected);
             }
         }
@@ -124,7 +124,7 @@ proptest! {
             prop_assert_eq!(journal.get(Tree::Log, key).expect("a read"), Some(bytes.clone()));
         }
         let descending = journal.scan(Tree::Log, (&[3], &[30]), Order::Descending, 4);
-        let expected: Vec<Pair> = models[1]
+        let expected: Vec<Entry> = models[1]
             .range(vec![3]..vec![30])
             .rev()
             .take(4)
@@ -227,10 +227,10 @@ fn a_segment_that_is_damaged_cut_off_or_missing_is_noticed() {
     assert_eq!(all(&open(root.path()), Tree::Log).len(), 200);
 }
 
-/// A log that is purged as it grows keeps few segments and loses no fact, whichever way it is
+/// A log that is purged as it grows keeps few segments and loses no metadata value, whichever way it is
 /// closed.
 #[test]
-fn space_is_bounded_and_facts_outlive_their_segments() {
+fn space_is_bounded_and_metadata_outlives_its_segment() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let mut journal = open(root.path());
     put(&journal, Tree::Meta, b"vote", b"term 7");
@@ -394,9 +394,9 @@ fn a_record_that_no_segment_holds_is_refused() {
 fn a_record_fits_its_segment_exactly() {
     let room = usize::try_from(SMALL_SEGMENT_BYTES - HEADER_BYTES).expect("it is short");
     let length = |bytes: usize| {
-        let mut draft = Draft::new();
-        draft.write(Tree::Log, b"key", Some(&vec![0; bytes]));
-        draft.len()
+        let mut builder = RecordBuilder::new();
+        builder.write(Tree::Log, b"key", Some(&vec![0; bytes]));
+        builder.len()
     };
     let longest = (0..room).take_while(|bytes| length(*bytes) <= room).last();
     let longest = longest.expect("a short one fits");

@@ -21,7 +21,7 @@
 use bytes::Bytes;
 
 use super::{MAX_RECORD_BYTES, Record};
-use crate::{MAX_VALUE_BYTES, Pair, StorageError, Value};
+use crate::{Entry, MAX_VALUE_BYTES, StorageError, Value};
 
 const VERSION: u8 = 1;
 const PACKED: u8 = 1;
@@ -171,11 +171,11 @@ impl Chunk {
     }
 }
 
-/// Decodes one pair of the `Log` tree, without copying the records.
+/// Decodes one entry of the `Log` tree, without copying the records.
 ///
 /// # Errors
 /// `Corruption` that names the chunk.
-pub(super) fn decode((key, value): Pair) -> Result<Chunk, StorageError> {
+pub(super) fn decode((key, value): Entry) -> Result<Chunk, StorageError> {
     let first = index_of(&key)?;
     let damaged = |what: &str| {
         StorageError::corruption(format!("log chunk that begins with record {first}: {what}"))
@@ -233,7 +233,7 @@ fn take_length(bytes: &[u8]) -> Option<(usize, &[u8])> {
     Some((usize::try_from(u32::from_le_bytes(*length)).ok()?, rest))
 }
 
-/// Turns pairs in key order back into records and insists that none is missing.
+/// Turns entries in key order back into records and insists that none is missing.
 pub(super) struct Assembler {
     next: Option<u64>,
     partial: Option<Partial>,
@@ -255,16 +255,16 @@ impl Assembler {
         }
     }
 
-    /// Adds the records that `pair` completes to `records`.
+    /// Adds the records that `entry` completes to `records`.
     ///
     /// # Errors
     /// `Corruption` for a gap, a damaged chunk, or an incomplete record in the middle.
     pub(super) fn push(
         &mut self,
-        pair: Pair,
+        entry: Entry,
         records: &mut Vec<Record>,
     ) -> Result<(), StorageError> {
-        match decode(pair)? {
+        match decode(entry)? {
             Chunk::Packed {
                 first,
                 records: parts,

@@ -18,7 +18,7 @@ pub(super) enum Change {
     Purge(u64, Value),
     Meta {
         key: &'static str,
-        fact: Value,
+        meta_value: Value,
         durable: bool,
     },
 }

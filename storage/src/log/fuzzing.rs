@@ -33,24 +33,24 @@ pub(crate) fn chunk(bytes: &[u8]) -> Result<(), String> {
 
 /// What was read must be what is read when it is written again.
 fn repack(records: &[Record]) -> Result<(), String> {
-    let pairs = chunk::pack(records).map_err(|error| error.to_string())?;
+    let entries = chunk::pack(records).map_err(|error| error.to_string())?;
     let mut assembler = Assembler::new(None);
     let mut again = Vec::new();
-    for (key, value) in pairs {
+    for (key, value) in entries {
         assembler
             .push((key, value.into_bytes()), &mut again)
             .map_err(|error| error.to_string())?;
     }
     let plain = |records: &[Record]| -> Vec<(u64, Vec<u8>)> {
-        let pairs = records.iter().map(|r| (r.index, r.bytes.to_vec()));
-        pairs.collect()
+        let entries = records.iter().map(|r| (r.index, r.bytes.to_vec()));
+        entries.collect()
     };
     crate::util::same(&plain(records), &plain(&again))
 }
 
 pub(crate) fn examples(records: &[Record]) -> Vec<Vec<u8>> {
-    let pairs = chunk::pack(records).unwrap_or_default();
-    let joined = pairs
+    let entries = chunk::pack(records).unwrap_or_default();
+    let joined = entries
         .into_iter()
         .map(|(key, value)| [key, value.into_bytes()].concat());
     joined.collect()

@@ -1,10 +1,10 @@
-//! The small facts beside the log, in the `Meta` tree, each in a frame (`frame.rs`).
+//! The metadata beside the log, in the `Meta` tree, each in a frame (`frame.rs`).
 //!
 //! ```text
 //! log.base    index of the first record ever (u64, big-endian): a log that was never purged
 //!             begins exactly there, so that a lost beginning is noticed
 //! log.purge   index of the last purged record (u64, big-endian), then the caller's mark
-//! user.KEY    the caller's fact KEY
+//! user.KEY    the caller's metadata value KEY
 //! ```
 
 use crate::frame::{frame, unframe};
@@ -21,8 +21,12 @@ pub(super) fn encode_meta(key: &str, value: &[u8]) -> Result<Value, StorageError
     frame(&meta_key(key), value)
 }
 
-pub(super) fn write_meta(engine: &dyn Engine, key: &str, fact: Value) -> Result<(), StorageError> {
-    engine.insert(Tree::Meta, &meta_key(key), fact)
+pub(super) fn write_meta(
+    engine: &dyn Engine,
+    key: &str,
+    meta_value: Value,
+) -> Result<(), StorageError> {
+    engine.insert(Tree::Meta, &meta_key(key), meta_value)
 }
 
 pub(super) fn read_meta(engine: &dyn Engine, key: &str) -> Result<Option<Vec<u8>>, StorageError> {
@@ -33,8 +37,8 @@ pub(super) fn encode_floor(index: u64, mark: &[u8]) -> Result<Value, StorageErro
     frame(PURGE_KEY, &[&index.to_be_bytes(), mark].concat())
 }
 
-pub(super) fn write_floor(engine: &dyn Engine, fact: Value) -> Result<(), StorageError> {
-    engine.insert(Tree::Meta, PURGE_KEY, fact)
+pub(super) fn write_floor(engine: &dyn Engine, meta_value: Value) -> Result<(), StorageError> {
+    engine.insert(Tree::Meta, PURGE_KEY, meta_value)
 }
 
 /// The last purged index and the caller's mark.

@@ -46,7 +46,7 @@ use parking_lot::{Condvar, Mutex};
 
 use self::core::{Change, Core, Refusal};
 pub(crate) use self::recovery::inspect;
-use self::sync_timer::Pace;
+use self::sync_timer::SyncTimer;
 pub use self::sync_timer::{SYNC_BOUNDS_US, SyncTimes};
 pub use self::writer::LogWriter;
 use crate::{Engine, StorageError};
@@ -135,7 +135,7 @@ struct Shared {
     wake: Mutex<Option<Arc<dyn Fn() + Send + Sync>>>,
     /// The writer, while it runs; held by whoever writes.
     writer: Mutex<Option<LogWriter>>,
-    pace: Pace,
+    sync_timer: SyncTimer,
 }
 
 /// Dropped with the last handle.
@@ -187,7 +187,7 @@ impl Log {
             work: Condvar::new(),
             wake: Mutex::new(None),
             writer: Mutex::new(None),
-            pace: Pace::default(),
+            sync_timer: SyncTimer::default(),
         });
         let alive = Arc::new(Alive(Arc::clone(&shared)));
         let writer = LogWriter::new(Arc::clone(&shared), writer_floor, backlog);
@@ -228,7 +228,7 @@ impl Log {
             return;
         }
         if is_alone
-            && self.shared.pace.is_quick()
+            && self.shared.sync_timer.is_quick()
             && let Some(mut writer) = self.shared.writer.try_lock()
             && let Some(writer) = writer.as_mut()
         {
@@ -260,22 +260,29 @@ impl Log {
             if core.floor.is_some_and(|floor| index <= floor) {
                 return Err(Refusal::Nothing);
             }
-            let fact = metadata::encode_floor(index, &mark)?;
+            let meta_value = metadata::encode_floor(index, &mark)?;
             core.purge_to(index, mark);
-            Ok((Change::Purge(index, fact), 0))
+            Ok((Change::Purge(index, meta_value), 0))
         });
     }
 
-    /// Stores a small fact under `key`. With `durable` `done` is called after it is flushed;
+    /// Stores a metadata value under `key`. With `durable` `done` is called after it is flushed;
     /// without, after it is written (it becomes durable with the next group).
     ///
     /// `done` gets `TooLarge` for a value above some 7 KiB, or the failure that stopped the log.
     pub fn put_meta(&self, key: &'static str, value: Vec<u8>, durable: bool, done: Done) {
         self.submit(done, |core| {
-            let fact = metadata::encode_meta(key, &value)?;
+            let meta_value = metadata::encode_meta(key, &value)?;
             let bytes = value.len();
             core.meta.insert(key, value);
-            Ok((Change::Meta { key, fact, durable }, bytes))
+            Ok((
+                Change::Meta {
+                    key,
+                    meta_value,
+                    durable,
+                },
+                bytes,
+            ))
         });
     }
 
@@ -348,8 +355,8 @@ impl Log {
         let mut stats = self.shared.core.lock().stats();
         // What has nothing to write for a while does not hear of it by itself.
         stats.failed |= self.shared.engine.is_failed();
-        stats.flushing = self.shared.pace.is_busy();
-        stats.syncs = self.shared.pace.times();
+        stats.flushing = self.shared.sync_timer.is_busy();
+        stats.syncs = self.shared.sync_timer.times();
         stats
     }
 

@@ -109,14 +109,14 @@ pub(super) fn read_engine(
     let mut bytes = 0;
     let mut assembler = Assembler::new(None);
     loop {
-        let pairs = engine.scan(Tree::Log, &cursor, &end, Order::Ascending, PAGE_CHUNKS)?;
-        let Some((last_key, _)) = pairs.last() else {
+        let entries = engine.scan(Tree::Log, &cursor, &end, Order::Ascending, PAGE_CHUNKS)?;
+        let Some((last_key, _)) = entries.last() else {
             return Ok(wanted);
         };
         cursor = [last_key.as_slice(), &[0]].concat();
-        for pair in pairs {
+        for entry in entries {
             let mut records = Vec::new();
-            assembler.push(pair, &mut records)?;
+            assembler.push(entry, &mut records)?;
             for record in records.into_iter().filter(|record| record.index >= from) {
                 if wanted.is_empty() && record.index != from {
                     return Ok(wanted);

@@ -68,13 +68,13 @@ fn survey(engine: &dyn Engine) -> Result<(Recovered, Option<u64>), StorageError>
     let mut last = None;
     let mut records = Vec::new();
     loop {
-        let pairs = engine.scan(Tree::Log, &cursor, &[], Order::Ascending, PAGE_CHUNKS)?;
-        let Some((last_key, _)) = pairs.last() else {
+        let entries = engine.scan(Tree::Log, &cursor, &[], Order::Ascending, PAGE_CHUNKS)?;
+        let Some((last_key, _)) = entries.last() else {
             break;
         };
         cursor = [last_key.as_slice(), &[0]].concat();
-        for pair in pairs {
-            assembler.push(pair, &mut records)?;
+        for entry in entries {
+            assembler.push(entry, &mut records)?;
         }
         if first.is_none() {
             first = records.first().map(|record| record.index);
@@ -147,14 +147,14 @@ fn check_beginning(
 
 fn remove_fragments(engine: &dyn Engine, index: u64) -> Result<(), StorageError> {
     let from = key(index, 0);
-    let pairs = engine.scan(
+    let entries = engine.scan(
         Tree::Log,
         &from,
         &[],
         Order::Descending,
         usize::from(u16::MAX),
     )?;
-    for (key, _) in pairs {
+    for (key, _) in entries {
         engine.remove(Tree::Log, &key)?;
     }
     Ok(())

@@ -26,7 +26,7 @@ pub struct SyncTimes {
 
 /// What is known of the disk's pace.
 #[derive(Default)]
-pub(super) struct Pace {
+pub(super) struct SyncTimer {
     /// How many flushes since the last slow one, up to [`QUICK_FLUSHES`].
     quick: AtomicU32,
     /// Whether the disk is waited for.
@@ -35,7 +35,7 @@ pub(super) struct Pace {
     total_us: AtomicU64,
 }
 
-impl Pace {
+impl SyncTimer {
     /// Does something that waits for the disk, and says so meanwhile.
     pub(super) fn busy<T>(&self, work: impl FnOnce() -> T) -> T {
         self.busy.store(true, Ordering::Relaxed);
@@ -85,11 +85,11 @@ mod tests {
 
     #[test]
     fn each_time_counts_in_the_first_bucket_that_holds_it() {
-        let pace = Pace::default();
+        let sync_timer = SyncTimer::default();
         for took_us in [0, 60, 61, 1_000_000, 1_000_001] {
-            pace.note(Duration::from_micros(took_us));
+            sync_timer.note(Duration::from_micros(took_us));
         }
-        let times = pace.times();
+        let times = sync_timer.times();
         assert_eq!(times.counts[..2], [2, 1]);
         assert_eq!(times.counts[19..], [1, 1]);
         assert_eq!(times.counts.iter().sum::<u64>(), 5);
@@ -98,21 +98,21 @@ mod tests {
 
     #[test]
     fn one_slow_flush_makes_a_disk_slow_for_a_while() {
-        let pace = Pace::default();
+        let sync_timer = SyncTimer::default();
         for _ in 0..QUICK_FLUSHES {
-            assert!(!pace.is_quick());
-            pace.note(QUICK_FLUSH);
+            assert!(!sync_timer.is_quick());
+            sync_timer.note(QUICK_FLUSH);
         }
-        assert!(pace.is_quick());
-        pace.note(QUICK_FLUSH + Duration::from_micros(1));
-        assert!(!pace.is_quick());
+        assert!(sync_timer.is_quick());
+        sync_timer.note(QUICK_FLUSH + Duration::from_micros(1));
+        assert!(!sync_timer.is_quick());
     }
 
     #[test]
     fn a_flush_that_failed_tells_nothing_of_the_disk() {
-        let pace = Pace::default();
-        assert_eq!(pace.time(|| Err("full")), Err("full"));
-        assert_eq!(pace.times(), SyncTimes::default());
-        assert!(!pace.is_busy());
+        let sync_timer = SyncTimer::default();
+        assert_eq!(sync_timer.time(|| Err("full")), Err("full"));
+        assert_eq!(sync_timer.times(), SyncTimes::default());
+        assert!(!sync_timer.is_busy());
     }
 }

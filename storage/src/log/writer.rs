@@ -6,7 +6,7 @@ use super::chunk::{self, decode, index_of, key};
 use super::core::{Change, Queued};
 use super::reader::chunk_with;
 use super::{Done, Record, Shared, metadata};
-use crate::{Engine, Order, Pair, StorageError, Tree};
+use crate::{Engine, Entry, Order, StorageError, Tree};
 
 /// Chunks removed in one go, so that a purge or truncation never holds up a group for long.
 const REMOVE_CHUNKS: usize = 128;
@@ -169,7 +169,7 @@ impl LogWriter {
         }
         // A purge flushes the store first, and a new file is synced at its beginning.
         let shared = Arc::clone(&self.shared);
-        match shared.pace.busy(|| self.write_all(changes)) {
+        match shared.sync_timer.busy(|| self.write_all(changes)) {
             Ok((records, durable)) => {
                 self.unflushed = true;
                 self.written = Some(Group {
@@ -190,7 +190,10 @@ impl LogWriter {
             return;
         };
         if group.durable {
-            let flushed = self.shared.pace.time(|| self.shared.engine.flush_log());
+            let flushed = self
+                .shared
+                .sync_timer
+                .time(|| self.shared.engine.flush_log());
             if let Err(error) = flushed {
                 self.fail(group.dones, &error);
                 return;
@@ -265,16 +268,20 @@ impl LogWriter {
                 self.maybe_empty = true;
                 Ok(true)
             }
-            Change::Purge(index, fact) => {
+            Change::Purge(index, meta_value) => {
                 // The state that makes the purged records dispensable must be safe first.
                 engine.flush()?;
-                metadata::write_floor(engine, fact)?;
+                metadata::write_floor(engine, meta_value)?;
                 self.floor = Some(index);
                 self.backlog = true;
                 Ok(true)
             }
-            Change::Meta { key, fact, durable } => {
-                metadata::write_meta(engine, key, fact)?;
+            Change::Meta {
+                key,
+                meta_value,
+                durable,
+            } => {
+                metadata::write_meta(engine, key, meta_value)?;
                 Ok(durable)
             }
         }
@@ -308,14 +315,14 @@ impl LogWriter {
             return Ok(());
         };
         let engine = self.shared.engine.as_ref();
-        let pairs = engine.scan(Tree::Log, &[], &[], Order::Ascending, REMOVE_CHUNKS + 1)?;
+        let entries = engine.scan(Tree::Log, &[], &[], Order::Ascending, REMOVE_CHUNKS + 1)?;
         let mut removed = 0;
-        for window in 0..pairs.len().min(REMOVE_CHUNKS) {
-            if !is_purged(&pairs[window], pairs.get(window + 1), floor)? {
+        for window in 0..entries.len().min(REMOVE_CHUNKS) {
+            if !is_purged(&entries[window], entries.get(window + 1), floor)? {
                 break;
             }
             // From the front on, so that a crash in between leaves no gap.
-            engine.remove(Tree::Log, &pairs[window].0)?;
+            engine.remove(Tree::Log, &entries[window].0)?;
             removed += 1;
             self.unflushed = true;
         }
@@ -331,17 +338,17 @@ fn answer(dones: Vec<Done>, result: &Result<(), StorageError>) {
 }
 
 /// Whether a chunk holds nothing above `floor`; the next chunk's key tells, if there is one.
-fn is_purged(pair: &Pair, next: Option<&Pair>, floor: u64) -> Result<bool, StorageError> {
-    let first = index_of(&pair.0)?;
+fn is_purged(entry: &Entry, next: Option<&Entry>, floor: u64) -> Result<bool, StorageError> {
+    let first = index_of(&entry.0)?;
     if first > floor {
         return Ok(false);
     }
     match next {
         Some((next_key, _)) => {
             let next = index_of(next_key)?;
-            Ok(next == first || next <= floor + 1 || decode(pair.clone())?.last_index() <= floor)
+            Ok(next == first || next <= floor + 1 || decode(entry.clone())?.last_index() <= floor)
         }
-        None => Ok(decode(pair.clone())?.last_index() <= floor),
+        None => Ok(decode(entry.clone())?.last_index() <= floor),
     }
 }
 
@@ -350,11 +357,11 @@ fn is_purged(pair: &Pair, next: Option<&Pair>, floor: u64) -> Result<bool, Stora
 fn truncate(engine: &dyn Engine, from: u64) -> Result<(), StorageError> {
     let start = key(from, 0);
     loop {
-        let pairs = engine.scan(Tree::Log, &start, &[], Order::Descending, REMOVE_CHUNKS)?;
-        if pairs.is_empty() {
+        let entries = engine.scan(Tree::Log, &start, &[], Order::Descending, REMOVE_CHUNKS)?;
+        if entries.is_empty() {
             break;
         }
-        for (key, _) in pairs {
+        for (key, _) in entries {
             engine.remove(Tree::Log, &key)?;
         }
     }

@@ -1,15 +1,15 @@
-//! Writing an image into a snapshot file, one page a step, so that the caller decides how fast.
+//! Writing a read snapshot into a snapshot file, one page a step, so that the caller decides how fast.
 
 use super::SnapshotWriter;
 use super::format::{Footer, Kind, MAGIC, SnapshotHeader, block, encode_header, encode_page};
-use crate::{Digest, Image, StorageError};
+use crate::{Digest, ReadSnapshot, StorageError};
 
 /// The size that a page aims at, in bytes.
 const PAGE_BYTES: usize = 64 * 1024;
 
 /// A snapshot file being built. Dropped before it is complete, the file disappears.
 pub struct SnapshotBuild {
-    image: Image,
+    read_snapshot: ReadSnapshot,
     writer: Option<Box<dyn SnapshotWriter>>,
     header: SnapshotHeader,
     digest: Digest,
@@ -19,22 +19,22 @@ pub struct SnapshotBuild {
 }
 
 impl SnapshotBuild {
-    /// Begins the file with the header: how far `image` was applied, its digest, and `caller`.
+    /// Begins the file with the header: how far `read_snapshot` was applied, its digest, and `caller`.
     ///
     /// # Errors
     /// `Io`; `TooLarge` when `caller` exceeds some 4 MiB.
     pub fn new(
-        image: Image,
+        read_snapshot: ReadSnapshot,
         writer: Box<dyn SnapshotWriter>,
         caller: Vec<u8>,
     ) -> Result<SnapshotBuild, StorageError> {
         let header = SnapshotHeader {
-            applied: image.applied().clone(),
-            digest: image.digest(),
+            applied: read_snapshot.applied().clone(),
+            digest: read_snapshot.digest(),
             caller,
         };
         let mut build = SnapshotBuild {
-            image,
+            read_snapshot,
             writer: Some(writer),
             header,
             digest: Digest::EMPTY,
@@ -51,23 +51,23 @@ impl SnapshotBuild {
     /// Writes one page. `true` once the file is complete, durable and visible.
     ///
     /// # Errors
-    /// `Corruption` when the pairs do
+    /// `Corruption` when the entries do
     /// not have the digest that was kept with them; `Io`. After an error there is no file, or
     /// a complete one of which a power cut may leave nothing.
     pub fn step(&mut self) -> Result<bool, StorageError> {
         if self.writer.is_none() {
             return Ok(true);
         }
-        let Some(pairs) = self.image.next_page(PAGE_BYTES)? else {
+        let Some(entries) = self.read_snapshot.next_page(PAGE_BYTES)? else {
             self.complete()?;
             return Ok(true);
         };
-        for (key, value) in &pairs {
+        for (key, value) in &entries {
             self.digest.add(key, value);
         }
         self.footer.pages += 1;
-        self.footer.pairs += u64::try_from(pairs.len()).expect("a length fits 64 bits");
-        self.write_block(Kind::Page, &encode_page(&pairs))?;
+        self.footer.entries += u64::try_from(entries.len()).expect("a length fits 64 bits");
+        self.write_block(Kind::Page, &encode_page(&entries))?;
         Ok(false)
     }
 
@@ -86,7 +86,7 @@ impl SnapshotBuild {
     fn complete(&mut self) -> Result<(), StorageError> {
         if self.digest != self.header.digest {
             return Err(StorageError::corruption(format!(
-                "the state's pairs have the digest {}, but {} was kept for index {}",
+                "the state's entries have the digest {}, but {} was kept for index {}",
                 self.digest, self.header.digest, self.header.applied.index
             )));
         }

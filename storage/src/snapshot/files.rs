@@ -13,7 +13,7 @@ use super::{SnapshotFiles, SnapshotReader, SnapshotWriter};
 use crate::StorageError;
 use crate::util::sync_directory;
 
-const ASIDE: &str = ".aside";
+const TEMP_SUFFIX: &str = ".aside";
 const MAX_NAME_BYTES: usize = 128;
 /// A file is synced whenever so much was added to it. Left to the end, a large one would keep everyone who syncs another file
 /// of this disk, and so every write of the cluster, waiting for all of it.
@@ -38,8 +38,8 @@ impl DirSnapshots {
     pub fn open(directory: &Path) -> Result<DirSnapshots, StorageError> {
         fs::create_dir_all(directory)
             .map_err(|error| StorageError::file("create", directory, error))?;
-        for entry in entries(directory)? {
-            if entry.to_string_lossy().ends_with(ASIDE) {
+        for entry in file_names(directory)? {
+            if entry.to_string_lossy().ends_with(TEMP_SUFFIX) {
                 let path = directory.join(&entry);
                 fs::remove_file(&path)
                     .map_err(|error| StorageError::file("remove", &path, error))?;
@@ -81,12 +81,12 @@ impl SnapshotFiles for DirSnapshots {
 
     fn create(&self, name: &str) -> Result<Box<dyn SnapshotWriter>, StorageError> {
         check_name(name)?;
-        let aside = self.directory.join(format!("{name}{ASIDE}"));
+        let temp = self.directory.join(format!("{name}{TEMP_SUFFIX}"));
         let file =
-            File::create(&aside).map_err(|error| StorageError::file("create", &aside, error))?;
+            File::create(&temp).map_err(|error| StorageError::file("create", &temp, error))?;
         Ok(Box::new(FileWriter {
             file,
-            aside,
+            temp,
             target: self.directory.join(name),
             files: self.clone(),
             bytes: 0,
@@ -101,10 +101,10 @@ impl SnapshotFiles for DirSnapshots {
     }
 
     fn list(&self) -> Result<Vec<String>, StorageError> {
-        let mut names: Vec<String> = entries(&self.directory)?
+        let mut names: Vec<String> = file_names(&self.directory)?
             .into_iter()
             .filter_map(|name| name.into_string().ok())
-            .filter(|name| !name.ends_with(ASIDE))
+            .filter(|name| !name.ends_with(TEMP_SUFFIX))
             .collect();
         names.sort_unstable();
         Ok(names)
@@ -139,7 +139,7 @@ pub fn open_file(path: &Path) -> Result<Arc<dyn SnapshotReader>, StorageError> {
 
 struct FileWriter {
     file: File,
-    aside: PathBuf,
+    temp: PathBuf,
     target: PathBuf,
     files: DirSnapshots,
     bytes: u64,
@@ -151,14 +151,14 @@ impl SnapshotWriter for FileWriter {
     fn write(&mut self, bytes: &[u8]) -> Result<(), StorageError> {
         self.file
             .write_all(bytes)
-            .map_err(|error| StorageError::file("write", &self.aside, error))?;
+            .map_err(|error| StorageError::file("write", &self.temp, error))?;
         self.bytes += bytes.len() as u64;
         self.unsynced_bytes += bytes.len();
         if self.unsynced_bytes >= SYNC_EVERY_BYTES {
             self.unsynced_bytes = 0;
             self.file
                 .sync_data()
-                .map_err(|error| StorageError::file("sync", &self.aside, error))?;
+                .map_err(|error| StorageError::file("sync", &self.temp, error))?;
             self.files.check_room(self.bytes)?;
         }
         Ok(())
@@ -167,9 +167,9 @@ impl SnapshotWriter for FileWriter {
     fn commit(mut self: Box<Self>) -> Result<(), StorageError> {
         self.file
             .sync_all()
-            .map_err(|error| StorageError::file("sync", &self.aside, error))?;
-        fs::rename(&self.aside, &self.target)
-            .map_err(|error| StorageError::file("rename", &self.aside, error))?;
+            .map_err(|error| StorageError::file("sync", &self.temp, error))?;
+        fs::rename(&self.temp, &self.target)
+            .map_err(|error| StorageError::file("rename", &self.temp, error))?;
         self.committed = true;
         sync_directory(&self.files.directory)
     }
@@ -178,10 +178,10 @@ impl SnapshotWriter for FileWriter {
 impl Drop for FileWriter {
     fn drop(&mut self) {
         if !self.committed
-            && let Err(error) = fs::remove_file(&self.aside)
+            && let Err(error) = fs::remove_file(&self.temp)
         {
             // The next open removes it.
-            tracing::warn!(file = %self.aside.display(), %error, "could not remove a half-written snapshot");
+            tracing::warn!(file = %self.temp.display(), %error, "could not remove a half-written snapshot");
         }
     }
 }
@@ -210,7 +210,7 @@ pub(crate) fn check_name(name: &str) -> Result<(), StorageError> {
     let sound = !name.is_empty()
         && name.len() <= MAX_NAME_BYTES
         && !name.starts_with('.')
-        && !name.ends_with(ASIDE)
+        && !name.ends_with(TEMP_SUFFIX)
         && name.bytes().all(allowed);
     if sound {
         Ok(())
@@ -221,9 +221,9 @@ pub(crate) fn check_name(name: &str) -> Result<(), StorageError> {
     }
 }
 
-fn entries(directory: &Path) -> Result<Vec<std::ffi::OsString>, StorageError> {
+fn file_names(directory: &Path) -> Result<Vec<std::ffi::OsString>, StorageError> {
     fs::read_dir(directory)
-        .and_then(|entries| entries.map(|entry| Ok(entry?.file_name())).collect())
+        .and_then(|file_names| file_names.map(|entry| Ok(entry?.file_name())).collect())
         .map_err(|error| StorageError::file("list", directory, error))
 }
 
@@ -234,12 +234,12 @@ mod tests {
     #[test]
     fn a_file_that_grows_asks_for_room_with_each_sync() {
         let root = tempfile::tempdir().expect("a temporary directory");
-        let aside = root.path().join("aside");
+        let temp = root.path().join("aside");
         // As if it were larger already than any disk.
         let bytes = u64::MAX / 2;
         let mut writer = FileWriter {
-            file: File::create(&aside).expect("it is made"),
-            aside,
+            file: File::create(&temp).expect("it is made"),
+            temp,
             target: root.path().join("target"),
             files: DirSnapshots::existing(root.path()).leaving(u64::MAX),
             bytes,

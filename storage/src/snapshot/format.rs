@@ -1,7 +1,7 @@
 //! The blocks of a snapshot file; see the module above for the layout.
 
 use super::SnapshotReader;
-use crate::{Applied, Digest, Pair, StorageError};
+use crate::{Applied, Digest, Entry, StorageError};
 
 pub(super) const MAGIC: &[u8; 8] = b"MESTOSN2";
 /// Of files whose digest was made with another hash.
@@ -15,7 +15,7 @@ pub(super) const BLOCK_HEADER_BYTES: usize = 9;
 pub struct SnapshotHeader {
     /// How far the state in the file was applied.
     pub applied: Applied,
-    /// The digest of all its pairs.
+    /// The digest of all its entries.
     pub digest: Digest,
     /// Whatever the caller put there.
     pub caller: Vec<u8>,
@@ -122,13 +122,13 @@ fn decode_header(payload: &[u8]) -> Option<SnapshotHeader> {
     })
 }
 
-pub(super) fn encode_page(pairs: &[Pair]) -> Vec<u8> {
-    let bytes = pairs
+pub(super) fn encode_page(entries: &[Entry]) -> Vec<u8> {
+    let bytes = entries
         .iter()
         .map(|(key, value)| 4 + key.len() + value.len())
         .sum();
     let mut payload = Vec::with_capacity(bytes);
-    for (key, value) in pairs {
+    for (key, value) in entries {
         for part in [key, value] {
             let length = u16::try_from(part.len()).expect("keys and values are at most 7 KiB");
             payload.extend_from_slice(&length.to_le_bytes());
@@ -139,38 +139,38 @@ pub(super) fn encode_page(pairs: &[Pair]) -> Vec<u8> {
     payload
 }
 
-pub(super) fn decode_page(payload: &[u8]) -> Option<Vec<Pair>> {
-    let mut pairs = Vec::new();
+pub(super) fn decode_page(payload: &[u8]) -> Option<Vec<Entry>> {
+    let mut entries = Vec::new();
     let mut rest = payload;
     while !rest.is_empty() {
         let (key_length, after) = rest.split_first_chunk::<2>()?;
         let (value_length, after) = after.split_first_chunk::<2>()?;
         let (key, after) = after.split_at_checked(u16::from_le_bytes(*key_length).into())?;
         let (value, after) = after.split_at_checked(u16::from_le_bytes(*value_length).into())?;
-        pairs.push((key.to_vec(), value.to_vec()));
+        entries.push((key.to_vec(), value.to_vec()));
         rest = after;
     }
-    Some(pairs)
+    Some(entries)
 }
 
 /// What the footer says.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Footer {
     pub(super) pages: u64,
-    pub(super) pairs: u64,
+    pub(super) entries: u64,
 }
 
 impl Footer {
     pub(super) fn encode(self) -> Vec<u8> {
-        [self.pages.to_le_bytes(), self.pairs.to_le_bytes()].concat()
+        [self.pages.to_le_bytes(), self.entries.to_le_bytes()].concat()
     }
 
     pub(super) fn decode(payload: &[u8]) -> Option<Footer> {
         let (pages, rest) = payload.split_first_chunk::<8>()?;
-        let pairs = <[u8; 8]>::try_from(rest).ok()?;
+        let entries = <[u8; 8]>::try_from(rest).ok()?;
         Some(Footer {
             pages: u64::from_le_bytes(*pages),
-            pairs: u64::from_le_bytes(pairs),
+            entries: u64::from_le_bytes(entries),
         })
     }
 }

@@ -1,7 +1,7 @@
 //! For fuzzing: snapshot files.
 
 use super::format::{Footer, Kind, MAGIC, SnapshotHeader, block, encode_header, encode_page};
-use crate::{Applied, Digest, Pair};
+use crate::{Applied, Digest, Entry};
 
 /// The bytes as the payloads of three sealed blocks, one of each kind.
 pub(crate) fn sealed(bytes: &[u8]) -> Vec<u8> {
@@ -24,12 +24,12 @@ fn file<'a>(blocks: impl IntoIterator<Item = (Kind, &'a [u8])>) -> Vec<u8> {
 }
 
 pub(crate) fn examples() -> Vec<Vec<u8>> {
-    let pairs: Vec<Pair> = vec![
+    let entries: Vec<Entry> = vec![
         (b"a".to_vec(), b"value".to_vec()),
         (b"b".to_vec(), vec![7; 300]),
     ];
     let mut digest = Digest::EMPTY;
-    for (key, value) in &pairs {
+    for (key, value) in &entries {
         digest.add(key, value);
     }
     let header = encode_header(&SnapshotHeader {
@@ -41,8 +41,12 @@ pub(crate) fn examples() -> Vec<Vec<u8>> {
         digest,
         caller: b"caller".to_vec(),
     });
-    let page = encode_page(&pairs);
-    let footer = Footer { pages: 1, pairs: 2 }.encode();
+    let page = encode_page(&entries);
+    let footer = Footer {
+        pages: 1,
+        entries: 2,
+    }
+    .encode();
     let blocks = [
         (Kind::Header, &header[..]),
         (Kind::Page, &page),

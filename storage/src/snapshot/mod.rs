@@ -11,8 +11,8 @@
 //!
 //! header   index (u64), now_ms (u64), digest (16), length of the applied record (u32),
 //!          the applied record, the caller's bytes
-//! page     for each pair: length of the key (u16), length of the value (u16), key, value
-//! footer   number of pages (u64), number of pairs (u64)
+//! page     for each entry: length of the key (u16), length of the value (u16), key, value
+//! footer   number of pages (u64), number of entries (u64)
 //! ```
 //! All numbers are little-endian. The header comes first, the footer last, and nothing after it.
 //! The block's number in the checksum makes a lost, doubled or moved block noticeable; the

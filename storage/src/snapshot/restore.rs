@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::SnapshotReader;
 use super::format::{BlockReader, Footer, Kind, SnapshotHeader, decode_page};
-use crate::{Digest, Import, Pair, State, StorageError};
+use crate::{Digest, Entry, Import, State, StorageError};
 
 /// A snapshot being read into a state, one page a step. The live state
 /// is untouched until the last step, and for good when this is dropped before.
@@ -43,8 +43,8 @@ impl SnapshotRestore {
         let Some(import) = self.import.as_mut() else {
             return Ok(true);
         };
-        if let Some(pairs) = self.pages.next(self.reader.as_ref())? {
-            import.put_page(pairs)?;
+        if let Some(entries) = self.pages.next(self.reader.as_ref())? {
+            import.put_page(entries)?;
             return Ok(false);
         }
         import.check(self.header.digest)?;
@@ -83,8 +83,8 @@ impl SnapshotRestore {
 pub struct SnapshotSummary {
     /// What it begins with.
     pub header: SnapshotHeader,
-    /// Its pairs.
-    pub pairs: u64,
+    /// Its entries.
+    pub entries: u64,
     /// Its length, in bytes.
     pub bytes: u64,
 }
@@ -123,10 +123,10 @@ impl Check {
 
     /// Checks one block. `false` once the footer was read.
     pub(super) fn step(&mut self, reader: &dyn SnapshotReader) -> Result<bool, StorageError> {
-        let Some(pairs) = self.pages.next(reader)? else {
+        let Some(entries) = self.pages.next(reader)? else {
             return Ok(false);
         };
-        for (key, value) in pairs {
+        for (key, value) in entries {
             if self.last_key.as_ref().is_some_and(|last| *last >= key) {
                 return Err(StorageError::corruption(format!(
                     "the snapshot's key {} does not rise",
@@ -147,13 +147,13 @@ impl Check {
         while self.step(reader)? {}
         if self.digest != self.header.digest {
             return Err(StorageError::corruption(format!(
-                "the snapshot's pairs have the digest {}, but its header says {}",
+                "the snapshot's entries have the digest {}, but its header says {}",
                 self.digest, self.header.digest
             )));
         }
         Ok(SnapshotSummary {
             header: self.header,
-            pairs: self.pages.counted.pairs,
+            entries: self.pages.counted.entries,
             bytes: reader.len(),
         })
     }
@@ -180,17 +180,18 @@ impl Pages {
         ))
     }
 
-    fn next(&mut self, reader: &dyn SnapshotReader) -> Result<Option<Vec<Pair>>, StorageError> {
+    fn next(&mut self, reader: &dyn SnapshotReader) -> Result<Option<Vec<Entry>>, StorageError> {
         if self.ended {
             return Ok(None);
         }
         match self.blocks.next(reader)? {
             (Kind::Page, payload) => {
-                let pairs = decode_page(&payload)
+                let entries = decode_page(&payload)
                     .ok_or_else(|| self.blocks.damaged("a malformed page before this block"))?;
                 self.counted.pages += 1;
-                self.counted.pairs += u64::try_from(pairs.len()).expect("a length fits 64 bits");
-                Ok(Some(pairs))
+                self.counted.entries +=
+                    u64::try_from(entries.len()).expect("a length fits 64 bits");
+                Ok(Some(entries))
             }
             (Kind::Footer, payload) => {
                 if Footer::decode(&payload) != Some(self.counted) {

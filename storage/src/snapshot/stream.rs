@@ -98,16 +98,16 @@ mod tests {
     use super::super::format::{Footer, Kind, block, encode_header, encode_page};
     use super::super::{SnapshotHeader, read_header};
     use super::*;
-    use crate::{Applied, Digest, Pair};
+    use crate::{Applied, Digest, Entry};
 
-    const PAIRS_PER_PAGE: u64 = 100;
+    const ENTRIES_PER_PAGE: u64 = 100;
 
     /// A snapshot with pages of 600 kB.
     fn snapshot(pages: u64) -> Vec<u8> {
-        let pair = |number: u64| (number.to_be_bytes().to_vec(), vec![7; 6_000]);
-        let pairs: Vec<Pair> = (0..pages * PAIRS_PER_PAGE).map(pair).collect();
+        let entry = |number: u64| (number.to_be_bytes().to_vec(), vec![7; 6_000]);
+        let entries: Vec<Entry> = (0..pages * ENTRIES_PER_PAGE).map(entry).collect();
         let mut digest = Digest::EMPTY;
-        for (key, value) in &pairs {
+        for (key, value) in &entries {
             digest.add(key, value);
         }
         let header = SnapshotHeader {
@@ -121,12 +121,12 @@ mod tests {
         };
         let footer = Footer {
             pages,
-            pairs: pages * PAIRS_PER_PAGE,
+            entries: pages * ENTRIES_PER_PAGE,
         };
         let mut blocks = vec![(Kind::Header, encode_header(&header))];
-        let page_len = usize::try_from(PAIRS_PER_PAGE).expect("it is small");
+        let page_len = usize::try_from(ENTRIES_PER_PAGE).expect("it is small");
         blocks.extend(
-            pairs
+            entries
                 .chunks(page_len)
                 .map(|page| (Kind::Page, encode_page(page))),
         );
@@ -155,7 +155,7 @@ mod tests {
         for pages in [1, 24] {
             let sound = snapshot(pages);
             let summary = stream(&sound).expect("it is sound");
-            assert_eq!(summary.pairs, pages * PAIRS_PER_PAGE);
+            assert_eq!(summary.entries, pages * ENTRIES_PER_PAGE);
             assert_eq!(summary.bytes, sound.len() as u64);
             for at in [0, 20, sound.len() / 2, sound.len() - 1] {
                 assert!(stream(&sound[..at]).is_err(), "cut at {at}");

@@ -1,4 +1,4 @@
-//! Which keys a layer or a table certainly does not hold: a Bloom filter in which all bits of a key lie in one word, so that
+//! Which keys a memtable or a table certainly does not hold: a Bloom filter in which all bits of a key lie in one word, so that
 //! asking costs one access to memory (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom filters", 2007).
 //!
 //! Stored, it is its words, little-endian. That must stay readable, which is why it is not a library's.
@@ -8,12 +8,12 @@ const KEYS_PER_WORD: usize = 4;
 const BITS_PER_KEY: u32 = 6;
 
 /// A set of [hashes of keys](super::key::hash) that errs on one side.
-pub(super) struct Filter(Box<[u64]>);
+pub(super) struct BloomFilter(Box<[u64]>);
 
-impl Filter {
+impl BloomFilter {
     /// An empty filter for so many keys. It takes more, and errs more often then.
-    pub(super) fn with_capacity(keys: usize) -> Filter {
-        Filter(vec![0; keys.div_ceil(KEYS_PER_WORD).max(1)].into())
+    pub(super) fn with_capacity(keys: usize) -> BloomFilter {
+        BloomFilter(vec![0; keys.div_ceil(KEYS_PER_WORD).max(1)].into())
     }
 
     pub(super) fn add(&mut self, hash: u64) {
@@ -35,11 +35,11 @@ impl Filter {
         self.0.iter().flat_map(|word| word.to_le_bytes()).collect()
     }
 
-    pub(super) fn decode(bytes: &[u8]) -> Option<Filter> {
+    pub(super) fn decode(bytes: &[u8]) -> Option<BloomFilter> {
         let (words @ [_, ..], []) = bytes.as_chunks() else {
             return None;
         };
-        Some(Filter(
+        Some(BloomFilter(
             words.iter().copied().map(u64::from_le_bytes).collect(),
         ))
     }
@@ -60,12 +60,12 @@ mod tests {
     #[test]
     fn it_holds_what_was_added_and_little_else() {
         let hashes = |numbers: std::ops::Range<u32>| numbers.map(|it| hash(&it.to_be_bytes()));
-        let mut filter = Filter::with_capacity(10_000);
+        let mut filter = BloomFilter::with_capacity(10_000);
         hashes(0..10_000).for_each(|hash| filter.add(hash));
-        let filter = Filter::decode(&filter.encode()).expect("whole words");
+        let filter = BloomFilter::decode(&filter.encode()).expect("whole words");
         assert!(hashes(0..10_000).all(|hash| filter.may_hold(hash)));
         let mistaken = hashes(10_000..20_000).filter(|hash| filter.may_hold(*hash));
         assert!(mistaken.count() < 100);
-        assert!(Filter::decode(&[]).is_none() && Filter::decode(&[0; 9]).is_none());
+        assert!(BloomFilter::decode(&[]).is_none() && BloomFilter::decode(&[0; 9]).is_none());
     }
 }

@@ -1,4 +1,4 @@
-//! What was read lately, within a bound in bytes: pairs, blocks, filters.
+//! What was read lately, within a bound in bytes: entries, blocks, filters.
 
 use std::hash::Hash;
 
@@ -20,16 +20,16 @@ pub(super) trait Weight<K>: Clone {
 }
 
 #[derive(Clone)]
-struct Scales;
+struct Weigher;
 
-impl<K, V: Weight<K>> Weighter<K, V> for Scales {
+impl<K, V: Weight<K>> Weighter<K, V> for Weigher {
     fn weight(&self, key: &K, value: &V) -> u64 {
         (ENTRY_OVERHEAD_BYTES + value.weight(key)) as u64
     }
 }
 
 /// It forgets the same in each process, so that a simulation can be repeated.
-pub(super) struct Cache<K, V>(quick_cache::sync::Cache<K, V, Scales, FxBuildHasher>);
+pub(super) struct Cache<K, V>(quick_cache::sync::Cache<K, V, Weigher, FxBuildHasher>);
 
 impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
     /// A cache of some `max_bytes`, laid out for entries of `typical_bytes`.
@@ -43,7 +43,7 @@ impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
         let lifecycle = DefaultLifecycle::default();
         Cache(quick_cache::sync::Cache::with_options(
             options,
-            Scales,
+            Weigher,
             FxBuildHasher,
             lifecycle,
         ))

@@ -7,13 +7,13 @@
 use std::collections::BTreeMap;
 
 /// The most groups that are remembered.
-const MAX_MARKS: usize = 16 * 1024;
+const MAX_GROUPS: usize = 16 * 1024;
 
 /// Names the group that a key belongs to, if any.
 pub type Mark = for<'a> fn(&'a [u8]) -> Option<&'a [u8]>;
 
 /// The last changes of groups, by log index.
-pub(super) struct Marks {
+pub(super) struct ChangeTracker {
     /// Without it, nothing is told.
     mark: Option<Mark>,
     changed: BTreeMap<Box<[u8]>, u64>,
@@ -21,10 +21,10 @@ pub(super) struct Marks {
     others: u64,
 }
 
-impl Marks {
+impl ChangeTracker {
     /// Nothing is known, but that nothing changed after `index`.
-    pub(super) fn new(mark: Option<Mark>, index: u64) -> Marks {
-        Marks {
+    pub(super) fn new(mark: Option<Mark>, index: u64) -> ChangeTracker {
+        ChangeTracker {
             mark,
             changed: BTreeMap::new(),
             others: index,
@@ -46,7 +46,7 @@ impl Marks {
             *changed = index;
             return;
         }
-        if self.changed.len() >= MAX_MARKS {
+        if self.changed.len() >= MAX_GROUPS {
             self.forget(index);
         }
         self.changed.insert(Box::from(mark), index);
@@ -65,20 +65,20 @@ mod tests {
 
     #[test]
     fn what_is_forgotten_counts_as_changed() {
-        let mut marks = Marks::new(Some(|key| Some(key)), 7);
-        assert_eq!(marks.changed_at(b"a"), Some(7));
-        marks.note(b"a", 8);
-        marks.note(b"b", 9);
-        marks.note(b"a", 10);
-        let all = [b"a", b"b", b"c"].map(|mark| marks.changed_at(mark));
+        let mut tracker = ChangeTracker::new(Some(|key| Some(key)), 7);
+        assert_eq!(tracker.changed_at(b"a"), Some(7));
+        tracker.note(b"a", 8);
+        tracker.note(b"b", 9);
+        tracker.note(b"a", 10);
+        let all = [b"a", b"b", b"c"].map(|mark| tracker.changed_at(mark));
         assert_eq!(all, [Some(10), Some(9), Some(7)]);
-        for number in 0..MAX_MARKS {
-            marks.note(&number.to_be_bytes(), 11);
+        for number in 0..MAX_GROUPS {
+            tracker.note(&number.to_be_bytes(), 11);
         }
-        assert!(marks.changed.len() <= MAX_MARKS);
+        assert!(tracker.changed.len() <= MAX_GROUPS);
         for mark in [b"a", b"b", b"c"] {
             assert!(
-                marks.changed_at(mark) >= Some(10),
+                tracker.changed_at(mark) >= Some(10),
                 "never earlier than it was"
             );
         }
@@ -86,8 +86,8 @@ mod tests {
 
     #[test]
     fn where_groups_are_not_told_apart_nothing_is_promised() {
-        let mut marks = Marks::new(None, 7);
-        marks.note(b"a", 8);
-        assert_eq!(marks.changed_at(b"a"), None);
+        let mut tracker = ChangeTracker::new(None, 7);
+        tracker.note(b"a", 8);
+        assert_eq!(tracker.changed_at(b"a"), None);
     }
 }

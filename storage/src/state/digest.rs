@@ -1,19 +1,19 @@
 //! One number for the whole content, kept up to date with each change.
 //!
-//! The digest is the sum, in two wrapping 64-bit halves, of a 128-bit hash of every pair
+//! The digest is the sum, in two wrapping 64-bit halves, of a 128-bit hash of every entry
 //! (XXH3 of the value, seeded with the hash of the key). A sum does not depend
-//! on the order, so a put adds and a delete subtracts, and whoever reads all pairs again gets
+//! on the order, so a put adds and a delete subtracts, and whoever reads all entries again gets
 //! the same number. This is the additive multiset hash of Clarke et al. (Asiacrypt 2003); it
 //! finds accidents and divergence, not forgers, who could craft colliding sums.
 
 use std::fmt;
 
-/// A digest of a set of pairs. Two replicas that applied the same index have the same.
+/// A digest of a set of entries. Two replicas that applied the same index have the same.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Hash)]
 pub struct Digest([u8; 16]);
 
 impl Digest {
-    /// The digest of no pairs at all.
+    /// The digest of no entries at all.
     pub const EMPTY: Digest = Digest([0; 16]);
 
     /// The digest as bytes.
@@ -28,18 +28,18 @@ impl Digest {
         Digest(bytes)
     }
 
-    /// Adds a pair.
+    /// Adds an entry.
     pub fn add(&mut self, key: &[u8], value: &[u8]) {
         self.combine(key, value, u64::wrapping_add);
     }
 
-    /// Takes a pair away that was added before.
+    /// Takes an entry away that was added before.
     pub fn subtract(&mut self, key: &[u8], value: &[u8]) {
         self.combine(key, value, u64::wrapping_sub);
     }
 
     fn combine(&mut self, key: &[u8], value: &[u8], operation: fn(u64, u64) -> u64) {
-        let hash = pair_hash(key, value);
+        let hash = entry_hash(key, value);
         for (half, part) in self.0.chunks_exact_mut(8).zip(hash.chunks_exact(8)) {
             let sum = operation(number(half), number(part));
             half.copy_from_slice(&sum.to_le_bytes());
@@ -51,7 +51,7 @@ fn number(half: &[u8]) -> u64 {
     u64::from_le_bytes(half.try_into().expect("chunks of eight bytes"))
 }
 
-fn pair_hash(key: &[u8], value: &[u8]) -> [u8; 16] {
+fn entry_hash(key: &[u8], value: &[u8]) -> [u8; 16] {
     xxhash_rust::xxh3::xxh3_128_with_seed(value, super::key::hash(key)).to_le_bytes()
 }
 

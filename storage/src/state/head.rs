@@ -6,8 +6,8 @@
 //! value           in a frame (`frame.rs`); numbers are little-endian:
 //!        0        version, 3. A blank head ends here
 //!        1..9     the id of the manifest (`tables/manifest.rs`)
-//!        9..25    digest of all pairs
-//!        25..33   index of the last applied entry
+//!        9..25    digest of all entries
+//!        25..33   index of the last applied log entry
 //!        33..41   replicated time in milliseconds
 //!        41..     the caller's record
 //! ```

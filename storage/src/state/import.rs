@@ -7,19 +7,19 @@ use std::sync::Arc;
 
 use super::head::{self, Head, StoredHead};
 use super::memtable::Live;
-use super::tables::{Filler, Tables};
+use super::tables::{PartitionWriter, Tables};
 use super::writer::answer;
-use super::{Applied, Digest, Inner, Tenant, check_change};
-use crate::{Pair, StorageError};
+use super::{Applied, Digest, Inner, WakeOnDrop, check_change};
+use crate::{Entry, StorageError};
 
 /// Another state being written. One at a time; dropped before [`Import::finish`] it is discarded.
 pub struct Import {
-    filler: Filler,
+    output: PartitionWriter,
     digest: Digest,
-    pairs: u64,
+    entries: u64,
     last_key: Option<Vec<u8>>,
     _turn: Arc<()>,
-    into: Tenant,
+    into: WakeOnDrop,
 }
 
 impl Import {
@@ -32,20 +32,20 @@ impl Import {
         let turn = Arc::new(());
         *importing = Arc::downgrade(&turn);
         Ok(Import {
-            filler: Filler::new(&inner.options),
+            output: PartitionWriter::new(&inner.options),
             digest: Digest::EMPTY,
-            pairs: 0,
+            entries: 0,
             last_key: None,
             _turn: turn,
-            into: Tenant(Arc::clone(inner)),
+            into: WakeOnDrop(Arc::clone(inner)),
         })
     }
 
-    /// Adds pairs; keys must rise within a page and from page to page.
+    /// Adds entries; keys must rise within a page and from page to page.
     ///
     /// # Errors
     /// `Corruption` when keys do not rise; `TooLarge`; `Io` or `Poisoned` of the engine.
-    pub fn put_page(&mut self, page: Vec<Pair>) -> Result<(), StorageError> {
+    pub fn put_page(&mut self, page: Vec<Entry>) -> Result<(), StorageError> {
         for (key, value) in page {
             if self.last_key.as_ref().is_some_and(|last| *last >= key) {
                 return Err(StorageError::corruption(format!(
@@ -54,46 +54,46 @@ impl Import {
                 )));
             }
             check_change((&key, Some(&value)))?;
-            self.filler.add(&self.into.0.shelf, (&key, Some(&value)))?;
+            self.output.add(&self.into.0.blobs, (&key, Some(&value)))?;
             self.digest.add(&key, &value);
-            self.pairs += 1;
+            self.entries += 1;
             self.last_key = Some(key);
         }
         Ok(())
     }
 
-    /// The number of pairs so far.
+    /// The number of entries so far.
     #[must_use]
-    pub fn pairs(&self) -> u64 {
-        self.pairs
+    pub fn entries(&self) -> u64 {
+        self.entries
     }
 
     /// Whether what was imported so far is what it should be.
     ///
     /// # Errors
-    /// `Corruption` when the pairs do not have `digest`.
+    /// `Corruption` when the entries do not have `digest`.
     pub fn check(&self, digest: Digest) -> Result<(), StorageError> {
         if self.digest == digest {
             return Ok(());
         }
         Err(StorageError::corruption(format!(
-            "the {} imported pairs have the digest {}, not {digest}",
-            self.pairs, self.digest
+            "the {} imported entries have the digest {}, not {digest}",
+            self.entries, self.digest
         )))
     }
 
-    /// Makes what was imported the live state, atomically and durably; what was not carried of
+    /// Makes what was imported the live state, atomically and durably; what was not flushed of
     /// the old one is forgotten. A transaction begun before cannot be committed any more.
     ///
     /// # Errors
-    /// `Corruption` when the pairs do not have `digest` (nothing changes then); `TooLarge` for
+    /// `Corruption` when the entries do not have `digest` (nothing changes then); `TooLarge` for
     /// the applied record; `Io` or `Poisoned` of the engine, which are final.
     pub fn finish(self, applied: Applied, digest: Digest) -> Result<(), StorageError> {
         self.check(digest)?;
         head::check_record(&applied)?;
         let inner = &self.into.0;
         let engine = inner.engine.as_ref();
-        let (tables, manifest) = Tables::write(&inner.shelf, self.filler.finish(&inner.shelf)?)?;
+        let (tables, manifest) = Tables::write(&inner.blobs, self.output.finish(&inner.blobs)?)?;
         let head = Head { digest, applied };
         let imported = Live::new(Some(head.clone()), tables, &inner.options);
         engine.flush()?;

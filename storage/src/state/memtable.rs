@@ -5,87 +5,87 @@
 //!   get:       active, then frozen from the newest to the oldest, then what is known of the tables
 //! ```
 //!
-//! Only the active layer changes. A frozen one never does, so that a writer and an image share it.
+//! Only the active memtable changes. A frozen one never does, so that a writer and a read snapshot share it.
 //!
 //! # What is known of the tables
-//! A decision reads some twenty keys, and most are the same from one to the next, so pairs that were read are kept. What is kept
-//! of a key is what the tables say, for every key that no layer holds. Only such keys are asked for, by readers that hold the live
-//! state shared, so nothing changes between their look into the tables and their note. And only keys of a layer change in the
-//! tables: the writer refreshes each before it lets go of the layer.
+//! A decision reads some twenty keys, and most are the same from one to the next, so entries that were read are kept. What is kept
+//! of a key is what the tables say, for every key that no memtable holds. Only such keys are asked for, by readers that hold the live
+//! state shared, so nothing changes between their look into the tables and their note. And only keys of a memtable change in the
+//! tables: the writer refreshes each before it lets go of the memtable.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::StateOptions;
-use super::bloom::Filter;
+use super::bloom::BloomFilter;
 use super::cache::{Cache, Weight};
-use super::change_tracker::Marks;
+use super::change_tracker::ChangeTracker;
 use super::head::Head;
 use super::key::{Key, hash};
 use super::merge::{Changes, Range};
-use super::tables::{Shelf, Tables};
-use crate::{Pair, StorageError};
+use super::tables::{BlobStore, Tables};
+use crate::{Entry, StorageError};
 
-/// What a pair in a sorted map costs besides its bytes: its place in a node that is two thirds
+/// What an entry in a sorted map costs besides its bytes: its place in a node that is two thirds
 /// full, and the allocation of its value.
 const ENTRY_OVERHEAD_BYTES: usize = 80;
-/// What a pair is taken to cost where room for many is laid out.
+/// What an entry is taken to cost where room for many is laid out.
 const TYPICAL_ENTRY_BYTES: usize = 192;
 
-/// The most layers that wait for the writer before commits wait, too.
+/// The most memtables that wait for the writer before commits wait, too.
 const MAX_FROZEN: usize = 4;
 
 /// The value of a key, if it has one.
-pub(super) type Held = Option<Arc<[u8]>>;
+pub(super) type MaybeValue = Option<Arc<[u8]>>;
 
-impl Weight<Key> for Held {
+impl Weight<Key> for MaybeValue {
     fn weight(&self, key: &Key) -> usize {
         key.len() + self.as_deref().map_or(0, <[u8]>::len)
     }
 }
 
 /// Keys with their values; `None`: removed.
-pub(super) struct Layer {
-    pairs: BTreeMap<Key, Held>,
-    filter: Filter,
+pub(super) struct Memtable {
+    entries: BTreeMap<Key, MaybeValue>,
+    filter: BloomFilter,
     bytes: usize,
 }
 
-impl Layer {
-    fn new(max_bytes: usize) -> Layer {
-        Layer {
-            pairs: BTreeMap::new(),
-            filter: Filter::with_capacity(max_bytes / TYPICAL_ENTRY_BYTES),
+impl Memtable {
+    fn new(max_bytes: usize) -> Memtable {
+        Memtable {
+            entries: BTreeMap::new(),
+            filter: BloomFilter::with_capacity(max_bytes / TYPICAL_ENTRY_BYTES),
             bytes: 0,
         }
     }
 
-    pub(super) fn set(&mut self, key: &Key, value: Held) {
+    pub(super) fn set(&mut self, key: &Key, value: MaybeValue) {
         self.filter.add(hash(key));
         self.bytes += value.weight(key);
-        match self.pairs.insert(key.clone(), value) {
+        match self.entries.insert(key.clone(), value) {
             Some(old) => self.bytes -= old.weight(key),
             None => self.bytes += ENTRY_OVERHEAD_BYTES,
         }
     }
 
-    /// What the layer says of a key with this hash, if anything.
-    fn get(&self, key: &Key, hash: u64) -> Option<&Held> {
-        self.filter.may_hold(hash).then(|| self.pairs.get(key))?
+    /// What the memtable says of a key with this hash, if anything.
+    fn get(&self, key: &Key, hash: u64) -> Option<&MaybeValue> {
+        self.filter.may_hold(hash).then(|| self.entries.get(key))?
     }
 
     pub(super) fn changes<'a>(&'a self, range: Range<'_>) -> Changes<'a> {
-        range.of(&self.pairs, Option::as_deref)
+        range.of(&self.entries, Option::as_deref)
     }
 
-    pub(super) fn pairs(&self) -> impl ExactSizeIterator<Item = (&Key, &Held)> {
-        self.pairs.iter()
+    pub(super) fn entries(&self) -> impl ExactSizeIterator<Item = (&Key, &MaybeValue)> {
+        self.entries.iter()
     }
 }
 
-/// A layer that no longer changes, and what is true of the state once it is carried.
-pub(super) struct Frozen {
-    pub(super) layer: Layer,
+/// A memtable that no longer changes, and what is true of the state once it is flushed.
+pub(super) struct FrozenMemtable {
+    pub(super) memtable: Memtable,
     pub(super) head: Head,
 }
 
@@ -98,16 +98,16 @@ pub(super) struct Live {
     pub(super) commits: u64,
     /// What the engine would come back with: the index of its head.
     pub(super) persisted: Option<u64>,
-    pub(super) active: Layer,
+    pub(super) active: Memtable,
     /// The oldest first.
-    pub(super) frozen: VecDeque<Arc<Frozen>>,
-    max_layer_bytes: usize,
+    pub(super) frozen: VecDeque<Arc<FrozenMemtable>>,
+    max_memtable_bytes: usize,
     /// Those that the engine's head names.
     pub(super) tables: Arc<Tables>,
     /// What the tables say, as far as it was read lately.
-    pub(super) known: Arc<Cache<Key, Held>>,
+    pub(super) entry_cache: Arc<Cache<Key, MaybeValue>>,
     /// When groups of keys last changed.
-    pub(super) marks: Marks,
+    pub(super) tracker: ChangeTracker,
     /// The failure that ended the writer.
     pub(super) failed: Option<StorageError>,
 }
@@ -121,59 +121,64 @@ impl Live {
             begun: persisted.is_some(),
             commits: 0,
             persisted,
-            active: Layer::new(options.max_layer_bytes),
+            active: Memtable::new(options.max_memtable_bytes),
             frozen: VecDeque::new(),
-            max_layer_bytes: options.max_layer_bytes,
+            max_memtable_bytes: options.max_memtable_bytes,
             tables: Arc::new(tables),
-            known: Arc::new(Cache::new(options.pair_cache_bytes(), TYPICAL_ENTRY_BYTES)),
-            marks: Marks::new(options.mark, persisted.unwrap_or(0)),
+            entry_cache: Arc::new(Cache::new(options.entry_cache_bytes(), TYPICAL_ENTRY_BYTES)),
+            tracker: ChangeTracker::new(options.mark, persisted.unwrap_or(0)),
             failed: None,
         }
     }
 
-    pub(super) fn get(&self, shelf: &Shelf, key: &Key) -> Result<Held, StorageError> {
+    pub(super) fn get(&self, blobs: &BlobStore, key: &Key) -> Result<MaybeValue, StorageError> {
         let hash = hash(key);
-        match self.layers().find_map(|layer| layer.get(key, hash)) {
-            Some(held) => Ok(held.clone()),
-            None => self.known.get(key, || self.tables.get(shelf, key, hash)),
+        match self
+            .memtables()
+            .find_map(|memtable| memtable.get(key, hash))
+        {
+            Some(value) => Ok(value.clone()),
+            None => self
+                .entry_cache
+                .get(key, || self.tables.get(blobs, key, hash)),
         }
     }
 
-    /// The first `limit` pairs in `range`, with the changes `above` the last commit.
+    /// The first `limit` entries in `range`, with the changes `above` the last commit.
     pub(super) fn scan<'a>(
         &'a self,
-        shelf: &Shelf,
+        blobs: &BlobStore,
         above: Option<Changes<'a>>,
         range: Range<'_>,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
-        let layers = self.layers().map(|layer| layer.changes(range));
-        let above = above.into_iter().chain(layers).collect();
-        self.tables.scan(shelf, above, range, limit)
+    ) -> Result<Vec<Entry>, StorageError> {
+        let memtables = self.memtables().map(|memtable| memtable.changes(range));
+        let above = above.into_iter().chain(memtables).collect();
+        self.tables.scan(blobs, above, range, limit)
     }
 
-    /// Every layer, the newest first.
-    fn layers(&self) -> impl Iterator<Item = &Layer> {
-        let frozen = self.frozen.iter().rev().map(|frozen| &frozen.layer);
+    /// Every memtable, the newest first.
+    fn memtables(&self) -> impl Iterator<Item = &Memtable> {
+        let frozen = self.frozen.iter().rev().map(|frozen| &frozen.memtable);
         std::iter::once(&self.active).chain(frozen)
     }
 
-    /// Closes the active layer, if anything was committed since the last one was closed.
+    /// Closes the active memtable, if anything was committed since the last one was closed.
     pub(super) fn freeze(&mut self) {
         let newest = self.frozen.back().map(|frozen| frozen.head.applied.index);
         let closed = newest.or(self.persisted);
         if !self.begun || closed == Some(self.head.applied.index) {
             return;
         }
-        self.frozen.push_back(Arc::new(Frozen {
-            layer: std::mem::replace(&mut self.active, Layer::new(self.max_layer_bytes)),
+        self.frozen.push_back(Arc::new(FrozenMemtable {
+            memtable: std::mem::replace(&mut self.active, Memtable::new(self.max_memtable_bytes)),
             head: self.head.clone(),
         }));
     }
 
-    /// Closes the active layer if it is full and nothing waits for the writer.
+    /// Closes the active memtable if it is full and nothing waits for the writer.
     pub(super) fn freeze_if_full(&mut self) -> bool {
-        let full = self.active.bytes >= self.max_layer_bytes && self.frozen.is_empty();
+        let full = self.active.bytes >= self.max_memtable_bytes && self.frozen.is_empty();
         if full {
             self.freeze();
         }
@@ -182,11 +187,11 @@ impl Live {
 
     /// Whether commits may go on.
     pub(super) fn has_room(&self) -> bool {
-        self.frozen.len() < MAX_FROZEN && self.bytes() < 2 * self.max_layer_bytes
+        self.frozen.len() < MAX_FROZEN && self.bytes() < 2 * self.max_memtable_bytes
     }
 
     pub(super) fn bytes(&self) -> usize {
-        self.layers().map(|layer| layer.bytes).sum()
+        self.memtables().map(|memtable| memtable.bytes).sum()
     }
 
     /// Makes way for what was imported, and gives what was here: to let go of that takes a while.

@@ -5,7 +5,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use super::key::Key;
-use super::tables::{Cursor, Shelf, Table};
+use super::tables::{BlobStore, Cursor, Table};
 use crate::{Order, StorageError};
 
 /// A key with its value; `None` where the key was removed.
@@ -76,7 +76,7 @@ impl Range<'_> {
 ///
 /// `above` has the newest first. `below` gives the tables of one partition after the other, in the order of the range.
 pub(super) fn walk<'a>(
-    shelf: &'a Shelf,
+    blobs: &'a BlobStore,
     above: Vec<Changes<'_>>,
     mut below: impl Iterator<Item = &'a [Arc<Table>]>,
     range: Range<'a>,
@@ -89,7 +89,7 @@ pub(super) fn walk<'a>(
             && let Some(tables) = below.next()
         {
             for table in tables {
-                cursors.extend(Cursor::seek(shelf, table, range)?);
+                cursors.extend(Cursor::seek(blobs, table, range)?);
             }
         }
         let in_memory = above.iter_mut().filter_map(|it| it.peek().copied());

@@ -1,38 +1,38 @@
-//! The replicated state: pairs, how far they were applied, and a digest of them all.
+//! The replicated state: entries, how far they were applied, and a digest of them all.
 //!
 //! ```text
-//!   transaction() ─► gets and puts in an overlay ─► commit() ─► a layer in memory
+//!   transaction() ─► gets and puts in an overlay ─► commit() ─► a memtable in memory
 //!                                                                │ when it is full, or asked
 //!   StateWriter (one thread) ◄───────────────────────────────────┘ for by persist_to()
-//!     └─► engine: the layer as sorted tables (`tables/`), then the head that names them
-//!   read(|view| ..) ─► many gets and scans that see one commit: layers, then tables
-//!   image()         ─► page by page, as of one commit, while commits go on
+//!     └─► engine: the memtable as sorted tables (`tables/`), then the head that names them
+//!   read(|view| ..) ─► many gets and scans that see one commit: memtables, then tables
+//!   read snapshot()         ─► page by page, as of one commit, while commits go on
 //!   import()        ─► page by page into new tables, then one atomic flip
 //! ```
 //!
 //! The log makes everything durable that is applied, so the state is *written behind*: a commit
-//! is memory only, and a key that changes often is carried into the engine once for many
+//! is memory only, and a key that changes often is flushed into the engine once for many
 //! commits. After a crash the state is what the engine has, an earlier commit, and whoever
 //! applies the log goes on from [`State::applied`].
 //!
 //! # Invariants
-//! - In memory, each commit is one step: pairs, applied record and digest. In the engine each
-//!   layer is one step (`head.rs`), so what a crash leaves is a commit that was.
+//! - In memory, each commit is one step: entries, applied record and digest. In the engine each
+//!   memtable is one step (`head.rs`), so what a crash leaves is a commit that was.
 //! - The engine is never given what the log has not made durable: the writer waits for
 //!   [`crate::Log::when_durable`]. Records may be purged only as far as the state is persisted
 //!   ([`State::persist_to`]), and a purge flushes the state first.
 //! - One writer of commits: a transaction that did not see the last cannot be committed.
-//! - A table is written once, and removed only when neither the head nor an image needs it.
+//! - A table is written once, and removed only when neither the head nor a read snapshot needs it.
 //!
 //! # Bounds
-//! Layers hold some [`StateOptions::max_layer_bytes`] twice; whoever commits waits for
-//! [`State::when_room`] first. Replay after a crash is bounded by the same, and so are the layers that an image
+//! Memtables hold some [`StateOptions::max_memtable_bytes`] twice; whoever commits waits for
+//! [`State::when_room`] first. Replay after a crash is bounded by the same, and so are the memtables that a read snapshot
 //! keeps. Only the list of tables grows with the data, by some hundred bytes a megabyte.
 //!
 //! # Locks
 //! `head_turn`, then `live`, then `waiting`, never the other way round. Readers hold `live` shared,
 //! so they must not read inside a read. A commit holds it for a moment, the writer only to
-//! exchange layers.
+//! exchange memtables.
 //!
 //! # Not here
 //! What keys and values mean; values above [`crate::MAX_VALUE_BYTES`], which are refused.
@@ -64,16 +64,16 @@ pub use self::change_tracker::Mark;
 pub use self::digest::Digest;
 pub use self::import::Import;
 use self::key::Key;
-use self::memtable::{Held, Live};
+use self::memtable::{Live, MaybeValue};
 use self::merge::{Change, Range};
-pub use self::read_snapshot::Image;
+pub use self::read_snapshot::ReadSnapshot;
 pub(crate) use self::stored::{gap, recompute};
-use self::tables::Shelf;
+use self::tables::BlobStore;
 pub use self::transaction::Transaction;
 use self::transaction::{Overlay, Slot};
 pub use self::writer::StateWriter;
 use self::writer::{Counts, Waiting};
-use crate::{Done, Engine, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Pair, StorageError};
+use crate::{Done, Engine, Entry, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, StorageError};
 
 /// The largest [`Applied::record`], in bytes.
 pub const MAX_APPLIED_RECORD_BYTES: usize = 4 * 1024;
@@ -81,10 +81,10 @@ pub const MAX_APPLIED_RECORD_BYTES: usize = 4 * 1024;
 /// How far the state has been applied.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Applied {
-    /// The log index of the last entry that the state contains. 0 with an empty `record`:
+    /// The log index of the last log entry that the state contains. 0 with an empty `record`:
     /// nothing was applied yet.
     pub index: u64,
-    /// The replicated clock at that entry, in milliseconds.
+    /// The replicated clock at that log entry, in milliseconds.
     pub now_ms: u64,
     /// The caller's bytes (log id, membership), at most [`MAX_APPLIED_RECORD_BYTES`].
     pub record: Vec<u8>,
@@ -104,24 +104,24 @@ impl std::fmt::Debug for Applied {
 /// Limits of the state's memory, and of one step of its writer.
 #[derive(Debug, Clone)]
 pub struct StateOptions {
-    /// Bytes of changes after which they are carried into the engine. Twice as much may be in
+    /// Bytes of changes after which they are flushed into the engine. Twice as much may be in
     /// memory, and is to be applied again from the log after a crash.
-    pub max_layer_bytes: usize,
-    /// Bytes that are kept in memory after they were read: a third each of pairs, blocks and filters.
+    pub max_memtable_bytes: usize,
+    /// Bytes that are kept in memory after they were read: a third each of entries, blocks and filters.
     pub cache_bytes: usize,
-    /// Pairs that the writer handles in one step.
-    pub portion_pairs: usize,
+    /// Entries that the writer handles in one step.
+    pub step_entries: usize,
     /// How long [`StateWriter::run`] waits after it has read all tables for damage, until it does so again.
     pub scrub_interval: Duration,
     /// Which keys belong together, for [`View::changed_at`], if anybody is to ask that.
     pub mark: Option<Mark>,
-    /// Images leave out the keys that begin with this byte. It exists so that a simulation can show that it would notice;
+    /// Read snapshots leave out the keys that begin with this byte. It exists so that a simulation can show that it would notice;
     /// production never sets it.
-    pub planted_bug_image_without: Option<u8>,
+    pub planted_bug_snapshot_without: Option<u8>,
 }
 
 impl StateOptions {
-    fn pair_cache_bytes(&self) -> usize {
+    fn entry_cache_bytes(&self) -> usize {
         self.cache_bytes / 3
     }
 }
@@ -129,12 +129,12 @@ impl StateOptions {
 impl Default for StateOptions {
     fn default() -> StateOptions {
         StateOptions {
-            max_layer_bytes: 8 * 1024 * 1024,
+            max_memtable_bytes: 8 * 1024 * 1024,
             cache_bytes: 48 * 1024 * 1024,
-            portion_pairs: 256,
+            step_entries: 256,
             scrub_interval: Duration::from_hours(24),
             mark: None,
-            planted_bug_image_without: None,
+            planted_bug_snapshot_without: None,
         }
     }
 }
@@ -142,20 +142,20 @@ impl Default for StateOptions {
 /// What the state holds in memory and what its writer has done; for metrics.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct StateStats {
-    /// Layers of changes in memory.
-    pub layers: usize,
+    /// Memtables of changes in memory.
+    pub memtables: usize,
     /// Their bytes, the map's own included.
-    pub layer_bytes: usize,
+    pub memtable_bytes: usize,
     /// Tables in the engine.
     pub tables: usize,
     /// The index that a crash would come back with.
     pub persisted_index: u64,
-    /// Layers carried into the engine.
-    pub carried_layers: u64,
-    /// Pairs carried into the engine.
-    pub carried_pairs: u64,
+    /// Memtables flushed into the engine.
+    pub flushed_memtables: u64,
+    /// Entries flushed into the engine.
+    pub flushed_entries: u64,
     /// Microseconds that the writer has worked.
-    pub carry_us: u64,
+    pub flush_us: u64,
     /// How often all tables were read and found sound.
     pub scrubs: u64,
     /// Whether a failure has ended the writer.
@@ -173,7 +173,7 @@ pub struct State {
 struct Inner {
     engine: Arc<dyn Engine>,
     options: StateOptions,
-    shelf: Shelf,
+    blobs: BlobStore,
     /// Held from before the engine's head is written until `live` agrees with it.
     head_turn: Mutex<()>,
     live: RwLock<Live>,
@@ -195,9 +195,9 @@ impl Drop for Alive {
 }
 
 /// The last field of whatever holds tables: when those before it are dropped, it wakes the writer to remove what is left over.
-struct Tenant(Arc<Inner>);
+struct WakeOnDrop(Arc<Inner>);
 
-impl Drop for Tenant {
+impl Drop for WakeOnDrop {
     fn drop(&mut self) {
         self.0.notify();
     }
@@ -209,14 +209,14 @@ impl State {
     ///
     /// # Errors
     /// `Corruption` when head or manifest is damaged, one of them or a table is missing, or the log has
-    /// purged entries that the state lacks; `Io` or `Poisoned` of the engine.
+    /// purged records that the state lacks; `Io` or `Poisoned` of the engine.
     pub fn open(
         engine: Arc<dyn Engine>,
         log: &Log,
         options: StateOptions,
     ) -> Result<(State, StateWriter), StorageError> {
-        let stored = stored::open(&engine, options.cache_bytes - options.pair_cache_bytes())?;
-        if stored.shelf.has_leftovers() {
+        let stored = stored::open(&engine, options.cache_bytes - options.entry_cache_bytes())?;
+        if stored.blobs.has_leftovers() {
             tracing::info!("tables of the state are left over from the last run, and are removed");
         }
         let live = Live::new(stored.head, stored.tables, &options);
@@ -226,7 +226,7 @@ impl State {
         let inner = Arc::new(Inner {
             engine,
             options,
-            shelf: stored.shelf,
+            blobs: stored.blobs,
             head_turn: Mutex::new(()),
             live: RwLock::new(live),
             waiting: Mutex::default(),
@@ -250,7 +250,7 @@ impl State {
     pub fn read<T>(&self, f: impl FnOnce(&View<'_>) -> T) -> T {
         let live = self.inner.live.read();
         let view = View {
-            shelf: &self.inner.shelf,
+            blobs: &self.inner.blobs,
             live: &live,
             failed: OnceCell::new(),
         };
@@ -275,7 +275,7 @@ impl State {
         self.inner.live.read().head.applied.clone()
     }
 
-    /// The digest of all pairs.
+    /// The digest of all entries.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.inner.live.read().head.digest
@@ -320,7 +320,7 @@ impl State {
             )));
         }
         for (key, value) in changed {
-            live.marks.note(&key, applied.index);
+            live.tracker.note(&key, applied.index);
             live.active.set(&key, value);
         }
         live.head.digest = digest;
@@ -336,7 +336,7 @@ impl State {
     }
 
     /// Calls `done` once there is room in memory for a commit: at once, unless the writer is
-    /// behind by a whole layer.
+    /// behind by a whole memtable.
     ///
     /// `done` gets the failure that ended the writer.
     pub fn when_room(&self, done: Done) {
@@ -399,10 +399,10 @@ impl State {
         self.inner.engine.flush()
     }
 
-    /// An image of the state as it is now, to be read page by page while commits go on.
+    /// A read snapshot of the state as it is now, to be read page by page while commits go on.
     #[must_use]
-    pub fn image(&self) -> Image {
-        Image::begin(&self.inner)
+    pub fn read_snapshot(&self) -> ReadSnapshot {
+        ReadSnapshot::begin(&self.inner)
     }
 
     /// Begins to write another state beside the live one.
@@ -416,7 +416,7 @@ impl State {
 
 /// One consistent view of the state.
 pub struct View<'a> {
-    shelf: &'a Shelf,
+    blobs: &'a BlobStore,
     live: &'a Live,
     /// The first failure of a read.
     failed: OnceCell<StorageError>,
@@ -428,11 +428,11 @@ impl View<'_> {
     /// # Errors
     /// `Io`, `Corruption` or `Poisoned` of the engine.
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
-        let held = self.noted(self.live.get(self.shelf, &Key::from(key)))?;
-        Ok(held.map(|value| value.to_vec()))
+        let value = self.noted(self.live.get(self.blobs, &Key::from(key)))?;
+        Ok(value.map(|value| value.to_vec()))
     }
 
-    /// At most `limit` pairs with keys in `[from, to)`, in `order`; an empty `to` means no bound.
+    /// At most `limit` entries with keys in `[from, to)`, in `order`; an empty `to` means no bound.
     ///
     /// # Errors
     /// `Io`, `Corruption` or `Poisoned` of the engine.
@@ -442,9 +442,9 @@ impl View<'_> {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         let range = Range { from, to, order };
-        self.noted(self.live.scan(self.shelf, None, range, limit))
+        self.noted(self.live.scan(self.blobs, None, range, limit))
     }
 
     fn noted<T>(&self, read: Result<T, StorageError>) -> Result<T, StorageError> {
@@ -458,7 +458,7 @@ impl View<'_> {
     /// from the group's keys at that index or after it still holds. `None` where groups are not told apart.
     #[must_use]
     pub fn changed_at(&self, mark: &[u8]) -> Option<u64> {
-        self.live.marks.changed_at(mark)
+        self.live.tracker.changed_at(mark)
     }
 
     /// How far the state has been applied.
@@ -467,7 +467,7 @@ impl View<'_> {
         &self.live.head.applied
     }
 
-    /// The digest of all pairs.
+    /// The digest of all entries.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.live.head.digest
@@ -480,8 +480,8 @@ fn check_change((key, value): Change<'_>) -> Result<(), StorageError> {
     StorageError::check_length("value", value.unwrap_or_default(), MAX_VALUE_BYTES)
 }
 
-/// The pairs that an overlay changes, and the digest after them.
-fn changes(overlay: Overlay, mut digest: Digest) -> (Vec<(Key, Held)>, Digest) {
+/// The entries that an overlay changes, and the digest after them.
+fn changes(overlay: Overlay, mut digest: Digest) -> (Vec<(Key, MaybeValue)>, Digest) {
     let mut changed = Vec::with_capacity(overlay.len());
     for (key, Slot { before, after }) in overlay {
         if before.as_deref() == after.as_deref() {

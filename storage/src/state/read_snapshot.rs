@@ -1,82 +1,82 @@
-//! A consistent image of the state, read while commits go on.
+//! A consistent read snapshot of the state, read while commits go on.
 //!
-//! An image closes the active layer, and holds on to the frozen layers and to the tables below them. None of these ever changes,
-//! so nobody waits for an image and nothing is copied for it. Tables that are replaced meanwhile stay on the disk until it ends.
+//! A read snapshot closes the active memtable, and holds on to the frozen memtables and to the tables below them. None of these ever changes,
+//! so nobody waits for a read snapshot and nothing is copied for it. Tables that are replaced meanwhile stay on the disk until it ends.
 
 use std::sync::Arc;
 
 use super::head::Head;
 use super::key::successor;
-use super::memtable::Frozen;
+use super::memtable::FrozenMemtable;
 use super::merge::Range;
 use super::tables::Tables;
-use super::{Applied, Digest, Inner, Tenant};
-use crate::{Pair, StorageError};
+use super::{Applied, Digest, Inner, WakeOnDrop};
+use crate::{Entry, StorageError};
 
-/// All pairs as of the commit at which it was begun, in key order, page by page.
-pub struct Image {
+/// All entries as of the commit at which it was begun, in key order, page by page.
+pub struct ReadSnapshot {
     head: Head,
     /// The newest first.
-    layers: Vec<Arc<Frozen>>,
+    memtables: Vec<Arc<FrozenMemtable>>,
     tables: Arc<Tables>,
     /// Keys below this were given out.
     cursor: Vec<u8>,
-    of: Tenant,
+    of: WakeOnDrop,
 }
 
-impl Image {
-    pub(super) fn begin(inner: &Arc<Inner>) -> Image {
+impl ReadSnapshot {
+    pub(super) fn begin(inner: &Arc<Inner>) -> ReadSnapshot {
         let mut live = inner.live.write();
         live.freeze();
-        let image = Image {
+        let read_snapshot = ReadSnapshot {
             head: live.head.clone(),
-            layers: live.frozen.iter().rev().cloned().collect(),
+            memtables: live.frozen.iter().rev().cloned().collect(),
             tables: Arc::clone(&live.tables),
             cursor: Vec::new(),
-            of: Tenant(Arc::clone(inner)),
+            of: WakeOnDrop(Arc::clone(inner)),
         };
         drop(live);
         inner.notify();
-        image
+        read_snapshot
     }
 
-    /// How far the image was applied.
+    /// How far the read snapshot was applied.
     #[must_use]
     pub fn applied(&self) -> &Applied {
         &self.head.applied
     }
 
-    /// The digest of all pairs of the image.
+    /// The digest of all entries of the read snapshot.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.head.digest
     }
 
-    /// The next pairs, up to the one with which keys and values come to `bytes`; `None` after the last.
+    /// The next entries, up to the one with which keys and values come to `bytes`; `None` after the last.
     ///
     /// # Errors
     /// `Io`, `Corruption` or `Poisoned` of the engine.
-    pub fn next_page(&mut self, bytes: usize) -> Result<Option<Vec<Pair>>, StorageError> {
-        let Inner { shelf, options, .. } = &*self.of.0;
+    pub fn next_page(&mut self, bytes: usize) -> Result<Option<Vec<Entry>>, StorageError> {
+        let Inner { blobs, options, .. } = &*self.of.0;
         let range = Range::upwards(&self.cursor);
-        let above = self.layers.iter().map(|it| it.layer.changes(range));
-        let (mut pairs, mut taken) = (Vec::new(), 0);
+        let above = self.memtables.iter().map(|it| it.memtable.changes(range));
+        let (mut entries, mut taken) = (Vec::new(), 0);
         self.tables
-            .visit(shelf, above.collect(), range, |key, value| {
+            .visit(blobs, above.collect(), range, |key, value| {
                 if options
-                    .planted_bug_image_without
+                    .planted_bug_snapshot_without
                     .is_some_and(|kind| key.starts_with(&[kind]))
                 {
                     return true;
                 }
-                pairs.push((key.to_vec(), value.to_vec()));
+                entries.push((key.to_vec(), value.to_vec()));
                 taken += key.len() + value.len();
                 taken < bytes
             })?;
-        let Some((last, _)) = pairs.last() else {
+        let Some((last, _)) = entries.last() else {
             return Ok(None);
         };
         self.cursor = successor(last);
-        Ok(Some(pairs))
+        Ok(Some(entries))
     }
 }

@@ -30,7 +30,7 @@ impl Scrubber {
         let scrub = self.scrub.get_or_insert_with(begin);
         let mut pause = PAUSE;
         for _ in 0..BLOCKS {
-            if !scrub.step(&state.shelf)? {
+            if !scrub.step(&state.blobs)? {
                 state.counts.scrubs.fetch_add(1, Ordering::Relaxed);
                 (self.scrub, pause) = (None, state.options.scrub_interval);
                 break;

@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use super::head::{Head, StoredHead};
 use super::merge::Range;
-use super::tables::{Scrub, Shelf, Tables};
+use super::tables::{BlobStore, Scrub, Tables};
 use super::{Applied, Digest};
 use crate::{Engine, StorageError};
 
 /// What an open found.
 pub(super) struct Stored {
-    pub(super) shelf: Shelf,
+    pub(super) blobs: BlobStore,
     /// `None` where nothing was stored yet.
     pub(super) head: Option<Head>,
     pub(super) tables: Tables,
@@ -22,10 +22,10 @@ pub(super) struct Stored {
 /// `Corruption`; `Io` or `Poisoned` of the engine.
 pub(super) fn open(engine: &Arc<dyn Engine>, cache_bytes: usize) -> Result<Stored, StorageError> {
     let head = StoredHead::read(engine.as_ref())?;
-    let shelf = Shelf::open(Arc::clone(engine), cache_bytes)?;
+    let blobs = BlobStore::open(Arc::clone(engine), cache_bytes)?;
     let (head, tables) = match head {
-        Some(StoredHead::Of { head, manifest }) => (Some(head), Tables::open(&shelf, manifest)?),
-        None if shelf.has_leftovers() => {
+        Some(StoredHead::Of { head, manifest }) => (Some(head), Tables::open(&blobs, manifest)?),
+        None if blobs.has_leftovers() => {
             return Err(StorageError::corruption(
                 "the state has tables, but its head is missing",
             ));
@@ -33,13 +33,13 @@ pub(super) fn open(engine: &Arc<dyn Engine>, cache_bytes: usize) -> Result<Store
         Some(StoredHead::Blank) | None => (None, Tables::default()),
     };
     Ok(Stored {
-        shelf,
+        blobs,
         head,
         tables,
     })
 }
 
-/// What is wrong when the log no longer has entries that the state lacks. The log is purged only behind a durable state, so
+/// What is wrong when the log no longer has records that the state lacks. The log is purged only behind a durable state, so
 /// then a damaged disk has come back with an earlier one.
 pub(crate) fn gap(applied: u64, purged: Option<u64>) -> Option<String> {
     let purged = purged.filter(|purged| applied < *purged)?;
@@ -53,10 +53,10 @@ pub(crate) struct Recomputed {
     pub(crate) applied: Applied,
     pub(crate) stored: Digest,
     pub(crate) computed: Digest,
-    pub(crate) pairs: u64,
+    pub(crate) entries: u64,
 }
 
-/// Reads all live pairs, shows each to `visit` in order of key, and computes their digest anew: what a checker compares.
+/// Reads all live entries, shows each to `visit` in order of key, and computes their digest anew: what a checker compares.
 ///
 /// # Errors
 /// `Corruption`; `Io` or `Poisoned` of the engine.
@@ -65,24 +65,24 @@ pub(crate) fn recompute(
     visit: &mut dyn FnMut(&[u8], &[u8]),
 ) -> Result<Recomputed, StorageError> {
     let Stored {
-        shelf,
+        blobs,
         head,
         tables,
     } = open(engine, 0)?;
     let stored = head.unwrap_or_default();
-    let (mut digest, mut pairs) = (Digest::EMPTY, 0);
+    let (mut digest, mut entries) = (Digest::EMPTY, 0);
     let mut scrub = Scrub::of(&tables);
-    while scrub.step(&shelf)? {}
-    tables.visit(&shelf, Vec::new(), Range::upwards(&[]), |key, value| {
+    while scrub.step(&blobs)? {}
+    tables.visit(&blobs, Vec::new(), Range::upwards(&[]), |key, value| {
         digest.add(key, value);
         visit(key, value);
-        pairs += 1;
+        entries += 1;
         true
     })?;
     Ok(Recomputed {
         applied: stored.applied,
         stored: stored.digest,
         computed: digest,
-        pairs,
+        entries,
     })
 }

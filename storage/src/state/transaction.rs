@@ -11,21 +11,21 @@ use std::sync::Arc;
 
 use super::head::Head;
 use super::key::Key;
-use super::memtable::{Held, Live};
+use super::memtable::{Live, MaybeValue};
 use super::merge::Range;
 use super::{Inner, check_change};
-use crate::{Order, Pair, StorageError};
+use crate::{Entry, Order, StorageError};
 
 /// A key's value at the last commit, and what this transaction makes of it.
 pub(super) struct Slot {
-    pub(super) before: Held,
+    pub(super) before: MaybeValue,
     pub(super) after: Option<Vec<u8>>,
 }
 
 pub(super) type Overlay = BTreeMap<Key, Slot>;
 
 /// Finds out what was there before a change.
-type Before = fn(&Transaction, &Key) -> Held;
+type Before = fn(&Transaction, &Key) -> MaybeValue;
 
 /// A group of changes. Sees its own writes. Dropped without a commit it leaves no trace.
 pub struct Transaction {
@@ -64,14 +64,14 @@ impl Transaction {
         }
     }
 
-    /// At most `limit` pairs with keys in `[from, to)`, in `order`; an empty `to` means no
+    /// At most `limit` entries with keys in `[from, to)`, in `order`; an empty `to` means no
     /// bound. Nothing after a storage error.
     #[must_use]
-    pub fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
+    pub fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Entry> {
         let range = Range { from, to, order };
         let found = self.below(|live| {
             let own = range.of(&self.overlay, |slot| slot.after.as_deref());
-            live.scan(&self.inner.shelf, Some(own), range, limit)
+            live.scan(&self.inner.blobs, Some(own), range, limit)
         });
         found.unwrap_or_default()
     }
@@ -111,8 +111,8 @@ impl Transaction {
         self.overlay.insert(key, Slot { before, after });
     }
 
-    fn fetch(&self, key: &Key) -> Held {
-        self.below(|live| live.get(&self.inner.shelf, key))?
+    fn fetch(&self, key: &Key) -> MaybeValue {
+        self.below(|live| live.get(&self.inner.blobs, key))?
     }
 
     /// Reads the last commit; its failure is latched.

@@ -1,7 +1,7 @@
-//! The one writer: carries frozen layers into the engine, in the background.
+//! The one writer: flushes frozen memtables into the engine, in the background.
 //!
 //! ```text
-//!   oldest frozen layer ──► what it was decided from is durable in the log
+//!   oldest frozen memtable ──► what it was decided from is durable in the log
 //!                       ──► new tables, their manifest, then the head that names it
 //!                       ──► the tables that they replace are removed
 //! ```
@@ -15,9 +15,9 @@ use std::time::{Duration, Instant};
 use parking_lot::Mutex;
 
 use super::head::StoredHead;
-use super::memtable::Frozen;
+use super::memtable::FrozenMemtable;
 use super::scrubber::Scrubber;
-use super::tables::{Carry, Partition, Tables};
+use super::tables::{Compaction, Partition, Tables};
 use super::{Inner, StateStats};
 use crate::{Done, Log, StorageError};
 
@@ -68,8 +68,8 @@ pub(super) fn answer(waiting: Vec<Done>, result: &Result<(), StorageError>) {
 /// What the writer has done so far.
 #[derive(Default)]
 pub(super) struct Counts {
-    layers: AtomicU64,
-    pairs: AtomicU64,
+    memtables: AtomicU64,
+    entries: AtomicU64,
     busy_us: AtomicU64,
     pub(super) scrubs: AtomicU64,
 }
@@ -110,22 +110,22 @@ impl Inner {
         StoredHead::Blank.write(self.engine.as_ref())
     }
 
-    fn is_oldest(&self, layer: &Arc<Frozen>) -> bool {
+    fn is_oldest(&self, memtable: &Arc<FrozenMemtable>) -> bool {
         let live = self.live.read();
         let oldest = live.frozen.front();
-        oldest.is_some_and(|oldest| Arc::ptr_eq(oldest, layer))
+        oldest.is_some_and(|oldest| Arc::ptr_eq(oldest, memtable))
     }
 
     pub(super) fn stats(&self) -> StateStats {
         let live = self.live.read();
         StateStats {
-            layers: live.frozen.len() + 1,
-            layer_bytes: live.bytes(),
+            memtables: live.frozen.len() + 1,
+            memtable_bytes: live.bytes(),
             tables: live.tables.count(),
             persisted_index: live.persisted.unwrap_or(0),
-            carried_layers: self.counts.layers.load(Ordering::Relaxed),
-            carried_pairs: self.counts.pairs.load(Ordering::Relaxed),
-            carry_us: self.counts.busy_us.load(Ordering::Relaxed),
+            flushed_memtables: self.counts.memtables.load(Ordering::Relaxed),
+            flushed_entries: self.counts.entries.load(Ordering::Relaxed),
+            flush_us: self.counts.busy_us.load(Ordering::Relaxed),
             scrubs: self.counts.scrubs.load(Ordering::Relaxed),
             failed: live.failed.is_some(),
         }
@@ -137,12 +137,12 @@ type Answer = Arc<Mutex<Option<Result<(), StorageError>>>>;
 
 enum Task {
     Idle,
-    /// The log has been asked to say when the layer's entries are durable.
-    Wait(Arc<Frozen>, Answer),
-    Carry(Arc<Frozen>, Box<Carry>),
+    /// The log has been asked to say when the memtable's log records are durable.
+    Wait(Arc<FrozenMemtable>, Answer),
+    Compaction(Arc<FrozenMemtable>, Box<Compaction>),
 }
 
-/// Carries what [`super::State`] commits into the engine. There is exactly one, and dropping it
+/// Flushes what [`super::State`] commits into the engine. There is exactly one, and dropping it
 /// ends the state for good.
 pub struct StateWriter {
     inner: Arc<Inner>,
@@ -162,7 +162,7 @@ impl StateWriter {
         StateWriter { inner, log, task }
     }
 
-    /// Works until every handle of the state is gone or a write failed; what is not carried then
+    /// Works until every handle of the state is gone or a write failed; what is not flushed then
     /// comes back from the log. While it is idle it scrubs the tables, and damage ends the state.
     /// Blocks: give it a thread of its own.
     pub fn run(mut self) {
@@ -200,7 +200,7 @@ impl StateWriter {
     }
 
     /// One portion of work. `false` when there was nothing to do, the log does not have yet
-    /// what the next layer needs, or the writer has failed. For simulations, which have no threads.
+    /// what the next memtable needs, or the writer has failed. For simulations, which have no threads.
     pub fn step(&mut self) -> bool {
         if self.inner.live.read().failed.is_some() {
             return false;
@@ -229,59 +229,60 @@ impl StateWriter {
     fn pause(&self, worked: Duration) {
         let pressed = {
             let live = self.inner.live.read();
-            2 * live.bytes() > 3 * self.inner.options.max_layer_bytes
+            2 * live.bytes() > 3 * self.inner.options.max_memtable_bytes
         };
         if !pressed {
             std::thread::sleep(worked.min(LONGEST_PAUSE));
         }
     }
 
-    /// Leftovers have their turn in every step, or they would pile up while layers keep coming.
+    /// Leftovers have their turn in every step, or they would pile up while memtables keep coming.
     fn advance(&mut self) -> Result<bool, StorageError> {
-        let had_leftovers = self.inner.shelf.has_leftovers();
-        self.inner.shelf.remove_leftovers()?;
+        let had_leftovers = self.inner.blobs.has_leftovers();
+        self.inner.blobs.remove_leftovers()?;
         Ok(self.advance_task()? || had_leftovers)
     }
 
     fn advance_task(&mut self) -> Result<bool, StorageError> {
         match std::mem::replace(&mut self.task, Task::Idle) {
             Task::Idle => Ok(self.begin()),
-            Task::Wait(layer, answer) => {
+            Task::Wait(memtable, answer) => {
                 let answered = answer.lock().take();
                 match answered {
                     None => {
-                        self.task = Task::Wait(layer, answer);
+                        self.task = Task::Wait(memtable, answer);
                         Ok(false)
                     }
                     Some(written) => {
                         written?;
                         self.inner.ensure_head()?;
-                        let carry = Carry::new(&self.inner.live.read().tables, &self.inner.options);
-                        self.task = Task::Carry(layer, Box::new(carry));
+                        let compaction =
+                            Compaction::new(&self.inner.live.read().tables, &self.inner.options);
+                        self.task = Task::Compaction(memtable, Box::new(compaction));
                         Ok(true)
                     }
                 }
             }
-            Task::Carry(layer, mut carry) => {
-                match carry.step(&self.inner.shelf, &layer.layer)? {
-                    Some(partitions) => self.finish(&layer, partitions)?,
-                    None => self.task = Task::Carry(layer, carry),
+            Task::Compaction(memtable, mut compaction) => {
+                match compaction.step(&self.inner.blobs, &memtable.memtable)? {
+                    Some(partitions) => self.finish(&memtable, partitions)?,
+                    None => self.task = Task::Compaction(memtable, compaction),
                 }
                 Ok(true)
             }
         }
     }
 
-    /// Takes up the oldest frozen layer, if there is one.
+    /// Takes up the oldest frozen memtable, if there is one.
     fn begin(&mut self) -> bool {
         let oldest = self.inner.live.read().frozen.front().cloned();
-        let Some(layer) = oldest else {
+        let Some(memtable) = oldest else {
             return false;
         };
         let answer = Answer::default();
         let (place, inner) = (Arc::clone(&answer), Arc::downgrade(&self.inner));
         self.log.when_durable(
-            layer.head.applied.index,
+            memtable.head.applied.index,
             Box::new(move |result| {
                 *place.lock() = Some(result);
                 if let Some(inner) = inner.upgrade() {
@@ -289,26 +290,30 @@ impl StateWriter {
                 }
             }),
         );
-        self.task = Task::Wait(layer, answer);
+        self.task = Task::Wait(memtable, answer);
         true
     }
 
-    /// Makes `partitions`, which contain the layer, the stored state, and forgets the layer.
-    fn finish(&self, layer: &Arc<Frozen>, partitions: Vec<Partition>) -> Result<(), StorageError> {
+    /// Makes `partitions`, which contain the memtable, the stored state, and forgets the memtable.
+    fn finish(
+        &self,
+        memtable: &Arc<FrozenMemtable>,
+        partitions: Vec<Partition>,
+    ) -> Result<(), StorageError> {
         let inner = &self.inner;
         let turn = inner.head_turn.lock();
-        if !inner.is_oldest(layer) {
+        if !inner.is_oldest(memtable) {
             // An import took over meanwhile; nothing names the new tables.
             return Ok(());
         }
-        let (tables, manifest) = Tables::write(&inner.shelf, partitions)?;
-        let head = layer.head.clone();
+        let (tables, manifest) = Tables::write(&inner.blobs, partitions)?;
+        let head = memtable.head.clone();
         StoredHead::Of { head, manifest }.write(inner.engine.as_ref())?;
-        let known = Arc::clone(&inner.live.read().known);
-        for (key, value) in layer.layer.pairs() {
-            known.refresh(key, value);
+        let entry_cache = Arc::clone(&inner.live.read().entry_cache);
+        for (key, value) in memtable.memtable.entries() {
+            entry_cache.refresh(key, value);
         }
-        let index = layer.head.applied.index;
+        let index = memtable.head.applied.index;
         let mut live = inner.live.write();
         let replaced = std::mem::replace(&mut live.tables, Arc::new(tables));
         live.persisted = Some(index);
@@ -320,9 +325,9 @@ impl StateWriter {
             answered.append(&mut waiting.room);
         }
         drop((waiting, live, turn, replaced));
-        let pairs = layer.layer.pairs().len() as u64;
-        inner.counts.pairs.fetch_add(pairs, Ordering::Relaxed);
-        inner.counts.layers.fetch_add(1, Ordering::Relaxed);
+        let entries = memtable.memtable.entries().len() as u64;
+        inner.counts.entries.fetch_add(entries, Ordering::Relaxed);
+        inner.counts.memtables.fetch_add(1, Ordering::Relaxed);
         answer(answered, &Ok(()));
         Ok(())
     }

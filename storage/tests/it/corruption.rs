@@ -9,7 +9,7 @@ use proptest::prelude::{
     Just, ProptestConfig, Strategy, any, prop, prop_assert_eq, prop_oneof, proptest,
 };
 
-use crate::fixtures::{Kept, answer, ignore, record, settle};
+use crate::fixtures::{StateFixture, answer, ignore, record, settle};
 use crate::state_model::applied;
 
 fn filled() -> MemoryDisk {
@@ -21,13 +21,13 @@ fn filled() -> MemoryDisk {
         settle(&mut writer);
     }
     settle(&mut writer);
-    let mut state = Kept::open(disk.engine());
+    let mut state = StateFixture::open(disk.engine());
     let mut transaction = state.transaction();
     transaction.put(b"a", vec![1; 50]);
     state
         .commit(transaction, applied(3))
         .expect("a commit succeeds");
-    state.carry().expect("the layer is carried");
+    state.flush_memtables().expect("the memtable is flushed");
     log.purge_to(3, b"mark".to_vec(), ignore());
     log.put_meta("vote", b"me".to_vec(), true, ignore());
     settle(&mut writer);
@@ -35,8 +35,8 @@ fn filled() -> MemoryDisk {
     disk
 }
 
-fn open_state(disk: &MemoryDisk) -> Result<Kept, StorageError> {
-    Kept::try_open(disk.engine(), StateOptions::default())
+fn open_state(disk: &MemoryDisk) -> Result<StateFixture, StorageError> {
+    StateFixture::try_open(disk.engine(), StateOptions::default())
 }
 
 fn open_log(disk: &MemoryDisk) -> Result<Log, StorageError> {
@@ -63,7 +63,7 @@ fn every_flipped_bit_in_the_log_is_noticed() {
 }
 
 #[test]
-fn every_flipped_bit_in_a_fact_is_noticed() {
+fn every_flipped_bit_in_metadata_is_noticed() {
     for seed in 0..200 {
         let disk = filled();
         let key = disk
@@ -80,11 +80,11 @@ fn every_flipped_bit_in_a_fact_is_noticed() {
 
 #[test]
 fn every_missing_chunk_in_the_middle_is_noticed() {
-    let keys: Vec<_> = pairs(&filled(), Tree::Log)
+    let keys: Vec<_> = entries(&filled(), Tree::Log)
         .into_iter()
         .map(|(key, _)| key)
         .collect();
-    // What is cut off at the end looks like a shorter log; the layer above knows its commits.
+    // What is cut off at the end looks like a shorter log; the caller knows its commits.
     let last = keys.len() - 1;
     for key in &keys[..last] {
         let disk = filled();
@@ -104,7 +104,7 @@ fn every_missing_chunk_in_the_middle_is_noticed() {
 #[test]
 fn a_moved_chunk_is_noticed() {
     let disk = filled();
-    let stored = pairs(&disk, Tree::Log);
+    let stored = entries(&disk, Tree::Log);
     let value = Value::try_from(stored[1].1.clone()).expect("it was a value");
     disk.engine()
         .insert(Tree::Log, &stored[2].0, value)
@@ -118,7 +118,7 @@ fn a_moved_chunk_is_noticed() {
 #[test]
 fn a_chunk_that_is_cut_off_anywhere_is_noticed() {
     let disk = filled();
-    let (key, whole) = pairs(&disk, Tree::Log)[0].clone();
+    let (key, whole) = entries(&disk, Tree::Log)[0].clone();
     for length in 0..whole.len() {
         let value = Value::try_from(whole[..length].to_vec()).expect("shorter than before");
         disk.engine()
@@ -136,7 +136,7 @@ fn a_chunk_that_is_cut_off_anywhere_is_noticed() {
 #[test]
 fn whole_records_under_the_key_of_a_fragment_are_noticed() {
     let disk = filled();
-    let (key, mut value) = pairs(&disk, Tree::Log)[0].clone();
+    let (key, mut value) = entries(&disk, Tree::Log)[0].clone();
     let mut fragment = key.clone();
     fragment[9] = 1;
     seal(&fragment, &mut value);
@@ -172,7 +172,7 @@ fn fragments(parts: &[(u64, u16, u32, usize)]) -> Result<Vec<usize>, StorageErro
     settle(&mut writer);
     drop((log, writer));
     disk.engine()
-        .remove(Tree::Log, &pairs(&disk, Tree::Log)[0].0)
+        .remove(Tree::Log, &entries(&disk, Tree::Log)[0].0)
         .expect("it is removed");
     for (index, number, total, part) in parts {
         let key = [&index.to_be_bytes()[..], &number.to_be_bytes()].concat();
@@ -231,7 +231,7 @@ fn a_lost_beginning_is_noticed() {
         settle(&mut writer);
     }
     disk.engine()
-        .remove(Tree::Log, &pairs(&disk, Tree::Log)[0].0)
+        .remove(Tree::Log, &entries(&disk, Tree::Log)[0].0)
         .expect("it is removed");
     assert!(matches!(
         open_log(&disk),
@@ -242,7 +242,7 @@ fn a_lost_beginning_is_noticed() {
 #[test]
 fn a_damaged_or_lost_head_of_the_state_is_noticed() {
     let disk = filled();
-    let head = pairs(&disk, Tree::State)[0].clone();
+    let head = entries(&disk, Tree::State)[0].clone();
     for bit in 0..head.1.len() * 8 {
         let mut value = head.1.clone();
         value[bit / 8] ^= 1 << (bit % 8);
@@ -291,7 +291,7 @@ fn a_torn_last_record_is_removed() {
         ignore(),
     );
     settle(&mut writer);
-    let stored = pairs(&disk, Tree::Log);
+    let stored = entries(&disk, Tree::Log);
     disk.engine()
         .remove(Tree::Log, &stored[stored.len() - 1].0)
         .expect("it is removed");
@@ -368,14 +368,14 @@ fn rubbish_key() -> impl Strategy<Value = Vec<u8>> {
     ]
 }
 
-/// A disk that refuses a layer ends the state: whoever waits is told, and nothing is committed
+/// A disk that refuses a memtable ends the state: whoever waits is told, and nothing is committed
 /// any more. What was there before is there after the next open.
 #[test]
-fn a_layer_that_cannot_be_written_ends_the_state() {
+fn a_memtable_that_cannot_be_written_ends_the_state() {
     // Two tables of three pieces, the manifest, the head; then the old manifest is removed.
     for writes in 0..=8 {
         let disk = filled();
-        let mut state = Kept::open(disk.engine());
+        let mut state = StateFixture::open(disk.engine());
         let digest = state.digest();
         let mut transaction = state.transaction();
         transaction.put(b"b", vec![2]);
@@ -384,7 +384,7 @@ fn a_layer_that_cannot_be_written_ends_the_state() {
             .commit(transaction, applied(4))
             .expect("a commit is memory only");
         disk.fail_write_after(writes);
-        let persisted = state.carry();
+        let persisted = state.flush_memtables();
         let expected = writes == 8;
         assert_eq!(persisted.is_ok(), expected, "{writes}: {persisted:?}");
         assert!(state.stats().failed);
@@ -399,7 +399,7 @@ fn a_layer_that_cannot_be_written_ends_the_state() {
         assert!(!state.writer.step(), "nothing is tried again");
         drop(state);
         disk.process_crash();
-        let state = Kept::open(disk.engine());
+        let state = StateFixture::open(disk.engine());
         if persisted.is_ok() {
             assert_eq!(state.applied(), applied(4));
         } else {
@@ -410,10 +410,10 @@ fn a_layer_that_cannot_be_written_ends_the_state() {
 
 /// Who cannot read all of the state must not decide by it, though the read was only somebody's question.
 #[test]
-fn a_pair_that_cannot_be_read_ends_the_state() {
+fn an_entry_that_cannot_be_read_ends_the_state() {
     let disk = filled();
-    let state = Kept::open(disk.engine());
-    let (block, _) = pairs(&disk, Tree::State).swap_remove(1);
+    let state = StateFixture::open(disk.engine());
+    let (block, _) = entries(&disk, Tree::State).swap_remove(1);
     disk.engine()
         .remove(Tree::State, &block)
         .expect("a removal succeeds");
@@ -431,7 +431,7 @@ fn a_pair_that_cannot_be_read_ends_the_state() {
 #[test]
 fn every_flipped_bit_in_a_piece_is_noticed() {
     let disk = filled();
-    let mut state = Kept::open(disk.engine());
+    let mut state = StateFixture::open(disk.engine());
     let mut transaction = state.transaction();
     for number in 0..3_u8 {
         transaction.put(&[b'b', number], vec![number; 5_000]);
@@ -440,9 +440,9 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
     state
         .commit(transaction, applied(4))
         .expect("a commit succeeds");
-    state.carry().expect("all is carried");
+    state.flush_memtables().expect("all is flushed");
     drop(state);
-    let pieces = &pairs(&disk, Tree::State)[1..];
+    let pieces = &entries(&disk, Tree::State)[1..];
     assert_eq!(
         pieces.len(),
         3 * 2 + 3,
@@ -482,7 +482,7 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
     assert!(read_all().is_ok());
 }
 
-pub(crate) fn pairs(disk: &MemoryDisk, tree: Tree) -> Vec<(Vec<u8>, Vec<u8>)> {
+pub(crate) fn entries(disk: &MemoryDisk, tree: Tree) -> Vec<(Vec<u8>, Vec<u8>)> {
     let engine: Arc<dyn Engine> = disk.engine();
     engine
         .scan(tree, &[], &[], Order::Ascending, usize::MAX)

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use mesto_storage::snapshot::{SnapshotBuild, SnapshotRestore};
 use mesto_storage::{DataDir, DataDirOptions, Log, LogOptions, StorageError, VerifyReport, verify};
 
-use crate::fixtures::{Kept, ignore, record};
+use crate::fixtures::{StateFixture, ignore, record};
 use crate::state_model::applied;
 
 fn open(path: &Path) -> Result<DataDir, StorageError> {
@@ -23,7 +23,7 @@ fn fill(path: &Path) {
     for index in 1..=200 {
         log.append(vec![record(index, vec![7; 300])], ignore());
     }
-    let mut state = Kept::open(directory.engine());
+    let mut state = StateFixture::open(directory.engine());
     for index in 1..=100 {
         let mut transaction = state.transaction();
         transaction.put(format!("key/{index}").as_bytes(), vec![1; 100]);
@@ -31,14 +31,14 @@ fn fill(path: &Path) {
             .commit(transaction, applied(index))
             .expect("a commit succeeds");
     }
-    let image = state.image();
+    let read_snapshot = state.read_snapshot();
     let writer = directory
         .snapshots()
         .create("snap-100")
         .expect("a file is created");
-    let mut build = SnapshotBuild::new(image, writer, vec![]).expect("a build begins");
+    let mut build = SnapshotBuild::new(read_snapshot, writer, vec![]).expect("a build begins");
     while !build.step().expect("a page is written") {}
-    state.carry().expect("all is carried");
+    state.flush_memtables().expect("all is flushed");
     log.purge_to(10, b"mark".to_vec(), ignore());
     drop(log);
     thread.join().expect("the writer ends");
@@ -153,14 +153,14 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
     fs::write(one.join("mesto.marker"), &id).expect("a file is written");
     drop(open(&one).expect("all is well again"));
     for part in ["state", "journal"] {
-        let (here, aside) = (one.join("db").join(part), root.path().join("aside"));
-        fs::rename(&here, &aside).expect("a part is moved away");
+        let (here, temp) = (one.join("db").join(part), root.path().join("aside"));
+        fs::rename(&here, &temp).expect("a part is moved away");
         let Err(error @ StorageError::Refused { .. }) = open(&one) else {
             panic!("the {part} is gone")
         };
         let missing = format!("{} is missing", here.display());
         assert!(error.to_string().contains(&missing), "{error}");
-        fs::rename(&aside, &here).expect("it is moved back");
+        fs::rename(&temp, &here).expect("it is moved back");
     }
     drop(open(&one).expect("all is well again"));
     fs::remove_dir_all(one.join("db")).expect("the database is removed");
@@ -202,7 +202,7 @@ fn a_sound_directory_verifies_and_is_left_alone() {
     assert!(found.is_sound(), "{found}");
     assert_eq!(found.log, Some((11, 200)));
     assert_eq!(found.purged_index, Some(10));
-    assert_eq!((found.applied_index, found.pairs), (100, 100));
+    assert_eq!((found.applied_index, found.entries), (100, 100));
     assert_eq!(found.snapshots.len(), 1);
     assert_eq!(found.snapshots[0].1.header.digest, found.digest);
     let text = found.to_string();
@@ -326,7 +326,7 @@ fn a_scribbled_database_is_whole_or_reported() {
                 damaged += 1;
             }
         }
-        fs::write(&path, &sound).expect("a file is mended");
+        fs::write(&path, &sound).expect("a file is repaired");
         assert!(
             damaged > places.len() / 4,
             "{damaged} of {} noticed in {}",
@@ -359,7 +359,7 @@ fn a_database_that_lost_its_end_is_refused() {
             path.display(),
             outcome.err()
         );
-        fs::write(&path, &sound).expect("a file is mended");
+        fs::write(&path, &sound).expect("a file is repaired");
     }
 }
 
@@ -431,11 +431,11 @@ fn a_state_may_be_ahead_of_the_log_where_it_was_installed() {
     let snapshot = to.join("snapshots/snap-100");
     fs::copy(from.join("snapshots/snap-100"), &snapshot).expect("a copy is made");
     let reader = directory.snapshots().open("snap-100");
-    let mut state = Kept::open(directory.engine());
+    let mut state = StateFixture::open(directory.engine());
     let restore = SnapshotRestore::new(reader.expect("it is there"), &state);
     let mut restore = restore.expect("a restore begins");
     while !restore.step().expect("a page is read") {}
-    state.carry().expect("all is carried");
+    state.flush_memtables().expect("all is flushed");
     drop((restore, state, directory));
 
     let found = report(&to);

@@ -61,13 +61,13 @@ pub(crate) fn open_log(opened: &Opened) -> (Log, LogWriter) {
 }
 
 /// A state and its writer, stepped by hand, beside a log that never holds it up.
-pub(crate) struct Kept {
+pub(crate) struct StateFixture {
     pub(crate) state: State,
     pub(crate) writer: StateWriter,
     _log: (Log, LogWriter),
 }
 
-impl Deref for Kept {
+impl Deref for StateFixture {
     type Target = State;
 
     fn deref(&self) -> &State {
@@ -75,18 +75,18 @@ impl Deref for Kept {
     }
 }
 
-impl Kept {
-    pub(crate) fn open(engine: Arc<dyn Engine>) -> Kept {
-        Kept::try_open(engine, StateOptions::default()).expect("the state opens")
+impl StateFixture {
+    pub(crate) fn open(engine: Arc<dyn Engine>) -> StateFixture {
+        StateFixture::try_open(engine, StateOptions::default()).expect("the state opens")
     }
 
     pub(crate) fn try_open(
         engine: Arc<dyn Engine>,
         options: StateOptions,
-    ) -> Result<Kept, StorageError> {
+    ) -> Result<StateFixture, StorageError> {
         let log = Log::open(Arc::clone(&engine), LogOptions::default())?;
         let (state, writer) = State::open(engine, &log.0, options)?;
-        Ok(Kept {
+        Ok(StateFixture {
             state,
             writer,
             _log: log,
@@ -95,7 +95,7 @@ impl Kept {
 
     /// Runs the writer on a thread of its own, which ends with the last handle.
     pub(crate) fn spawn(self) -> (State, std::thread::JoinHandle<()>) {
-        let Kept {
+        let StateFixture {
             state,
             writer,
             _log: log,
@@ -107,8 +107,8 @@ impl Kept {
         (state, thread)
     }
 
-    /// Carries everything into the engine.
-    pub(crate) fn carry(&mut self) -> Result<(), StorageError> {
+    /// Flushes everything into the engine.
+    pub(crate) fn flush_memtables(&mut self) -> Result<(), StorageError> {
         let (done, receiver) = answer();
         self.state.persist(done);
         while self.writer.step() {}
@@ -125,12 +125,12 @@ pub(crate) fn wait_for_room(state: &State) {
         .expect("the writer is sound");
 }
 
-/// Options so small that every layer is soon full and every step small.
-pub(crate) fn small_layers(dice: &Dice) -> StateOptions {
+/// Options so small that every memtable is soon full and every step small.
+pub(crate) fn small_memtables(rng: &Rng) -> StateOptions {
     StateOptions {
-        max_layer_bytes: 500 + dice.size(6_000),
-        cache_bytes: dice.size(20_000),
-        portion_pairs: 1 + dice.size(9),
+        max_memtable_bytes: 500 + rng.size(6_000),
+        cache_bytes: rng.size(20_000),
+        step_entries: 1 + rng.size(9),
         ..StateOptions::default()
     }
 }
@@ -180,16 +180,16 @@ pub(crate) fn record(index: u64, bytes: Vec<u8>) -> Record {
 
 /// A random number generator that needs no crate and replays from its seed.
 #[derive(Clone)]
-pub(crate) struct Dice(Rc<Cell<u64>>);
+pub(crate) struct Rng(Rc<Cell<u64>>);
 
-impl Dice {
-    pub(crate) fn new(seed: u64) -> Dice {
-        Dice(Rc::new(Cell::new(
+impl Rng {
+    pub(crate) fn new(seed: u64) -> Rng {
+        Rng(Rc::new(Cell::new(
             seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1,
         )))
     }
 
-    pub(crate) fn roll(&self) -> u64 {
+    pub(crate) fn next_u64(&self) -> u64 {
         let mut x = self.0.get();
         x ^= x << 13;
         x ^= x >> 7;
@@ -199,7 +199,7 @@ impl Dice {
     }
 
     pub(crate) fn below(&self, limit: u64) -> u64 {
-        self.roll() % limit
+        self.next_u64() % limit
     }
 
     pub(crate) fn size(&self, limit: usize) -> usize {
@@ -208,7 +208,7 @@ impl Dice {
 
     pub(crate) fn bytes(&self, limit: usize) -> Vec<u8> {
         let length = self.size(limit);
-        let first = self.roll().to_le_bytes();
+        let first = self.next_u64().to_le_bytes();
         (0..length)
             .map(|place| first[place % 8] ^ (place / 8).to_le_bytes()[0])
             .collect()

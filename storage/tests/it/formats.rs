@@ -13,8 +13,8 @@ use mesto_storage::{
     Log, LogOptions, MemoryDisk, SnapshotFiles, StateOptions, StorageError, Tree, Value,
 };
 
-use crate::corruption::pairs;
-use crate::fixtures::{Kept, ignore, record, settle};
+use crate::corruption::entries;
+use crate::fixtures::{StateFixture, ignore, record, settle};
 use crate::state_model::applied;
 
 const DATABASE: &str = "database-3.txt";
@@ -51,7 +51,7 @@ fn fill(disk: &MemoryDisk) {
         ignore(),
     );
     settle(&mut writer);
-    let mut state = Kept::open(disk.engine());
+    let mut state = StateFixture::open(disk.engine());
     let mut transaction = state.transaction();
     transaction.put(b"desk/1", b"free".to_vec());
     transaction.put(b"desk/2", vec![0; 3]);
@@ -59,17 +59,17 @@ fn fill(disk: &MemoryDisk) {
     state
         .commit(transaction, applied(4))
         .expect("a commit succeeds");
-    state.carry().expect("the layer is carried");
+    state.flush_memtables().expect("the memtable is flushed");
     log.purge_to(2, b"a mark".to_vec(), ignore());
     log.put_meta("vote", b"term 7, node 2".to_vec(), true, ignore());
     settle(&mut writer);
 }
 
-/// One line a pair: tree, key and value in hexadecimal.
+/// One line an entry: tree, key and value in hexadecimal.
 fn dump(disk: &MemoryDisk) -> String {
     let mut text = String::new();
     for tree in Tree::ALL {
-        for (key, value) in pairs(disk, tree) {
+        for (key, value) in entries(disk, tree) {
             let (key, value) = (hex(&key), hex(&value));
             writeln!(text, "{} {key} {value}", tree.name()).expect("strings take everything");
         }
@@ -87,9 +87,9 @@ fn unhex(text: &str) -> Vec<u8> {
     let digits = &text.as_bytes()[1..];
     digits
         .chunks(2)
-        .map(|pair| {
-            let pair = std::str::from_utf8(pair).expect("hexadecimal digits");
-            u8::from_str_radix(pair, 16).expect("hexadecimal digits")
+        .map(|entry| {
+            let entry = std::str::from_utf8(entry).expect("hexadecimal digits");
+            u8::from_str_radix(entry, 16).expect("hexadecimal digits")
         })
         .collect()
 }
@@ -131,7 +131,7 @@ fn an_old_database_opens() {
     let records = log.read(3, 7, usize::MAX).expect("reads succeed");
     assert_eq!(records[0].bytes, vec![3; 5]);
     assert_eq!(records[3].bytes.len(), 7_200);
-    let state = Kept::open(disk.engine());
+    let state = StateFixture::open(disk.engine());
     assert_eq!(state.applied(), applied(4));
     let desk = state
         .read(|view| view.get(b"desk/1"))
@@ -143,19 +143,19 @@ fn an_old_database_opens() {
 fn a_snapshot_is_written_as_ever_and_an_old_one_restores() {
     let disk = MemoryDisk::new();
     fill(&disk);
-    let state = Kept::open(disk.engine());
+    let state = StateFixture::open(disk.engine());
     let directory = tempfile::tempdir().expect("a temporary directory");
     let files = DirSnapshots::open(directory.path()).expect("the directory opens");
-    let image = state.image();
+    let read_snapshot = state.read_snapshot();
     let writer = files.create("snap").expect("a file is created");
     let mut build =
-        SnapshotBuild::new(image, writer, b"membership".to_vec()).expect("a build begins");
+        SnapshotBuild::new(read_snapshot, writer, b"membership".to_vec()).expect("a build begins");
     while !build.step().expect("a page is written") {}
     let bytes = fs::read(directory.path().join("snap")).expect("the file is there");
     compare("snapshot-2.bin", &bytes);
 
     fs::copy(golden("snapshot-2.bin"), directory.path().join("old")).expect("a copy is made");
-    let other = Kept::open(MemoryDisk::new().engine());
+    let other = StateFixture::open(MemoryDisk::new().engine());
     let reader = files.open("old").expect("the file is there");
     let mut restore = SnapshotRestore::new(reader, &other).expect("a restore begins");
     while !restore.step().expect("a page is read") {}
@@ -178,7 +178,7 @@ fn unknown_versions_are_refused() {
     for tree in Tree::ALL {
         let disk = MemoryDisk::new();
         fill(&disk);
-        for (key, mut value) in pairs(&disk, tree).into_iter().take(1) {
+        for (key, mut value) in entries(&disk, tree).into_iter().take(1) {
             value[0] = 9;
             let value = Value::try_from(value).expect("as long as before");
             disk.engine()
@@ -186,8 +186,9 @@ fn unknown_versions_are_refused() {
                 .expect("an insert succeeds");
         }
         let log = Log::open(disk.engine(), LogOptions::default()).map(drop);
-        let outcome =
-            log.and_then(|()| Kept::try_open(disk.engine(), StateOptions::default()).map(drop));
+        let outcome = log.and_then(|()| {
+            StateFixture::try_open(disk.engine(), StateOptions::default()).map(drop)
+        });
         assert!(
             matches!(outcome, Err(StorageError::Corruption { .. })),
             "{}",

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use mesto_storage::{
-    Engine, EngineLayer, Log, LogOptions, MemoryDisk, Order, Pair, StorageError, Tree, Value,
+    Engine, EngineLayer, Entry, Log, LogOptions, MemoryDisk, Order, StorageError, Tree, Value,
 };
 
 use crate::fixtures::{answer, ignore, record, settle, wait};
@@ -198,7 +198,7 @@ impl EngineLayer for Interrupted {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         let page = self.engine.scan(tree, from, to, order, limit);
         if order == Order::Ascending {
             let interruption = self.after_page.lock().take();
@@ -334,7 +334,7 @@ fn what_was_truncated_before_it_was_written_is_not_durable() {
     assert!(matches!(second.try_recv(), Ok(Ok(()))));
 }
 
-/// A fact that nobody needs at once does not keep the records beside it from being flushed.
+/// A metadata value that nobody needs at once does not keep the records beside it from being flushed.
 #[test]
 fn records_are_flushed_whatever_is_written_with_them() {
     let disk = MemoryDisk::new();
@@ -391,8 +391,8 @@ fn a_log_of_which_nothing_says_where_it_begins_is_damaged() {
     settle(&mut writer);
     drop((log, writer));
     let engine = disk.engine();
-    let facts = engine.scan(Tree::Meta, &[], &[], Order::Ascending, 9);
-    for (key, _) in facts.expect("a scan succeeds") {
+    let metadata = engine.scan(Tree::Meta, &[], &[], Order::Ascending, 9);
+    for (key, _) in metadata.expect("a scan succeeds") {
         engine.remove(Tree::Meta, &key).expect("a removal succeeds");
     }
     let opened = Log::open(disk.engine(), LogOptions::default());
@@ -487,12 +487,12 @@ fn a_writer_thread_serves_many_callers() {
 }
 
 /// An engine whose flushes take their time.
-struct Unhurried {
+struct SlowEngine {
     engine: Arc<dyn Engine>,
     flush: Duration,
 }
 
-impl EngineLayer for Unhurried {
+impl EngineLayer for SlowEngine {
     fn below(&self) -> &dyn Engine {
         self.engine.as_ref()
     }
@@ -545,7 +545,7 @@ fn whoever_appends_writes_where_the_disk_is_quick_and_nowhere_else() {
     for (flush, is_quick) in [(Duration::ZERO, true), (Duration::from_millis(3), false)] {
         let disk = MemoryDisk::new();
         let engine = disk.engine();
-        let engine = Arc::new(Unhurried { engine, flush });
+        let engine = Arc::new(SlowEngine { engine, flush });
         let (log, writer) = Log::open(engine, LogOptions::default()).expect("the log opens");
         let thread = std::thread::spawn(move || writer.run());
         let records = if is_quick {

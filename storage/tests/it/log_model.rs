@@ -1,4 +1,4 @@
-//! The log against a naive model, on both engines: random appends, truncations, purges, facts,
+//! The log against a naive model, on both engines: random appends, truncations, purges, metadata values,
 //! reads and reopenings, in every order.
 
 use std::collections::BTreeMap;
@@ -216,7 +216,7 @@ impl Run {
             last
         );
         assert_eq!(log.purge_mark(), mark);
-        assert_eq!(log.get_meta("vote").expect("facts can be read"), meta);
+        assert_eq!(log.get_meta("vote").expect("metadata can be read"), meta);
     }
 
     fn check_all(&mut self) {

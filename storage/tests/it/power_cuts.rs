@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex};
 
 use mesto_storage::{Log, LogWriter, MemoryDisk, State, StateWriter};
 
-use crate::fixtures::{Dice, record, settle, small_layers, small_options};
+use crate::fixtures::{Rng, record, settle, small_memtables, small_options};
 use crate::state_model::{self, random_commit};
 
 type Versions = BTreeMap<u64, Vec<u8>>;
@@ -18,7 +18,7 @@ type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
 /// What the log promised: acknowledged records that were not taken back since.
 #[derive(Default)]
-struct Told {
+struct Acknowledgements {
     acknowledged: Versions,
     truncations: u64,
     vote: u8,
@@ -28,10 +28,10 @@ struct Node {
     log: Log,
     writer: LogWriter,
     state: State,
-    carrier: StateWriter,
+    state_writer: StateWriter,
     /// The state after each applied index.
     models: Rc<RefCell<BTreeMap<u64, Model>>>,
-    told: Arc<Mutex<Told>>,
+    told: Arc<Mutex<Acknowledgements>>,
     /// Every version that was ever appended at an index.
     versions: BTreeMap<u64, Vec<Vec<u8>>>,
 }
@@ -42,13 +42,13 @@ impl Node {
         self.log.last().map_or(floor, |record| record.index) + 1
     }
 
-    fn append(&mut self, dice: &Dice) {
+    fn append(&mut self, rng: &Rng) {
         let next = self.next();
-        let records: Versions = (next..=next + dice.below(6))
+        let records: Versions = (next..=next + rng.below(6))
             .map(|index| {
                 (
                     index,
-                    dice.bytes(if dice.below(10) == 0 { 30_000 } else { 500 }),
+                    rng.bytes(if rng.below(10) == 0 { 30_000 } else { 500 }),
                 )
             })
             .collect();
@@ -72,8 +72,8 @@ impl Node {
         );
     }
 
-    fn truncate(&mut self, dice: &Dice) {
-        let from = (self.state.applied().index + 1).max(self.next().saturating_sub(dice.below(9)));
+    fn truncate(&mut self, rng: &Rng) {
+        let from = (self.state.applied().index + 1).max(self.next().saturating_sub(rng.below(9)));
         let mut told = self.told.lock().expect("not poisoned");
         told.truncations += 1;
         told.acknowledged.split_off(&from);
@@ -85,7 +85,7 @@ impl Node {
         let next = self
             .log
             .get_meta("vote")
-            .expect("facts can be read")
+            .expect("metadata can be read")
             .map_or(0, |v| v[0])
             + 1;
         let told = Arc::clone(&self.told);
@@ -102,9 +102,9 @@ impl Node {
     }
 
     /// Applies records, written or not: the writer of the state waits for the log by itself.
-    fn apply(&mut self, dice: &Dice) {
+    fn apply(&mut self, rng: &Rng) {
         let from = self.state.applied().index + 1;
-        let to = (from + dice.below(8)).min(self.next() - 1);
+        let to = (from + rng.below(8)).min(self.next() - 1);
         if to < from {
             return;
         }
@@ -114,12 +114,12 @@ impl Node {
             .get(&(from - 1))
             .cloned()
             .unwrap_or_default();
-        random_commit(&self.state, &mut model, dice, to);
+        random_commit(&self.state, &mut model, rng, to);
         self.models.borrow_mut().insert(to, model);
     }
 
-    fn purge(&mut self, dice: &Dice) {
-        let upto = self.state.applied().index.saturating_sub(dice.below(20));
+    fn purge(&mut self, rng: &Rng) {
+        let upto = self.state.applied().index.saturating_sub(rng.below(20));
         if upto == 0 {
             return;
         }
@@ -143,16 +143,20 @@ fn floor_of(log: &Log) -> u64 {
     })
 }
 
-fn open(disk: &MemoryDisk, models: &Rc<RefCell<BTreeMap<u64, Model>>>, told: Told) -> Node {
+fn open(
+    disk: &MemoryDisk,
+    models: &Rc<RefCell<BTreeMap<u64, Model>>>,
+    told: Acknowledgements,
+) -> Node {
     let (log, writer) = Log::open(disk.engine(), small_options()).expect("the log opens");
-    let dice = Dice::new(disk.counts().writes);
-    let (state, carrier) =
-        State::open(disk.engine(), &log, small_layers(&dice)).expect("the state opens");
+    let rng = Rng::new(disk.counts().writes);
+    let (state, state_writer) =
+        State::open(disk.engine(), &log, small_memtables(&rng)).expect("the state opens");
     Node {
         log,
         writer,
         state,
-        carrier,
+        state_writer,
         models: Rc::clone(models),
         told: Arc::new(Mutex::new(told)),
         versions: BTreeMap::new(),
@@ -188,7 +192,7 @@ fn check(node: &mut Node) {
     let vote = node
         .log
         .get_meta("vote")
-        .expect("facts can be read")
+        .expect("metadata can be read")
         .map_or(0, |vote| vote[0]);
     assert!(vote >= told.vote, "the vote went back");
     let index = node.state.applied().index;
@@ -210,39 +214,39 @@ fn check(node: &mut Node) {
 
 /// Lives, power cuts and lives again.
 fn run(disk: &MemoryDisk, seed: u64, cuts: u64) {
-    let dice = Dice::new(seed);
+    let rng = Rng::new(seed);
     let models = Rc::default();
-    let mut node = open(disk, &models, Told::default());
+    let mut node = open(disk, &models, Acknowledgements::default());
     for _ in 0..cuts {
-        for _ in 0..dice.below(60) {
-            match dice.below(13) {
-                0 => node.truncate(&dice),
+        for _ in 0..rng.below(60) {
+            match rng.below(13) {
+                0 => node.truncate(&rng),
                 1 => node.vote(),
-                2 => node.purge(&dice),
-                3..6 => node.apply(&dice),
+                2 => node.purge(&rng),
+                3..6 => node.apply(&rng),
                 6..9 => {
                     node.writer.step();
                 }
                 9 => {
-                    for _ in 0..dice.below(12) {
-                        node.carrier.step();
+                    for _ in 0..rng.below(12) {
+                        node.state_writer.step();
                     }
                 }
-                _ => node.append(&dice),
+                _ => node.append(&rng),
             }
         }
         // Now and then the power fails in the middle of a group, or before its flush.
-        match dice.below(3) {
-            0 => disk.fail_write_after(dice.below(12)),
+        match rng.below(3) {
+            0 => disk.fail_write_after(rng.below(12)),
             1 => disk.fail_next_flush(),
             _ => {}
         }
-        node.append(&dice);
+        node.append(&rng);
         node.writer.step();
-        for _ in 0..dice.below(4) {
-            node.carrier.step();
+        for _ in 0..rng.below(4) {
+            node.state_writer.step();
         }
-        disk.power_cut(dice.roll());
+        disk.power_cut(rng.next_u64());
         let told = std::mem::take(&mut *node.told.lock().expect("not poisoned"));
         let versions = std::mem::take(&mut node.versions);
         node = open(disk, &models, told);

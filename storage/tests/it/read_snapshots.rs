@@ -1,93 +1,99 @@
-//! Images and imports: consistent while commits go on, atomic when they take over.
+//! Read snapshots and imports: consistent while commits go on, atomic when they take over.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use mesto_storage::{Image, MemoryDisk, Order as Direction, StateOptions, StorageError, Tree};
+use mesto_storage::{
+    MemoryDisk, Order as Direction, ReadSnapshot, StateOptions, StorageError, Tree,
+};
 
-use crate::corruption::pairs;
-use crate::fixtures::{Dice, Disk, Kept, small_layers, wait_for_room};
+use crate::corruption::entries;
+use crate::fixtures::{Disk, Rng, StateFixture, small_memtables, wait_for_room};
 use crate::state_model::{applied, check, content, digest_of, left_over, random_commit};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
 fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
-    let dice = Dice::new(seed);
+    let rng = Rng::new(seed);
     let opened = disk.open();
-    let mut state =
-        Kept::try_open(Arc::clone(&opened.engine), small_layers(&dice)).expect("the state opens");
+    let mut state = StateFixture::try_open(Arc::clone(&opened.engine), small_memtables(&rng))
+        .expect("the state opens");
     let mut model = Model::new();
     let mut index = 0;
     for _ in 0..20 {
         index += 1;
-        random_commit(&state, &mut model, &dice, index);
+        random_commit(&state, &mut model, &rng, index);
     }
-    let pace = 1 + dice.below(30);
+    let pace = 1 + rng.below(30);
     for _ in 0..4 {
         let (frozen, frozen_index) = (model.clone(), index);
-        let mut image = state.image();
-        let mut pairs = Model::new();
-        while let Some(page) = image
-            .next_page(1 + dice.size(600))
+        let mut read_snapshot = state.read_snapshot();
+        let mut entries = Model::new();
+        while let Some(page) = read_snapshot
+            .next_page(1 + rng.size(600))
             .expect("pages can be read")
         {
             assert!(!page.is_empty());
             for (key, value) in page {
-                assert!(pairs.last_key_value().is_none_or(|(last, _)| *last < key));
-                pairs.insert(key, value);
+                assert!(entries.last_key_value().is_none_or(|(last, _)| *last < key));
+                entries.insert(key, value);
             }
-            for _ in 0..dice.below(3) {
+            for _ in 0..rng.below(3) {
                 index += 1;
-                random_commit(&state, &mut model, &dice, index);
+                random_commit(&state, &mut model, &rng, index);
             }
-            for _ in 0..dice.below(pace) {
+            for _ in 0..rng.below(pace) {
                 state.writer.step();
             }
         }
-        assert!(pairs == frozen, "the image is what was there when it began");
-        assert_eq!(image.digest(), digest_of(&frozen));
-        assert_eq!(image.applied(), &applied(frozen_index));
-        drop(image);
+        assert!(
+            entries == frozen,
+            "the read snapshot is what was there when it began"
+        );
+        assert_eq!(read_snapshot.digest(), digest_of(&frozen));
+        assert_eq!(read_snapshot.applied(), &applied(frozen_index));
+        drop(read_snapshot);
         check(&state, &model, index);
     }
 }
 
 #[test]
-fn an_image_is_consistent_on_the_memory_disk() {
+fn a_read_snapshot_is_consistent_on_the_memory_disk() {
     for seed in 0..100 {
         consistent_while_commits_go_on(&Disk::memory(), seed);
     }
 }
 
 #[test]
-fn an_image_is_consistent_on_sled() {
+fn a_read_snapshot_is_consistent_on_sled() {
     for seed in 0..3 {
         consistent_while_commits_go_on(&Disk::sled(), seed);
     }
 }
 
-/// With real threads: one commits without a pause, one carries, one reads image after image, and
-/// one looks at views. Every image and every view is a commit that was, by its digest.
+/// With real threads: one commits without a pause, one flushes, one reads read snapshot after read snapshot, and
+/// one looks at views. Every read snapshot and every view is a commit that was, by its digest.
 #[test]
-fn images_and_views_are_consistent_beside_committing_and_carrying_threads() {
+fn read_snapshots_and_views_are_consistent_beside_committing_and_flushing_threads() {
     let disk = Disk::sled();
     let opened = disk.open();
     let options = StateOptions {
-        max_layer_bytes: 30_000,
-        portion_pairs: 16,
+        max_memtable_bytes: 30_000,
+        step_entries: 16,
         ..StateOptions::default()
     };
-    let kept = Kept::try_open(Arc::clone(&opened.engine), options).expect("the state opens");
-    let (state, carrier) = kept.spawn();
+    let kept =
+        StateFixture::try_open(Arc::clone(&opened.engine), options).expect("the state opens");
+    let (state, state_writer) = kept.spawn();
     let ended = AtomicBool::new(false);
     std::thread::scope(|scope| {
         let writer = scope.spawn(|| {
-            let dice = Dice::new(1);
+            let rng = Rng::new(1);
             let mut model = Model::new();
             for index in 1..=1500 {
                 wait_for_room(&state);
-                random_commit(&state, &mut model, &dice, index);
+                random_commit(&state, &mut model, &rng, index);
             }
             ended.store(true, Ordering::SeqCst);
             model
@@ -108,66 +114,71 @@ fn images_and_views_are_consistent_beside_committing_and_carrying_threads() {
             }
             views
         });
-        let mut images = 0;
+        let mut read_snapshots = 0;
         while !ended.load(Ordering::SeqCst) {
-            let mut image = state.image();
-            let mut pairs = Model::new();
-            while let Some(page) = image.next_page(200).expect("pages can be read") {
-                pairs.extend(page);
+            let mut read_snapshot = state.read_snapshot();
+            let mut entries = Model::new();
+            while let Some(page) = read_snapshot.next_page(200).expect("pages can be read") {
+                entries.extend(page);
             }
-            assert_eq!(digest_of(&pairs), image.digest());
-            images += 1;
+            assert_eq!(digest_of(&entries), read_snapshot.digest());
+            read_snapshots += 1;
         }
         let views = views.join().expect("views are sound");
         let model = writer.join().expect("commits succeed");
-        assert!(images > 3 && views > 3, "{images} images, {views} views");
-        assert!(state.stats().carried_layers > 10, "{:?}", state.stats());
+        assert!(
+            read_snapshots > 3 && views > 3,
+            "{read_snapshots} read snapshots, {views} views"
+        );
+        assert!(state.stats().flushed_memtables > 10, "{:?}", state.stats());
         check(&state, &model, 1500);
     });
     drop(state);
-    carrier
+    state_writer
         .join()
         .expect("the writer ends with the last handle");
 }
 
-/// Tables that were replaced stay for an image, and no longer.
+/// Tables that were replaced stay for a read snapshot, and no longer.
 #[test]
-fn an_image_keeps_its_tables_until_it_ends() {
+fn a_read_snapshot_keeps_its_tables_until_it_ends() {
     let disk = MemoryDisk::new();
-    let mut state = Kept::open(disk.engine());
-    let dice = Dice::new(3);
+    let mut state = StateFixture::open(disk.engine());
+    let rng = Rng::new(3);
     let mut model = Model::new();
-    random_commit(&state, &mut model, &dice, 1);
-    state.carry().expect("all is carried");
-    let (mut image, first) = (state.image(), model.clone());
+    random_commit(&state, &mut model, &rng, 1);
+    state.flush_memtables().expect("all is flushed");
+    let (mut read_snapshot, first) = (state.read_snapshot(), model.clone());
     for index in 2..=60 {
-        random_commit(&state, &mut model, &dice, index);
-        state.carry().expect("all is carried");
+        random_commit(&state, &mut model, &rng, index);
+        state.flush_memtables().expect("all is flushed");
     }
-    assert_eq!(whole(&mut image), first);
+    assert_eq!(whole(&mut read_snapshot), first);
     assert!(left_over(&state, disk.engine().as_ref()) > 0);
     let (wake, woken) = std::sync::mpsc::channel();
     state
         .writer
         .on_work(Box::new(move || wake.send(()).unwrap_or(())));
-    drop(image);
+    drop(read_snapshot);
     assert!(woken.try_recv().is_ok(), "the writer is told");
     while state.writer.step() {}
     assert_eq!(left_over(&state, disk.engine().as_ref()), 0);
     check(&state, &model, 60);
 }
 
-fn whole(image: &mut Image) -> Model {
-    let page = image.next_page(usize::MAX).expect("pages can be read");
+fn whole(read_snapshot: &mut ReadSnapshot) -> Model {
+    let page = read_snapshot
+        .next_page(usize::MAX)
+        .expect("pages can be read");
     page.into_iter().flatten().collect()
 }
 
 fn pages(model: &Model) -> Vec<Vec<(Vec<u8>, Vec<u8>)>> {
-    let pairs: Vec<_> = model
+    let entries: Vec<_> = model
         .iter()
         .map(|(key, value)| (key.clone(), value.clone()))
         .collect();
-    pairs.chunks(7).map(<[_]>::to_vec).collect()
+    entries.chunks(7).map(<[_]>::to_vec).collect()
 }
 
 fn some_model(count: usize, fill: u8) -> Model {
@@ -180,18 +191,18 @@ fn some_model(count: usize, fill: u8) -> Model {
 fn an_import_flips_at_once_and_cleans_up() {
     for disk in [Disk::memory(), Disk::sled()] {
         let opened = disk.open();
-        let dice = Dice::new(5);
-        let mut state = Kept::try_open(Arc::clone(&opened.engine), small_layers(&dice))
+        let rng = Rng::new(5);
+        let mut state = StateFixture::try_open(Arc::clone(&opened.engine), small_memtables(&rng))
             .expect("the state opens");
         let mut old = Model::new();
         for index in 1..=30 {
-            random_commit(&state, &mut old, &dice, index);
+            random_commit(&state, &mut old, &rng, index);
             if index < 25 {
                 state.writer.step();
             }
         }
         let new = some_model(900, 1);
-        let mut image = state.image();
+        let mut read_snapshot = state.read_snapshot();
         let mut import = state.import().expect("no other import is alive");
         assert!(state.import().is_err());
         for page in pages(&new) {
@@ -205,20 +216,24 @@ fn an_import_flips_at_once_and_cleans_up() {
         check(&state, &new, 500);
         assert!(state.commit(stale, applied(501)).is_err());
         while state.writer.step() {}
-        assert_eq!(whole(&mut image), old, "an image outlives its state");
+        assert_eq!(
+            whole(&mut read_snapshot),
+            old,
+            "a read snapshot outlives its state"
+        );
 
         let mut model = new;
         assert_eq!(
-            state.stats().layer_bytes,
+            state.stats().memtable_bytes,
             0,
             "what was above the old one is gone"
         );
-        random_commit(&state, &mut model, &dice, 501);
+        random_commit(&state, &mut model, &rng, 501);
         check(&state, &model, 501);
-        state.carry().expect("all is carried");
-        drop((image, state, opened));
+        state.flush_memtables().expect("all is flushed");
+        drop((read_snapshot, state, opened));
         let opened = disk.open();
-        let mut state = Kept::open(Arc::clone(&opened.engine));
+        let mut state = StateFixture::open(Arc::clone(&opened.engine));
         check(&state, &model, 501);
         while state.writer.step() {}
         assert_eq!(left_over(&state, opened.engine.as_ref()), 0);
@@ -228,7 +243,7 @@ fn an_import_flips_at_once_and_cleans_up() {
 #[test]
 fn an_import_with_another_digest_changes_nothing() {
     let disk = MemoryDisk::new();
-    let mut state = Kept::open(disk.engine());
+    let mut state = StateFixture::open(disk.engine());
     let mut import = state.import().expect("no other import is alive");
     import
         .put_page(vec![(b"a".to_vec(), vec![1])])
@@ -247,9 +262,9 @@ fn an_import_with_another_digest_changes_nothing() {
     let falling = import.put_page(vec![(b"a".to_vec(), vec![])]);
     assert!(matches!(falling, Err(StorageError::Corruption { .. })));
     drop(import);
-    assert!(pairs(&disk, Tree::State).len() > 1);
+    assert!(entries(&disk, Tree::State).len() > 1);
     while state.writer.step() {}
-    assert_eq!(pairs(&disk, Tree::State).len(), 1, "a blank head is left");
+    assert_eq!(entries(&disk, Tree::State).len(), 1, "a blank head is left");
 }
 
 /// However often the power fails while an import goes on, the state is the old or the new one.
@@ -257,16 +272,16 @@ fn an_import_with_another_digest_changes_nothing() {
 fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
     let (mut old_seen, mut new_seen) = (0, 0);
     for seed in 0..300 {
-        let dice = Dice::new(seed);
+        let rng = Rng::new(seed);
         let disk = MemoryDisk::new();
-        let mut state = Kept::open(disk.engine());
+        let mut state = StateFixture::open(disk.engine());
         let mut old = Model::new();
-        random_commit(&state, &mut old, &dice, 1);
-        state.carry().expect("all is carried");
+        random_commit(&state, &mut old, &rng, 1);
+        state.flush_memtables().expect("all is flushed");
         disk.engine().flush().expect("a flush succeeds");
         let new = some_model(40, 2);
         let mut import = state.import().expect("no other import is alive");
-        let stop = dice.size(12);
+        let stop = rng.size(12);
         let mut cut = false;
         for (place, page) in pages(&new).into_iter().enumerate() {
             import.put_page(page).expect("a page is written");
@@ -278,14 +293,14 @@ fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
         if cut {
             drop(import);
         } else {
-            if dice.below(2) == 0 {
+            if rng.below(2) == 0 {
                 disk.fail_flush_after(1);
             }
             // The second flush may fail: then the flip is written, but perhaps not durable.
             let _ = import.finish(applied(70), digest_of(&new));
         }
         disk.power_cut(seed);
-        let mut state = Kept::open(disk.engine());
+        let mut state = StateFixture::open(disk.engine());
         if state.applied().index == 1 {
             old_seen += 1;
             check(&state, &old, 1);
@@ -304,34 +319,34 @@ fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
 /// An import takes over at any moment of the writer's work, commits and crashes around it: what
 /// comes back is a commit that was, of the old state or of the new.
 #[test]
-fn an_import_takes_over_in_the_middle_of_a_layer() {
+fn an_import_takes_over_in_the_middle_of_a_memtable() {
     let mut flipped_in = std::collections::BTreeSet::new();
     for seed in 0..300 {
-        let dice = Dice::new(seed);
+        let rng = Rng::new(seed);
         let disk = MemoryDisk::new();
         let mut state =
-            Kept::try_open(disk.engine(), small_layers(&dice)).expect("the state opens");
+            StateFixture::try_open(disk.engine(), small_memtables(&rng)).expect("the state opens");
         let mut models = BTreeMap::from([(0, Model::new())]);
         let mut model = Model::new();
         let mut index = 0;
         for _ in 0..3 {
-            for _ in 0..=dice.below(12) {
+            for _ in 0..=rng.below(12) {
                 index += 1;
-                random_commit(&state, &mut model, &dice, index);
+                random_commit(&state, &mut model, &rng, index);
                 models.insert(index, model.clone());
-                for _ in 0..dice.below(6) {
+                for _ in 0..rng.below(6) {
                     state.writer.step();
                 }
             }
-            flipped_in.insert(state.stats().layers);
-            let new = some_model(60, dice.roll().to_le_bytes()[0]);
+            flipped_in.insert(state.stats().memtables);
+            let new = some_model(60, rng.next_u64().to_le_bytes()[0]);
             let mut import = state.import().expect("no other import is alive");
             for page in pages(&new) {
                 import.put_page(page).expect("a page is written");
                 index += 1;
-                random_commit(&state, &mut model, &dice, index);
+                random_commit(&state, &mut model, &rng, index);
                 models.insert(index, model.clone());
-                for _ in 0..dice.below(4) {
+                for _ in 0..rng.below(4) {
                     state.writer.step();
                 }
             }
@@ -344,29 +359,31 @@ fn an_import_takes_over_in_the_middle_of_a_layer() {
             model = new;
             models.insert(index, model.clone());
             check(&state, &model, index);
-            for _ in 0..dice.below(40) {
+            for _ in 0..rng.below(40) {
                 state.writer.step();
             }
             check(&state, &model, index);
         }
-        for _ in 0..dice.below(8) {
+        for _ in 0..rng.below(8) {
             index += 1;
-            random_commit(&state, &mut model, &dice, index);
+            random_commit(&state, &mut model, &rng, index);
             models.insert(index, model.clone());
             state.writer.step();
         }
-        disk.power_cut(dice.roll());
+        disk.power_cut(rng.next_u64());
         drop(state);
         let mut state =
-            Kept::try_open(disk.engine(), small_layers(&dice)).expect("the state opens");
+            StateFixture::try_open(disk.engine(), small_memtables(&rng)).expect("the state opens");
         let found = state.applied().index;
         check(&state, &models[&found], found);
-        state.carry().expect("what is unfinished is carried");
+        state
+            .flush_memtables()
+            .expect("what is unfinished is flushed");
         while state.writer.step() {}
         check(&state, &models[&found], found);
     }
     assert!(
         flipped_in.len() > 1,
-        "with and without layers: {flipped_in:?}"
+        "with and without memtables: {flipped_in:?}"
     );
 }

@@ -6,27 +6,27 @@ use std::sync::Arc;
 use mesto_storage::snapshot::{DirSnapshots, SnapshotBuild, SnapshotRestore, check, read_header};
 use mesto_storage::{MemoryDisk, SnapshotFiles, State, StorageError};
 
-use crate::fixtures::{Dice, Disk, Kept};
+use crate::fixtures::{Disk, Rng, StateFixture};
 use crate::state_model::{self, random_commit};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
-fn grown_state(disk: &Disk, seed: u64) -> (crate::fixtures::Opened, Kept, Model) {
+fn grown_state(disk: &Disk, seed: u64) -> (crate::fixtures::Opened, StateFixture, Model) {
     let opened = disk.open();
-    let state = Kept::open(Arc::clone(&opened.engine));
+    let state = StateFixture::open(Arc::clone(&opened.engine));
     let mut model = Model::new();
-    let dice = Dice::new(seed);
+    let rng = Rng::new(seed);
     for index in 1..=40 {
-        random_commit(&state, &mut model, &dice, index);
+        random_commit(&state, &mut model, &rng, index);
     }
     (opened, state, model)
 }
 
 fn build(files: &dyn SnapshotFiles, state: &State, name: &str) {
-    let image = state.image();
+    let read_snapshot = state.read_snapshot();
     let writer = files.create(name).expect("a file is created");
-    let mut build =
-        SnapshotBuild::new(image, writer, b"the caller's".to_vec()).expect("a build begins");
+    let mut build = SnapshotBuild::new(read_snapshot, writer, b"the caller's".to_vec())
+        .expect("a build begins");
     while !build.step().expect("a page is written") {}
     assert!(build.step().expect("a complete build stays complete"));
     let reader = files.open(name).expect("the file is there");
@@ -70,11 +70,11 @@ fn a_snapshot_restores_the_state_on_both_disks() {
 #[test]
 fn an_empty_state_has_a_snapshot_too() {
     let opened = Disk::memory().open();
-    let state = Kept::open(Arc::clone(&opened.engine));
+    let state = StateFixture::open(Arc::clone(&opened.engine));
     build(opened.snapshots.as_ref(), &state, "empty");
     let reader = opened.snapshots.open("empty").expect("the file is there");
     assert_eq!(
-        check(reader.as_ref()).map(|summary| summary.pairs).ok(),
+        check(reader.as_ref()).map(|summary| summary.entries).ok(),
         Some(0)
     );
 }
@@ -84,9 +84,9 @@ fn an_empty_state_has_a_snapshot_too() {
 #[test]
 fn every_damage_is_noticed() {
     let disk = MemoryDisk::new();
-    let mut state = Kept::open(disk.engine());
+    let mut state = StateFixture::open(disk.engine());
     let mut model = Model::new();
-    random_commit(&state, &mut model, &Dice::new(9), 1);
+    random_commit(&state, &mut model, &Rng::new(9), 1);
     let directory = tempfile::tempdir().expect("a temporary directory");
     let files = DirSnapshots::open(directory.path()).expect("the directory opens");
     build(&files, &state, "snap");
@@ -126,11 +126,11 @@ fn a_restore_fills_while_the_state_goes_on() {
     let (_opened, target, mut own) = grown_state(&Disk::memory(), 6);
     let reader = disk.snapshots().open("snap").expect("the file is there");
     let mut restore = SnapshotRestore::new(reader, &target).expect("a restore begins");
-    let dice = Dice::new(7);
+    let rng = Rng::new(7);
     let mut index = 40;
     while !restore.fill().expect("a page is read") {
         index += 1;
-        random_commit(&target, &mut own, &dice, index);
+        random_commit(&target, &mut own, &rng, index);
     }
     assert!(index > 40, "one page is no test");
     let file = disk.snapshots().open("snap").expect("the file is there");
@@ -170,9 +170,9 @@ fn an_unfinished_file_never_appears() {
     let (_opened, state, _) = grown_state(&Disk::memory(), 4);
     let directory = tempfile::tempdir().expect("a temporary directory");
     let files = DirSnapshots::open(directory.path()).expect("the directory opens");
-    let image = state.image();
+    let read_snapshot = state.read_snapshot();
     let writer = files.create("half").expect("a file is created");
-    let mut build = SnapshotBuild::new(image, writer, vec![]).expect("a build begins");
+    let mut build = SnapshotBuild::new(read_snapshot, writer, vec![]).expect("a build begins");
     build.step().expect("a page is written");
     assert!(files.list().expect("names are listed").is_empty());
     drop(build);

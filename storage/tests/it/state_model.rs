@@ -1,12 +1,12 @@
 //! The state against a `BTreeMap`, on both engines: transactions that read their own writes,
-//! the digest, layers carried at any moment, reopenings, room and back pressure.
+//! the digest, memtables flushed at any moment, reopenings, room and back pressure.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use mesto_storage::{Applied, Digest, Engine, Order, State, StateOptions, StorageError, Tree};
 
-use crate::fixtures::{Dice, Disk, Kept, Opened, answer, small_layers};
+use crate::fixtures::{Disk, Opened, Rng, StateFixture, answer, small_memtables};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
@@ -27,12 +27,12 @@ pub(crate) fn applied(index: u64) -> Applied {
 }
 
 /// Of several kinds, the first and the last that can be among them; short ones, long ones, and such as begin others.
-fn random_key(dice: &Dice) -> Vec<u8> {
-    match dice.below(10) {
-        0 => vec![0; dice.size(4)],
-        1 => vec![255; dice.size(40)],
-        2 => format!("long/{:040}", dice.below(20)).into_bytes(),
-        _ => format!("key/{:03}", dice.below(150)).into_bytes(),
+fn random_key(rng: &Rng) -> Vec<u8> {
+    match rng.below(10) {
+        0 => vec![0; rng.size(4)],
+        1 => vec![255; rng.size(40)],
+        2 => format!("long/{:040}", rng.below(20)).into_bytes(),
+        _ => format!("key/{:03}", rng.below(150)).into_bytes(),
     }
 }
 
@@ -49,30 +49,30 @@ pub(crate) fn left_over(state: &State, engine: &dyn Engine) -> usize {
 }
 
 /// Puts and deletes some keys, in the state and in the model, and reads in between.
-pub(crate) fn random_commit(state: &State, model: &mut Model, dice: &Dice, index: u64) {
+pub(crate) fn random_commit(state: &State, model: &mut Model, rng: &Rng, index: u64) {
     let mut transaction = state.transaction();
-    for _ in 0..=dice.below(20) {
-        let key = random_key(dice);
-        match dice.below(6) {
+    for _ in 0..=rng.below(20) {
+        let key = random_key(rng);
+        match rng.below(6) {
             0 => {
                 transaction.delete(&key);
                 model.remove(&key);
             }
             1 => assert_eq!(transaction.get(&key), model.get(&key).cloned()),
             2 => {
-                let to = if dice.below(3) == 0 {
+                let to = if rng.below(3) == 0 {
                     Vec::new()
                 } else {
-                    random_key(dice)
+                    random_key(rng)
                 };
-                let limit = dice.size(12);
+                let limit = rng.size(12);
                 for order in [Order::Ascending, Order::Descending] {
                     let got = transaction.scan(&key, &to, order, limit);
                     assert_eq!(got, scan_model(model, &key, &to, order, limit));
                 }
             }
             _ => {
-                let value = dice.bytes(60);
+                let value = rng.bytes(60);
                 if model.contains_key(&key) {
                     transaction.put(&key, value.clone());
                 } else {
@@ -94,29 +94,29 @@ fn scan_model(
     order: Order,
     limit: usize,
 ) -> Vec<(Vec<u8>, Vec<u8>)> {
-    let mut pairs: Vec<_> = model
+    let mut entries: Vec<_> = model
         .iter()
         .filter(|(key, _)| key.as_slice() >= from && (to.is_empty() || key.as_slice() < to))
         .map(|(key, value)| (key.clone(), value.clone()))
         .collect();
     if order == Order::Descending {
-        pairs.reverse();
+        entries.reverse();
     }
-    pairs.truncate(limit);
-    pairs
+    entries.truncate(limit);
+    entries
 }
 
 pub(crate) fn content(state: &State) -> Model {
     state.read(|view| {
-        let pairs = view
+        let entries = view
             .scan(&[], &[], Order::Ascending, usize::MAX)
             .expect("scans succeed");
-        pairs.into_iter().collect()
+        entries.into_iter().collect()
     })
 }
 
 pub(crate) fn check(state: &State, model: &Model, index: u64) {
-    assert!(content(state) == *model, "every pair as put");
+    assert!(content(state) == *model, "every entry as put");
     assert_eq!(state.digest(), digest_of(model));
     let expected = match index {
         0 => Applied::default(),
@@ -129,18 +129,18 @@ pub(crate) fn check(state: &State, model: &Model, index: u64) {
     });
 }
 
-fn open(opened: &Opened, options: StateOptions) -> Kept {
-    Kept::try_open(Arc::clone(&opened.engine), options).expect("the state opens")
+fn open(opened: &Opened, options: StateOptions) -> StateFixture {
+    StateFixture::try_open(Arc::clone(&opened.engine), options).expect("the state opens")
 }
 
-fn random_scan(state: &State, model: &Model, dice: &Dice) {
-    let from = random_key(dice);
-    let to = if dice.below(3) == 0 {
+fn random_scan(state: &State, model: &Model, rng: &Rng) {
+    let from = random_key(rng);
+    let to = if rng.below(3) == 0 {
         Vec::new()
     } else {
-        random_key(dice)
+        random_key(rng)
     };
-    let limit = dice.size(30);
+    let limit = rng.size(30);
     for order in [Order::Ascending, Order::Descending] {
         let got = state.read(|view| view.scan(&from, &to, order, limit));
         let expected = scan_model(model, &from, &to, order, limit);
@@ -150,40 +150,40 @@ fn random_scan(state: &State, model: &Model, dice: &Dice) {
     assert_eq!(got, model.get(&from).cloned());
 }
 
-/// Commits, carries some of it, ends and opens again, over and over. `reopen` ends the life of
-/// the disk; what comes back must be a commit that was, and the last one if all was carried.
-fn run(disk: &Disk, seed: u64, commits: u64, reopen: impl Fn(&Dice)) {
-    let dice = Dice::new(seed);
+/// Commits, flushes some of it, ends and opens again, over and over. `reopen` ends the life of
+/// the disk; what comes back must be a commit that was, and the last one if all was flushed.
+fn run(disk: &Disk, seed: u64, commits: u64, reopen: impl Fn(&Rng)) {
+    let rng = Rng::new(seed);
     let mut models = vec![Model::new()];
     let mut opened = disk.open();
-    let mut state = open(&opened, small_layers(&dice));
-    let mut carried = 0;
+    let mut state = open(&opened, small_memtables(&rng));
+    let mut flushed = 0;
     for _ in 0..commits {
         let index = models.len() as u64;
         let mut model = models.last().cloned().unwrap_or_default();
-        random_commit(&state, &mut model, &dice, index);
-        for _ in 0..dice.below(12) {
-            random_scan(&state, &model, &dice);
+        random_commit(&state, &mut model, &rng, index);
+        for _ in 0..rng.below(12) {
+            random_scan(&state, &model, &rng);
             state.writer.step();
         }
         check(&state, &model, index);
         models.push(model);
-        if dice.below(8) == 0 {
-            let all = dice.below(2) == 0;
+        if rng.below(8) == 0 {
+            let all = rng.below(2) == 0;
             if all {
-                state.carry().expect("all is carried");
+                state.flush_memtables().expect("all is flushed");
                 assert_eq!(left_over(&state, opened.engine.as_ref()), 0);
-                assert_eq!(state.stats().layers, 1);
-                assert_eq!(state.stats().layer_bytes, 0);
+                assert_eq!(state.stats().memtables, 1);
+                assert_eq!(state.stats().memtable_bytes, 0);
             }
-            carried += state.stats().carried_layers;
+            flushed += state.stats().flushed_memtables;
             drop(state);
             drop(opened);
             if !all {
-                reopen(&dice);
+                reopen(&rng);
             }
             opened = disk.open();
-            state = open(&opened, small_layers(&dice));
+            state = open(&opened, small_memtables(&rng));
             let found = state.applied().index;
             assert!(
                 found <= index && (!all || found == index),
@@ -194,7 +194,7 @@ fn run(disk: &Disk, seed: u64, commits: u64, reopen: impl Fn(&Dice)) {
             check(&state, models.last().expect("never empty"), found);
         }
     }
-    assert!(carried > 0, "seed {seed} carried nothing");
+    assert!(flushed > 0, "seed {seed} flushed nothing");
 }
 
 #[test]
@@ -202,10 +202,10 @@ fn on_the_memory_disk() {
     for seed in 0..100 {
         let memory = mesto_storage::MemoryDisk::new();
         let disk = Disk::Memory(memory.clone());
-        run(&disk, seed, 60, |dice| match dice.below(3) {
+        run(&disk, seed, 60, |rng| match rng.below(3) {
             0 => memory.process_crash(),
             1 => {
-                memory.power_cut(dice.roll());
+                memory.power_cut(rng.next_u64());
             }
             _ => {}
         });
@@ -219,15 +219,15 @@ fn on_sled() {
     }
 }
 
-/// A layer that is full is carried by itself, and whoever commits waits while two are.
+/// A memtable that is full is flushed by itself, and whoever commits waits while two are.
 #[test]
 fn memory_is_bounded_by_waiting_for_the_writer() {
     let options = StateOptions {
-        max_layer_bytes: 20_000,
-        portion_pairs: 4,
+        max_memtable_bytes: 20_000,
+        step_entries: 4,
         ..StateOptions::default()
     };
-    let bound = 2 * options.max_layer_bytes + 5_000;
+    let bound = 2 * options.max_memtable_bytes + 5_000;
     let opened = Disk::memory().open();
     let mut state = open(&opened, options);
     let (mut waits, mut most, mut model) = (0, 0, Model::new());
@@ -249,17 +249,17 @@ fn memory_is_bounded_by_waiting_for_the_writer() {
         state
             .commit(transaction, applied(index))
             .expect("a commit succeeds");
-        most = most.max(state.stats().layer_bytes);
+        most = most.max(state.stats().memtable_bytes);
     }
     assert!(waits > 3, "it never had to wait: {waits}");
     assert!(most <= bound, "{most} bytes in memory");
     assert!(most > bound / 3, "only {most} bytes in memory");
     let stats = state.stats();
     assert!(
-        stats.carried_layers > 3 && stats.carried_pairs > 100,
+        stats.flushed_memtables > 3 && stats.flushed_entries > 100,
         "{stats:?}"
     );
-    state.carry().expect("all is carried");
+    state.flush_memtables().expect("all is flushed");
     check(&state, &model, 400);
 }
 
@@ -273,18 +273,18 @@ fn persisting_waits_for_the_engine() {
     state.persist_to(7, done);
     assert!(nothing.try_recv().is_ok(), "nothing was applied yet");
     let mut model = Model::new();
-    let dice = Dice::new(1);
-    random_commit(&state, &mut model, &dice, 1);
+    let rng = Rng::new(1);
+    random_commit(&state, &mut model, &rng, 1);
     let (done, first) = answer();
     state.persist_to(1, done);
-    random_commit(&state, &mut model, &dice, 2);
+    random_commit(&state, &mut model, &rng, 2);
     let (done, second) = answer();
     state.persist_to(9, done);
     assert!(first.try_recv().is_err() && second.try_recv().is_err());
     while first.try_recv().is_err() {
         assert!(state.writer.step());
     }
-    assert!(second.try_recv().is_err(), "that is another layer");
+    assert!(second.try_recv().is_err(), "that is another memtable");
     assert_eq!(state.stats().persisted_index, 1);
     while state.writer.step() {}
     assert!(second.try_recv().is_ok_and(|told| told.is_ok()));
@@ -294,9 +294,9 @@ fn persisting_waits_for_the_engine() {
     check(&state, &model, 2);
 }
 
-/// The same pairs give the same digest whatever way led there; other pairs another.
+/// The same entries give the same digest whatever way led there; other entries another.
 #[test]
-fn the_digest_depends_on_the_pairs_only() {
+fn the_digest_depends_on_the_entries_only() {
     let mut one = Digest::EMPTY;
     one.add(b"a", b"1");
     one.add(b"b", b"2");
@@ -371,13 +371,13 @@ fn what_is_too_large_is_latched_and_refused() {
 #[test]
 fn a_storage_error_is_latched() {
     let disk = mesto_storage::MemoryDisk::new();
-    let mut state = Kept::open(disk.engine());
+    let mut state = StateFixture::open(disk.engine());
     let mut transaction = state.transaction();
     transaction.put_new(b"b", vec![1]);
     state
         .commit(transaction, applied(1))
         .expect("a commit succeeds");
-    state.carry().expect("all is carried");
+    state.flush_memtables().expect("all is flushed");
     let mut transaction = state.transaction();
     transaction.put(b"a", vec![1]);
     disk.process_crash();
@@ -415,7 +415,7 @@ fn a_mark_tells_when_any_of_its_keys_last_changed() {
     assert_eq!(changed(&state), [3, 5], "the same value is no change");
     commit(&state, 8, b"b1", None);
     assert_eq!(changed(&state), [3, 8]);
-    state.carry().expect("all is carried");
+    state.flush_memtables().expect("all is flushed");
     drop((state, opened));
     let opened = disk.open();
     let state = open(&opened, options);

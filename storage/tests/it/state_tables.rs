@@ -10,7 +10,7 @@ use mesto_storage::{
     StorageError, Tree, Value,
 };
 
-use crate::fixtures::{Dice, Kept, answer};
+use crate::fixtures::{Rng, StateFixture, answer};
 use crate::state_model::{applied, check, left_over};
 
 struct Counting {
@@ -39,7 +39,7 @@ impl EngineLayer for Counting {
 /// A state with partitions of 64 KiB, and what it should hold.
 struct Counted {
     engine: Arc<Counting>,
-    state: Kept,
+    state: StateFixture,
     model: BTreeMap<Vec<u8>, Vec<u8>>,
 }
 
@@ -51,11 +51,12 @@ impl Counted {
             written_bytes: AtomicUsize::new(0),
         });
         let options = StateOptions {
-            max_layer_bytes: 256 * 1024,
+            max_memtable_bytes: 256 * 1024,
             cache_bytes,
             ..StateOptions::default()
         };
-        let state = Kept::try_open(Arc::clone(&engine) as _, options).expect("the state opens");
+        let state =
+            StateFixture::try_open(Arc::clone(&engine) as _, options).expect("the state opens");
         Counted {
             engine,
             state,
@@ -63,10 +64,10 @@ impl Counted {
         }
     }
 
-    /// One layer that gives all these keys this value, or removes them.
-    fn carry(&mut self, keys: impl IntoIterator<Item = Vec<u8>>, value: Option<&[u8]>) {
+    /// One memtable that gives all these keys this value, or removes them.
+    fn flush_memtables(&mut self, keys: impl IntoIterator<Item = Vec<u8>>, value: Option<&[u8]>) {
         self.commit(keys, value);
-        self.state.carry().expect("all is carried");
+        self.state.flush_memtables().expect("all is flushed");
     }
 
     fn commit(&mut self, keys: impl IntoIterator<Item = Vec<u8>>, value: Option<&[u8]>) {
@@ -114,23 +115,23 @@ const VALUE: Option<&[u8]> = Some(&[7; 100]);
 #[test]
 fn keys_that_only_rise_are_written_once() {
     let mut counted = Counted::new(1 << 20);
-    for layer in 0..30 {
-        let numbers = 200 * layer..200 * (layer + 1);
-        counted.carry(numbers.flat_map(|it| [key(1, it), key(2, it)]), VALUE);
+    for memtable in 0..30 {
+        let numbers = 200 * memtable..200 * (memtable + 1);
+        counted.flush_memtables(numbers.flat_map(|it| [key(1, it), key(2, it)]), VALUE);
     }
     assert!(counted.times_written() <= 10);
 }
 
 #[test]
 fn random_keys_are_written_a_few_times_and_missing_ones_are_hardly_looked_for() {
-    let (mut counted, dice) = (Counted::new(1 << 20), Dice::new(1));
+    let (mut counted, rng) = (Counted::new(1 << 20), Rng::new(1));
     for _ in 0..60 {
-        counted.carry((0..200).map(|_| key(1, dice.roll())), VALUE);
+        counted.flush_memtables((0..200).map(|_| key(1, rng.next_u64())), VALUE);
     }
     let times = counted.times_written();
     assert!(times < 60, "{times} tenths");
     let reads = counted.reads_of(|view| {
-        assert!((0..5_000).all(|_| matches!(view.get(&key(1, dice.roll())), Ok(None))));
+        assert!((0..5_000).all(|_| matches!(view.get(&key(1, rng.next_u64())), Ok(None))));
     });
     assert!(reads < 250, "{reads} reads");
 }
@@ -138,34 +139,34 @@ fn random_keys_are_written_a_few_times_and_missing_ones_are_hardly_looked_for() 
 #[test]
 fn the_front_of_a_queue_is_found_without_reading_all_that_has_left_it() {
     let mut counted = Counted::new(0);
-    counted.carry((0..3_000).map(|it| key(1, it)), VALUE);
+    counted.flush_memtables((0..3_000).map(|it| key(1, it)), VALUE);
     for front in (0..3_000).step_by(50) {
         let reads = counted.reads_of(|view| {
             let first = view.scan(&[1], &[2], Order::Ascending, 1);
             assert_eq!(first.expect("a scan succeeds")[0].0, key(1, front));
         });
         assert!(reads < 16, "{reads} reads at {front}");
-        counted.carry((front..front + 50).map(|it| key(1, it)), None);
+        counted.flush_memtables((front..front + 50).map(|it| key(1, it)), None);
     }
     assert_eq!(counted.state.stats().tables, 0, "nothing is left of it");
 }
 
 #[test]
-fn the_longest_pairs_are_stored() {
+fn the_longest_entries_are_stored() {
     let mut counted = Counted::new(0);
     let keys = (0..20).map(|it| [vec![1], vec![it; MAX_KEY_BYTES - 1]].concat());
-    counted.carry(keys, Some(&[7; MAX_VALUE_BYTES]));
+    counted.flush_memtables(keys, Some(&[7; MAX_VALUE_BYTES]));
     check(&counted.state, &counted.model, 1);
 }
 
 #[test]
 fn partitions_are_neither_larger_than_they_may_be_nor_tiny() {
     let mut counted = Counted::new(0);
-    counted.carry((0..5_000).map(|it| key(1, it)), VALUE);
+    counted.flush_memtables((0..5_000).map(|it| key(1, it)), VALUE);
     assert_eq!(counted.state.stats().tables, 9, "for 575,000 bytes");
     let mut counted = Counted::new(0);
     for number in 0..3 {
-        counted.carry([key(1, number)], VALUE);
+        counted.flush_memtables([key(1, number)], VALUE);
         assert_eq!(counted.state.stats().tables, 1);
     }
 }
@@ -174,11 +175,11 @@ fn partitions_are_neither_larger_than_they_may_be_nor_tiny() {
 fn partitions_that_are_all_due_for_a_merge_take_turns() {
     let mut counted = Counted::new(0);
     let mut tables = Vec::new();
-    for layer in 0..5 {
-        let step = if layer == 0 { 1 } else { 10 };
+    for memtable in 0..5 {
+        let step = if memtable == 0 { 1 } else { 10 };
         let numbers = (0..10_000).step_by(step);
         let keys = numbers.flat_map(|it| [key(1, it), key(2, it)]);
-        counted.carry(keys, Some(&[layer; 100]));
+        counted.flush_memtables(keys, Some(&[memtable; 100]));
         tables.push(counted.state.stats().tables);
     }
     // Of 18 partitions of each kind, 7 make one table of four: their 19 KiB each use up twice a partition's size.
@@ -186,10 +187,10 @@ fn partitions_that_are_all_due_for_a_merge_take_turns() {
 }
 
 #[test]
-fn the_writer_and_an_image_go_in_portions() {
+fn the_writer_and_a_read_snapshot_go_in_portions() {
     let mut counted = Counted::new(0);
     counted.commit((0..10 * 256).map(|it| key(1, it)), VALUE);
-    let page = counted.state.image().next_page(10 * 109);
+    let page = counted.state.read_snapshot().next_page(10 * 109);
     assert_eq!(page.expect("it is read").map(|it| it.len()), Some(10));
     let steps = std::iter::from_fn(|| counted.state.writer.step().then_some(())).count();
     assert!((10..20).contains(&steps), "{steps} steps");
@@ -205,8 +206,8 @@ fn blocks_and_filters_are_kept_while_they_fit_and_no_longer() {
         (0..count).for_each(|it| transaction.put_new(&key(1, 2 * it), value.to_vec()));
         let committed = counted.state.commit(transaction, applied(1));
         committed
-            .and_then(|()| counted.state.carry())
-            .expect("all is carried");
+            .and_then(|()| counted.state.flush_memtables())
+            .expect("all is flushed");
         let first = counted.reads_of(read);
         100 * counted.reads_of(read) / first
     };
@@ -235,27 +236,31 @@ fn a_key_that_changes_often_takes_room_once() {
     for value in 0..9 {
         counted.commit([key(1, 1)], Some(&[value; 100]));
         let stats = counted.state.stats();
-        assert_eq!((stats.layers, stats.layer_bytes), (1, 9 + 100 + 80));
+        assert_eq!((stats.memtables, stats.memtable_bytes), (1, 9 + 100 + 80));
     }
 }
 
 #[test]
-fn commits_wait_behind_two_full_layers_or_four_small_ones_until_the_writer_is_gone() {
-    // Each pair takes 256 bytes, so 1,024 fill a layer.
-    for (pairs, layers) in [(1_024, 2), (512, 4), (1, 4)] {
+fn commits_wait_behind_two_full_memtables_or_four_small_ones_until_the_writer_is_gone() {
+    // Each entry takes 256 bytes, so 1,024 fill a memtable.
+    for (entries, memtables) in [(1_024, 2), (512, 4), (1, 4)] {
         let mut counted = Counted::new(0);
         let mut room = None;
-        for layer in 1..=layers {
-            counted.commit((0..pairs).map(|it| key(layer, it)), Some(&[7; 167]));
+        for memtable in 1..=memtables {
+            counted.commit((0..entries).map(|it| key(memtable, it)), Some(&[7; 167]));
             // The second finds nothing to close.
-            drop([counted.state.image(), counted.state.image()]);
+            drop([counted.state.read_snapshot(), counted.state.read_snapshot()]);
             let (done, answer) = answer();
             counted.state.when_room(done);
-            assert_eq!(answer.try_recv().is_ok(), layer < layers, "{pairs} pairs");
+            assert_eq!(
+                answer.try_recv().is_ok(),
+                memtable < memtables,
+                "{entries} entries"
+            );
             room = Some(answer);
         }
         drop(counted.state.writer);
-        let told = room.expect("there was a layer").try_recv();
+        let told = room.expect("there was a memtable").try_recv();
         assert!(matches!(told, Ok(Err(StorageError::Closed))));
     }
 }
@@ -263,22 +268,22 @@ fn commits_wait_behind_two_full_layers_or_four_small_ones_until_the_writer_is_go
 #[test]
 fn what_is_flushed_outlives_a_power_cut_and_is_not_taken_for_empty_without_its_head() {
     let disk = MemoryDisk::new();
-    let mut state = Kept::open(disk.engine());
+    let mut state = StateFixture::open(disk.engine());
     let mut transaction = state.transaction();
     transaction.put(b"key", vec![7]);
     state.commit(transaction, applied(1)).expect("it succeeds");
     state
-        .carry()
+        .flush_memtables()
         .and_then(|()| state.flush())
         .expect("it is stored");
     assert_eq!(disk.power_cut(1).state.unflushed, 0);
-    let found = Kept::open(disk.engine()).applied_and_digest();
+    let found = StateFixture::open(disk.engine()).applied_and_digest();
     assert_eq!(found, (applied(1), state.digest()));
     assert_eq!(found.1.to_string().len(), 32);
     disk.engine()
         .remove(Tree::State, &[0])
         .expect("it is removed");
-    let opened = Kept::try_open(disk.engine(), StateOptions::default());
+    let opened = StateFixture::try_open(disk.engine(), StateOptions::default());
     assert!(matches!(opened, Err(StorageError::Corruption { .. })));
 }
 
@@ -294,7 +299,7 @@ fn until(holds: impl Fn() -> bool) {
 fn damage_that_nobody_reads_ends_the_state_after_a_start_and_later() {
     for is_later in [false, true] {
         let mut counted = Counted::new(1 << 20);
-        counted.carry((0..1_000).map(|it| key(1, it)), VALUE);
+        counted.flush_memtables((0..1_000).map(|it| key(1, it)), VALUE);
         let Counted { engine, state, .. } = counted;
         drop(state);
         let damage = || {
@@ -307,7 +312,7 @@ fn damage_that_nobody_reads_ends_the_state_after_a_start_and_later() {
             true => options.scrub_interval = Duration::from_millis(1),
             false => damage(),
         }
-        let opened = Kept::try_open(Arc::clone(&engine) as _, options);
+        let opened = StateFixture::try_open(Arc::clone(&engine) as _, options);
         let (state, writer) = opened.expect("the state opens").spawn();
         if is_later {
             until(|| state.stats().scrubs >= 2);
@@ -322,7 +327,7 @@ fn damage_that_nobody_reads_ends_the_state_after_a_start_and_later() {
 #[test]
 fn after_a_scrub_the_disk_is_left_alone_and_the_writer_ends_with_the_last_handle() {
     let mut counted = Counted::new(1 << 20);
-    counted.carry([key(1, 1)], VALUE);
+    counted.flush_memtables([key(1, 1)], VALUE);
     let (state, writer) = counted.state.spawn();
     until(|| state.stats().scrubs > 0);
     std::thread::sleep(Duration::from_millis(50));

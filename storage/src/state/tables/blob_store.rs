@@ -1,9 +1,9 @@
-//! Where tables and manifests lie in the engine: strings of bytes of any length under an id, written once.
+//! Where tables and manifests lie in the engine: blobs of any length under an id, written once.
 //!
 //! ```text
 //! key    0        1
 //!        1..9     the id (big-endian, as the next two)
-//!        9..13    the number of the string
+//!        9..13    the number of the blob
 //!        13..17   the number of its piece
 //! value           in a frame (`frame.rs`): the piece, then 1 if another follows, else 0
 //! ```
@@ -22,7 +22,7 @@ use parking_lot::Mutex;
 
 use super::block::Block;
 use crate::frame::{frame, unframe};
-use crate::state::bloom::Filter;
+use crate::state::bloom::BloomFilter;
 use crate::state::cache::{Cache, Weight};
 use crate::util::hex;
 use crate::{Engine, Order, StorageError, Tree};
@@ -48,8 +48,8 @@ impl Drop for Lease {
     }
 }
 
-/// The strings in an engine, and those that were read lately.
-pub(in crate::state) struct Shelf {
+/// The blobs in an engine, and those that were read lately.
+pub(in crate::state) struct BlobStore {
     engine: Arc<dyn Engine>,
     next_id: AtomicU64,
     /// Pieces that were written since leftovers were last removed.
@@ -57,15 +57,15 @@ pub(in crate::state) struct Shelf {
     leftovers: Leftovers,
     blocks: Cache<(u64, u32), Arc<Block>>,
     /// Apart from the blocks, so that no long scan pushes them out.
-    filters: Cache<(u64, u32), Arc<Filter>>,
+    filters: Cache<(u64, u32), Arc<BloomFilter>>,
 }
 
-impl Shelf {
-    /// Finds the ids that the engine has. All are left over until they are [claimed](Shelf::claim).
+impl BlobStore {
+    /// Finds the ids that the engine has. All are left over until they are [claimed](Blob store::claim).
     pub(in crate::state) fn open(
         engine: Arc<dyn Engine>,
         cache_bytes: usize,
-    ) -> Result<Shelf, StorageError> {
+    ) -> Result<BlobStore, StorageError> {
         let (mut found, mut next_id) = (BTreeSet::new(), 0);
         let first_from = |id| engine.scan(Tree::State, &key(id, 0, 0), &[], Order::Ascending, 1);
         while let Some((stored, _)) = first_from(next_id)?.pop() {
@@ -76,7 +76,7 @@ impl Shelf {
             found.insert(id);
             next_id = id + 1;
         }
-        Ok(Shelf {
+        Ok(BlobStore {
             engine,
             next_id: AtomicU64::new(next_id),
             written: AtomicUsize::new(0),
@@ -91,7 +91,7 @@ impl Shelf {
         self.lease_of(self.next_id.fetch_add(1, Ordering::Relaxed))
     }
 
-    /// An id that was found when the shelf was opened; each once.
+    /// An id that was found when the blob store was opened; each once.
     pub(super) fn claim(&self, id: u64) -> Result<Lease, StorageError> {
         if !self.leftovers.lock().remove(&id) {
             return Err(damaged(&key(id, 0, 0), "is missing"));
@@ -121,7 +121,7 @@ impl Shelf {
         Ok(())
     }
 
-    /// What `decode` makes of a string. One that is missing, damaged or not understood is `Corruption`.
+    /// What `decode` makes of a blob. One that is missing, damaged or not understood is `Corruption`.
     pub(super) fn read<T>(
         &self,
         lease: &Lease,
@@ -147,18 +147,26 @@ impl Shelf {
         self.read(lease, number, decode)
     }
 
-    pub(super) fn read_filter(&self, lease: &Lease, number: u32) -> Result<Filter, StorageError> {
-        self.read(lease, number, |bytes| Filter::decode(&bytes))
+    pub(super) fn read_filter(
+        &self,
+        lease: &Lease,
+        number: u32,
+    ) -> Result<BloomFilter, StorageError> {
+        self.read(lease, number, |bytes| BloomFilter::decode(&bytes))
     }
 
-    /// [`Shelf::read_block`], through the cache.
+    /// [`BlobStore::read_block`], through the cache.
     pub(super) fn block(&self, lease: &Lease, number: u32) -> Result<Arc<Block>, StorageError> {
         let read = || self.read_block(lease, number).map(Arc::new);
         self.blocks.get(&(lease.id, number), read)
     }
 
-    /// [`Shelf::read_filter`], through the cache.
-    pub(super) fn filter(&self, lease: &Lease, number: u32) -> Result<Arc<Filter>, StorageError> {
+    /// [`BlobStore::read_filter`], through the cache.
+    pub(super) fn filter(
+        &self,
+        lease: &Lease,
+        number: u32,
+    ) -> Result<Arc<BloomFilter>, StorageError> {
         let read = || self.read_filter(lease, number).map(Arc::new);
         self.filters.get(&(lease.id, number), read)
     }
@@ -202,7 +210,7 @@ impl Weight<(u64, u32)> for Arc<Block> {
     }
 }
 
-impl Weight<(u64, u32)> for Arc<Filter> {
+impl Weight<(u64, u32)> for Arc<BloomFilter> {
     fn weight(&self, _: &(u64, u32)) -> usize {
         self.bytes()
     }

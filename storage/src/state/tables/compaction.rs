@@ -1,7 +1,7 @@
-//! Carrying a layer into the tables: partition by partition, a few pairs a step.
+//! Flushing a memtable into the tables: partition by partition, a few entries a step.
 //!
-//! What the layer has for a partition is merged with the newest tables there into one new table. With how many is a matter of
-//! cost alone ([`depth`]): few tables make reads quick, few merges make writes cheap. Where it is all of them, removals have
+//! What the memtable has for a partition is merged with the newest tables there into one new table. With how many is a matter of
+//! cost alone ([`depth`]): few tables make reads quick, few merges make writes cheap. Where it is all of them, tombstones have
 //! nothing left to hide and are dropped, and what has grown too large becomes several partitions.
 //!
 //! Nothing of this counts before a head names it, so it can be given up at any moment.
@@ -10,34 +10,34 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::table::Size;
-use super::{Filler, Partition, Shelf, Table, Tables, kind, partition_bytes};
+use super::{BlobStore, Partition, PartitionWriter, Table, Tables, kind, partition_bytes};
 use crate::StorageError;
 use crate::state::StateOptions;
 use crate::state::key::successor;
-use crate::state::memtable::Layer;
+use crate::state::memtable::Memtable;
 use crate::state::merge::{self, Change, Range};
 
 /// The most tables of a partition, and so the most that a read looks into.
 const MAX_TABLES: usize = 12;
-/// The most removals that a partition keeps. Whoever takes keys off the front of a queue reads past all of them each time.
-const MAX_REMOVALS: usize = 256;
+/// The most tombstones that a partition keeps. Whoever takes keys off the front of a queue reads past all of them each time.
+const MAX_TOMBSTONES: usize = 256;
 /// So many tables of like size are worth a merge.
 const TIER_TABLES: usize = 3;
 /// A merge of less than this part of a partition's size is always worth it.
 const SMALL_PART: usize = 64;
-/// Of each kind of keys, a layer merges so many partitions' worth by choice. Partitions that grow alike are all due at once, and
-/// commits would wait for that; the others have their turn with later layers.
+/// Of each kind of keys, a memtable merges so many partitions' worth by choice. Partitions that grow alike are all due at once, and
+/// commits would wait for that; the others have their turn with later memtables.
 const BUDGET_PARTITIONS: usize = 2;
 
-/// The way from the tables without a layer to those with it.
-pub(in crate::state) struct Carry {
+/// The way from the tables without a memtable to those with it.
+pub(in crate::state) struct Compaction {
     options: StateOptions,
     behind: Vec<Partition>,
     ahead: VecDeque<Partition>,
-    /// The layer's keys from here on are in no merge yet; `None` after the last of all keys.
+    /// The memtable's keys from here on are in no merge yet; `None` after the last of all keys.
     from: Option<Vec<u8>>,
     merge: Option<Merge>,
-    /// The kind of keys that is being carried, and the bytes of its tables that were written again so far.
+    /// The kind of keys that is being flushed, and the bytes of its tables that were written again so far.
     spent: (Option<u8>, usize),
 }
 
@@ -49,12 +49,12 @@ struct Merge {
     merged: Vec<Arc<Table>>,
     /// The partition without those, unless nothing is left of it.
     below: Option<Partition>,
-    filler: Filler,
+    output: PartitionWriter,
 }
 
-impl Carry {
-    pub(in crate::state) fn new(tables: &Tables, options: &StateOptions) -> Carry {
-        Carry {
+impl Compaction {
+    pub(in crate::state) fn new(tables: &Tables, options: &StateOptions) -> Compaction {
+        Compaction {
             options: options.clone(),
             behind: Vec::new(),
             ahead: tables.partitions.iter().cloned().collect(),
@@ -64,20 +64,20 @@ impl Carry {
         }
     }
 
-    /// Handles one portion of pairs; after the last, gives the partitions. The layer is the same each time.
+    /// Handles one portion of entries; after the last, gives the partitions. The memtable is the same each time.
     pub(in crate::state) fn step(
         &mut self,
-        shelf: &Shelf,
-        layer: &Layer,
+        blobs: &BlobStore,
+        memtable: &Memtable,
     ) -> Result<Option<Vec<Partition>>, StorageError> {
-        let mut pairs = self.options.portion_pairs.max(1);
-        while pairs > 0 {
-            let Some(mut merge) = self.merge.take().or_else(|| self.plan(layer)) else {
+        let mut entries = self.options.step_entries.max(1);
+        while entries > 0 {
+            let Some(mut merge) = self.merge.take().or_else(|| self.plan(memtable)) else {
                 self.behind.extend(self.ahead.drain(..));
                 return Ok(Some(std::mem::take(&mut self.behind)));
             };
-            if merge.advance(shelf, layer, &mut pairs)? {
-                self.behind.extend(merge.finish(shelf)?);
+            if merge.advance(blobs, memtable, &mut entries)? {
+                self.behind.extend(merge.finish(blobs)?);
             } else {
                 self.merge = Some(merge);
             }
@@ -85,12 +85,14 @@ impl Carry {
         Ok(None)
     }
 
-    /// The merge that takes the layer's next key.
-    fn plan(&mut self, layer: &Layer) -> Option<Merge> {
-        let (key, _) = layer.changes(Range::upwards(&self.from.take()?)).next()?;
-        let (mut partition, to) = self.home(key);
+    /// The merge that takes the memtable's next key.
+    fn plan(&mut self, memtable: &Memtable) -> Option<Merge> {
+        let (key, _) = memtable
+            .changes(Range::upwards(&self.from.take()?))
+            .next()?;
+        let (mut partition, to) = self.partition_for(key);
         self.from = (!to.is_empty()).then(|| to.clone());
-        let changes = layer.changes(Range {
+        let changes = memtable.changes(Range {
             to: &to,
             ..Range::upwards(key)
         });
@@ -114,18 +116,18 @@ impl Carry {
             Some(_) => usize::MAX,
             None => all.div_ceil(all.div_ceil(most)),
         };
-        let filler = Filler::of_tables(&self.options, table_bytes);
+        let output = PartitionWriter::of_tables(&self.options, table_bytes);
         Some(Merge {
             from,
             to,
             merged,
             below,
-            filler,
+            output,
         })
     }
 
     /// The partition that takes `key`, unless it is a new one, and the key before which it ends (empty: none).
-    fn home(&mut self, key: &[u8]) -> (Option<Partition>, Vec<u8>) {
+    fn partition_for(&mut self, key: &[u8]) -> (Option<Partition>, Vec<u8>) {
         while self
             .ahead
             .front()
@@ -157,12 +159,12 @@ impl Carry {
 }
 
 impl Merge {
-    /// Handles at most `pairs`, and counts them off. `true` once there are no more.
+    /// Handles at most `entries`, and counts them off. `true` once there are no more.
     fn advance(
         &mut self,
-        shelf: &Shelf,
-        layer: &Layer,
-        pairs: &mut usize,
+        blobs: &BlobStore,
+        memtable: &Memtable,
+        entries: &mut usize,
     ) -> Result<bool, StorageError> {
         let range = Range {
             to: &self.to,
@@ -170,21 +172,22 @@ impl Merge {
         };
         let add = |change: Change<'_>| {
             if change.1.is_some() || self.below.is_some() {
-                self.filler.add(shelf, change)?;
+                self.output.add(blobs, change)?;
             }
-            *pairs -= 1;
-            Ok(*pairs > 0)
+            *entries -= 1;
+            Ok(*entries > 0)
         };
         let tables = std::iter::once(self.merged.as_slice());
-        let Some(last) = merge::walk(shelf, vec![layer.changes(range)], tables, range, add)? else {
+        let Some(last) = merge::walk(blobs, vec![memtable.changes(range)], tables, range, add)?
+        else {
             return Ok(true);
         };
         self.from = successor(&last);
         Ok(false)
     }
 
-    fn finish(self, shelf: &Shelf) -> Result<Vec<Partition>, StorageError> {
-        let mut made = self.filler.finish(shelf)?;
+    fn finish(self, blobs: &BlobStore) -> Result<Vec<Partition>, StorageError> {
+        let mut made = self.output.finish(blobs)?;
         if let Some(below) = self.below {
             let [top] = made.as_mut_slice() else {
                 unreachable!("changes of one kind, none of them dropped, make one table");
@@ -200,7 +203,7 @@ impl Merge {
 /// With how many of a partition's `tables`, from the newest on, the changes that are `coming` are merged.
 fn depth(coming: Size, tables: &[Size], small_bytes: usize, has_budget: bool) -> usize {
     let all = tables.iter().copied().fold(coming, Size::plus);
-    if all.removals > MAX_REMOVALS.min(all.changes / 4) {
+    if all.tombstones > MAX_TOMBSTONES.min(all.changes / 4) {
         return tables.len();
     }
     let is_full = tables.len() >= MAX_TABLES;
@@ -231,10 +234,10 @@ mod tests {
 
     #[test]
     fn tables_are_merged_where_it_pays_or_must_be() {
-        let size = |bytes, removals| Size {
+        let size = |bytes, tombstones| Size {
             bytes,
             changes: bytes,
-            removals,
+            tombstones,
         };
         for (coming, tables, has_budget, merged, why) in [
             (
@@ -268,8 +271,8 @@ mod tests {
                 6,
                 "the newer half",
             ),
-            (size(300, 256), &[9_000], true, 0, "few removals"),
-            (size(300, 257), &[9_000], false, 1, "many removals"),
+            (size(300, 256), &[9_000], true, 0, "few tombstones"),
+            (size(300, 257), &[9_000], false, 1, "many tombstones"),
             (size(100, 100), &[250], false, 1, "many for so few keys"),
         ] {
             let tables: Vec<Size> = tables.iter().map(|bytes| size(*bytes, 0)).collect();

@@ -1,8 +1,8 @@
-//! The manifest: which tables make up the state. One block, string 0 under an id of its own, which the head names.
+//! The manifest: which tables make up the state. One block, blob 0 under an id of its own, which the head names.
 //!
 //! ```text
 //! key     the first key of a partition
-//! value   the length of its last key, that key; then for each table, the newest first: id, bytes, changes, removals
+//! value   the length of its last key, that key; then for each table, the newest first: id, bytes, changes, tombstones
 //! ```
 //! Numbers are written as in a block.
 
@@ -26,7 +26,7 @@ pub(in crate::state) fn encode(partitions: &[Listed]) -> Vec<u8> {
         value.extend_from_slice(&partition.last);
         for (id, size) in &partition.tables {
             put_number(&mut value, *id);
-            for number in [size.bytes, size.changes, size.removals] {
+            for number in [size.bytes, size.changes, size.tombstones] {
                 put_number(&mut value, number as u64);
             }
         }
@@ -52,7 +52,7 @@ fn listed(first: &[u8], mut value: &[u8]) -> Option<Listed> {
         let size = Size {
             bytes: take_size(&mut value)?,
             changes: take_size(&mut value)?,
-            removals: take_size(&mut value)?,
+            tombstones: take_size(&mut value)?,
         };
         tables.push((id, size));
     }

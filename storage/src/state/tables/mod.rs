@@ -8,7 +8,7 @@
 //!   │                │ table (oldest)       │           │
 //! ```
 //!
-//! The engine is dear by the value and cheap by the byte, so it is given blocks of many pairs, under rising keys. A layer puts one
+//! The engine is expensive by the value and cheap by the byte, so it is given blocks of many entries, under rising keys. A memtable puts one
 //! table on top of each partition that it touches, and takes some of those below into it (`compaction.rs`); all other partitions stay
 //! as they are. This is a log-structured merge tree with one level of tiered partitions: no merge is larger than a partition, and
 //! history that nobody changes is never written again.
@@ -16,7 +16,7 @@
 //! # Invariants
 //! - Partitions do not overlap, and all keys of one begin with the same byte: callers tell kinds of records apart by it, and
 //!   kinds change at different paces.
-//! - Of a key, the newest table that holds it is right. The oldest table of a partition holds no removal.
+//! - Of a key, the newest table that holds it is right. The oldest table of a partition holds no tombstone.
 //! - [`Tables`] never change, and whoever holds them can read them, whatever the state has become since.
 //!
 //! # Not here
@@ -31,18 +31,18 @@ mod table;
 
 use std::sync::Arc;
 
-pub(super) use self::blob_store::Shelf;
+pub(super) use self::blob_store::BlobStore;
 use self::blob_store::{Lease, PIECE_BYTES};
-pub(super) use self::compaction::Carry;
+pub(super) use self::compaction::Compaction;
 use self::manifest::Listed;
 pub(super) use self::scrub::Scrub;
 use self::table::TableWriter;
 pub(super) use self::table::{Cursor, Table};
 use super::StateOptions;
 use super::key::Key;
-use super::memtable::Held;
+use super::memtable::MaybeValue;
 use super::merge::{self, Change, Changes, Range};
-use crate::{Order, Pair, StorageError};
+use crate::{Entry, Order, StorageError};
 
 /// The tables of the keys from `first` to `last`, both included.
 #[derive(Clone)]
@@ -63,15 +63,15 @@ pub(super) struct Tables {
 
 impl Tables {
     /// Those that the manifest under this id lists.
-    pub(super) fn open(shelf: &Shelf, id: u64) -> Result<Tables, StorageError> {
-        let lease = shelf.claim(id)?;
-        let claim = |(id, size)| shelf.claim(id).map(|lease| Arc::new(Table { lease, size }));
+    pub(super) fn open(blobs: &BlobStore, id: u64) -> Result<Tables, StorageError> {
+        let lease = blobs.claim(id)?;
+        let claim = |(id, size)| blobs.claim(id).map(|lease| Arc::new(Table { lease, size }));
         let mut partitions = Vec::new();
         for Listed {
             first,
             last,
             tables,
-        } in shelf.read(&lease, 0, manifest::decode)?
+        } in blobs.read(&lease, 0, manifest::decode)?
         {
             let tables = tables.into_iter().map(claim).collect::<Result<_, _>>()?;
             partitions.push(Partition {
@@ -88,14 +88,14 @@ impl Tables {
 
     /// Writes the manifest of these partitions; gives its id, too.
     pub(super) fn write(
-        shelf: &Shelf,
+        blobs: &BlobStore,
         partitions: Vec<Partition>,
     ) -> Result<(Tables, u64), StorageError> {
         let apart = partitions.is_sorted_by(|one, next| one.last < next.first);
         assert!(apart, "partitions are in order and do not overlap");
         let listed: Vec<Listed> = partitions.iter().map(Partition::listed).collect();
-        let lease = shelf.lease();
-        shelf.write(&lease, 0, &manifest::encode(&listed))?;
+        let lease = blobs.lease();
+        blobs.write(&lease, 0, &manifest::encode(&listed))?;
         let id = lease.id;
         Ok((
             Tables {
@@ -107,21 +107,26 @@ impl Tables {
     }
 
     /// The value of a key with this hash, if any.
-    pub(super) fn get(&self, shelf: &Shelf, key: &Key, hash: u64) -> Result<Held, StorageError> {
+    pub(super) fn get(
+        &self,
+        blobs: &BlobStore,
+        key: &Key,
+        hash: u64,
+    ) -> Result<MaybeValue, StorageError> {
         let before = self.partitions.partition_point(|it| it.last < *key);
         let partition = self.partitions.get(before).filter(|it| it.first <= *key);
         for table in partition.iter().flat_map(|it| &it.tables) {
-            if let Some(held) = table.get(shelf, key, hash)? {
-                return Ok(held);
+            if let Some(value) = table.get(blobs, key, hash)? {
+                return Ok(value);
             }
         }
         Ok(None)
     }
 
-    /// Shows `visit` the pairs in `range`, as `above` (the newest first) makes them of what is here, while it says `true`.
+    /// Shows `visit` the entries in `range`, as `above` (the newest first) makes them of what is here, while it says `true`.
     pub(super) fn visit(
         &self,
-        shelf: &Shelf,
+        blobs: &BlobStore,
         above: Vec<Changes<'_>>,
         range: Range<'_>,
         mut visit: impl FnMut(&[u8], &[u8]) -> bool,
@@ -134,26 +139,26 @@ impl Tables {
             Order::Ascending => within.next(),
             Order::Descending => within.next_back(),
         });
-        let pairs = |(key, value): Change<'_>| Ok(value.is_none_or(|value| visit(key, value)));
-        merge::walk(shelf, above, below, range, pairs).map(drop)
+        let entries = |(key, value): Change<'_>| Ok(value.is_none_or(|value| visit(key, value)));
+        merge::walk(blobs, above, below, range, entries).map(drop)
     }
 
-    /// The first `limit` pairs that [`Tables::visit`] shows.
+    /// The first `limit` entries that [`Tables::visit`] shows.
     pub(super) fn scan(
         &self,
-        shelf: &Shelf,
+        blobs: &BlobStore,
         above: Vec<Changes<'_>>,
         range: Range<'_>,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
-        let mut pairs = Vec::new();
+    ) -> Result<Vec<Entry>, StorageError> {
+        let mut entries = Vec::new();
         if limit > 0 {
-            self.visit(shelf, above, range, |key, value| {
-                pairs.push((key.to_vec(), value.to_vec()));
-                pairs.len() < limit
+            self.visit(blobs, above, range, |key, value| {
+                entries.push((key.to_vec(), value.to_vec()));
+                entries.len() < limit
             })?;
         }
-        Ok(pairs)
+        Ok(entries)
     }
 
     pub(super) fn count(&self) -> usize {
@@ -176,7 +181,7 @@ impl Partition {
 }
 
 /// Makes partitions of one table each out of changes in order of key.
-pub(super) struct Filler {
+pub(super) struct PartitionWriter {
     /// A table ends when it has as many.
     table_bytes: usize,
     block_bytes: usize,
@@ -185,13 +190,13 @@ pub(super) struct Filler {
     open: Option<(TableWriter, Key)>,
 }
 
-impl Filler {
-    pub(super) fn new(options: &StateOptions) -> Filler {
-        Filler::of_tables(options, partition_bytes(options))
+impl PartitionWriter {
+    pub(super) fn new(options: &StateOptions) -> PartitionWriter {
+        PartitionWriter::of_tables(options, partition_bytes(options))
     }
 
-    fn of_tables(options: &StateOptions, table_bytes: usize) -> Filler {
-        Filler {
+    fn of_tables(options: &StateOptions, table_bytes: usize) -> PartitionWriter {
+        PartitionWriter {
             table_bytes,
             block_bytes: (partition_bytes(options) / 4).min(PIECE_BYTES),
             filled: Vec::new(),
@@ -199,29 +204,33 @@ impl Filler {
         }
     }
 
-    pub(super) fn add(&mut self, shelf: &Shelf, change: Change<'_>) -> Result<(), StorageError> {
+    pub(super) fn add(
+        &mut self,
+        blobs: &BlobStore,
+        change: Change<'_>,
+    ) -> Result<(), StorageError> {
         if let Some((table, first)) = &self.open
             && (table.size().bytes >= self.table_bytes || kind(first) != kind(change.0))
         {
-            self.end_table(shelf)?;
+            self.end_table(blobs)?;
         }
         let begin = || {
             (
-                TableWriter::new(shelf, self.block_bytes),
+                TableWriter::new(blobs, self.block_bytes),
                 Key::from(change.0),
             )
         };
-        self.open.get_or_insert_with(begin).0.add(shelf, change)
+        self.open.get_or_insert_with(begin).0.add(blobs, change)
     }
 
-    pub(super) fn finish(mut self, shelf: &Shelf) -> Result<Vec<Partition>, StorageError> {
-        self.end_table(shelf)?;
+    pub(super) fn finish(mut self, blobs: &BlobStore) -> Result<Vec<Partition>, StorageError> {
+        self.end_table(blobs)?;
         Ok(self.filled)
     }
 
-    fn end_table(&mut self, shelf: &Shelf) -> Result<(), StorageError> {
+    fn end_table(&mut self, blobs: &BlobStore) -> Result<(), StorageError> {
         if let Some((table, first)) = self.open.take() {
-            let (table, last) = table.finish(shelf)?;
+            let (table, last) = table.finish(blobs)?;
             let tables = vec![Arc::new(table)];
             self.filled.push(Partition {
                 first,
@@ -233,10 +242,10 @@ impl Filler {
     }
 }
 
-/// What a partition has at the most when it is made. It follows from the size of a layer, so that the writer is done with a few
-/// of them before the next layer is full.
+/// What a partition has at the most when it is made. It follows from the size of a memtable, so that the writer is done with a few
+/// of them before the next memtable is full.
 fn partition_bytes(options: &StateOptions) -> usize {
-    (options.max_layer_bytes / 4).max(1024)
+    (options.max_memtable_bytes / 4).max(1024)
 }
 
 fn kind(key: &[u8]) -> Option<u8> {

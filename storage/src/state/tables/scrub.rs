@@ -2,16 +2,16 @@
 //! have their copies.
 //!
 //! A scrub also makes sure that a look for each key would come upon it: by the bounds of its partition, the filter and the index. It
-//! goes past the caches of the shelf, and keeps no table alive: one that is replaced meanwhile is left out.
+//! goes past the caches of the blob store, and keeps no table alive: one that is replaced meanwhile is left out.
 
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Weak};
 
 use super::block::Block;
 use super::table::{FILTER, INDEX, block_number};
-use super::{Shelf, Table, Tables};
+use super::{BlobStore, Table, Tables};
 use crate::StorageError;
-use crate::state::bloom::Filter;
+use crate::state::bloom::BloomFilter;
 use crate::state::key::{Key, hash};
 use crate::state::merge::Change;
 
@@ -24,7 +24,7 @@ pub(in crate::state) struct Scrub {
 
 /// The table that has its turn.
 struct Open {
-    filter: Filter,
+    filter: BloomFilter,
     index: Block,
     next: usize,
 }
@@ -46,14 +46,14 @@ impl Scrub {
     ///
     /// # Errors
     /// `Corruption`; `Io` or `Poisoned` of the engine.
-    pub(in crate::state) fn step(&mut self, shelf: &Shelf) -> Result<bool, StorageError> {
+    pub(in crate::state) fn step(&mut self, blobs: &BlobStore) -> Result<bool, StorageError> {
         let Some((table, bounds)) = self.tables.last() else {
             return Ok(false);
         };
         let open = self.open.take();
         if let Some(table) = table.upgrade() {
-            let open = open.map_or_else(|| Open::read(shelf, &table), Ok)?;
-            self.open = open.check_next(shelf, &table, bounds)?;
+            let open = open.map_or_else(|| Open::read(blobs, &table), Ok)?;
+            self.open = open.check_next(blobs, &table, bounds)?;
         }
         if self.open.is_none() {
             self.tables.pop();
@@ -63,10 +63,10 @@ impl Scrub {
 }
 
 impl Open {
-    fn read(shelf: &Shelf, table: &Table) -> Result<Open, StorageError> {
+    fn read(blobs: &BlobStore, table: &Table) -> Result<Open, StorageError> {
         Ok(Open {
-            filter: shelf.read_filter(&table.lease, FILTER)?,
-            index: shelf.read_block(&table.lease, INDEX)?,
+            filter: blobs.read_filter(&table.lease, FILTER)?,
+            index: blobs.read_block(&table.lease, INDEX)?,
             next: 0,
         })
     }
@@ -74,11 +74,11 @@ impl Open {
     /// Gives itself back unless that block was the last.
     fn check_next(
         mut self,
-        shelf: &Shelf,
+        blobs: &BlobStore,
         table: &Table,
         bounds: &RangeInclusive<Key>,
     ) -> Result<Option<Open>, StorageError> {
-        let block = shelf.read_block(&table.lease, block_number(self.next))?;
+        let block = blobs.read_block(&table.lease, block_number(self.next))?;
         let bounds = &**bounds.start()..=&**bounds.end();
         let is_found =
             |(key, _): Change<'_>| bounds.contains(&key) && self.filter.may_hold(hash(key));
@@ -102,33 +102,33 @@ mod tests {
     use crate::MemoryDisk;
 
     /// One table with a block for `b` and one for `c`, in a partition that ends with `last`.
-    fn stored(last: &[u8]) -> (Shelf, Tables) {
-        let shelf = Shelf::open(MemoryDisk::new().engine(), 1 << 20).expect("it is empty");
-        let mut writer = TableWriter::new(&shelf, 1);
+    fn stored(last: &[u8]) -> (BlobStore, Tables) {
+        let blobs = BlobStore::open(MemoryDisk::new().engine(), 1 << 20).expect("it is empty");
+        let mut writer = TableWriter::new(&blobs, 1);
         for key in [b"b", b"c"] {
-            writer.add(&shelf, (key, None)).expect("it is written");
+            writer.add(&blobs, (key, None)).expect("it is written");
         }
         let partition = Partition {
             first: Key::from(&b"a"[..]),
             last: Key::from(last),
-            tables: vec![Arc::new(writer.finish(&shelf).expect("it is written").0)],
+            tables: vec![Arc::new(writer.finish(&blobs).expect("it is written").0)],
         };
-        let (tables, _) = Tables::write(&shelf, vec![partition]).expect("it is written");
-        (shelf, tables)
+        let (tables, _) = Tables::write(&blobs, vec![partition]).expect("it is written");
+        (blobs, tables)
     }
 
     #[test]
     fn whatever_would_hide_a_key_is_noticed_though_the_caches_are_right() {
         let is_sound = |last: &[u8], replaced: Option<(u32, &[u8])>| {
-            let (shelf, tables) = stored(last);
+            let (blobs, tables) = stored(last);
             let table = &tables.partitions[0].tables[0];
-            table.get(&shelf, b"c", hash(b"c")).expect("it is read");
+            table.get(&blobs, b"c", hash(b"c")).expect("it is read");
             if let Some((number, bytes)) = replaced {
-                let written = shelf.write(&table.lease, number, bytes);
+                let written = blobs.write(&table.lease, number, bytes);
                 written.expect("it is written");
             }
             let mut scrub = Scrub::of(&tables);
-            (0..3).all(|_| scrub.step(&shelf).is_ok())
+            (0..3).all(|_| scrub.step(&blobs).is_ok())
         };
         assert!(is_sound(b"c", None));
         assert!(!is_sound(b"b", None));
@@ -139,13 +139,13 @@ mod tests {
 
     #[test]
     fn a_table_that_is_removed_half_way_is_no_damage() {
-        let (shelf, tables) = stored(b"c");
+        let (blobs, tables) = stored(b"c");
         let mut scrub = Scrub::of(&tables);
-        assert!(scrub.step(&shelf).expect("it is sound"));
+        assert!(scrub.step(&blobs).expect("it is sound"));
         let table = Arc::downgrade(&tables.partitions[0].tables[0]);
         drop(tables);
         assert!(table.upgrade().is_none(), "the scrub does not keep it");
-        shelf.remove_leftovers().expect("it is removed");
-        while scrub.step(&shelf).expect("it is left out") {}
+        blobs.remove_leftovers().expect("it is removed");
+        while scrub.step(&blobs).expect("it is left out") {}
     }
 }

@@ -1,4 +1,4 @@
-//! A table: changes in order of key, written once. Its strings on the shelf:
+//! A table: changes in order of key, written once. Its blobs in the blob store:
 //!
 //! ```text
 //! 0, 1, ..    its blocks
@@ -8,11 +8,11 @@
 
 use std::sync::Arc;
 
-use super::blob_store::{Lease, Shelf};
+use super::blob_store::{BlobStore, Lease};
 use super::block::{Block, BlockWriter};
-use crate::state::bloom::Filter;
+use crate::state::bloom::BloomFilter;
 use crate::state::key::{Key, hash};
-use crate::state::memtable::Held;
+use crate::state::memtable::MaybeValue;
 use crate::state::merge::{Change, Range};
 use crate::{Order, StorageError};
 
@@ -28,7 +28,7 @@ pub(super) struct Size {
     pub(super) bytes: usize,
     pub(super) changes: usize,
     /// Those of the changes that remove a key.
-    pub(super) removals: usize,
+    pub(super) tombstones: usize,
 }
 
 impl Size {
@@ -36,7 +36,7 @@ impl Size {
         Size {
             bytes: CHANGE_OVERHEAD_BYTES + key.len() + value.map_or(0, <[u8]>::len),
             changes: 1,
-            removals: usize::from(value.is_none()),
+            tombstones: usize::from(value.is_none()),
         }
     }
 
@@ -44,7 +44,7 @@ impl Size {
         Size {
             bytes: self.bytes + more.bytes,
             changes: self.changes + more.changes,
-            removals: self.removals + more.removals,
+            tombstones: self.tombstones + more.tombstones,
         }
     }
 }
@@ -59,32 +59,32 @@ impl Table {
     /// What the table says of a key with this hash, if anything.
     pub(super) fn get(
         &self,
-        shelf: &Shelf,
+        blobs: &BlobStore,
         key: &[u8],
         hash: u64,
-    ) -> Result<Option<Held>, StorageError> {
-        if !shelf.filter(&self.lease, FILTER)?.may_hold(hash) {
+    ) -> Result<Option<MaybeValue>, StorageError> {
+        if !blobs.filter(&self.lease, FILTER)?.may_hold(hash) {
             return Ok(None);
         }
-        let cursor = Cursor::seek(shelf, self, Range::upwards(key))?;
+        let cursor = Cursor::seek(blobs, self, Range::upwards(key))?;
         let found = cursor.as_ref().map(Cursor::change);
         let found = found.filter(|(found, _)| *found == key);
         Ok(found.map(|(_, value)| value.map(Arc::from)))
     }
 
-    fn block(&self, shelf: &Shelf, number: usize) -> Result<Arc<Block>, StorageError> {
-        shelf.block(&self.lease, block_number(number))
+    fn block(&self, blobs: &BlobStore, number: usize) -> Result<Arc<Block>, StorageError> {
+        blobs.block(&self.lease, block_number(number))
     }
 }
 
-/// The string of the block at this place of the index.
+/// The blob of the block at this place of the index.
 pub(super) fn block_number(place: usize) -> u32 {
     u32::try_from(place).expect("an index has less than 4 GiB")
 }
 
 /// Stands on one change of a table, within a range.
 pub(in crate::state) struct Cursor<'a> {
-    shelf: &'a Shelf,
+    blobs: &'a BlobStore,
     table: &'a Table,
     range: Range<'a>,
     blocks: usize,
@@ -96,11 +96,11 @@ pub(in crate::state) struct Cursor<'a> {
 impl<'a> Cursor<'a> {
     /// On the first change in the range, in its order; `None` where there is none.
     pub(in crate::state) fn seek(
-        shelf: &'a Shelf,
+        blobs: &'a BlobStore,
         table: &'a Table,
         range: Range<'a>,
     ) -> Result<Option<Cursor<'a>>, StorageError> {
-        let index = shelf.block(&table.lease, INDEX)?;
+        let index = blobs.block(&table.lease, INDEX)?;
         let blocks = index.len();
         if index.at(blocks - 1).0 < range.from {
             return Ok(None);
@@ -111,10 +111,10 @@ impl<'a> Cursor<'a> {
             Order::Descending => block.before(range.to),
         };
         let number = before(&index).min(blocks - 1);
-        let block = table.block(shelf, number)?;
+        let block = table.block(blobs, number)?;
         let place = before(&block);
         let mut cursor = Cursor {
-            shelf,
+            blobs,
             table,
             range,
             blocks,
@@ -140,13 +140,13 @@ impl<'a> Cursor<'a> {
             Order::Ascending if self.place + 1 < self.block.len() => self.place += 1,
             Order::Ascending if self.number + 1 < self.blocks => {
                 self.number += 1;
-                self.block = self.table.block(self.shelf, self.number)?;
+                self.block = self.table.block(self.blobs, self.number)?;
                 self.place = 0;
             }
             Order::Descending if self.place > 0 => self.place -= 1,
             Order::Descending if self.number > 0 => {
                 self.number -= 1;
-                self.block = self.table.block(self.shelf, self.number)?;
+                self.block = self.table.block(self.blobs, self.number)?;
                 self.place = self.block.len() - 1;
             }
             Order::Ascending | Order::Descending => return Ok(false),
@@ -167,10 +167,10 @@ pub(super) struct TableWriter {
 
 impl TableWriter {
     /// Its blocks have at most `block_bytes`, or one change.
-    pub(super) fn new(shelf: &Shelf, block_bytes: usize) -> TableWriter {
+    pub(super) fn new(blobs: &BlobStore, block_bytes: usize) -> TableWriter {
         TableWriter {
             table: Table {
-                lease: shelf.lease(),
+                lease: blobs.lease(),
                 size: Size::default(),
             },
             block_bytes,
@@ -186,10 +186,14 @@ impl TableWriter {
     }
 
     /// Adds a change whose key comes after the last.
-    pub(super) fn add(&mut self, shelf: &Shelf, change: Change<'_>) -> Result<(), StorageError> {
+    pub(super) fn add(
+        &mut self,
+        blobs: &BlobStore,
+        change: Change<'_>,
+    ) -> Result<(), StorageError> {
         let (size, filled) = (Size::of(change), self.block.bytes().len());
         if filled > 0 && filled + size.bytes > self.block_bytes {
-            self.end_block(shelf)?;
+            self.end_block(blobs)?;
         }
         self.block.add(change);
         self.hashes.push(hash(change.0));
@@ -198,19 +202,19 @@ impl TableWriter {
     }
 
     /// The table, and its last key. Something must have been added.
-    pub(super) fn finish(mut self, shelf: &Shelf) -> Result<(Table, Key), StorageError> {
-        self.end_block(shelf)?;
-        let mut filter = Filter::with_capacity(self.hashes.len());
+    pub(super) fn finish(mut self, blobs: &BlobStore) -> Result<(Table, Key), StorageError> {
+        self.end_block(blobs)?;
+        let mut filter = BloomFilter::with_capacity(self.hashes.len());
         for hash in self.hashes {
             filter.add(hash);
         }
-        shelf.write(&self.table.lease, INDEX, self.index.bytes())?;
-        shelf.write(&self.table.lease, FILTER, &filter.encode())?;
+        blobs.write(&self.table.lease, INDEX, self.index.bytes())?;
+        blobs.write(&self.table.lease, FILTER, &filter.encode())?;
         Ok((self.table, Key::from(self.index.last_key())))
     }
 
-    fn end_block(&mut self, shelf: &Shelf) -> Result<(), StorageError> {
-        shelf.write(&self.table.lease, self.blocks, self.block.bytes())?;
+    fn end_block(&mut self, blobs: &BlobStore) -> Result<(), StorageError> {
+        blobs.write(&self.table.lease, self.blocks, self.block.bytes())?;
         self.index.add((self.block.last_key(), None));
         self.block.clear();
         self.blocks += 1;
