@@ -1,4 +1,4 @@
-//! What is replicated: an application as a deterministic function.
+//! The traits that an application implements: its deterministic state machine and its clock.
 
 use std::ops::RangeInclusive;
 
@@ -38,6 +38,5 @@ pub trait App: Send + Sync + 'static {
 
 /// The wall clock of a leader, in milliseconds since the epoch; injected so that a simulation can bend it.
 pub trait Clock: Send + Sync + 'static {
-    /// Now, by this node's wall clock.
     fn now_ms(&self) -> u64;
 }

@@ -1,6 +1,6 @@
-//! Backups: a snapshot of this node's state, handed out as it lies there.
+//! Backups: streams a snapshot file of this node's state, unchanged.
 //!
-//! A snapshot file has what a backup needs: one read snapshot of the state at one log index, read while entries are applied;
+//! A snapshot file has what a backup needs: the state at one log index, read while entries are applied;
 //! checksums of every part; the digest of the whole, which is compared when it is built and whenever it is read; a
 //! version in front and an end that cannot be missed. So a backup is no format of its own. What a snapshot says besides
 //! is where it comes from ([`Provenance`]): whoever restores one wants to know, and the reader of a backup must run its
@@ -43,10 +43,8 @@ impl Provenance {
     }
 }
 
-/// What a backup says of itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BackupInfo {
-    /// The cluster that it was taken of.
     pub cluster: Option<String>,
     /// The release that wrote it.
     pub version: String,
@@ -79,7 +77,7 @@ impl BackupInfo {
     }
 
     /// Reads all of a backup: every checksum, the order of the keys, the counts, the digest. Gives what it says of itself
-    /// and how many entries it has.
+    /// and how many key-value entries it has.
     ///
     /// # Errors
     /// What of it is damaged; what keeps it from being read.
@@ -107,9 +105,6 @@ impl Backup {
     }
 
     /// The next piece; `None` after the last.
-    ///
-    /// # Errors
-    /// What keeps the file from being read.
     pub async fn next(&mut self) -> Result<Option<Bytes>, io::Error> {
         let rest = self.reader.len() - self.offset;
         if rest == 0 {

@@ -1,4 +1,4 @@
-//! Work that blocks on the disk.
+//! Runs blocking disk work: on tokio's blocking threads, or inline in a simulation.
 
 use std::io;
 use std::time::{Duration, Instant};

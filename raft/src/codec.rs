@@ -1,4 +1,4 @@
-//! The one place where this package turns values into bytes and back: bincode, with a version byte in front.
+//! Serialization for this package: bincode, with a version byte in front.
 //!
 //! Everything that is decoded came from a disk or a socket, so decoding is limited in size and every byte must be
 //! consumed. bincode is no longer maintained: it is named here and nowhere else in the package, so that it can be
@@ -18,24 +18,18 @@ pub(crate) const MAX_DECODED_BYTES: usize = 16 << 20;
 /// Why bytes could not be decoded.
 #[derive(Debug, Error)]
 pub(crate) enum CodecError {
-    /// There is not even a version byte.
     #[error("the encoding is empty")]
     Empty,
-    /// Written by another version.
     #[error("the encoding has version {0}, not {VERSION}")]
     Version(u8),
-    /// Not an encoding of the wanted type.
     #[error("the encoding is malformed: {0}")]
     Malformed(#[from] bincode::error::DecodeError),
-    /// Well-formed, but not a value that can exist.
     #[error("the encoding holds an impossible value: {0}")]
     Impossible(&'static str),
-    /// Bytes are left over.
     #[error("{0} bytes follow the encoded value")]
     Trailing(usize),
 }
 
-/// Encodes `value`.
 pub(crate) fn encode<T: Serialize>(value: &T) -> Vec<u8> {
     let mut bytes = vec![VERSION];
     bincode::serde::encode_into_std_write(value, &mut bytes, config::standard())

@@ -1,4 +1,4 @@
-//! For fuzzing: every decoder of what comes from peers or from the log. Nothing else uses this.
+//! Fuzz targets for every decoder of peer messages and log entries. Nothing else uses this.
 //!
 //! A frame is authentic or refused, so random bytes stop at its MAC. Here they are also put into frames that are
 //! authentic: a peer with the right secret and a fault of its own must not take this node down.

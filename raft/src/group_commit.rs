@@ -15,7 +15,6 @@ use tokio::sync::{Semaphore, mpsc, oneshot};
 
 use crate::peer::messages::{Outcome, TracedCommand};
 
-/// The most commands in one batch.
 pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
 /// The most bytes in one batch, unless a single command is longer.
 pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
@@ -30,7 +29,7 @@ pub(crate) struct Pipelining {
 }
 
 impl Pipelining {
-    /// Into the log. Overlapping hides the time of a slow disk while there are few commands. In a crowd it only splits them over
+    /// Into the log. Overlapping hides the time of a slow disk while there are few commands. With many it only splits them over
     /// more syncs: 40 % more with 256 clients, at no higher rate.
     pub(crate) const LOG: Self = Self {
         in_flight: 3,
@@ -43,7 +42,6 @@ impl Pipelining {
     };
 }
 
-/// A command on its way into a batch.
 pub(crate) struct Submission {
     pub(crate) command: TracedCommand,
     /// Set by whoever comes first: the batcher that sends it, or the proposer that gives it up.

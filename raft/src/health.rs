@@ -1,20 +1,16 @@
-//! The problems that a node can find in itself and its cluster, and what each does to its service.
+//! Health problems of a node and its cluster: their kinds and severities.
 
 pub(crate) mod clocks;
 pub(crate) mod divergence;
 
-/// Something that a node knows to be wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// Which kind it is.
     pub kind: ProblemKind,
-    /// What follows from it.
     pub severity: Severity,
     /// The cause and the remedy, for an operator.
     pub message: String,
 }
 
-/// The kinds of problems.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProblemKind {
     /// The states of this node and of another differ at one index.

@@ -1,4 +1,4 @@
-//! Who a node is, as its disk records it: its id, its cluster, and its format.
+//! A node's identity as its disk records it: node id, cluster id and format.
 //!
 //! The format of a disk only rises, and it spreads as a Raft term does. Every frame names its sender's format, and a receiver
 //! writes a higher one to its own disk before it handles the frame, or refuses the frame if its build cannot run that
@@ -29,7 +29,6 @@ pub(crate) type OwnCluster = Arc<RwLock<Option<ClusterId>>>;
 pub(crate) struct Identity {
     pub(crate) node: NodeId,
     pub(crate) storage: StorageId,
-    /// The formats that this build can run.
     pub(crate) formats: RangeInclusive<u32>,
     format: AtomicU32,
     cluster: OwnCluster,
@@ -101,7 +100,6 @@ impl Identity {
         })
     }
 
-    /// The format of this disk.
     pub(crate) fn format(&self) -> u32 {
         self.format.load(Ordering::Acquire)
     }
@@ -120,7 +118,6 @@ impl Identity {
         Ok(())
     }
 
-    /// This node as the sender of a frame.
     pub(crate) fn party(&self) -> Party {
         Party {
             node: self.node,

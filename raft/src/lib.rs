@@ -1,4 +1,4 @@
-//! Replication for Mesto: openraft behind a small face.
+//! Raft replication for Mesto, built on openraft.
 //!
 //! A [`Node`] replicates commands, which are bytes to it, through Raft, and applies them to an [`App`], a deterministic
 //! function over a store of keys and values. What it promises: every acknowledged command is on a quorum's disk,
@@ -6,13 +6,13 @@
 //! at most; a new leader is found within a second of losing the old one.
 //!
 //! ```text
-//! propose ─► submit (batches) ─► openraft ─► log_store ─► mesto_storage::Log ─► fsync
+//! propose ─► group_commit ─────► openraft ─► log_store ─► mesto_storage::Log ─► fsync
 //!               │ forward            │ replicate
 //!               ▼                    ▼
-//!            peers ─► wire (MAC) ─► transport ─► receiver on the other node
+//!     peer::client ─► wire (MAC) ─► transport ─► receiver on the other node
 //!                                    │ committed
 //!                                    ▼
-//!                                 machine ─► App::apply ─► mesto_storage::State, one write a group
+//!                              state_machine ─► App::apply ─► mesto_storage::State, one write a group
 //! ```
 //!
 //! Clock, randomness, transport, store and application are injected ([`NodeParts`]), so whole nodes run in one process

@@ -1,4 +1,4 @@
-//! How far the log is purged: behind a snapshot, but not away from under a member that is catching up.
+//! Log compaction: how far the log is purged behind a snapshot, and what is retained for a member that is catching up.
 //!
 //! A member that is too far behind is sent a snapshot and then needs what came after it. If the log were purged behind
 //! each newer snapshot meanwhile, a member that takes longer to install one than it takes to write the next would be sent

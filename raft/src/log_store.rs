@@ -1,4 +1,4 @@
-//! openraft's log over `mesto_storage`'s: entries become records, the vote becomes durable metadata.
+//! openraft's log storage, on `mesto_storage`'s log: entries become records, and the vote becomes durable metadata.
 //!
 //! What must be durable before it is answered is: the vote, and every append whose callback is called. What was
 //! appended is readable at once. Entries are purged only as far as the state on the disk has come, since whatever it
@@ -36,13 +36,11 @@ pub(crate) struct LogStore {
     state: State,
     /// The most that one AppendEntries message carries, in bytes of encoded entries.
     max_append_bytes: usize,
-    /// This node.
     id: NodeId,
     /// Whether the vote is this node's own, and won.
     leads: Arc<AtomicBool>,
 }
 
-/// Why durable metadata could not be read or written.
 #[derive(Debug, Error)]
 pub(crate) enum MetaError {
     #[error(transparent)]
@@ -92,7 +90,6 @@ pub(crate) async fn completed(start: impl FnOnce(mesto_storage::Done)) -> Result
         .map_err(MetaError::from)
 }
 
-/// The vote in its stored form.
 #[derive(Serialize, Deserialize)]
 struct StoredVote {
     term: u64,

@@ -1,10 +1,10 @@
-//! Complaints that do not fill the log.
+//! Rate limiting of repeated log lines.
 
 use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// Lets a complaint about peers through every few seconds, and counts those that it holds back: a peer that is wrong
+/// Lets a log line about peers through every few seconds, and counts those that it holds back: a peer that is wrong
 /// is wrong many times a second.
 #[derive(Default)]
 pub(crate) struct LogThrottle(parking_lot::Mutex<(Option<Instant>, u64)>);
@@ -12,7 +12,7 @@ pub(crate) struct LogThrottle(parking_lot::Mutex<(Option<Instant>, u64)>);
 impl LogThrottle {
     const INTERVAL: Duration = Duration::from_secs(5);
 
-    /// Whether to complain now, and how many complaints were held back since the last.
+    /// Whether to log now, and how many lines were suppressed since the last.
     pub(crate) fn due(&self) -> Option<u64> {
         let mut state = self.0.lock();
         let (last, silenced) = *state;

@@ -1,4 +1,4 @@
-//! openraft's view of the network: one client a peer and a lane, over [`Peers`].
+//! openraft's network traits: one client for each peer and lane, over [`Peers`].
 
 use std::future::Future;
 use std::sync::{Arc, OnceLock};
@@ -38,7 +38,6 @@ const SNAPSHOT_CHUNK_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long followers may hear later what is committed if no entries come by, unless one asks what to read.
 const COMMIT_DELAY: Duration = Duration::from_millis(1);
 
-/// Where openraft publishes the membership that is in force.
 pub(crate) type ServerMetrics =
     openraft::alias::WatchReceiverOf<Types, openraft::metrics::RaftServerMetrics<Types>>;
 

@@ -1,4 +1,4 @@
-//! One node: the small face that the rest of the program sees.
+//! [`Node`], the public interface of this package.
 //!
 //! [`Node::propose`] has a command decided, wherever the leader is; [`Node::read_barrier`] makes a local read
 //! linearizable; [`Node::state`] is what was applied. Everything else is for operators: bootstrap, membership,
@@ -71,31 +71,22 @@ const PERSIST_TIMEOUT: Duration = Duration::from_secs(2);
 /// What a node is made of. Clock, transport, store and application are injected, so that whole nodes run in a
 /// simulation.
 pub struct NodeParts {
-    /// This node's id.
     pub id: NodeId,
     /// The incarnation of its disk.
     pub storage_id: StorageId,
     /// Where log and state are kept.
     pub engine: Arc<dyn Engine>,
-    /// Where snapshots are kept.
     pub snapshots: Arc<dyn SnapshotFiles>,
-    /// How steps that block on the disk are run.
     pub blocking: Blocking,
-    /// How the log is kept.
     pub log_options: LogOptions,
-    /// How the state is kept.
     pub state_options: StateOptions,
-    /// How frames reach the other nodes.
     pub transport: Arc<dyn Transport>,
-    /// The key that all frames are authenticated with.
     pub key: ClusterKey,
     /// The nodes of the configuration. They are compared with the membership, and asked whether they belong to another cluster.
     pub configured: BTreeMap<NodeId, Address>,
     /// This node's wall clock.
     pub clock: Arc<dyn Clock>,
-    /// What is replicated.
     pub app: Arc<dyn App>,
-    /// Timing and bounds.
     pub tuning: Tuning,
 }
 
@@ -176,7 +167,6 @@ impl Node {
         self.inner.peers.is_removed()
     }
 
-    /// The receiving end for this node's peers.
     pub fn receiver(&self) -> Arc<dyn Receive> {
         Arc::clone(&self.receiver) as Arc<dyn Receive>
     }

@@ -1,10 +1,10 @@
-//! Founding a new cluster on an old one's state: on a backup, or on what one disk holds of a cluster that is lost.
+//! Restore and disaster recovery: creates a new cluster from a backup, or from one surviving disk of a lost cluster.
 //!
 //! ```text
-//!   backup ────────────────┐  state    ┌──────────┐  snapshot   ┌─────────────┐
-//!                          ├─────────► │ 1st target │ ──────────► │ other targets │
-//!   remains: state, and ───┘  entries  └──────────┘             └─────────────┘
-//!   the entries behind it
+//!   backup ────────────────────┐  state    ┌────────────┐  snapshot   ┌───────────────┐
+//!                              ├─────────► │ 1st target │ ──────────► │ other targets │
+//!   surviving disk: state and ─┘  entries  └────────────┘             └───────────────┘
+//!   the log entries after it
 //! ```
 //!
 //! A target is the empty store of a node that is to be. In the end each holds the same state, at the same index, with the
@@ -19,9 +19,10 @@
 //!   numbered by the log (ids of bookings and sessions, positions in event streams) may be remembered by somebody. The new
 //!   log therefore begins at least [`INDEX_LEAP`] further, so that no index means two things.
 //!
-//! The format stays. Unless its time is reset, the state itself is not changed: its digest afterwards is that of the backup. Of remains, the entries behind the
-//! stored state are applied first, all of them: an entry on one disk may have been on a quorum's, and so acknowledged, and
-//! one that was not may be applied, too, because whoever proposed it was never told that it would not be.
+//! The format stays. Unless its time is reset, the state itself is not changed: its digest afterwards is that of the backup.
+//! From a surviving disk, the entries behind the stored state are applied first, all of them: an entry on one disk may have
+//! been on a quorum's, and so acknowledged, and one that was not may be applied, too, because whoever proposed it was never
+//! told that it would not be.
 //!
 //! # Not here
 //! Whether the old cluster is really gone, which nobody can know from one disk.
@@ -65,35 +66,27 @@ const INDEX_MAX: u64 = 1 << 47;
 /// What is read of a log or a read snapshot at a time, in bytes.
 const PIECE_BYTES: usize = 1 << 20;
 
-/// Where a node of the new cluster will live.
+/// The empty store of one node of the new cluster.
 pub struct RestoreTarget {
-    /// Its number.
     pub id: NodeId,
-    /// Where it is to be found.
     pub address: Address,
     /// The incarnation of its disk.
     pub storage_id: StorageId,
     /// Its store, which must be empty.
     pub engine: Arc<dyn Engine>,
-    /// Where it keeps snapshots.
     pub snapshots: Arc<dyn SnapshotFiles>,
 }
 
-/// What a new cluster is restored from.
 pub enum RestoreSource {
-    /// A backup.
     Backup(Arc<dyn SnapshotReader>),
-    /// What a stopped node's disk holds.
     SurvivingDisk(Box<SurvivingDisk>),
 }
 
 /// Why no cluster was restored.
 #[derive(Debug, Error)]
 pub enum RestoreError {
-    /// A store cannot be read or written.
     #[error(transparent)]
     Storage(#[from] StorageError),
-    /// What is stored cannot be read.
     #[error("reading what is stored: {0}")]
     Io(#[from] io::Error),
     /// It can be read, and will not do.
@@ -101,10 +94,8 @@ pub enum RestoreError {
     Unfit(String),
 }
 
-/// The new cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Restored {
-    /// Its id.
     pub cluster: String,
     /// The last index of the old cluster that the state contains.
     pub old_index: u64,
@@ -127,12 +118,10 @@ pub struct SurvivingDisk {
     format: u32,
 }
 
-/// The remains in figures: what they vouch for, and what not.
+/// How much of its cluster's history a surviving disk holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SurvivingDiskInfo {
-    /// The node whose disk it is.
     pub node: Option<NodeId>,
-    /// Its cluster.
     pub cluster: Option<String>,
     /// What the stored state contains was committed: the cluster's history up to here, whole.
     pub applied: u64,
@@ -179,10 +168,7 @@ impl SurvivingDisk {
         Ok(survivor)
     }
 
-    /// The figures.
-    ///
-    /// # Errors
-    /// What keeps the log from being read.
+    /// Summarizes what the disk holds.
     pub fn info(&self) -> io::Result<SurvivingDiskInfo> {
         let mut members = self.record.members().clone();
         let mut from = next_index(&self.state)?;
@@ -257,7 +243,7 @@ impl SurvivingDisk {
     }
 }
 
-/// Founds a new cluster of the nodes that will live in `targets` on the state of `source`. `app` must run the old
+/// Creates a new cluster of the nodes in `targets` from the state of `source`. `app` must run the old
 /// cluster's format. With `reset_time_ms`, the new cluster's time is no later than that. When this returns, everything is durable.
 ///
 /// # Errors
@@ -388,7 +374,6 @@ fn members_of(targets: &[RestoreTarget]) -> Members {
     }
 }
 
-/// A target while it is being furnished.
 struct OpenTarget {
     target: RestoreTarget,
     identity: Identity,
@@ -452,7 +437,6 @@ impl OpenTarget {
         Ok(())
     }
 
-    /// Takes in the stored state of `survivor`.
     async fn copy(&self, survivor: &SurvivingDisk) -> Result<(), RestoreError> {
         let read_snapshot = survivor.state.read_snapshot();
         let copy = StateCopy {

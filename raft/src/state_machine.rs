@@ -6,7 +6,7 @@
 //! so by [`StateMachine::applied_state`], and is given the entries after it again. Applying waits only while the disk is so
 //! far behind that memory would grow without bound.
 //!
-//! A snapshot is a consistent read snapshot of the state in a file of its own, built page by page while entries are applied.
+//! A snapshot is a consistent copy of the state in a file of its own, built page by page while entries are applied.
 //! Exactly one snapshot is current; it is found again at start by the greatest index in its header. Before it is
 //! announced the state on the disk has reached it, because consensus may then purge the log up to there, and must not
 //! have to wait.
@@ -85,7 +85,6 @@ impl AppliedRecord {
         bytes
     }
 
-    /// The active format.
     pub(crate) fn format(&self) -> u32 {
         self.raised_to.unwrap_or(FIRST_FORMAT)
     }

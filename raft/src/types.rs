@@ -1,4 +1,4 @@
-//! What consensus carries: commands and replies as bytes, members, and the stored form of a log entry.
+//! The types that consensus uses: ids, members, commands and replies as bytes, and the stored form of a log entry.
 //!
 //! openraft is configured here, once. A term has at most one leader (`leader_id_std`), as in the Raft paper, so a log
 //! id is a term and an index. The stored form of an entry is this package's own, not openraft's: a log on disk outlives
@@ -19,7 +19,6 @@ use crate::runtime::Runtime;
 pub type NodeId = u64;
 
 openraft::declare_raft_types!(
-    /// openraft's types, as this package configures them.
     pub(crate) Types:
         D = Command,
         R = Reply,
@@ -95,7 +94,6 @@ impl fmt::Display for Command {
     }
 }
 
-/// What the application answered.
 #[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub(crate) struct Reply(pub(crate) Bytes);
 
@@ -146,7 +144,6 @@ pub(crate) struct Party {
     pub(crate) format: u32,
 }
 
-/// Where a node is to be found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Address {
     /// `host:port` where it serves its peers.
@@ -166,7 +163,6 @@ pub struct Member {
     pub storage: StorageId,
 }
 
-/// A log id in its stored form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct StoredLogId {
     pub(crate) term: u64,
@@ -246,7 +242,6 @@ pub(crate) fn encode_entry(entry: &Entry) -> Bytes {
     }))
 }
 
-/// The entry at `index` from its stored form.
 pub(crate) fn decode_entry(index: u64, bytes: &[u8]) -> Result<Entry, CodecError> {
     let stored: StoredEntry = codec::decode(bytes)?;
     let payload = match stored.payload {

@@ -13,7 +13,6 @@ use crate::runtime::random_u64;
 
 /// What writes in the background: of the log, or of the state.
 pub(crate) trait Writer: Send + 'static {
-    /// The name of its thread.
     const NAME: &'static str;
 
     fn run(self);

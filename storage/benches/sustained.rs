@@ -1,5 +1,5 @@
-//! What a booking costs the state in the long run, flushing it to the disk included: bookings of
-//! eight entries over a million that are there already, and the processor's time for each.
+//! Sustained write cost of the state, flushes and compaction included: processor time for each booking of eight entries, over a
+//! million existing ones.
 //!
 //! `cargo bench -p mesto-storage --bench sustained`; `MESTO_BENCH_EXISTING` and
 //! `MESTO_BENCH_BOOKINGS` choose other numbers. Wall times depend on what else the machine does;

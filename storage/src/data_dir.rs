@@ -1,4 +1,4 @@
-//! A node's directory, from the lock to the proof that what it holds is what was left there.
+//! A node's data directory: its layout, its lock, and the marker file that detects a damaged or swapped store.
 //!
 //! ```text
 //! DIR/lock           held for as long as the directory is open
@@ -58,7 +58,6 @@ const MARKER_TITLE: &str = "mesto storage ";
 /// have a number of their own, which they check themselves.
 const FORMAT: u32 = 2;
 
-/// What the marker file says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Marker {
     pub(crate) storage_id: u128,
@@ -66,10 +65,8 @@ pub(crate) struct Marker {
     pub(crate) seals: u64,
 }
 
-/// How a data directory is opened.
 #[derive(Debug, Clone)]
 pub struct DataDirOptions {
-    /// The database's page cache, in bytes.
     pub cache_bytes: u64,
     /// The size of the log's segments, in bytes. For tests, in which segments are to end soon; segments of several
     /// sizes may stand side by side.
@@ -203,9 +200,6 @@ impl DataDir {
     /// Makes everything so far durable and notes so in the marker, so that a later open notices
     /// if any of it is missing. Closing does this too; a node that may be killed should do it
     /// every few seconds. Costs two or three syncs.
-    ///
-    /// # Errors
-    /// `Io` or `Poisoned`.
     pub fn seal(&self) -> Result<(), StorageError> {
         let mut marker = self.marker.lock();
         let next = Marker {
@@ -232,13 +226,11 @@ impl DataDir {
         self.created
     }
 
-    /// The database.
     #[must_use]
     pub fn engine(&self) -> Arc<dyn Engine> {
         Arc::clone(&self.engine) as Arc<dyn Engine>
     }
 
-    /// The snapshot files.
     #[must_use]
     pub fn snapshots(&self) -> Arc<dyn SnapshotFiles> {
         Arc::clone(&self.snapshots) as Arc<dyn SnapshotFiles>

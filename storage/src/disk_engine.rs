@@ -1,4 +1,4 @@
-//! The engine of a real node: the journal for the log and the metadata, sled for the state.
+//! The on-disk engine: the journal for the log and its metadata, sled for the state.
 //!
 //! They are different in what they are asked for. The log is appended, synced before anybody is
 //! answered, read from its end and soon purged; the state is large, read at random, and need not
@@ -26,7 +26,6 @@ const JOURNAL: &str = "journal";
 pub(crate) struct DiskEngine {
     journal: Journal,
     state: SledEngine,
-    /// How many writes to the state have taken effect.
     state_writes: AtomicU64,
     /// How many of them are durable. Held while the state is flushed, since whoever finds nothing
     /// left to flush must wait for the flush that is under way.

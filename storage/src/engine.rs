@@ -1,6 +1,6 @@
-//! The face that an ordered key-value engine shows to the rest of the package.
+//! The [`Engine`] trait: an ordered key-value store under the log and the state.
 //!
-//! There are two: the real one (`disk_engine.rs`) and the in-memory twin that can lose, tear and
+//! There are two: the real one (`disk_engine.rs`) and the in-memory one that can lose, tear and
 //! fail writes (`memory.rs`). Whatever is built above (log, state, snapshots) sees only this.
 //!
 //! # Invariants that an engine keeps
@@ -17,7 +17,6 @@ use crate::StorageError;
 /// own which nothing ever syncs.
 pub const MAX_VALUE_BYTES: usize = 7 * 1024;
 
-/// The largest key, in bytes.
 pub const MAX_KEY_BYTES: usize = 1024;
 
 /// The three ordered maps of the store.
@@ -27,7 +26,6 @@ pub enum Tree {
     Log,
     /// Metadata: vote, purge mark, storage id.
     Meta,
-    /// The replicated state.
     State,
 }
 
@@ -35,7 +33,6 @@ impl Tree {
     /// Every tree, in the order of their numbers.
     pub const ALL: [Tree; 3] = [Tree::Log, Tree::Meta, Tree::State];
 
-    /// The tree's name on disk.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -59,13 +56,11 @@ impl Tree {
 pub struct Value(Vec<u8>);
 
 impl Value {
-    /// The bytes.
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }
 
-    /// The bytes, owned.
     #[must_use]
     pub fn into_bytes(self) -> Vec<u8> {
         self.0
@@ -88,19 +83,15 @@ impl std::fmt::Debug for Value {
     }
 }
 
-/// The direction of a scan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Order {
-    /// From the smallest key up.
     Ascending,
-    /// From the largest key down.
     Descending,
 }
 
 /// A key and its value.
 pub type Entry = (Vec<u8>, Vec<u8>);
 
-/// What an engine has done so far; for metrics.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct EngineStats {
     /// Calls of [`Engine::flush`] and [`Engine::flush_log`] that succeeded.
@@ -117,16 +108,10 @@ pub struct EngineStats {
 /// task that must not block.
 pub trait Engine: Send + Sync + 'static {
     /// The value of `key`, if any.
-    ///
-    /// # Errors
-    /// `Io`, `Corruption` or `Poisoned`.
     fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError>;
 
     /// At most `limit` entries whose keys lie in `[from, to)`, in `order`. An empty `to` means no
     /// upper bound.
-    ///
-    /// # Errors
-    /// `Io`, `Corruption` or `Poisoned`.
     fn scan(
         &self,
         tree: Tree,
@@ -155,9 +140,6 @@ pub trait Engine: Send + Sync + 'static {
     fn flush(&self) -> Result<(), StorageError>;
 
     /// The same for the trees `Log` and `Meta` only, and cheaper.
-    ///
-    /// # Errors
-    /// As [`Engine::flush`].
     fn flush_log(&self) -> Result<(), StorageError> {
         self.flush()
     }
@@ -165,28 +147,18 @@ pub trait Engine: Send + Sync + 'static {
     /// Whether a write or flush has failed, whoever asked for it. It stays so.
     fn is_failed(&self) -> bool;
 
-    /// Counters.
     fn stats(&self) -> EngineStats;
 }
 
 /// An engine over another, for tests that spoil something: it overrides what it does differently,
 /// and everything else reaches the engine below.
 pub trait EngineLayer: Send + Sync + 'static {
-    /// The engine below.
     fn below(&self) -> &dyn Engine;
 
-    /// As [`Engine::get`].
-    ///
-    /// # Errors
-    /// As there.
     fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
         self.below().get(tree, key)
     }
 
-    /// As [`Engine::scan`].
-    ///
-    /// # Errors
-    /// As there.
     fn scan(
         &self,
         tree: Tree,
@@ -198,26 +170,14 @@ pub trait EngineLayer: Send + Sync + 'static {
         self.below().scan(tree, from, to, order, limit)
     }
 
-    /// As [`Engine::insert`].
-    ///
-    /// # Errors
-    /// As there.
     fn insert(&self, tree: Tree, key: &[u8], value: Value) -> Result<(), StorageError> {
         self.below().insert(tree, key, value)
     }
 
-    /// As [`Engine::remove`].
-    ///
-    /// # Errors
-    /// As there.
     fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
         self.below().remove(tree, key)
     }
 
-    /// As [`Engine::flush_log`].
-    ///
-    /// # Errors
-    /// As there.
     fn flush_log(&self) -> Result<(), StorageError> {
         self.below().flush_log()
     }

@@ -1,4 +1,4 @@
-//! What can go wrong when bytes are stored, in one type.
+//! The error type of the store.
 //!
 //! The variants are few because a caller can do few different things: stop the node
 //! (`Io`, `Corruption`, `Poisoned`), refuse to start (`Refused`, `Locked`), or fix its own
@@ -13,7 +13,6 @@ use std::sync::Arc;
 #[derive(Debug, Clone, thiserror::Error)]
 #[non_exhaustive]
 pub enum StorageError {
-    /// The operating system refused a read, a write or a sync.
     #[error("could not {action}: {source}")]
     Io {
         /// What was attempted, and on which file.
@@ -33,14 +32,10 @@ pub enum StorageError {
         /// The first failure.
         reason: Arc<str>,
     },
-    /// A key, value, record or read snapshot is larger than its limit.
     #[error("{what} of {bytes} bytes exceeds the limit of {limit_bytes} bytes")]
     TooLarge {
-        /// What was too large.
         what: &'static str,
-        /// Its size.
         bytes: usize,
-        /// The largest size allowed.
         limit_bytes: usize,
     },
     /// The directory may not be opened as it is; the reason says what to do.
@@ -49,19 +44,11 @@ pub enum StorageError {
         /// Why, and what would help.
         reason: Arc<str>,
     },
-    /// Another process holds the data directory.
     #[error("the data directory {path} is in use by another process")]
-    Locked {
-        /// The directory.
-        path: Arc<str>,
-    },
+    Locked { path: Arc<str> },
     /// The caller broke the contract of a call (a gap in the log, a stale transaction, ...).
     #[error("misuse of the store: {reason}")]
-    Misuse {
-        /// Which rule was broken.
-        reason: Arc<str>,
-    },
-    /// The log writer is gone, so nothing more can become durable.
+    Misuse { reason: Arc<str> },
     #[error("the log writer has stopped")]
     Closed,
 }
@@ -113,7 +100,6 @@ impl StorageError {
         Ok(())
     }
 
-    /// Whether there was no room on the disk.
     #[must_use]
     pub fn is_full(&self) -> bool {
         let full = [io::ErrorKind::StorageFull, io::ErrorKind::QuotaExceeded];

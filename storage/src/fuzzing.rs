@@ -1,4 +1,4 @@
-//! For fuzzing: every decoder of stored bytes, behind one face. Nothing else uses this.
+//! Fuzz targets for every decoder of stored bytes. Nothing else uses this.
 //!
 //! Most decoders begin with a checksum, which random bytes never have. So there are two ways in: the bytes as they are,
 //! and the bytes as the body of something sealed as this package seals it, which is what a decoder meets when a fault

@@ -1,8 +1,8 @@
-//! What Mesto stores: keys and bytes, and the promise of what a power cut leaves of them.
+//! Mesto's storage engine: a write-ahead log, an LSM tree over sled, and snapshot files.
 //!
 //! ```text
 //!   Log       records, durable in order         ┐          ┌──► journal + sled (disk_engine.rs)
-//!   State     entries + applied index + digest    ├──► Engine┤
+//!   State     entries + applied index + digest  ├──► Engine┤
 //!   snapshot  the whole state as one file       ┘          └──► MemoryDisk     (memory.rs)
 //!   DataDir   lock, marker, seal: is this what was left here?
 //! ```

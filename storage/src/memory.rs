@@ -1,4 +1,4 @@
-//! A disk in memory that can lose, tear and fail: the faulty twin of the real one.
+//! An in-memory disk with fault injection, for tests and simulation: it can lose, tear and fail writes.
 //!
 //! It keeps the live content and, for log and metadata and for the state, a journal of how to undo
 //! each write since the last flush. A power cut undoes a random suffix of each, which is exactly
@@ -54,7 +54,6 @@ pub struct DiskCounts {
 pub struct PowerLoss {
     /// Of the log and the metadata.
     pub log: TailLoss,
-    /// Of the state.
     pub state: TailLoss,
 }
 
@@ -104,7 +103,6 @@ struct Undo {
 }
 
 impl MemoryDisk {
-    /// An empty disk.
     #[must_use]
     pub fn new() -> MemoryDisk {
         MemoryDisk::default()
@@ -223,7 +221,6 @@ impl MemoryDisk {
         Some(name)
     }
 
-    /// Counters.
     #[must_use]
     pub fn counts(&self) -> DiskCounts {
         self.inner.lock().counts

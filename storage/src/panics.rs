@@ -1,4 +1,4 @@
-//! Panics of the store below, made into errors.
+//! Turns sled's panics into errors.
 //!
 //! On some damaged files sled panics instead of answering. Where that can happen the call goes
 //! through [`catching`], and the panic becomes a text for an error. Whoever owns the process may

@@ -1,4 +1,4 @@
-//! sled 0.34 behind [`Engine`]: the only file that names it.
+//! The sled 0.34 adapter for [`Engine`], and the only file that names sled.
 //!
 //! Each setting here answers a measured trap:
 //!
@@ -36,7 +36,6 @@ struct Open {
     trees: [sled::Tree; 3],
 }
 
-/// A sled database with the trees of [`Tree`].
 pub(crate) struct SledEngine {
     open: CatchOnDrop<Open>,
     one_write: Mutex<()>,
@@ -75,7 +74,6 @@ impl SledEngine {
         Ok(engine)
     }
 
-    /// Whether `path` holds a database file at all.
     pub(crate) fn exists(path: &Path) -> bool {
         path.join("db").is_file()
     }

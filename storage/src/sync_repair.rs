@@ -1,4 +1,4 @@
-//! The repair of sled's durability on Linux, and the only `unsafe` code of the project.
+//! Makes sled's flush durable on Linux. This is the only `unsafe` code of the project.
 //!
 //! After writing a buffer sled 0.34 calls `sync_file_range`, which asks the kernel to start
 //! writing pages out, but neither flushes the disk's own cache nor the file's size and extents:

@@ -34,22 +34,16 @@ use crate::{Digest, StorageError, state};
 const TEMP_NAME: &str = "verify.aside";
 const CACHE_BYTES: u64 = 64 * 1024 * 1024;
 
-/// What was found in a data directory.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct VerifyReport {
-    /// The storage id of marker and database.
     pub storage_id: Option<u128>,
     /// How often the store was sealed. Only what came before the last seal is sure to be noticed
     /// when it is missing.
     pub seals: Option<u64>,
-    /// The first and last index of the log.
     pub log: Option<(u64, u64)>,
-    /// The last index that was purged from the log.
     pub purged_index: Option<u64>,
-    /// The last index that the state contains.
     pub applied_index: u64,
-    /// The number of entries in the state.
     pub entries: u64,
     /// The state's digest, computed anew.
     pub digest: Digest,
@@ -60,7 +54,6 @@ pub struct VerifyReport {
 }
 
 impl VerifyReport {
-    /// Whether nothing is wrong.
     #[must_use]
     pub fn is_sound(&self) -> bool {
         self.damages.is_empty()
@@ -119,9 +112,6 @@ pub fn verify(path: &Path) -> Result<VerifyReport, StorageError> {
 
 /// As [`verify`]; shows each entry of the state to `visit`, in order of key, for whoever knows what they mean. Of a damaged
 /// state it may be shown some or none.
-///
-/// # Errors
-/// As [`verify`].
 pub fn verify_with(
     path: &Path,
     visit: &mut dyn FnMut(&[u8], &[u8]),

@@ -263,7 +263,7 @@ fn live(directory: &DataDir, told: &Arc<Mutex<Acknowledgements>>, stop: &AtomicB
     let horizon = Mutex::new(state.applied().index);
     std::thread::scope(|scope| {
         let applier_rng = Rng::new(rng.below(u64::MAX));
-        // Memtables are flushed and the log is flushed at once, so that a flush makes half a memtable
+        // Memtables are flushed and the log is synced at once, so that a sync makes half a memtable
         // durable.
         scope.spawn(|| apply_all(&log, &state, &horizon, stop, applier_rng));
         change_all(

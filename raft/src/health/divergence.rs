@@ -1,4 +1,4 @@
-//! Divergence: members whose states differ at the same index.
+//! Divergence detection: finds members whose states differ at the same index.
 //!
 //! Raft rules it out, unless disks of a majority were put back from copies or `apply` has a defect. Two members that are found to
 //! differ exchange nothing but their status any more. Raft's majorities do the rest: a member that differs from most others

@@ -1,4 +1,4 @@
-//! Compares this node's state and log with what other members show of theirs; see [`crate::health::divergence`].
+//! Divergence checks: compares this node's state and log with other members'. See [`crate::health::divergence`].
 
 use std::sync::atomic::Ordering;
 

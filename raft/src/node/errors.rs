@@ -1,4 +1,4 @@
-//! Why something was not done, and whether it may have been done all the same.
+//! The errors of a node's operations. Each says whether the operation may have taken effect.
 
 use std::io;
 
@@ -21,13 +21,11 @@ pub enum StartError {
     /// What is stored cannot be used.
     #[error(transparent)]
     Storage(#[from] StorageError),
-    /// What is stored cannot be read.
     #[error("reading what is stored: {0}")]
     Io(#[from] io::Error),
     /// The disk is another node's.
     #[error("{0}")]
     Identity(String),
-    /// Consensus itself does not start.
     #[error("consensus: {0}")]
     Consensus(String),
 }
@@ -55,21 +53,16 @@ pub enum ProposeError {
 /// Why a read cannot be made linearizable, or an index not be reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum ReadError {
-    /// No leader confirmed a read index in time.
     #[error("no leader confirmed the read in time")]
     NoLeader,
-    /// This node belongs to no cluster yet.
     #[error("this node belongs to no cluster yet")]
     NoCluster,
-    /// This node did not apply the index in time.
     #[error("the index was not applied in time")]
     NotApplied,
-    /// Too many reads wait.
     #[error("too many reads wait")]
     Overloaded,
 }
 
-/// What openraft refused, in an operator's words.
 pub(super) fn refused(error: &RaftError<Types, ClientWriteError<Types>>) -> ControlError {
     let why = match error {
         RaftError::APIError(ClientWriteError::ForwardToLeader(_)) => return ControlError::NoLeader,

@@ -1,4 +1,4 @@
-//! Whether a node can go on: it ends rather than pretend.
+//! Detects fatal failures of consensus or the disk, which stop the node.
 
 use std::time::Duration;
 

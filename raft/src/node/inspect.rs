@@ -1,4 +1,4 @@
-//! What a checker of the whole cluster looks at: cheap, consistent enough to compare, and changing nothing.
+//! Cheap, read-only inspection of a node, for the simulator's checks.
 //!
 //! [`Node::status`] is for people and costs accordingly; what is here is read at every step of a simulation.
 
@@ -15,21 +15,16 @@ use crate::types::{NodeId, decode_entry};
 pub struct Vitals {
     /// Whether consensus runs; it ends for good when the disk fails.
     pub running: bool,
-    /// Whether this node takes itself for the leader.
     pub leads: bool,
     /// Whom it takes for the leader.
     pub leader: Option<NodeId>,
-    /// The current term.
     pub term: u64,
-    /// The first index that is still in the log.
     pub first_log: Option<u64>,
     /// The last index in the log, or purged from it.
     pub last_log: u64,
     /// The last index that is known to be durable here, or purged.
     pub durable_log: u64,
-    /// The last index known to be committed.
     pub commit: u64,
-    /// The last index applied.
     pub applied: u64,
     /// The state's digest at that index.
     pub digest: [u8; 16],
@@ -40,16 +35,13 @@ pub struct Vitals {
 /// A log entry, to be compared with that of another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EntryMark {
-    /// Its place.
     pub index: u64,
-    /// The term in which it was appended.
     pub term: u64,
     /// A hash of all of it, as it is stored.
     pub hash: [u8; 16],
 }
 
 impl Node {
-    /// How this node is now.
     pub fn vitals(&self) -> Vitals {
         let inner = &self.inner;
         let (running, term, leads, leader, commit) = {
@@ -93,9 +85,6 @@ impl Node {
     }
 
     /// The entries with `from <= index < to` that are in the log.
-    ///
-    /// # Errors
-    /// What the log says when it cannot be read.
     pub fn log_marks(&self, from: u64, to: u64) -> io::Result<Vec<EntryMark>> {
         let records = self.inner.log.read(from, to, usize::MAX);
         let marks = records

@@ -99,7 +99,8 @@ impl Inner {
         Ok((introduction, build))
     }
 
-    /// Gives a member other addresses. The same disk must answer at the peer address, so a typing error cannot cost the cluster a member.
+    /// Gives a member other addresses. The same disk must answer at the peer address, so a typing error cannot cost the cluster
+    /// a member.
     pub(super) async fn change_address(
         &self,
         id: NodeId,

@@ -25,7 +25,6 @@ const STALLED_CHECKS: u32 = 20;
 /// How long a leader must be unfit before it hands over. When all clocks jump together, each seems skewed for a moment.
 const HANDOVER_DELAY: Duration = Duration::from_secs(1);
 
-/// What the monitor knows.
 pub(super) struct Monitor {
     clock: Arc<dyn Clock>,
     pub(super) clocks: Mutex<Clocks>,
@@ -35,11 +34,9 @@ pub(super) struct Monitor {
     pub(super) grace_period: Duration,
     /// The nodes of the configuration.
     pub(super) configured: BTreeMap<NodeId, Address>,
-    /// Those of them that belong to another cluster.
     pub(super) other_clusters: Mutex<BTreeMap<NodeId, ClusterId>>,
     /// Whether this node leads and cannot commit.
     pub(super) stalled: AtomicBool,
-    /// When a peer last reached this node.
     pub(super) reached_at: Mutex<Instant>,
     /// When a peer last called it by another disk.
     pub(super) mistaken_at: Mutex<Option<Instant>>,
@@ -170,7 +167,6 @@ impl Inner {
     }
 }
 
-/// Runs the monitor until the node ends.
 pub(super) async fn run(inner: Arc<Inner>) {
     warn_of_time_passed(&inner);
     let mut stall = Stall::default();

@@ -31,7 +31,6 @@ const FORWARD_TIMEOUT: Duration = Duration::from_secs(5);
 pub struct Decided {
     /// Its place in the log.
     pub index: u64,
-    /// The application's reply.
     pub reply: Bytes,
 }
 

@@ -38,7 +38,6 @@ impl Node {
         Ok(index)
     }
 
-    /// Waits until this node has applied `index`.
     pub async fn wait_applied(&self, index: u64, deadline: Duration) -> Result<(), ReadError> {
         let mut applied = self.inner.progress.applied.subscribe();
         let reached = applied.wait_for(|applied| *applied >= index);

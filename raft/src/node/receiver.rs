@@ -1,4 +1,4 @@
-//! The receiving end of peers' messages: checks who speaks, then hands the message to openraft or to the node.
+//! Handles messages from peers: checks the sender, then passes each message to openraft or to the node.
 
 use std::sync::{Arc, OnceLock};
 
@@ -25,7 +25,6 @@ use crate::peer::wire::{ClusterKey, FrameError, Kind, Refusal, Request, open_req
 use crate::state_machine::{Filled, Progress, SnapshotFile, snapshot_name};
 use crate::types::{LogId, NodeId, Party, SnapshotMeta, Types, Vote};
 
-/// Receives frames for one node.
 pub(crate) struct Receiver {
     pub(crate) key: ClusterKey,
     pub(crate) identity: Arc<Identity>,

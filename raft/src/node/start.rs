@@ -1,4 +1,4 @@
-//! Putting a node together, and the tasks that it runs.
+//! Startup: assembles a node and spawns its tasks.
 
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, OnceLock, Weak};
@@ -167,7 +167,6 @@ impl Node {
     }
 }
 
-/// A queue whose batches go to `send`.
 fn queue<Sent: Future<Output = ()> + Send + 'static>(
     capacity: usize,
     pipelining: Pipelining,

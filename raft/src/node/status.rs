@@ -1,4 +1,4 @@
-//! How a node and its cluster are.
+//! The status of a node and its cluster, and the polling of other members.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
@@ -17,45 +17,30 @@ use crate::peer::messages::PeerStatus;
 use crate::peer::report::{Build, Report};
 use crate::types::{Member, NodeId};
 
-/// The cluster as this node sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Status {
-    /// The cluster's id, once this node belongs to one.
     pub cluster: Option<String>,
-    /// This node.
     pub node: NodeId,
     /// `leader`, `follower`, `candidate`, `learner` or `stopped`.
     pub state: &'static str,
-    /// The leader, where one is known.
     pub leader: Option<NodeId>,
-    /// The current term.
     pub term: u64,
-    /// The last index of the log.
     pub last_log: u64,
-    /// The last index known to be committed.
     pub commit: u64,
-    /// The last index applied.
     pub applied: u64,
     /// The last index that the newest snapshot covers.
     pub snapshot: Option<u64>,
-    /// The last index removed from the log.
     pub purged: Option<u64>,
     /// The state's digest, in hexadecimal.
     pub digest: String,
-    /// The format of this node's disk.
     pub format: u32,
-    /// Every member.
     pub members: Vec<MemberStatus>,
 }
 
-/// One member, as this node sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberStatus {
-    /// Its id.
     pub id: NodeId,
-    /// Where it is, and its disk.
     pub member: Member,
-    /// Whether it votes.
     pub voter: bool,
     /// What it said of itself last, where it answered lately.
     pub seen: Option<ObservedStatus>,
@@ -66,11 +51,9 @@ pub struct MemberStatus {
 pub struct ObservedStatus {
     /// `leader`, `follower`, `candidate`, `learner` or `stopped`.
     pub state: String,
-    /// The last index it applied.
     pub applied: u64,
     /// Its state's digest at that index.
     pub digest: String,
-    /// Its build.
     pub build: Build,
     /// Why it is not ready, where it knows a cause.
     pub problem: Option<String>,
@@ -247,7 +230,6 @@ impl Inner {
         seen.state != STOPPED && self.peers.divergence.index_of(id).is_none()
     }
 
-    /// Asks all other members how they are.
     pub(super) async fn ask_members(&self) -> BTreeMap<NodeId, Result<ObservedStatus, CallError>> {
         let membership = self.membership();
         let others = membership.nodes().filter(|(id, _)| **id != self.id());

@@ -113,7 +113,6 @@ pub(super) async fn poll_status(inner: Arc<Inner>) {
     }
 }
 
-/// Looks for other clusters again and again.
 pub(super) async fn watch_addresses(inner: Arc<Inner>) {
     loop {
         tokio::time::sleep(STATUS_INTERVAL / 2).await;
@@ -121,7 +120,6 @@ pub(super) async fn watch_addresses(inner: Arc<Inner>) {
     }
 }
 
-/// Has a leader send its heartbeats; see [`Tuning`](super::Tuning).
 pub(super) async fn send_heartbeats(inner: Arc<Inner>, interval: Duration) {
     loop {
         tokio::time::sleep(interval).await;

@@ -1,4 +1,4 @@
-//! Timing and bounds of consensus.
+//! Timeouts and limits of consensus.
 
 use openraft::{Config, SnapshotPolicy};
 
@@ -9,7 +9,6 @@ use super::StartError;
 pub struct Tuning {
     /// The cluster's name, for logs.
     pub cluster_name: String,
-    /// How often a leader shows that it is there.
     pub heartbeat_ms: u64,
     /// The least time without a leader after which a node stands for election.
     pub election_min_ms: u64,
@@ -19,11 +18,9 @@ pub struct Tuning {
     pub quorum_loss_probe_ms: u64,
     /// How far this node's clock may be from the voters' median.
     pub max_clock_skew_ms: u64,
-    /// How long an append with entries may take.
     pub append_timeout_ms: u64,
     /// How long a whole snapshot may take to be sent and installed.
     pub snapshot_timeout_ms: u64,
-    /// The most entries in one append.
     pub max_append_entries: u64,
     /// The most bytes of entries in one append; a single entry may be longer.
     pub max_append_bytes: usize,
@@ -36,9 +33,9 @@ pub struct Tuning {
     /// How long one sync of the log may take. After that the disk is taken to have stopped answering, and the node ends: as a
     /// leader it would lead on until its memory is full, and then hold up everybody.
     pub sync_timeout_ms: u64,
-    /// The most commands that wait on this node.
     pub max_waiting_commands: usize,
-    /// With [`Blocking::Inline`](crate::Blocking::Inline), where nothing takes any time of its own: how long a sync of the log takes at the most.
+    /// With [`Blocking::Inline`](crate::Blocking::Inline), where nothing takes any time of its own: how long a sync of the log
+    /// takes at the most.
     pub simulated_sync_ms: u64,
     /// Whether a leader that restarts may go on leading its term without an election. This loses acknowledged writes
     /// and exists so that a simulation can show that it would notice; production never sets it.
@@ -88,7 +85,7 @@ impl Tuning {
             max_payload_entries: self.max_append_entries,
             snapshot_policy: SnapshotPolicy::LogsSinceLast(self.snapshot_every_entries),
             replication_lag_threshold: self.snapshot_every_entries + self.keep_log_entries,
-            // The log is purged by `log_compaction.rs` instead.
+            // `log_compaction.rs` decides how far the log is purged.
             max_in_snapshot_log_to_keep: u64::MAX,
             enable_pre_vote: Some(true),
             // Followers are sent entries while the leader's own sync is on its way. Measured against the default, side by

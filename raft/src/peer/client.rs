@@ -1,4 +1,4 @@
-//! Calling another node: whom we mean, and what may be concluded when no answer comes.
+//! The client for calls to peers. Its errors say whether a call may have been delivered.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -30,19 +30,16 @@ pub(crate) enum CallError {
     /// Delivered and refused: certainly not carried out.
     #[error(transparent)]
     Refused(#[from] Refusal),
-    /// This node belongs to no cluster yet, so it has nothing to say to a peer.
     #[error("this node belongs to no cluster yet")]
     NoCluster,
 }
 
-/// Calls to other nodes.
 #[derive(Clone)]
 pub(crate) struct Peers {
     pub(crate) identity: Arc<Identity>,
     pub(crate) key: ClusterKey,
     transport: Arc<dyn Transport>,
     pub(crate) divergence: Arc<Divergence>,
-    /// Whether it was said that this node was removed.
     said_removed: Arc<AtomicBool>,
 }
 
@@ -171,7 +168,6 @@ fn lost(address: &str) -> CallError {
     CallError::Lost(TransportError::Lost(address.to_owned()))
 }
 
-/// From whom to whom a frame goes.
 struct Route<'a> {
     from: Party,
     cluster: Option<ClusterId>,

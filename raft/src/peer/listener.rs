@@ -1,4 +1,4 @@
-//! The other end of [`crate::peer::transport`]: where peers connect.
+//! The server side of [`crate::peer::transport`]: accepts and authenticates the connections of peers.
 //!
 //! The port may be within reach of strangers, so nothing that they do may cost a node much. Whoever connects has a few seconds
 //! to ask for the upgrade and to meet the challenge, and only so many may be about it at once. No frame is read of who has not
@@ -44,7 +44,6 @@ struct Peers {
     connections: Mutex<JoinSet<()>>,
 }
 
-/// Who is let in, and to whom.
 struct Acceptor {
     receiver: Arc<dyn Receive>,
     key: ClusterKey,
@@ -134,7 +133,6 @@ async fn upgrade(State(peers): State<Arc<Peers>>, mut request: Request) -> Respo
     (StatusCode::SWITCHING_PROTOCOLS, headers).into_response()
 }
 
-/// Answers somebody who has met the challenge.
 async fn authenticate_and_serve(upgrade: OnUpgrade, challenge: Challenge, acceptor: Arc<Acceptor>) {
     let meets = async {
         let mut stream = TokioIo::new(upgrade.await.ok()?);

@@ -1,4 +1,4 @@
-//! The bodies of the messages that are this package's own; those of Raft itself are openraft's.
+//! The bodies of this package's peer messages. Raft's own messages are openraft's types.
 
 use std::sync::Arc;
 
@@ -20,7 +20,6 @@ pub(crate) struct SnapshotChunk {
     pub(crate) data: Bytes,
 }
 
-/// What the receiver of a piece says.
 #[derive(Serialize, Deserialize)]
 pub(crate) enum SnapshotAnswer {
     /// It wants the piece at this offset next: 0 where it lost what it had.
@@ -51,13 +50,11 @@ pub(crate) struct TracedCommand {
     pub(crate) bytes: Bytes,
 }
 
-/// Commands for the leader.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct ProposeBatch {
     pub(crate) commands: Vec<TracedCommand>,
 }
 
-/// Who a node is.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Introduction {
     pub(crate) node: NodeId,
@@ -100,13 +97,10 @@ pub(crate) enum ControlRequest {
 
 pub(crate) type ControlAnswer = Result<(), ControlError>;
 
-/// Why an operator's request was not carried out.
 #[derive(Clone, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
 pub enum ControlError {
-    /// There is a cluster already.
     #[error("there is a cluster already")]
     AlreadyInitialized,
-    /// There is none yet.
     #[error("there is no cluster yet")]
     NotInitialized,
     /// No leader was found in time, so nothing was done.

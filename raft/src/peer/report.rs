@@ -19,7 +19,6 @@ const FIRST_VERSION: &str = "0.1.0";
 /// Which build a node runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Build {
-    /// Its release.
     pub version: String,
     /// The formats that it can run.
     pub formats: RangeInclusive<u32>,
@@ -55,7 +54,6 @@ pub(crate) struct Report {
     pub(crate) stalled: bool,
     /// Why it cannot serve.
     pub(crate) problem: Option<String>,
-    /// Whether that problem makes it refuse requests.
     pub(crate) refusing: bool,
 }
 

@@ -1,5 +1,5 @@
-//! How frames get from one node to another: a trait, so that a simulated network can take the place of sockets, and its
-//! implementation over HTTP.
+//! The transport for frames between nodes: a trait, so that a simulated network can replace sockets, and its implementation
+//! over HTTP.
 //!
 //! A connection begins as a request of HTTP/1.1 that asks for an upgrade. The answer brings a challenge, which only a peer can
 //! meet; from then on the connection carries frames: a question, its answer, the next question. A request of HTTP for each frame
@@ -32,11 +32,9 @@ pub const MAX_FRAME_BYTES: usize = 8 << 20;
 /// Which connections a call uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lane {
-    /// Log entries.
     Log,
     /// Heartbeats, votes, hand-overs, read indexes and status: small and urgent.
     Heartbeat,
-    /// Snapshot chunks.
     Snapshot,
     /// Forwarded commands and operators' requests.
     Forward,
@@ -80,7 +78,6 @@ pub trait Transport: Send + Sync + 'static {
 
 /// The receiving end: takes a frame, gives the answer's frame, or nothing where the frame is not authentic.
 pub trait Receive: Send + Sync + 'static {
-    /// Handles one frame.
     fn receive(&self, frame: Bytes) -> BoxFuture<'_, Option<Bytes>>;
 }
 
@@ -157,7 +154,6 @@ pub struct HttpTransport {
 
 type Connection = Frames<reqwest::Upgraded>;
 
-/// The connections of one lane to one address.
 #[derive(Default)]
 struct Pool {
     /// Those that wait for the next call, each with the time since when.
@@ -229,7 +225,6 @@ impl HttpTransport {
         Ok(Frames::new(stream))
     }
 
-    /// How many connections wait for the next call.
     #[cfg(test)]
     pub(crate) fn idle_connections(&self) -> usize {
         let idle = |pools: &BTreeMap<String, Pool>| {

@@ -1,4 +1,4 @@
-//! What travels between nodes, and how each message proves where it comes from.
+//! The wire format of frames between nodes, and their authentication.
 //!
 //! A frame is `mac (32) | header | body`. The header names the cluster, the sender and the receiver, each node by its id
 //! *and* by the incarnation of its disk; the MAC is a BLAKE3 keyed hash over header and body under a key derived from
@@ -88,7 +88,6 @@ impl Challenge {
     }
 }
 
-/// What a message asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Kind {
     AppendEntries,
@@ -98,7 +97,6 @@ pub(crate) enum Kind {
     SnapshotChunk,
     /// Commands for the leader to propose; one hop, never forwarded again.
     Propose,
-    /// The leader's read index.
     ReadIndex,
     /// What this node is and has; answered to a node of the same secret even before there is a cluster.
     Identify,
@@ -136,10 +134,8 @@ pub enum Refusal {
     /// It speaks another version of the protocol. Always first: see the module.
     #[error("the peer speaks another version of the protocol: run the same build on all nodes")]
     Protocol,
-    /// It belongs to another cluster.
     #[error("the peer belongs to another cluster")]
     Cluster,
-    /// It is another node than was meant.
     #[error("the peer is another node")]
     Node,
     /// It has another disk than the cluster knows it by: it was wiped or replaced.
@@ -147,19 +143,15 @@ pub enum Refusal {
         "the peer has another disk than the cluster knows: it was wiped, and must join under a new id"
     )]
     Storage,
-    /// The sender was removed from the cluster.
     #[error("this node was removed from the cluster")]
     Removed,
-    /// The sender's disk is not the one that the cluster knows it by.
     #[error("this node's disk is not the one that the cluster knows")]
     Sender,
     /// It has not been started yet, or is stopping.
     #[error("the peer is not running")]
     NotRunning,
-    /// The body does not decode.
     #[error("the peer could not read the message")]
     Malformed,
-    /// Its build cannot run the sender's format.
     #[error(
         "the peer's build runs formats up to {theirs} and not this node's: upgrade the older one"
     )]
@@ -167,12 +159,10 @@ pub enum Refusal {
         /// The highest that the refusing peer runs.
         theirs: u32,
     },
-    /// Its state differs from the sender's.
     #[error("the states of this node and of the peer differ")]
     Diverged,
 }
 
-/// Why a frame is not accepted at all.
 #[derive(Debug, Error)]
 pub(crate) enum FrameError {
     #[error("the frame is not authentic; has a node another cluster secret?")]
@@ -231,7 +221,6 @@ pub(crate) struct Request {
     mac: [u8; MAC_BYTES],
 }
 
-/// Opens a request.
 pub(crate) fn open_request(key: &ClusterKey, frame: &[u8]) -> Result<Request, FrameError> {
     let (mac, payload) = split(frame)?;
     if blake3::keyed_hash(&key.0, payload) != blake3::Hash::from_bytes(mac) {
@@ -249,7 +238,6 @@ pub(crate) fn open_request(key: &ClusterKey, frame: &[u8]) -> Result<Request, Fr
 }
 
 impl Request {
-    /// Seals the answer to this request.
     pub(crate) fn seal_answer(&self, key: &ClusterKey, answer: Result<Vec<u8>, Refusal>) -> Bytes {
         seal_answer(key, &self.mac, answer)
     }
@@ -266,7 +254,6 @@ fn seal_answer(
 }
 
 impl Sealed {
-    /// Opens the answer to this request.
     pub(crate) fn open_answer(
         &self,
         key: &ClusterKey,

@@ -1,4 +1,4 @@
-//! The files of snapshots: which one is current, whether it is sound, and how the next one is built.
+//! Snapshots of the state machine: builds them, tracks the current one, and replaces a damaged one.
 
 use std::io;
 use std::sync::Arc;
@@ -23,7 +23,6 @@ use crate::types::{SnapshotMeta, Types};
 /// A snapshot as openraft knows it.
 pub(crate) type BuiltSnapshot = openraft::alias::SnapshotOf<Types, SnapshotFile>;
 
-/// A snapshot's file.
 #[derive(Clone)]
 pub(crate) struct SnapshotFile {
     pub(crate) name: String,
@@ -41,7 +40,6 @@ impl SnapshotFile {
     }
 }
 
-/// See [`SnapshotFile::filled`].
 pub(crate) type Filled = Arc<Mutex<Option<SnapshotRestore>>>;
 
 /// Whether the file of the current snapshot may be damaged.
@@ -83,7 +81,6 @@ pub(crate) async fn is_damaged(file: &SnapshotFile, blocking: Blocking) -> bool 
     matches!(blocking.run((), check).await, Ok(Err(_)))
 }
 
-/// Builds one snapshot.
 pub(crate) struct Builder {
     pub(super) state: State,
     pub(super) files: Arc<dyn SnapshotFiles>,

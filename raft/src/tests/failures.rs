@@ -1,4 +1,4 @@
-//! A node that cannot go on says so and ends, instead of pretending. On real threads, which is where such things happen.
+//! Fatal failures: a node that cannot go on reports it and stops. These tests use real threads.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,5 +1,5 @@
-//! Nodes in one process: a network in memory whose links can be cut, disks in memory that survive a node, and a small
-//! replicated application.
+//! The test fixture: nodes in one process, with an in-memory network whose links can be cut, in-memory disks that survive a
+//! node, and a small replicated application.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -20,7 +20,8 @@ use crate::peer::wire::ClusterKey;
 use crate::types::{Address, NodeId, StorageId};
 
 /// A register a key: `key=value` writes and answers `old>new@index`. The same command again answers as the first time,
-/// which is what an application must do. `format` holds the active format, blanks do nothing, and `defect=N` is decided otherwise on node N.
+/// which is what an application must do. `format` holds the active format, blanks do nothing, and `defect=N` is decided
+/// otherwise on node N.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Register {
     newest_format: u32,

@@ -1,4 +1,4 @@
-//! What nodes notice by themselves: wrong clocks, disks that were put back, other addresses, other clusters.
+//! Health checks: wrong clocks, disks put back from copies, changed addresses and other clusters.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;

@@ -1,4 +1,4 @@
-//! Backups, and new clusters restored from them or on what is left of a cluster.
+//! Backups, and restores from a backup or a surviving disk.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

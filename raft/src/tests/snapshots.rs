@@ -1,4 +1,4 @@
-//! Snapshots in clusters of one process: how a node is brought up by one, and what a damaged or a missing one does.
+//! Snapshots: catching up by one, and damaged or missing ones.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

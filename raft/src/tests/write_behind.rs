@@ -1,5 +1,4 @@
-//! Nodes whose state is on the disk later than in memory: what a restart comes back with, what a purge waits for, and
-//! what a snapshot replaces.
+//! Write-behind of the state: restarts, log compaction and snapshot installation while memtables are not flushed.
 
 use std::time::Duration;
 

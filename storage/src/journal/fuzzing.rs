@@ -1,4 +1,4 @@
-//! For fuzzing: a segment of the journal, walked as recovery walks it.
+//! Fuzz target for journal segments, read as recovery reads them.
 
 use super::segment::{self, HEADER_BYTES, Header, Record, RecordBuilder};
 use crate::Tree;

@@ -1,4 +1,4 @@
-//! The journal: where log records and metadata are written, one after the other, and synced.
+//! The write-ahead log (WAL), called the journal: append-only segment files for log records and metadata.
 //!
 //! Every acknowledged write waits for a sync of this file, so nothing stands between the two: a
 //! write is appended to a buffer, a flush is one `pwrite` and one `fdatasync` on the caller's
@@ -7,8 +7,8 @@
 //!
 //! Why not in sled beside the state: a flush of sled's goes through its pool of threads and wakes
 //! eight of them for one write, and it shares its segments with the state, so that short-lived log
-//! records keep it busy collecting garbage. Measured before on three nodes and two cores, a lone
-//! booking: 90 context switches, about forty of them from sled's pool.
+//! records keep it busy collecting garbage. With the log in sled, a lone booking on three nodes and
+//! two cores takes 90 context switches, about forty of them from sled's pool.
 //!
 //! ```text
 //! DIR/0000000000000003.seg   oldest segment that holds something live
@@ -58,7 +58,6 @@ const ZEROS_AHEAD_BYTES: u32 = 512 << 10;
 const BUFFER_BYTES: usize = 256 << 10;
 const RETIRED: &str = "retired";
 
-/// Where a live value of the log is.
 #[derive(Debug, Clone, Copy)]
 struct Location {
     sequence: u64,
@@ -139,7 +138,6 @@ impl Journal {
         })
     }
 
-    /// Whether `directory` holds a journal at all.
     pub(crate) fn exists(directory: &Path) -> bool {
         recovery::list(directory).is_ok_and(|segments| !segments.is_empty())
     }

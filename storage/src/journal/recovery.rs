@@ -1,4 +1,4 @@
-//! Reading a journal back: what is valid, in order, and what must not be missing.
+//! Crash recovery of the journal: replays valid records in order, and detects missing or damaged ones.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -13,7 +13,6 @@ const SUFFIX: &str = ".seg";
 /// The name of a segment that is being begun.
 pub(super) const TEMP_NAME: &str = "next.aside";
 
-/// What a journal holds.
 pub(super) struct Recovered {
     pub(super) log: BTreeMap<Box<[u8]>, Location>,
     pub(super) metadata: BTreeMap<Box<[u8]>, MetaValue>,

@@ -1,4 +1,4 @@
-//! The bytes of a journal's file: a header, then records. Nothing here reads or writes files.
+//! The file format of a journal segment: a header, then records. Nothing here reads or writes files.
 //!
 //! # Layout (all numbers little-endian)
 //! ```text
@@ -74,13 +74,14 @@ pub(super) enum Step<'a> {
         value: &'a [u8],
         value_at: u32,
     },
-    /// Removes `key`.
-    Remove { tree: Tree, key: &'a [u8] },
+    Remove {
+        tree: Tree,
+        key: &'a [u8],
+    },
     /// Nothing before this segment is needed.
     Trim(u64),
 }
 
-/// A record that is being put together.
 pub(super) struct RecordBuilder {
     bytes: Vec<u8>,
 }
@@ -127,7 +128,6 @@ impl RecordBuilder {
         self.bytes.extend_from_slice(&value.to_le_bytes());
     }
 
-    /// The length that the record will take.
     pub(super) fn len(&self) -> usize {
         self.bytes.len().next_multiple_of(ALIGNMENT)
     }
@@ -145,7 +145,6 @@ impl RecordBuilder {
     }
 }
 
-/// A record that was read back.
 #[derive(Debug)]
 pub(super) struct Record<'a> {
     pub(super) synced_to: u32,

@@ -1,3 +1,5 @@
+//! Tests of the journal: a model, torn writes, damage and segment reuse.
+
 use std::collections::BTreeMap;
 use std::os::unix::fs::MetadataExt;
 

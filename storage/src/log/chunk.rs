@@ -1,4 +1,4 @@
-//! How records lie in the `Log` tree.
+//! The encoding of log records as chunks in the `Log` tree.
 //!
 //! A key per record would cost a tree insert each; so the records of one group are packed into
 //! chunks just under the value limit. A record above the limit is cut into fragments.
@@ -144,7 +144,6 @@ fn checksum(key: &[u8], value: &[u8]) -> u32 {
     crc32c::crc32c_append(sum, &value[HEADER_BYTES..])
 }
 
-/// A decoded value of the `Log` tree.
 #[derive(Debug)]
 pub(super) enum Chunk {
     /// Whole records, the first at `first`.

@@ -1,4 +1,4 @@
-//! The log as its callers see it: the part in memory, ahead of what is written.
+//! The in-memory part of the log: the cached tail and the queue of unwritten changes.
 //!
 //! Every change gets a sequence number when it is queued. What is written is measured in these,
 //! not in indexes: after a truncation the same index may be written a second time.
@@ -36,7 +36,6 @@ pub(super) enum Refusal {
     Call(StorageError),
     /// The log cannot go on.
     Log(StorageError),
-    /// There is nothing to do.
     Nothing,
 }
 

@@ -1,4 +1,4 @@
-//! For fuzzing: the chunks of the log.
+//! Fuzz target for log chunks.
 
 use super::chunk::{self, Assembler, Chunk, KEY_BYTES};
 use crate::Record;

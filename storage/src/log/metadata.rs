@@ -1,4 +1,4 @@
-//! The metadata beside the log, in the `Meta` tree, each in a frame (`frame.rs`).
+//! Log metadata in the `Meta` tree, each value in a frame (`frame.rs`).
 //!
 //! ```text
 //! log.base    index of the first record ever (u64, big-endian): a log that was never purged
@@ -41,7 +41,6 @@ pub(super) fn write_floor(engine: &dyn Engine, meta_value: Value) -> Result<(), 
     engine.insert(Tree::Meta, PURGE_KEY, meta_value)
 }
 
-/// The last purged index and the caller's mark.
 pub(super) fn read_floor(engine: &dyn Engine) -> Result<Option<(u64, Vec<u8>)>, StorageError> {
     let Some(content) = read(engine, PURGE_KEY)? else {
         return Ok(None);

@@ -1,4 +1,4 @@
-//! The log: contiguous records, durable in order, one writer.
+//! The Raft log's storage: contiguous records, durable in order, with one writer.
 //!
 //! ```text
 //!   Log (handles)                      LogWriter (one thread)
@@ -11,6 +11,8 @@
 //! The writer takes all that waits, writes it in order and flushes once: group commit without
 //! a timer. A `Done` is called after the flush that made its change durable, in the order of
 //! the calls.
+//!
+//! A *purge* removes a prefix of the log. It is the storage half of log compaction, under openraft's name.
 //!
 //! # Invariants
 //! - Records are contiguous. An append that leaves a gap is refused, a gap found on disk is
@@ -51,10 +53,8 @@ pub use self::sync_timer::{SYNC_BOUNDS_US, SyncTimes};
 pub use self::writer::LogWriter;
 use crate::{Engine, StorageError};
 
-/// The largest record, in bytes.
 pub const MAX_RECORD_BYTES: usize = 1024 * 1024;
 
-/// One record of the log.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Record {
     /// Its place; consecutive from record to record.
@@ -79,7 +79,6 @@ pub type Done = Box<dyn FnOnce(Result<(), StorageError>) + Send>;
 pub struct LogOptions {
     /// Bytes of recent records kept in memory once they are written.
     pub cache_bytes: usize,
-    /// Most bytes that may wait for the writer.
     pub max_queued_bytes: usize,
     /// A group is closed when it holds this many bytes, so that no one waits for ever.
     pub max_group_bytes: usize,
@@ -99,16 +98,13 @@ impl Default for LogOptions {
     }
 }
 
-/// What the log has done and holds; for metrics.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LogStats {
     /// Bytes that wait for the writer, bounded by [`LogOptions::max_queued_bytes`].
     pub queued_bytes: usize,
     /// Bytes of records in memory.
     pub cached_bytes: usize,
-    /// Group commits.
     pub groups: u64,
-    /// Records written.
     pub records: u64,
     /// The last record that is known to be durable; what was purged counts as durable.
     pub durable: Option<u64>,
@@ -312,7 +308,6 @@ impl Log {
         self.shared.core.lock().first
     }
 
-    /// The last record, `None` when there is none.
     #[must_use]
     pub fn last(&self) -> Option<Record> {
         self.shared.core.lock().last.clone()
@@ -331,7 +326,6 @@ impl Log {
         self.shared.core.lock().floor
     }
 
-    /// The mark given to the last purge.
     #[must_use]
     pub fn purge_mark(&self) -> Option<Vec<u8>> {
         self.shared.core.lock().mark.clone()
@@ -349,7 +343,6 @@ impl Log {
         }
     }
 
-    /// Counters.
     #[must_use]
     pub fn stats(&self) -> LogStats {
         let mut stats = self.shared.core.lock().stats();

@@ -1,4 +1,4 @@
-//! What the log is when it is opened: every chunk read, checked and found contiguous.
+//! Recovery of the log at open: reads every chunk, and checks its checksum and continuity.
 
 use super::chunk::{Assembler, decode, index_of, key};
 use super::reader::chunk_with;
@@ -17,7 +17,6 @@ pub(super) struct Recovered {
     pub(super) backlog: bool,
 }
 
-/// What an inspection of a stopped node's log found.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct LogSummary {
     pub(crate) first_index: Option<u64>,
@@ -26,9 +25,6 @@ pub(crate) struct LogSummary {
 }
 
 /// Checks the whole log and changes nothing.
-///
-/// # Errors
-/// As [`super::Log::open`].
 pub(crate) fn inspect(engine: &dyn Engine) -> Result<LogSummary, StorageError> {
     let (recovered, _torn) = survey(engine)?;
     let last_index = recovered.last.as_ref().map(|record| record.index);

@@ -1,4 +1,4 @@
-//! How long the log's syncs take: counted for whoever watches the disk, and for [`super::Log::append_here`].
+//! Measures the log's syncs, for metrics and for [`super::Log::append_here`].
 
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::time::{Duration, Instant};

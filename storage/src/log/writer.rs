@@ -1,4 +1,4 @@
-//! The one writer: takes all that waits, writes it in order, flushes once, answers everyone.
+//! The log writer: group commit. It writes all queued changes in order, syncs once, and answers every caller.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Writing a read snapshot into a snapshot file, one page a step, so that the caller decides how fast.
+//! Writes a read snapshot into a snapshot file, one page a step, so that the caller sets the pace.
 
 use super::SnapshotWriter;
 use super::format::{Footer, Kind, MAGIC, SnapshotHeader, block, encode_header, encode_page};
@@ -71,7 +71,6 @@ impl SnapshotBuild {
         Ok(false)
     }
 
-    /// What the file begins with.
     #[must_use]
     pub fn header(&self) -> &SnapshotHeader {
         &self.header

@@ -23,7 +23,6 @@ const SYNC_EVERY_BYTES: usize = 2 * 1024 * 1024;
 /// full is the end of them; of a snapshot it is not. A small one is written wherever it fits twice: the log behind it can go then.
 const RESERVE_BYTES: u64 = 64 * 1024 * 1024;
 
-/// Snapshot files in a directory of their own.
 #[derive(Debug, Clone)]
 pub struct DirSnapshots {
     directory: PathBuf,
@@ -32,9 +31,6 @@ pub struct DirSnapshots {
 
 impl DirSnapshots {
     /// Opens the directory, creates it if need be, and removes files that were never committed.
-    ///
-    /// # Errors
-    /// `Io`.
     pub fn open(directory: &Path) -> Result<DirSnapshots, StorageError> {
         fs::create_dir_all(directory)
             .map_err(|error| StorageError::file("create", directory, error))?;
@@ -122,9 +118,6 @@ impl SnapshotFiles for DirSnapshots {
 }
 
 /// Opens a snapshot file that may be anywhere, such as one that an operator keeps.
-///
-/// # Errors
-/// `Io`.
 pub fn open_file(path: &Path) -> Result<Arc<dyn SnapshotReader>, StorageError> {
     let file = File::open(path).map_err(|error| StorageError::file("open", path, error))?;
     let metadata = file

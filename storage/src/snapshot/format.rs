@@ -1,4 +1,4 @@
-//! The blocks of a snapshot file; see the module above for the layout.
+//! Encoding and decoding of a snapshot file's blocks; the parent module has the layout.
 
 use super::SnapshotReader;
 use crate::{Applied, Digest, Entry, StorageError};
@@ -10,12 +10,9 @@ const MAGIC_BEFORE: &[u8; 8] = b"MESTOSN1";
 pub(super) const MAX_BLOCK_BYTES: usize = 4 * 1024 * 1024;
 pub(super) const BLOCK_HEADER_BYTES: usize = 9;
 
-/// What a snapshot file begins with.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SnapshotHeader {
-    /// How far the state in the file was applied.
     pub applied: Applied,
-    /// The digest of all its entries.
     pub digest: Digest,
     /// Whatever the caller put there.
     pub caller: Vec<u8>,
@@ -153,7 +150,6 @@ pub(super) fn decode_page(payload: &[u8]) -> Option<Vec<Entry>> {
     Some(entries)
 }
 
-/// What the footer says.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Footer {
     pub(super) pages: u64,
@@ -175,14 +171,12 @@ impl Footer {
     }
 }
 
-/// Walks the blocks of a file from the beginning.
 pub(super) struct BlockReader {
     offset: u64,
     number: u64,
 }
 
 impl BlockReader {
-    /// Checks that the file is a snapshot.
     pub(super) fn begin(reader: &dyn SnapshotReader) -> Result<BlockReader, StorageError> {
         let mut magic = [0; MAGIC.len()];
         if reader.len() < 8 {

@@ -1,4 +1,4 @@
-//! For fuzzing: snapshot files.
+//! Fuzz inputs for snapshot files.
 
 use super::format::{Footer, Kind, MAGIC, SnapshotHeader, block, encode_header, encode_page};
 use crate::{Applied, Digest, Entry};

@@ -54,9 +54,6 @@ pub trait SnapshotFiles: Send + Sync + 'static {
     fn open(&self, name: &str) -> Result<Arc<dyn SnapshotReader>, StorageError>;
 
     /// The names of all committed files, sorted.
-    ///
-    /// # Errors
-    /// `Io`.
     fn list(&self) -> Result<Vec<String>, StorageError>;
 
     /// Fails as a full disk would, while there is still room for everything else, if more should not be written after so many
@@ -91,12 +88,10 @@ pub trait SnapshotWriter: Send {
     fn commit(self: Box<Self>) -> Result<(), StorageError>;
 }
 
-/// A committed file.
 pub trait SnapshotReader: Send + Sync {
     /// Its length, in bytes.
     fn len(&self) -> u64;
 
-    /// Whether it has no bytes.
     fn is_empty(&self) -> bool {
         self.len() == 0
     }

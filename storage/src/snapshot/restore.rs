@@ -1,4 +1,4 @@
-//! Reading a snapshot file: into the state, or only to see whether it is sound.
+//! Restores a snapshot file into the state, or only verifies the file.
 
 use std::sync::Arc;
 
@@ -65,25 +65,20 @@ impl SnapshotRestore {
         Ok(true)
     }
 
-    /// How much of the file was read.
     #[must_use]
     pub fn read_bytes(&self) -> u64 {
         self.pages.blocks.offset()
     }
 
-    /// What the file begins with.
     #[must_use]
     pub fn header(&self) -> &SnapshotHeader {
         &self.header
     }
 }
 
-/// A snapshot file that was found sound.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SnapshotSummary {
-    /// What it begins with.
     pub header: SnapshotHeader,
-    /// Its entries.
     pub entries: u64,
     /// Its length, in bytes.
     pub bytes: u64,
@@ -139,7 +134,6 @@ impl Check {
         Ok(true)
     }
 
-    /// Checks the remaining blocks and the digest.
     pub(super) fn finish(
         mut self,
         reader: &dyn SnapshotReader,

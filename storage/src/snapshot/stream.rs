@@ -62,7 +62,6 @@ impl StreamCheck {
     }
 }
 
-/// The bytes of the stream from offset `start` on.
 #[derive(Default)]
 struct Window {
     start: u64,

@@ -1,5 +1,7 @@
-//! Which keys a memtable or a table certainly does not hold: a Bloom filter in which all bits of a key lie in one word, so that
-//! asking costs one access to memory (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom filters", 2007).
+//! Bloom filters for memtables and tables.
+//!
+//! All bits of a key lie in one word, so a lookup costs one memory access (Putze, Sanders and Singler, "Cache-, hash- and
+//! space-efficient Bloom filters", 2007).
 //!
 //! Stored, it is its words, little-endian. That must stay readable, which is why it is not a library's.
 

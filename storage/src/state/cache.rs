@@ -1,4 +1,4 @@
-//! What was read lately, within a bound in bytes: entries, blocks, filters.
+//! The read cache for entries, blocks and Bloom filters, bounded in bytes.
 
 use std::hash::Hash;
 

@@ -1,4 +1,4 @@
-//! When groups of keys last changed, so that whoever keeps an answer can tell whether it still holds.
+//! Tracks when groups of keys last changed, so that a cache can tell whether a response is still valid.
 //!
 //! The caller says which keys belong together: [`StateOptions::mark`](super::StateOptions::mark). What is known is in
 //! memory only. After a start or an import, and when there are too many groups to remember, all of them count as having
@@ -12,7 +12,6 @@ const MAX_GROUPS: usize = 16 * 1024;
 /// Names the group that a key belongs to, if any.
 pub type Mark = for<'a> fn(&'a [u8]) -> Option<&'a [u8]>;
 
-/// The last changes of groups, by log index.
 pub(super) struct ChangeTracker {
     /// Without it, nothing is told.
     mark: Option<Mark>,

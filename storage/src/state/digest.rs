@@ -1,4 +1,4 @@
-//! One number for the whole content, kept up to date with each change.
+//! The state's digest: a checksum of all entries, updated with each change.
 //!
 //! The digest is the sum, in two wrapping 64-bit halves, of a 128-bit hash of every entry
 //! (XXH3 of the value, seeded with the hash of the key). A sum does not depend
@@ -16,19 +16,16 @@ impl Digest {
     /// The digest of no entries at all.
     pub const EMPTY: Digest = Digest([0; 16]);
 
-    /// The digest as bytes.
     #[must_use]
     pub fn to_bytes(self) -> [u8; 16] {
         self.0
     }
 
-    /// A digest from [`Digest::to_bytes`].
     #[must_use]
     pub fn from_bytes(bytes: [u8; 16]) -> Digest {
         Digest(bytes)
     }
 
-    /// Adds an entry.
     pub fn add(&mut self, key: &[u8], value: &[u8]) {
         self.combine(key, value, u64::wrapping_add);
     }

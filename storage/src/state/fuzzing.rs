@@ -1,4 +1,4 @@
-//! For fuzzing: the head of the state, its manifest and the blocks of its tables.
+//! Fuzz targets for the state's head, its manifest and the blocks of its tables.
 
 use super::head::{Head, StoredHead};
 use super::tables::block::{Block, BlockWriter};

@@ -1,4 +1,4 @@
-//! Replacing the whole state: new tables are written beside the live ones, and then take their place in one atomic step.
+//! Imports a whole state: new tables are written beside the live ones, and then replace them in one atomic step.
 //!
 //! Until then nothing of them can be seen, and commits go on. After a crash half-way, or when the import is dropped, what was
 //! written is left over and removed bit by bit.
@@ -62,7 +62,6 @@ impl Import {
         Ok(())
     }
 
-    /// The number of entries so far.
     #[must_use]
     pub fn entries(&self) -> u64 {
         self.entries

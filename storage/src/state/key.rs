@@ -1,4 +1,4 @@
-//! Keys as they are held in memory: short ones in place, so that a search follows no pointer and compares numbers.
+//! The in-memory key type. Short keys are stored inline, so that a search follows no pointer and compares numbers.
 
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};

@@ -1,13 +1,13 @@
-//! Changes that are not in the engine yet: sorted, in memory, newest first when read.
+//! Memtables: sorted changes in memory that are not flushed to tables yet.
 //!
 //! ```text
 //!   commit ──► active ──(full, or asked for)──► frozen, frozen ──► tables
-//!   get:       active, then frozen from the newest to the oldest, then what is known of the tables
+//!   get:       active, then frozen from the newest to the oldest, then the entry cache and the tables
 //! ```
 //!
 //! Only the active memtable changes. A frozen one never does, so that a writer and a read snapshot share it.
 //!
-//! # What is known of the tables
+//! # The entry cache
 //! A decision reads some twenty keys, and most are the same from one to the next, so entries that were read are kept. What is kept
 //! of a key is what the tables say, for every key that no memtable holds. Only such keys are asked for, by readers that hold the live
 //! state shared, so nothing changes between their look into the tables and their note. And only keys of a memtable change in the
@@ -35,7 +35,6 @@ const TYPICAL_ENTRY_BYTES: usize = 192;
 /// The most memtables that wait for the writer before commits wait, too.
 const MAX_FROZEN: usize = 4;
 
-/// The value of a key, if it has one.
 pub(super) type MaybeValue = Option<Arc<[u8]>>;
 
 impl Weight<Key> for MaybeValue {

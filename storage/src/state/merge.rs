@@ -1,4 +1,4 @@
-//! One sorted sequence out of tables and the changes in memory above them.
+//! The merging iterator: one sorted sequence from memtables and tables.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
@@ -11,7 +11,6 @@ use crate::{Order, StorageError};
 /// A key with its value; `None` where the key was removed.
 pub(super) type Change<'a> = (&'a [u8], Option<&'a [u8]>);
 
-/// Changes in the order of a scan.
 pub(super) type Changes<'a> = Box<dyn Iterator<Item = Change<'a>> + 'a>;
 
 /// A range of keys, `[from, to)`, in one direction; an empty `to` means no bound.

@@ -1,12 +1,12 @@
-//! The replicated state: entries, how far they were applied, and a digest of them all.
+//! The replicated state: key-value entries in an LSM tree, the applied index, and a digest.
 //!
 //! ```text
-//!   transaction() ─► gets and puts in an overlay ─► commit() ─► a memtable in memory
+//!   transaction() ─► gets and puts in an overlay ─► commit() ─► the active memtable
 //!                                                                │ when it is full, or asked
 //!   StateWriter (one thread) ◄───────────────────────────────────┘ for by persist_to()
 //!     └─► engine: the memtable as sorted tables (`tables/`), then the head that names them
 //!   read(|view| ..) ─► many gets and scans that see one commit: memtables, then tables
-//!   read snapshot()         ─► page by page, as of one commit, while commits go on
+//!   read_snapshot() ─► page by page, as of one commit, while commits go on
 //!   import()        ─► page by page into new tables, then one atomic flip
 //! ```
 //!
@@ -14,6 +14,9 @@
 //! is memory only, and a key that changes often is flushed into the engine once for many
 //! commits. After a crash the state is what the engine has, an earlier commit, and whoever
 //! applies the log goes on from [`State::applied`].
+//!
+//! To *flush a memtable* is to write it into the engine as tables. They are durable only after
+//! [`Engine::flush`], which syncs the disk.
 //!
 //! # Invariants
 //! - In memory, each commit is one step: entries, applied record and digest. In the engine each
@@ -75,10 +78,8 @@ pub use self::writer::StateWriter;
 use self::writer::{Counts, Waiting};
 use crate::{Done, Engine, Entry, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, StorageError};
 
-/// The largest [`Applied::record`], in bytes.
 pub const MAX_APPLIED_RECORD_BYTES: usize = 4 * 1024;
 
-/// How far the state has been applied.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Applied {
     /// The log index of the last log entry that the state contains. 0 with an empty `record`:
@@ -152,13 +153,11 @@ pub struct StateStats {
     pub persisted_index: u64,
     /// Memtables flushed into the engine.
     pub flushed_memtables: u64,
-    /// Entries flushed into the engine.
     pub flushed_entries: u64,
     /// Microseconds that the writer has worked.
     pub flush_us: u64,
     /// How often all tables were read and found sound.
     pub scrubs: u64,
-    /// Whether a failure has ended the writer.
     pub failed: bool,
 }
 
@@ -269,13 +268,11 @@ impl State {
         self.inner.live.read().failed.clone()
     }
 
-    /// How far the state has been applied.
     #[must_use]
     pub fn applied(&self) -> Applied {
         self.inner.live.read().head.applied.clone()
     }
 
-    /// The digest of all entries.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.inner.live.read().head.digest
@@ -353,7 +350,7 @@ impl State {
         done(outcome);
     }
 
-    /// Calls `done` once the engine has, though not necessarily flushed, everything that was
+    /// Calls `done` once the engine has, though not necessarily synced, everything that was
     /// committed by now up to `index`. Records up to there may be purged after it, since a purge
     /// flushes before it removes anything.
     ///
@@ -385,16 +382,12 @@ impl State {
         self.persist_to(u64::MAX, done);
     }
 
-    /// Counters.
     #[must_use]
     pub fn stats(&self) -> StateStats {
         self.inner.stats()
     }
 
     /// Makes what was persisted so far durable. Blocks.
-    ///
-    /// # Errors
-    /// As [`crate::Engine::flush`].
     pub fn flush(&self) -> Result<(), StorageError> {
         self.inner.engine.flush()
     }
@@ -414,7 +407,6 @@ impl State {
     }
 }
 
-/// One consistent view of the state.
 pub struct View<'a> {
     blobs: &'a BlobStore,
     live: &'a Live,
@@ -424,18 +416,12 @@ pub struct View<'a> {
 
 impl View<'_> {
     /// The value of `key`, if any.
-    ///
-    /// # Errors
-    /// `Io`, `Corruption` or `Poisoned` of the engine.
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
         let value = self.noted(self.live.get(self.blobs, &Key::from(key)))?;
         Ok(value.map(|value| value.to_vec()))
     }
 
     /// At most `limit` entries with keys in `[from, to)`, in `order`; an empty `to` means no bound.
-    ///
-    /// # Errors
-    /// `Io`, `Corruption` or `Poisoned` of the engine.
     pub fn scan(
         &self,
         from: &[u8],
@@ -461,20 +447,17 @@ impl View<'_> {
         self.live.tracker.changed_at(mark)
     }
 
-    /// How far the state has been applied.
     #[must_use]
     pub fn applied(&self) -> &Applied {
         &self.live.head.applied
     }
 
-    /// The digest of all entries.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.live.head.digest
     }
 }
 
-/// Refuses a key or a value above its limit.
 fn check_change((key, value): Change<'_>) -> Result<(), StorageError> {
     StorageError::check_length("key", key, MAX_KEY_BYTES)?;
     StorageError::check_length("value", value.unwrap_or_default(), MAX_VALUE_BYTES)

@@ -1,7 +1,8 @@
-//! A consistent read snapshot of the state, read while commits go on.
+//! Read snapshots: a consistent view of the whole state, read while commits go on.
 //!
-//! A read snapshot closes the active memtable, and holds on to the frozen memtables and to the tables below them. None of these ever changes,
-//! so nobody waits for a read snapshot and nothing is copied for it. Tables that are replaced meanwhile stay on the disk until it ends.
+//! A read snapshot freezes the active memtable, and holds on to the frozen memtables and to the tables below them. None of
+//! these ever changes, so nobody waits for a read snapshot and nothing is copied for it. Tables that are replaced meanwhile
+//! stay on the disk until it ends.
 
 use std::sync::Arc;
 
@@ -40,22 +41,17 @@ impl ReadSnapshot {
         read_snapshot
     }
 
-    /// How far the read snapshot was applied.
     #[must_use]
     pub fn applied(&self) -> &Applied {
         &self.head.applied
     }
 
-    /// The digest of all entries of the read snapshot.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.head.digest
     }
 
     /// The next entries, up to the one with which keys and values come to `bytes`; `None` after the last.
-    ///
-    /// # Errors
-    /// `Io`, `Corruption` or `Poisoned` of the engine.
     pub fn next_page(&mut self, bytes: usize) -> Result<Option<Vec<Entry>>, StorageError> {
         let Inner { blobs, options, .. } = &*self.of.0;
         let range = Range::upwards(&self.cursor);

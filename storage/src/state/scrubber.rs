@@ -1,4 +1,4 @@
-//! When tables are scrubbed (`tables/scrub.rs`): after each start and then once in a while, slowly, and only while the writer is idle.
+//! Schedules scrubbing (`tables/scrub.rs`): after each start and then periodically, slowly, and only while the writer is idle.
 
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};

@@ -1,4 +1,4 @@
-//! The state as the engine has it: what an open begins with and a checker reads.
+//! Loads the stored state from the engine, at open and for the offline check.
 
 use std::sync::Arc;
 
@@ -8,7 +8,6 @@ use super::tables::{BlobStore, Scrub, Tables};
 use super::{Applied, Digest};
 use crate::{Engine, StorageError};
 
-/// What an open found.
 pub(super) struct Stored {
     pub(super) blobs: BlobStore,
     /// `None` where nothing was stored yet.
@@ -17,9 +16,6 @@ pub(super) struct Stored {
 }
 
 /// Reads the head and the manifest that it names.
-///
-/// # Errors
-/// `Corruption`; `Io` or `Poisoned` of the engine.
 pub(super) fn open(engine: &Arc<dyn Engine>, cache_bytes: usize) -> Result<Stored, StorageError> {
     let head = StoredHead::read(engine.as_ref())?;
     let blobs = BlobStore::open(Arc::clone(engine), cache_bytes)?;
@@ -48,7 +44,6 @@ pub(crate) fn gap(applied: u64, purged: Option<u64>) -> Option<String> {
     ))
 }
 
-/// What [`recompute`] found.
 pub(crate) struct Recomputed {
     pub(crate) applied: Applied,
     pub(crate) stored: Digest,
@@ -57,9 +52,6 @@ pub(crate) struct Recomputed {
 }
 
 /// Reads all live entries, shows each to `visit` in order of key, and computes their digest anew: what a checker compares.
-///
-/// # Errors
-/// `Corruption`; `Io` or `Poisoned` of the engine.
 pub(crate) fn recompute(
     engine: &Arc<dyn Engine>,
     visit: &mut dyn FnMut(&[u8], &[u8]),

@@ -1,8 +1,8 @@
-//! Changes on top of the last commit, kept in memory until they are committed.
+//! Transactions: changes on top of the last commit, kept in memory until they are committed.
 //!
 //! The overlay has the keys that were changed, each with what was there before, which the digest needs.
 //!
-//! The face is infallible on purpose: the domain's decision cannot handle a failed disk. The
+//! The interface is infallible on purpose: the domain's decision cannot handle a failed disk. The
 //! first storage error is latched, every later `get` answers `None`, and the commit refuses.
 
 use std::cell::RefCell;
@@ -24,7 +24,6 @@ pub(super) struct Slot {
 
 pub(super) type Overlay = BTreeMap<Key, Slot>;
 
-/// Finds out what was there before a change.
 type Before = fn(&Transaction, &Key) -> MaybeValue;
 
 /// A group of changes. Sees its own writes. Dropped without a commit it leaves no trace.
@@ -87,7 +86,6 @@ impl Transaction {
         self.change(key, Some(value), |_, _| None);
     }
 
-    /// Removes `key`, if it is there.
     pub fn delete(&mut self, key: &[u8]) {
         self.change(key, None, Transaction::fetch);
     }

@@ -1,9 +1,9 @@
-//! The one writer: flushes frozen memtables into the engine, in the background.
+//! The state writer: flushes frozen memtables into tables, in the background.
 //!
 //! ```text
 //!   oldest frozen memtable ──► what it was decided from is durable in the log
-//!                       ──► new tables, their manifest, then the head that names it
-//!                       ──► the tables that they replace are removed
+//!                          ──► new tables, their manifest, then the head that names it
+//!                          ──► the tables that they replace are removed
 //! ```
 //! It works in small portions and pauses between them, so that it takes no more than half of a
 //! processor and of the engine's attention, unless commits are about to run out of room.
@@ -65,7 +65,6 @@ pub(super) fn answer(waiting: Vec<Done>, result: &Result<(), StorageError>) {
     }
 }
 
-/// What the writer has done so far.
 #[derive(Default)]
 pub(super) struct Counts {
     memtables: AtomicU64,
@@ -75,7 +74,6 @@ pub(super) struct Counts {
 }
 
 impl Inner {
-    /// Tells the writer that there is work.
     pub(super) fn notify(&self) {
         self.waiting.lock().work = true;
         self.work.notify_one();

@@ -1,4 +1,4 @@
-//! Damaged values: noticed, named, and never taken for an empty store.
+//! Corruption is detected and named, and never taken for an empty store.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! The directory as a whole: the lock, the marker, what is refused, and `verify`.
+//! The data directory: its lock, its marker, refused opens, and `verify`.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;

@@ -1,4 +1,4 @@
-//! The two kinds of disk behind one face, so that each test runs on both.
+//! Test fixtures: the memory disk and sled behind one interface, so that each test runs on both.
 
 use std::cell::Cell;
 use std::rc::Rc;

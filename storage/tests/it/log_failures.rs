@@ -1,4 +1,4 @@
-//! What the log does when the disk, or its caller, does wrong.
+//! The log under disk failures and misuse.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! The store from outside: models, power cuts, damage, formats.
+//! Integration tests of the store: models, power cuts, corruption and formats.
 
 mod corruption;
 mod data_dir;

@@ -72,7 +72,7 @@ fn a_read_snapshot_is_consistent_on_sled() {
     }
 }
 
-/// With real threads: one commits without a pause, one flushes, one reads read snapshot after read snapshot, and
+/// With real threads: one commits without a pause, one flushes, one takes read snapshots, and
 /// one looks at views. Every read snapshot and every view is a commit that was, by its digest.
 #[test]
 fn read_snapshots_and_views_are_consistent_beside_committing_and_flushing_threads() {

@@ -1,4 +1,4 @@
-//! What the tables of the state cost under the ways in which keys come and go, counted in reads and writes of the engine.
+//! Read and write amplification of the tables under several key patterns, counted in calls to the engine.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

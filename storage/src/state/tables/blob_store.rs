@@ -1,4 +1,4 @@
-//! Where tables and manifests lie in the engine: blobs of any length under an id, written once.
+//! The blob store: tables and manifests in the engine, as immutable blobs of any length under an id.
 //!
 //! ```text
 //! key    0        1

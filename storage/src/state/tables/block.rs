@@ -1,4 +1,4 @@
-//! A block: changes in order of key, as one string of bytes.
+//! The block format of sorted tables: changes in key order, with prefix compression.
 //!
 //! ```text
 //! for each change   bytes that its key shares with the one before    a number
@@ -13,7 +13,6 @@ use std::ops::Range;
 use crate::MAX_KEY_BYTES;
 use crate::state::merge::Change;
 
-/// Writes a block.
 #[derive(Default)]
 pub(in crate::state) struct BlockWriter {
     bytes: Vec<u8>,
@@ -36,7 +35,6 @@ impl BlockWriter {
         self.last.extend_from_slice(&key[shared..]);
     }
 
-    /// The block so far.
     pub(in crate::state) fn bytes(&self) -> &[u8] {
         &self.bytes
     }
@@ -45,7 +43,6 @@ impl BlockWriter {
         &self.last
     }
 
-    /// Begins the next block.
     pub(super) fn clear(&mut self) {
         self.bytes.clear();
         self.last.clear();

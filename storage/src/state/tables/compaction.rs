@@ -1,4 +1,4 @@
-//! Flushing a memtable into the tables: partition by partition, a few entries a step.
+//! Compaction of sorted tables: merges a flushed memtable into them, partition by partition, a few entries a step.
 //!
 //! What the memtable has for a partition is merged with the newest tables there into one new table. With how many is a matter of
 //! cost alone ([`depth`]): few tables make reads quick, few merges make writes cheap. Where it is all of them, tombstones have
@@ -41,7 +41,6 @@ pub(in crate::state) struct Compaction {
     spent: (Option<u8>, usize),
 }
 
-/// What is being done to one partition.
 struct Merge {
     /// The keys that are still to come: `[from, to)`.
     from: Vec<u8>,

@@ -1,4 +1,4 @@
-//! The state as it lies in the engine: sorted tables that are written once, a few of them for each range of keys.
+//! The LSM tree: immutable sorted tables (SSTables), a few for each range of keys.
 //!
 //! ```text
 //!   keys ───────────────────────────────────────────────────────►
@@ -8,10 +8,10 @@
 //!   │                │ table (oldest)       │           │
 //! ```
 //!
-//! The engine is expensive by the value and cheap by the byte, so it is given blocks of many entries, under rising keys. A memtable puts one
-//! table on top of each partition that it touches, and takes some of those below into it (`compaction.rs`); all other partitions stay
-//! as they are. This is a log-structured merge tree with one level of tiered partitions: no merge is larger than a partition, and
-//! history that nobody changes is never written again.
+//! The engine is expensive by the value and cheap by the byte, so it is given blocks of many entries, under rising keys. A
+//! memtable puts one table on top of each partition that it touches, and takes some of those below into it (`compaction.rs`);
+//! all other partitions stay as they are. This is a log-structured merge tree with one level of tiered partitions: no merge is
+//! larger than a partition, and history that nobody changes is never written again.
 //!
 //! # Invariants
 //! - Partitions do not overlap, and all keys of one begin with the same byte: callers tell kinds of records apart by it, and

@@ -43,9 +43,6 @@ impl Scrub {
     }
 
     /// Checks one block. `false` when none was left.
-    ///
-    /// # Errors
-    /// `Corruption`; `Io` or `Poisoned` of the engine.
     pub(in crate::state) fn step(&mut self, blobs: &BlobStore) -> Result<bool, StorageError> {
         let Some((table, bounds)) = self.tables.last() else {
             return Ok(false);

@@ -1,4 +1,4 @@
-//! A table: changes in order of key, written once. Its blobs in the blob store:
+//! A sorted table (SSTable): changes in key order, written once. Its blobs in the blob store:
 //!
 //! ```text
 //! 0, 1, ..    its blocks
