@@ -41,7 +41,7 @@ use parking_lot::Mutex;
 use crate::disk_engine::DiskEngine;
 use crate::frame::{frame, unframe};
 use crate::journal::SEGMENT_BYTES;
-use crate::snapshot::{DirSnapshots, SnapshotFiles};
+use crate::snapshot_files::{DirSnapshots, SnapshotFiles};
 use crate::util::sync_directory;
 use crate::{Engine, Order, StorageError, Tree};
 

@@ -9,9 +9,9 @@ use std::sync::Arc;
 use bytes::Bytes;
 
 use crate::frame::{frame, unframe};
-use crate::snapshot::{self, SnapshotReader};
+use crate::snapshot;
 use crate::util::same;
-use crate::{Record, StorageError, Tree, journal, log, state};
+use crate::{Record, SnapshotReader, StorageError, Tree, journal, log, state};
 
 /// A decoder: takes any bytes, and must neither panic nor allocate much more than it was given. `Err` says which
 /// promise was broken.

@@ -59,6 +59,7 @@ mod memory;
 mod panics;
 mod sled_engine;
 pub mod snapshot;
+mod snapshot_files;
 mod state;
 pub mod sync_repair;
 mod util;
@@ -74,7 +75,7 @@ pub use log::{
 };
 pub use memory::{DiskCounts, MemoryDisk, PowerLoss, TailLoss};
 pub use panics::panic_is_caught;
-pub use snapshot::{SnapshotFiles, SnapshotReader, SnapshotWriter};
+pub use snapshot_files::{SnapshotFiles, SnapshotReader, SnapshotWriter};
 pub use state::{
     Applied, Digest, Import, MAX_APPLIED_RECORD_BYTES, Mark, ReadSnapshot, State, StateOptions,
     StateStats, StateWriter, Transaction, View,

@@ -23,7 +23,7 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 
 use crate::engine::check_key;
-use crate::snapshot::{SnapshotFiles, SnapshotReader, SnapshotWriter, check_name};
+use crate::snapshot_files::{SnapshotFiles, SnapshotReader, SnapshotWriter, check_name};
 use crate::{Engine, EngineStats, Entry, Order, StorageError, Tree, Value};
 
 /// A disk in memory. Clones share it.

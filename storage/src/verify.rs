@@ -28,7 +28,8 @@ use crate::disk_engine::DiskEngine;
 use crate::journal::SEGMENT_BYTES;
 use crate::log::inspect;
 use crate::panics::catching;
-use crate::snapshot::{self, DirSnapshots, SnapshotFiles, SnapshotSummary};
+use crate::snapshot::{self, SnapshotSummary};
+use crate::snapshot_files::{DirSnapshots, SnapshotFiles};
 use crate::{Digest, StorageError, state};
 
 const TEMP_NAME: &str = "verify.aside";

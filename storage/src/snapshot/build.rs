@@ -1,8 +1,7 @@
 //! Writes a read snapshot into a snapshot file, one page a step, so that the caller sets the pace.
 
-use super::SnapshotWriter;
 use super::format::{Footer, Kind, MAGIC, SnapshotHeader, block, encode_header, encode_page};
-use crate::{Digest, ReadSnapshot, StorageError};
+use crate::{Digest, ReadSnapshot, SnapshotWriter, StorageError};
 
 /// The size that a page aims at, in bytes.
 const PAGE_BYTES: usize = 64 * 1024;

@@ -1,7 +1,6 @@
 //! Encoding and decoding of a snapshot file's blocks; the parent module has the layout.
 
-use super::SnapshotReader;
-use crate::{Applied, Digest, Entry, StorageError};
+use crate::{Applied, Digest, Entry, SnapshotReader, StorageError};
 
 pub(super) const MAGIC: &[u8; 8] = b"MESTOSN2";
 /// Of files whose digest was made with another hash.

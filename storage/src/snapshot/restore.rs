@@ -2,9 +2,8 @@
 
 use std::sync::Arc;
 
-use super::SnapshotReader;
 use super::format::{BlockReader, Footer, Kind, SnapshotHeader, decode_page};
-use crate::{Digest, Entry, Import, State, StorageError};
+use crate::{Digest, Entry, Import, SnapshotReader, State, StorageError};
 
 /// A snapshot being read into a state, one page a step. The live state
 /// is untouched until the last step, and for good when this is dropped before.

@@ -1,9 +1,8 @@
 //! Checks a snapshot that arrives as a stream, in bounded memory.
 
-use super::SnapshotReader;
 use super::format::{BLOCK_HEADER_BYTES, MAGIC, MAX_BLOCK_BYTES};
 use super::restore::{Check, SnapshotSummary};
-use crate::StorageError;
+use crate::{SnapshotReader, StorageError};
 
 /// With more than this many bytes ahead, the next block is complete, and it is known whether anything follows it.
 const LOOKAHEAD_BYTES: usize = MAGIC.len() + BLOCK_HEADER_BYTES + MAX_BLOCK_BYTES;

@@ -1,4 +1,4 @@
-//! Snapshot files in a directory.
+//! Storage for snapshot files: the traits, and their implementation on a directory.
 //!
 //! A file is written aside, synced, renamed to its name, and the directory synced: after a
 //! power cut it is there whole or not at all. What a crash left aside is removed at open.
@@ -9,7 +9,6 @@ use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::{SnapshotFiles, SnapshotReader, SnapshotWriter};
 use crate::StorageError;
 use crate::util::sync_directory;
 
@@ -22,6 +21,70 @@ const SYNC_EVERY_BYTES: usize = 2 * 1024 * 1024;
 /// What large files leave free on their disk. The log and the state grow meanwhile, by some mebibytes at a time, and a disk that is
 /// full is the end of them; of a snapshot it is not. A small one is written wherever it fits twice: the log behind it can go then.
 const RESERVE_BYTES: u64 = 64 * 1024 * 1024;
+
+/// A place for whole, immutable files. Names consist of letters, digits, `-`, `_` and `.`.
+pub trait SnapshotFiles: Send + Sync + 'static {
+    /// Begins a file, which appears under `name` only when it is committed.
+    ///
+    /// # Errors
+    /// `Misuse` for a malformed name; `Io`.
+    fn create(&self, name: &str) -> Result<Box<dyn SnapshotWriter>, StorageError>;
+
+    /// Opens the file `name`. It stays readable for as long as it is open, even when removed.
+    ///
+    /// # Errors
+    /// `Misuse` for a malformed name; `Io`, of the kind `NotFound` when there is none.
+    fn open(&self, name: &str) -> Result<Arc<dyn SnapshotReader>, StorageError>;
+
+    /// The names of all committed files, sorted.
+    fn list(&self) -> Result<Vec<String>, StorageError>;
+
+    /// Fails as a full disk would, while there is still room for everything else, if more should not be written after so many
+    /// bytes of one thing: a file, or the state that a file is read into.
+    ///
+    /// # Errors
+    /// `Io`, of the kind `StorageFull`.
+    fn check_room(&self, written_bytes: u64) -> Result<(), StorageError> {
+        let _ = written_bytes;
+        Ok(())
+    }
+
+    /// Removes the file `name`, if it is there.
+    ///
+    /// # Errors
+    /// `Misuse` for a malformed name; `Io`.
+    fn remove(&self, name: &str) -> Result<(), StorageError>;
+}
+
+/// A file being written; dropped without a commit it disappears.
+pub trait SnapshotWriter: Send {
+    /// Adds `bytes` at the end.
+    ///
+    /// # Errors
+    /// `Io`; the file cannot be committed then.
+    fn write(&mut self, bytes: &[u8]) -> Result<(), StorageError>;
+
+    /// Makes the file durable and then visible under its name, replacing one of that name.
+    ///
+    /// # Errors
+    /// `Io`; the file is not there then, or the older one still is.
+    fn commit(self: Box<Self>) -> Result<(), StorageError>;
+}
+
+pub trait SnapshotReader: Send + Sync {
+    /// Its length, in bytes.
+    fn len(&self) -> u64;
+
+    fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// Fills `buffer` with the bytes from `offset` on.
+    ///
+    /// # Errors
+    /// `Io`, also when the file ends before.
+    fn read_at(&self, offset: u64, buffer: &mut [u8]) -> Result<(), StorageError>;
+}
 
 #[derive(Debug, Clone)]
 pub struct DirSnapshots {
