@@ -438,10 +438,10 @@ impl OpenTarget {
     }
 
     async fn copy(&self, survivor: &SurvivingDisk) -> Result<(), RestoreError> {
-        let read_snapshot = survivor.state.read_snapshot();
+        let snapshot = survivor.state.read_snapshot();
         let copy = StateCopy {
             import: Some(self.state.import()?),
-            read_snapshot,
+            snapshot,
         };
         self.blocking.run(copy, StateCopy::step).await??;
         Ok(())
@@ -472,7 +472,7 @@ impl OpenTarget {
 
 /// One state becoming another, page by page.
 struct StateCopy {
-    read_snapshot: ReadSnapshot,
+    snapshot: ReadSnapshot,
     import: Option<Import>,
 }
 
@@ -481,15 +481,12 @@ impl StateCopy {
         let Some(import) = self.import.as_mut() else {
             return Ok(true);
         };
-        if let Some(page) = self.read_snapshot.next_page(PIECE_BYTES)? {
+        if let Some(page) = self.snapshot.next_page(PIECE_BYTES)? {
             import.put_page(page)?;
             return Ok(false);
         }
         let import = self.import.take().expect("it was there a moment ago");
-        import.finish(
-            self.read_snapshot.applied().clone(),
-            self.read_snapshot.digest(),
-        )?;
+        import.finish(self.snapshot.applied().clone(), self.snapshot.digest())?;
         Ok(true)
     }
 }

@@ -215,8 +215,8 @@ fn state(c: &mut Criterion) {
     });
     group.bench_function("read snapshot of all", |bencher| {
         bencher.iter(|| {
-            let mut read_snapshot = state.read_snapshot();
-            while let Some(page) = read_snapshot.next_page(256 * 1024).expect("a page is read") {
+            let mut snapshot = state.read_snapshot();
+            while let Some(page) = snapshot.next_page(256 * 1024).expect("a page is read") {
                 black_box(page);
             }
         });

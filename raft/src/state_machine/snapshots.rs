@@ -105,15 +105,15 @@ enum Attempt {
 impl Builder {
     async fn try_build(&self) -> Result<Attempt, io::Error> {
         // The read snapshot is what the state is now; from here on it is read while entries are applied.
-        let read_snapshot = self.state.read_snapshot();
-        let record = AppliedRecord::decode(read_snapshot.applied())?;
+        let snapshot = self.state.read_snapshot();
+        let record = AppliedRecord::decode(snapshot.applied())?;
         let meta = record.snapshot_meta()?;
         let name = snapshot_name(&meta);
         let from = codec::encode(&Provenance::of(*self.cluster.read(), record.format()));
         let begun = self
             .files
             .create(&name)
-            .and_then(|writer| SnapshotBuild::new(read_snapshot, writer, from));
+            .and_then(|writer| SnapshotBuild::new(snapshot, writer, from));
         let build = match begun {
             Ok(build) => build,
             Err(error) => return given_up(error),

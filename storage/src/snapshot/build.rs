@@ -8,7 +8,7 @@ const PAGE_BYTES: usize = 64 * 1024;
 
 /// A snapshot file being built. Dropped before it is complete, the file disappears.
 pub struct SnapshotBuild {
-    read_snapshot: ReadSnapshot,
+    snapshot: ReadSnapshot,
     writer: Option<Box<dyn SnapshotWriter>>,
     header: SnapshotHeader,
     digest: Digest,
@@ -18,22 +18,22 @@ pub struct SnapshotBuild {
 }
 
 impl SnapshotBuild {
-    /// Begins the file with the header: how far `read_snapshot` was applied, its digest, and `caller`.
+    /// Begins the file with the header: how far `snapshot` was applied, its digest, and `caller`.
     ///
     /// # Errors
     /// `Io`; `TooLarge` when `caller` exceeds some 4 MiB.
     pub fn new(
-        read_snapshot: ReadSnapshot,
+        snapshot: ReadSnapshot,
         writer: Box<dyn SnapshotWriter>,
         caller: Vec<u8>,
     ) -> Result<SnapshotBuild, StorageError> {
         let header = SnapshotHeader {
-            applied: read_snapshot.applied().clone(),
-            digest: read_snapshot.digest(),
+            applied: snapshot.applied().clone(),
+            digest: snapshot.digest(),
             caller,
         };
         let mut build = SnapshotBuild {
-            read_snapshot,
+            snapshot,
             writer: Some(writer),
             header,
             digest: Digest::EMPTY,
@@ -57,7 +57,7 @@ impl SnapshotBuild {
         if self.writer.is_none() {
             return Ok(true);
         }
-        let Some(entries) = self.read_snapshot.next_page(PAGE_BYTES)? else {
+        let Some(entries) = self.snapshot.next_page(PAGE_BYTES)? else {
             self.complete()?;
             return Ok(true);
         };

@@ -29,7 +29,7 @@ impl ReadSnapshot {
     pub(super) fn begin(inner: &Arc<Inner>) -> ReadSnapshot {
         let mut live = inner.live.write();
         live.freeze();
-        let read_snapshot = ReadSnapshot {
+        let snapshot = ReadSnapshot {
             head: live.head.clone(),
             memtables: live.frozen.iter().rev().cloned().collect(),
             tables: Arc::clone(&live.tables),
@@ -38,7 +38,7 @@ impl ReadSnapshot {
         };
         drop(live);
         inner.notify();
-        read_snapshot
+        snapshot
     }
 
     #[must_use]

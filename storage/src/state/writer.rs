@@ -108,10 +108,10 @@ impl Inner {
         StoredHead::Blank.write(self.engine.as_ref())
     }
 
-    fn is_oldest(&self, memtable: &Arc<FrozenMemtable>) -> bool {
+    fn is_oldest(&self, frozen: &Arc<FrozenMemtable>) -> bool {
         let live = self.live.read();
         let oldest = live.frozen.front();
-        oldest.is_some_and(|oldest| Arc::ptr_eq(oldest, memtable))
+        oldest.is_some_and(|oldest| Arc::ptr_eq(oldest, frozen))
     }
 
     pub(super) fn stats(&self) -> StateStats {
@@ -244,11 +244,11 @@ impl StateWriter {
     fn advance_task(&mut self) -> Result<bool, StorageError> {
         match std::mem::replace(&mut self.task, Task::Idle) {
             Task::Idle => Ok(self.begin()),
-            Task::Wait(memtable, answer) => {
+            Task::Wait(frozen, answer) => {
                 let answered = answer.lock().take();
                 match answered {
                     None => {
-                        self.task = Task::Wait(memtable, answer);
+                        self.task = Task::Wait(frozen, answer);
                         Ok(false)
                     }
                     Some(written) => {
@@ -256,15 +256,15 @@ impl StateWriter {
                         self.inner.ensure_head()?;
                         let compaction =
                             Compaction::new(&self.inner.live.read().tables, &self.inner.options);
-                        self.task = Task::Compaction(memtable, Box::new(compaction));
+                        self.task = Task::Compaction(frozen, Box::new(compaction));
                         Ok(true)
                     }
                 }
             }
-            Task::Compaction(memtable, mut compaction) => {
-                match compaction.step(&self.inner.blobs, &memtable.memtable)? {
-                    Some(partitions) => self.finish(&memtable, partitions)?,
-                    None => self.task = Task::Compaction(memtable, compaction),
+            Task::Compaction(frozen, mut compaction) => {
+                match compaction.step(&self.inner.blobs, &frozen.memtable)? {
+                    Some(partitions) => self.finish(&frozen, partitions)?,
+                    None => self.task = Task::Compaction(frozen, compaction),
                 }
                 Ok(true)
             }
@@ -274,13 +274,13 @@ impl StateWriter {
     /// Takes up the oldest frozen memtable, if there is one.
     fn begin(&mut self) -> bool {
         let oldest = self.inner.live.read().frozen.front().cloned();
-        let Some(memtable) = oldest else {
+        let Some(frozen) = oldest else {
             return false;
         };
         let answer = Answer::default();
         let (place, inner) = (Arc::clone(&answer), Arc::downgrade(&self.inner));
         self.log.when_durable(
-            memtable.head.applied.index,
+            frozen.head.applied.index,
             Box::new(move |result| {
                 *place.lock() = Some(result);
                 if let Some(inner) = inner.upgrade() {
@@ -288,30 +288,30 @@ impl StateWriter {
                 }
             }),
         );
-        self.task = Task::Wait(memtable, answer);
+        self.task = Task::Wait(frozen, answer);
         true
     }
 
     /// Makes `partitions`, which contain the memtable, the stored state, and forgets the memtable.
     fn finish(
         &self,
-        memtable: &Arc<FrozenMemtable>,
+        frozen: &Arc<FrozenMemtable>,
         partitions: Vec<Partition>,
     ) -> Result<(), StorageError> {
         let inner = &self.inner;
         let turn = inner.head_turn.lock();
-        if !inner.is_oldest(memtable) {
+        if !inner.is_oldest(frozen) {
             // An import took over meanwhile; nothing names the new tables.
             return Ok(());
         }
         let (tables, manifest) = Tables::write(&inner.blobs, partitions)?;
-        let head = memtable.head.clone();
+        let head = frozen.head.clone();
         StoredHead::Of { head, manifest }.write(inner.engine.as_ref())?;
         let entry_cache = Arc::clone(&inner.live.read().entry_cache);
-        for (key, value) in memtable.memtable.entries() {
+        for (key, value) in frozen.memtable.entries() {
             entry_cache.refresh(key, value);
         }
-        let index = memtable.head.applied.index;
+        let index = frozen.head.applied.index;
         let mut live = inner.live.write();
         let replaced = std::mem::replace(&mut live.tables, Arc::new(tables));
         live.persisted = Some(index);
@@ -323,7 +323,7 @@ impl StateWriter {
             answered.append(&mut waiting.room);
         }
         drop((waiting, live, turn, replaced));
-        let entries = memtable.memtable.entries().len() as u64;
+        let entries = frozen.memtable.entries().len() as u64;
         inner.counts.entries.fetch_add(entries, Ordering::Relaxed);
         inner.counts.memtables.fetch_add(1, Ordering::Relaxed);
         answer(answered, &Ok(()));

@@ -31,12 +31,12 @@ fn fill(path: &Path) {
             .commit(transaction, applied(index))
             .expect("a commit succeeds");
     }
-    let read_snapshot = state.read_snapshot();
+    let snapshot = state.read_snapshot();
     let writer = directory
         .snapshots()
         .create("snap-100")
         .expect("a file is created");
-    let mut build = SnapshotBuild::new(read_snapshot, writer, vec![]).expect("a build begins");
+    let mut build = SnapshotBuild::new(snapshot, writer, vec![]).expect("a build begins");
     while !build.step().expect("a page is written") {}
     state.flush_memtables().expect("all is flushed");
     log.purge_to(10, b"mark".to_vec(), ignore());

@@ -146,10 +146,10 @@ fn a_snapshot_is_written_as_ever_and_an_old_one_restores() {
     let state = StateFixture::open(disk.engine());
     let directory = tempfile::tempdir().expect("a temporary directory");
     let files = DirSnapshots::open(directory.path()).expect("the directory opens");
-    let read_snapshot = state.read_snapshot();
+    let snapshot = state.read_snapshot();
     let writer = files.create("snap").expect("a file is created");
     let mut build =
-        SnapshotBuild::new(read_snapshot, writer, b"membership".to_vec()).expect("a build begins");
+        SnapshotBuild::new(snapshot, writer, b"membership".to_vec()).expect("a build begins");
     while !build.step().expect("a page is written") {}
     let bytes = fs::read(directory.path().join("snap")).expect("the file is there");
     compare("snapshot-2.bin", &bytes);

@@ -28,9 +28,9 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
     let pace = 1 + rng.below(30);
     for _ in 0..4 {
         let (frozen, frozen_index) = (model.clone(), index);
-        let mut read_snapshot = state.read_snapshot();
+        let mut snapshot = state.read_snapshot();
         let mut entries = Model::new();
-        while let Some(page) = read_snapshot
+        while let Some(page) = snapshot
             .next_page(1 + rng.size(600))
             .expect("pages can be read")
         {
@@ -51,9 +51,9 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
             entries == frozen,
             "the read snapshot is what was there when it began"
         );
-        assert_eq!(read_snapshot.digest(), digest_of(&frozen));
-        assert_eq!(read_snapshot.applied(), &applied(frozen_index));
-        drop(read_snapshot);
+        assert_eq!(snapshot.digest(), digest_of(&frozen));
+        assert_eq!(snapshot.applied(), &applied(frozen_index));
+        drop(snapshot);
         check(&state, &model, index);
     }
 }
@@ -114,21 +114,21 @@ fn read_snapshots_and_views_are_consistent_beside_committing_and_flushing_thread
             }
             views
         });
-        let mut read_snapshots = 0;
+        let mut snapshots = 0;
         while !ended.load(Ordering::SeqCst) {
-            let mut read_snapshot = state.read_snapshot();
+            let mut snapshot = state.read_snapshot();
             let mut entries = Model::new();
-            while let Some(page) = read_snapshot.next_page(200).expect("pages can be read") {
+            while let Some(page) = snapshot.next_page(200).expect("pages can be read") {
                 entries.extend(page);
             }
-            assert_eq!(digest_of(&entries), read_snapshot.digest());
-            read_snapshots += 1;
+            assert_eq!(digest_of(&entries), snapshot.digest());
+            snapshots += 1;
         }
         let views = views.join().expect("views are sound");
         let model = writer.join().expect("commits succeed");
         assert!(
-            read_snapshots > 3 && views > 3,
-            "{read_snapshots} read snapshots, {views} views"
+            snapshots > 3 && views > 3,
+            "{snapshots} read snapshots, {views} views"
         );
         assert!(state.stats().flushed_memtables > 10, "{:?}", state.stats());
         check(&state, &model, 1500);
@@ -148,28 +148,26 @@ fn a_read_snapshot_keeps_its_tables_until_it_ends() {
     let mut model = Model::new();
     random_commit(&state, &mut model, &rng, 1);
     state.flush_memtables().expect("all is flushed");
-    let (mut read_snapshot, first) = (state.read_snapshot(), model.clone());
+    let (mut snapshot, first) = (state.read_snapshot(), model.clone());
     for index in 2..=60 {
         random_commit(&state, &mut model, &rng, index);
         state.flush_memtables().expect("all is flushed");
     }
-    assert_eq!(whole(&mut read_snapshot), first);
+    assert_eq!(whole(&mut snapshot), first);
     assert!(left_over(&state, disk.engine().as_ref()) > 0);
     let (wake, woken) = std::sync::mpsc::channel();
     state
         .writer
         .on_work(Box::new(move || wake.send(()).unwrap_or(())));
-    drop(read_snapshot);
+    drop(snapshot);
     assert!(woken.try_recv().is_ok(), "the writer is told");
     while state.writer.step() {}
     assert_eq!(left_over(&state, disk.engine().as_ref()), 0);
     check(&state, &model, 60);
 }
 
-fn whole(read_snapshot: &mut ReadSnapshot) -> Model {
-    let page = read_snapshot
-        .next_page(usize::MAX)
-        .expect("pages can be read");
+fn whole(snapshot: &mut ReadSnapshot) -> Model {
+    let page = snapshot.next_page(usize::MAX).expect("pages can be read");
     page.into_iter().flatten().collect()
 }
 
@@ -202,7 +200,7 @@ fn an_import_flips_at_once_and_cleans_up() {
             }
         }
         let new = some_model(900, 1);
-        let mut read_snapshot = state.read_snapshot();
+        let mut snapshot = state.read_snapshot();
         let mut import = state.import().expect("no other import is alive");
         assert!(state.import().is_err());
         for page in pages(&new) {
@@ -217,7 +215,7 @@ fn an_import_flips_at_once_and_cleans_up() {
         assert!(state.commit(stale, applied(501)).is_err());
         while state.writer.step() {}
         assert_eq!(
-            whole(&mut read_snapshot),
+            whole(&mut snapshot),
             old,
             "a read snapshot outlives its state"
         );
@@ -231,7 +229,7 @@ fn an_import_flips_at_once_and_cleans_up() {
         random_commit(&state, &mut model, &rng, 501);
         check(&state, &model, 501);
         state.flush_memtables().expect("all is flushed");
-        drop((read_snapshot, state, opened));
+        drop((snapshot, state, opened));
         let opened = disk.open();
         let mut state = StateFixture::open(Arc::clone(&opened.engine));
         check(&state, &model, 501);

@@ -23,10 +23,10 @@ fn grown_state(disk: &Disk, seed: u64) -> (crate::fixtures::Opened, StateFixture
 }
 
 fn build(files: &dyn SnapshotFiles, state: &State, name: &str) {
-    let read_snapshot = state.read_snapshot();
+    let snapshot = state.read_snapshot();
     let writer = files.create(name).expect("a file is created");
-    let mut build = SnapshotBuild::new(read_snapshot, writer, b"the caller's".to_vec())
-        .expect("a build begins");
+    let mut build =
+        SnapshotBuild::new(snapshot, writer, b"the caller's".to_vec()).expect("a build begins");
     while !build.step().expect("a page is written") {}
     assert!(build.step().expect("a complete build stays complete"));
     let reader = files.open(name).expect("the file is there");
@@ -170,9 +170,9 @@ fn an_unfinished_file_never_appears() {
     let (_opened, state, _) = grown_state(&Disk::memory(), 4);
     let directory = tempfile::tempdir().expect("a temporary directory");
     let files = DirSnapshots::open(directory.path()).expect("the directory opens");
-    let read_snapshot = state.read_snapshot();
+    let snapshot = state.read_snapshot();
     let writer = files.create("half").expect("a file is created");
-    let mut build = SnapshotBuild::new(read_snapshot, writer, vec![]).expect("a build begins");
+    let mut build = SnapshotBuild::new(snapshot, writer, vec![]).expect("a build begins");
     build.step().expect("a page is written");
     assert!(files.list().expect("names are listed").is_empty());
     drop(build);
