@@ -1,7 +1,7 @@
 //! `mesto restore` and `mesto recover`: a new cluster on an old one's state.
 //!
 //! Both work on the disks of stopped nodes and ask nobody, but for one question before `recover`: whether the old cluster
-//! still serves. What is new in the new cluster, and why, is told in `mesto_raft`'s `refound`.
+//! still serves. What is new in the new cluster, and why, is told in `mesto_raft`'s `restore`.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -11,8 +11,8 @@ use std::time::Duration;
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 use mesto_raft::{
-    Address, App as _, BackupInfo, Blocking, Home, Origin, Refounded, Remains, RemainsInfo,
-    StorageId, describe_formats, refound,
+    Address, App as _, BackupInfo, Blocking, RestoreSource, RestoreTarget, Restored, StorageId,
+    SurvivingDisk, SurvivingDiskInfo, describe_formats,
 };
 use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions, snapshot};
@@ -84,7 +84,7 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     };
     refuse_beside_a_living_one(&config, &ids).await?;
     let targets = Targets::begin(&config, &ids)?;
-    let origin = Origin::Backup(snapshot::open_file(&args.file)?);
+    let origin = RestoreSource::Backup(snapshot::open_file(&args.file)?);
     let founded = targets.found(origin, &args.target).await?;
     ensure!(
         founded.digest == info.digest,
@@ -126,7 +126,7 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
          recover from where it is then",
     )?;
     let data = DataDir::open(survivor, &options(&config)).context("cannot open the node's data")?;
-    let remains = Remains::open(data.engine(), &BookingApp.formats())
+    let remains = SurvivingDisk::open(data.engine(), &BookingApp.formats())
         .context("cannot read what the node has")?;
     let info = remains.info().context("cannot read the node's log")?;
     tell_remains(&info);
@@ -141,7 +141,10 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     }
     let targets = Targets::begin(&config, &[args.node])?;
     let founded = targets
-        .found(Origin::Remains(Box::new(remains)), &args.target)
+        .found(
+            RestoreSource::SurvivingDisk(Box::new(remains)),
+            &args.target,
+        )
         .await?;
     targets.finish()?;
     say("");
@@ -188,8 +191,8 @@ impl Targets {
         Ok(Self { nodes: nodes? })
     }
 
-    async fn found(&self, origin: Origin, args: &TargetArgs) -> anyhow::Result<Refounded> {
-        let home = |(settings, _, data): &(NodeSettings, PathBuf, DataDir)| Home {
+    async fn found(&self, origin: RestoreSource, args: &TargetArgs) -> anyhow::Result<Restored> {
+        let home = |(settings, _, data): &(NodeSettings, PathBuf, DataDir)| RestoreTarget {
             id: settings.id,
             address: Address {
                 peer: settings.peer.to_string(),
@@ -201,7 +204,7 @@ impl Targets {
         };
         let homes = self.nodes.iter().map(home).collect();
         let now_ms = args.reset_time.then(|| SystemClock.now_ms());
-        let founded = refound(
+        let founded = mesto_raft::restore(
             origin,
             homes,
             Arc::new(BookingApp),
@@ -234,7 +237,7 @@ fn options(config: &Config) -> DataDirOptions {
     }
 }
 
-fn tell(founded: &Refounded, targets: &Targets) {
+fn tell(founded: &Restored, targets: &Targets) {
     say(&format!("new cluster  {}", founded.cluster));
     say(&format!(
         "state        everything up to index {} of the old cluster, digest {}",
@@ -254,7 +257,7 @@ fn tell(founded: &Refounded, targets: &Targets) {
 }
 
 /// Says whether the data is from the future, and what was done about it.
-fn tell_time(founded: &Refounded, args: &TargetArgs, config: &Config) {
+fn tell_time(founded: &Restored, args: &TargetArgs, config: &Config) {
     let ahead_ms = founded.old_time_ms.saturating_sub(SystemClock.now_ms());
     let ahead = mesto_raft::describe_ms(ahead_ms);
     match (args.reset_time, ahead_ms > config.raft.max_clock_skew_ms) {
@@ -275,7 +278,7 @@ fn shown(path: &Path) -> String {
     path.display().to_string()
 }
 
-fn tell_remains(info: &RemainsInfo) {
+fn tell_remains(info: &SurvivingDiskInfo) {
     let (term, last) = info.last;
     let unknown = || "(unknown)".to_owned();
     say(&format!(
@@ -334,7 +337,7 @@ async fn refuse_beside_a_living_one(config: &Config, ids: &[u64]) -> anyhow::Res
 
 /// A cluster that still has its majority must not get a twin. Where another cluster has taken over an address of the old one,
 /// that says nothing about the old one.
-async fn refuse_if_it_lives(config: &Config, info: &RemainsInfo) -> anyhow::Result<()> {
+async fn refuse_if_it_lives(config: &Config, info: &SurvivingDiskInfo) -> anyhow::Result<()> {
     for (id, address, _) in &info.members {
         let Ok(node) = address.http.parse::<crate::config::Address>() else {
             continue;

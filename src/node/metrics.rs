@@ -164,7 +164,7 @@ impl Collector for NodeMetrics {
         gauge(
             "mesto_state_layer_bytes",
             "Bytes of the state that are not carried to the store yet",
-            state.layer_bytes as u64,
+            state.memtable_bytes as u64,
         )?;
         gauge(
             "mesto_state_persisted_index",
@@ -198,7 +198,7 @@ impl Collector for NodeMetrics {
         counter(
             "mesto_state_carried_layers",
             "Layers of the state carried to the store",
-            state.carried_layers,
+            state.flushed_memtables,
         )?;
         counter(
             "mesto_state_scrubs",
@@ -208,12 +208,12 @@ impl Collector for NodeMetrics {
         counter(
             "mesto_state_carried_pairs",
             "Pairs of the state carried to the store",
-            state.carried_pairs,
+            state.flushed_entries,
         )?;
         counter(
             "mesto_state_carry_us",
             "Microseconds that the writer of the state has worked",
-            state.carry_us,
+            state.flush_us,
         )?;
         counter(
             "mesto_store_flushes",

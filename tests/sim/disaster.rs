@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use mesto::node::BookingApp;
 use mesto_raft::{
-    App as _, Blocking, Home, NodeId, Origin, Remains, StorageId, random_u128, refound,
+    App as _, Blocking, NodeId, RestoreSource, RestoreTarget, StorageId, SurvivingDisk, random_u128,
 };
 use mesto_storage::{LogOptions, MemoryDisk, Order, State, StateOptions};
 
@@ -71,9 +71,9 @@ impl World {
         &self,
         id: NodeId,
         size: u64,
-    ) -> Result<(mesto_raft::Refounded, Vec<Vec<mesto_storage::Pair>>), String> {
+    ) -> Result<(mesto_raft::Restored, Vec<Vec<mesto_storage::Entry>>), String> {
         let disks: Vec<MemoryDisk> = (0..size).map(|_| MemoryDisk::new()).collect();
-        let homes = (1..).zip(&disks).map(|(id, disk)| Home {
+        let homes = (1..).zip(&disks).map(|(id, disk)| RestoreTarget {
             id,
             address: place(id),
             storage_id: StorageId(random_u128()),
@@ -86,9 +86,10 @@ impl World {
             .build()
             .map_err(|error| error.to_string())?;
         let founded = runtime.block_on(async {
-            let remains = Remains::open(self.machines[&id].disk.engine(), &BookingApp.formats())?;
-            let origin = Origin::Remains(Box::new(remains));
-            refound(
+            let remains =
+                SurvivingDisk::open(self.machines[&id].disk.engine(), &BookingApp.formats())?;
+            let origin = RestoreSource::SurvivingDisk(Box::new(remains));
+            mesto_raft::restore(
                 origin,
                 homes.collect(),
                 Arc::new(BookingApp),
@@ -105,7 +106,7 @@ impl World {
 }
 
 /// All pairs of the state that a disk holds.
-fn stored(disk: &MemoryDisk) -> Result<Vec<mesto_storage::Pair>, String> {
+fn stored(disk: &MemoryDisk) -> Result<Vec<mesto_storage::Entry>, String> {
     let read = || {
         let (log, _) = mesto_storage::Log::open(disk.engine(), LogOptions::default())?;
         let (state, _) = State::open(disk.engine(), &log, StateOptions::default())?;

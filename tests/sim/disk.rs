@@ -8,7 +8,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use mesto_storage::{Engine, EngineLayer, Order, Pair, StorageError, Tree};
+use mesto_storage::{Engine, EngineLayer, Entry, Order, StorageError, Tree};
 use parking_lot::Mutex;
 
 /// What cannot be read on a disk. Stays with the disk, whatever process runs.
@@ -73,7 +73,7 @@ impl EngineLayer for Sick {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Pair>, StorageError> {
+    ) -> Result<Vec<Entry>, StorageError> {
         let pairs = self.engine.scan(tree, from, to, order, limit)?;
         self.sickness
             .check(tree, |bad| pairs.iter().any(|(key, _)| key == bad))?;

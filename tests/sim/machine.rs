@@ -249,10 +249,10 @@ impl Machine {
             },
             state_options: StateOptions {
                 cache_bytes: tuning.state_cache_bytes,
-                max_layer_bytes: tuning.max_layer_bytes,
-                portion_pairs: tuning.portion_pairs,
+                max_memtable_bytes: tuning.max_memtable_bytes,
+                step_entries: tuning.step_entries,
                 mark: Some(mesto_booking::mark),
-                planted_bug_image_without: bug.and_then(Bug::left_out),
+                planted_bug_snapshot_without: bug.and_then(Bug::left_out),
                 ..StateOptions::default()
             },
             transport: Arc::new(Wire {
@@ -314,7 +314,7 @@ impl Machine {
             );
         }
         // What a purge removes is not flushed at once either; records are what matters.
-        if log.lost_pairs > 0 {
+        if log.lost_entries > 0 {
             shared.count(Event::LogTailLost);
             if log.is_torn() {
                 shared.count(Event::LogTailTorn);

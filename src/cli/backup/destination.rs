@@ -117,7 +117,7 @@ impl Destination {
             Kind::Stream(mut check) => {
                 let summary = check.finish().with_context(|| unsound(&self.name))?;
                 let info = BackupInfo::read(check.head()).with_context(|| unsound(&self.name))?;
-                Ok((info, summary.pairs))
+                Ok((info, summary.entries))
             }
         }
     }
