@@ -1,0 +1,111 @@
+//! The authenticated caller of a use case, and the roles (staff, admin) that use cases require.
+
+use mesto_booking::{
+    Actor,
+    accounts::{account::Role, token::Scopes},
+    ids::{ApiTokenId, SessionId, SpaceId, UserId},
+};
+
+/// A signed-in user, as one state had it: this node's when the request came in, or the one that a read sees.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Caller {
+    /// Who.
+    pub user: UserId,
+    /// By what they showed it.
+    pub by: By,
+    /// With which role.
+    pub role: Role,
+}
+
+impl Caller {
+    /// Whether everyone's bookings of that space, and its blocks, are theirs to manage.
+    #[must_use]
+    pub fn manages(&self, space: SpaceId) -> bool {
+        match self.role {
+            Role::Admin => true,
+            Role::FrontDesk(own) => own == space,
+            Role::Member => false,
+        }
+    }
+}
+
+/// By what a user shows who they are.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum By {
+    /// A session that they have signed in to.
+    Session(SessionId),
+    /// A token of theirs, which is good for some things only.
+    Token {
+        /// Which.
+        id: ApiTokenId,
+        /// What for.
+        scopes: Scopes,
+    },
+}
+
+/// Someone who may do what the front desk of some space may; of which, is asked for where it matters.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Staff {
+    /// A signed-in administrator, or somebody at a front desk.
+    User(Caller),
+    /// Whoever holds the operator's token.
+    Operator,
+}
+
+impl Staff {
+    /// Who proposes.
+    #[must_use]
+    pub fn actor(&self) -> Actor {
+        match self {
+            Self::User(caller) => caller.actor(),
+            Self::Operator => Actor::Operator,
+        }
+    }
+
+    /// The signed-in user, if it is one.
+    #[must_use]
+    pub fn caller(&self) -> Option<&Caller> {
+        match self {
+            Self::User(caller) => Some(caller),
+            Self::Operator => None,
+        }
+    }
+}
+
+impl From<Admin> for Staff {
+    fn from(admin: Admin) -> Self {
+        match admin {
+            Admin::User(caller) => Self::User(caller),
+            Admin::Operator => Self::Operator,
+        }
+    }
+}
+
+/// Someone who may do what administrators may.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Admin {
+    /// A signed-in administrator.
+    User(Caller),
+    /// Whoever holds the operator's token.
+    Operator,
+}
+
+impl Admin {
+    /// Who acts, for the state machine.
+    #[must_use]
+    pub fn actor(&self) -> Actor {
+        match self {
+            Self::User(caller) => caller.actor(),
+            Self::Operator => Actor::Operator,
+        }
+    }
+
+    /// The signed-in user, if it is one.
+    #[must_use]
+    pub fn caller(&self) -> Option<&Caller> {
+        match self {
+            Self::User(caller) => Some(caller),
+            Self::Operator => None,
+        }
+    }
+}

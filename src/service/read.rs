@@ -1,0 +1,213 @@
+//! Reads of the replicated state, and their consistency levels.
+//!
+//! Reads are linearizable unless asked otherwise: a barrier first, then one look at the local state, in which the
+//! caller's session, account and role are read anew, so that neither a closed session nor a role that was taken away
+//! can read. A write by a session that was closed on another node less than a replication delay ago may still be taken;
+//! nothing but that delay is between the two. A role that was taken away is no such case, since the state machine looks
+//! roles up itself, but for what administrators ask of the cluster, which does not go through the state machine.
+//!
+//! Time, for what is shown, is the later of the replicated time and this node's clock: a slot that has started by
+//! either is not offered. What is decided goes by the replicated time only.
+
+use std::time::Duration;
+
+use mesto_booking::{Instant, Stamp, Store, accounts::account::Role, query, spaces::layout::Space};
+
+use crate::{
+    Admin, Caller, Failure, Service, Staff,
+    replica::{ReadError, Viewed},
+};
+
+/// How fresh a read must be.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Consistency {
+    /// Everything that was acknowledged anywhere before the read is in it.
+    #[default]
+    Linearizable,
+    /// This node's state at once.
+    Local {
+        /// How old it may be at most.
+        max_staleness_ms: Option<u64>,
+    },
+}
+
+impl Consistency {
+    /// This node's state at once, however old.
+    pub const LOCAL: Self = Self::Local {
+        max_staleness_ms: None,
+    };
+}
+
+/// What was read, and the index that it reflects.
+#[derive(Debug, Clone)]
+pub struct Indexed<T> {
+    /// What was read.
+    pub value: T,
+    /// The log index that it reflects.
+    pub index: u64,
+}
+
+impl<T> Indexed<Option<T>> {
+    /// What was looked for; `missing` where there is none.
+    pub(crate) fn found_or(self, missing: Failure) -> Result<Indexed<T>, Failure> {
+        let value = self.value.ok_or(missing)?;
+        Ok(Indexed {
+            value,
+            index: self.index,
+        })
+    }
+}
+
+impl<T> Indexed<Result<T, Failure>> {
+    /// What was looked for, or what the look itself found wrong.
+    pub(crate) fn transpose(self) -> Result<Indexed<T>, Failure> {
+        let value = self.value?;
+        Ok(Indexed {
+            value,
+            index: self.index,
+        })
+    }
+}
+
+/// What a read sees: one consistent state and the time.
+pub struct ReadView<'a> {
+    /// The state.
+    pub store: &'a dyn Store,
+    /// The later of replicated and local time.
+    pub now: Instant,
+    /// Replicated time: the stamp of the last entry.
+    pub stamped: Instant,
+    /// The log index of the state.
+    pub index: u64,
+    /// Who looks, as this very state has it; none where nobody has to be signed in.
+    pub caller: Option<Caller>,
+}
+
+impl ReadView<'_> {
+    /// The stamp of the last entry.
+    pub(crate) fn stamp(&self) -> Stamp {
+        Stamp {
+            index: self.index,
+            now: self.stamped,
+            // Reads do not depend on it.
+            format: mesto_booking::format::NEWEST,
+        }
+    }
+}
+
+impl Service {
+    /// Looks at the state as fresh as asked, once, in the same view in which the caller is read anew.
+    ///
+    /// # Errors
+    /// Where the state cannot be had that fresh, or the session is closed, or its user barred, by now.
+    pub async fn read<T>(
+        &self,
+        caller: Option<&Caller>,
+        consistency: Consistency,
+        look: impl FnOnce(&ReadView<'_>) -> T,
+    ) -> Result<Indexed<T>, Failure> {
+        self.freshen(consistency).await?;
+        let seen = self.look(|view| match caller {
+            None => Some(look(view)),
+            Some(caller) => {
+                let caller = view.admitted(caller.by)?;
+                Some(look(&ReadView {
+                    caller: Some(caller),
+                    ..*view
+                }))
+            }
+        })?;
+        seen.found_or(Failure::Unauthenticated)
+    }
+
+    /// Sees to it that the state on this node is as fresh as asked.
+    pub(crate) async fn freshen(&self, consistency: Consistency) -> Result<(), Failure> {
+        match consistency {
+            Consistency::Linearizable => {
+                self.replica.read_barrier(self.read_deadline()).await?;
+            }
+            Consistency::Local {
+                max_staleness_ms: Some(bound_ms),
+            } => {
+                let bound = Duration::from_millis(bound_ms);
+                if self.replica.staleness().is_none_or(|age| age > bound) {
+                    return Err(ReadError::TooStale.into());
+                }
+            }
+            Consistency::Local {
+                max_staleness_ms: None,
+            } => {}
+        }
+        Ok(())
+    }
+
+    /// A linearizable read for who must be an administrator in the very state that is read.
+    pub(crate) async fn read_as_admin<T>(
+        &self,
+        admin: &Admin,
+        look: impl FnOnce(&ReadView<'_>) -> T,
+    ) -> Result<Indexed<T>, Failure> {
+        self.read_as_admin_at(admin, Consistency::Linearizable, look)
+            .await
+    }
+
+    /// As [`Self::read_as_admin`], as fresh as asked.
+    pub(crate) async fn read_as_admin_at<T>(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        look: impl FnOnce(&ReadView<'_>) -> T,
+    ) -> Result<Indexed<T>, Failure> {
+        let seen = self.read(admin.caller(), consistency, |view| {
+            let may = view.caller.is_none_or(|caller| caller.role == Role::Admin);
+            may.then(|| look(view))
+        });
+        seen.await?.found_or(Failure::Forbidden)
+    }
+
+    /// A read about a space, named by id or slug, for who must manage it in the very state that is read.
+    pub(crate) async fn read_as_staff<T>(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        space: &str,
+        look: impl FnOnce(&ReadView<'_>, &Space) -> T,
+    ) -> Result<Indexed<T>, Failure> {
+        let seen = self.read(staff.caller(), consistency, |view| {
+            let space = query::space_by_id_or_slug(view.store, space);
+            let space = space.ok_or(Failure::NotFound("space"))?;
+            let manages = view.caller.is_none_or(|caller| caller.manages(space.id));
+            manages
+                .then(|| look(view, &space))
+                .ok_or(Failure::Forbidden)
+        });
+        seen.await?.transpose()
+    }
+
+    /// Looks at the local state as it is.
+    pub fn look<T>(&self, look: impl FnOnce(&ReadView<'_>) -> T) -> Result<Indexed<T>, Failure> {
+        let clock_ms = self.clock.now_ms();
+        let mut look = Some(look);
+        let mut seen = None;
+        self.replica.view(&mut |store, Viewed { index, now_ms }| {
+            if let Some(look) = look.take() {
+                let now = Instant::from_ms(now_ms.max(clock_ms));
+                seen = Some(Indexed {
+                    value: look(&ReadView {
+                        store,
+                        now,
+                        stamped: Instant::from_ms(now_ms),
+                        index,
+                        caller: None,
+                    }),
+                    index,
+                });
+            }
+        })?;
+        seen.ok_or(Failure::Internal("the view was not run"))
+    }
+
+    pub(crate) fn read_deadline(&self) -> Duration {
+        Duration::from_millis(self.limits.read_ms)
+    }
+}
