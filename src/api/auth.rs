@@ -1,16 +1,13 @@
 //! Who makes a request, taken out of its `Authorization`, and what a token of theirs is good for.
 
-use std::{
-    net::{IpAddr, Ipv6Addr, SocketAddr},
-    sync::Arc,
-};
+use std::sync::Arc;
 
 use axum::{
-    extract::{ConnectInfo, FromRequestParts},
+    extract::FromRequestParts,
     http::{HeaderMap, Method, header, request::Parts},
 };
-use mesto_booking::{accounts::token::Scope, ids::UserId, text::ClientLabel};
-use mesto_service::{Admin, Caller, Staff, network::Network};
+use mesto_booking::{accounts::token::Scope, ids::UserId};
+use mesto_service::{Admin, Caller, Staff};
 
 use crate::{
     App, READS_BY_POST,
@@ -221,161 +218,20 @@ fn bearer(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
     Ok(Some(token))
 }
 
-/// A DNS name has 253 characters at the most.
-const MAX_HOST_BYTES: usize = 255;
-
-/// The host that a request names, if it could be one.
-pub fn host_of(headers: &HeaderMap) -> Option<&str> {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b".-:[]".contains(&byte);
-    let host = headers.get(header::HOST)?.to_str().ok()?;
-    (host.len() <= MAX_HOST_BYTES && host.bytes().all(is_plain)).then_some(host)
-}
-
-/// The address by which tries of a client are counted: that of the connection, or, where that is a trusted proxy's, the one whom
-/// the proxy names. Of an IPv6 address only the network, since whoever has one has all of it: 2^64 addresses.
-#[derive(Debug, Clone, Copy)]
-pub struct ClientAddress(pub IpAddr);
-
-impl FromRequestParts<Arc<App>> for ClientAddress {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let connected = parts.extensions.get::<ConnectInfo<SocketAddr>>();
-        let address = connected.map_or(IpAddr::from([0, 0, 0, 0]), |ConnectInfo(address)| {
-            address.ip()
-        });
-        let trusted = &app.settings.trusted_proxies;
-        let client = behind_proxies(address, &parts.headers, trusted);
-        Ok(Self(network_of(client)))
-    }
-}
-
-/// The first 64 bits of an IPv6 address, which is what a customer of a provider gets at the least; an IPv4 address whole.
-fn network_of(address: IpAddr) -> IpAddr {
-    const HOST_BITS: u32 = 64;
-    match address.to_canonical() {
-        IpAddr::V6(address) => {
-            let network = address.to_bits() >> HOST_BITS << HOST_BITS;
-            Ipv6Addr::from_bits(network).into()
-        }
-        address @ IpAddr::V4(_) => address,
-    }
-}
-
-/// The first address on the way back from us that is no trusted proxy's. Each proxy adds whom it was asked by at the end of
-/// `X-Forwarded-For`, so whatever stands before that address could have been made up by whoever has it.
-fn behind_proxies(connected: IpAddr, headers: &HeaderMap, trusted: &[Network]) -> IpAddr {
-    let mut nearest = connected.to_canonical();
-    let lines = headers.get_all("x-forwarded-for").iter().rev();
-    let mut before = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
-    while trusted.iter().any(|network| network.contains(nearest)) {
-        let Some(Ok(named)) = before.next().map(str::from_utf8) else {
-            break;
-        };
-        let named = named.trim();
-        // Some proxies name the port, too.
-        let with_port = || named.parse::<SocketAddr>().map(|address| address.ip());
-        let Ok(address) = named.parse().or_else(|_| with_port()) else {
-            break;
-        };
-        nearest = address.to_canonical();
-    }
-    nearest
-}
-
-/// What the client calls itself in `User-Agent`, cut to the length that is kept. What cannot be kept is left out.
-#[derive(Debug, Clone)]
-pub struct ClientName(pub Option<ClientLabel>);
-
-impl FromRequestParts<Arc<App>> for ClientName {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, _app: &Arc<App>) -> Result<Self, Problem> {
-        let sent = parts.headers.get(header::USER_AGENT);
-        let text = sent.and_then(|value| value.to_str().ok()).unwrap_or("");
-        let cut: String = text.chars().take(ClientLabel::MAX_CHARS).collect();
-        Ok(Self(cut.parse().ok()))
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use axum::http::{HeaderName, HeaderValue};
-
     use super::*;
-
-    fn headers(name: &HeaderName, values: &[&str]) -> HeaderMap {
-        let mut headers = HeaderMap::new();
-        for value in values {
-            headers.append(name, value.parse().expect("a header value"));
-        }
-        headers
-    }
-
-    #[test]
-    fn only_a_trusted_proxy_says_who_the_client_is() {
-        let trusted = ["10.0.0.0/8", "::1"].map(|text| text.parse().expect("a network"));
-        let client = |connected: &str, named: &[&str]| {
-            let headers = headers(&HeaderName::from_static("x-forwarded-for"), named);
-            let connected = connected.parse().expect("an address");
-            behind_proxies(connected, &headers, &trusted).to_string()
-        };
-        assert_eq!(client("1.2.3.4", &["5.6.7.8"]), "1.2.3.4");
-        assert_eq!(client("10.0.0.1", &["5.6.7.8"]), "5.6.7.8");
-        assert_eq!(client("::ffff:10.0.0.1", &["5.6.7.8"]), "5.6.7.8");
-        // Whatever the client itself had sent stands before its address.
-        assert_eq!(
-            client("10.0.0.1", &["9.9.9.9, 5.6.7.8, 10.0.0.2"]),
-            "5.6.7.8"
-        );
-        assert_eq!(
-            client("::1", &["9.9.9.9", "5.6.7.8:4711", "10.0.0.2"]),
-            "5.6.7.8"
-        );
-        assert_eq!(client("10.0.0.1", &["[2001:db8::7]:443"]), "2001:db8::7");
-        assert_eq!(client("10.0.0.1", &["5.6.7.8, unknown"]), "10.0.0.1");
-        assert_eq!(client("10.0.0.1", &[]), "10.0.0.1");
-        assert_eq!(client("10.0.0.1", &["10.0.0.2"]), "10.0.0.2");
-        // What the client has sent is nobody's text, and hides nothing.
-        let mut headers = HeaderMap::new();
-        let sent = HeaderValue::from_bytes(b"\xff, 5.6.7.8").expect("a header value");
-        headers.insert("x-forwarded-for", sent);
-        let connected = "10.0.0.1".parse().expect("an address");
-        let client = behind_proxies(connected, &headers, &trusted);
-        assert_eq!(client.to_string(), "5.6.7.8");
-    }
-
-    #[test]
-    fn tries_are_counted_by_the_network_that_a_client_has() {
-        for (address, network) in [
-            ("2001:db8:1:2:3:4:5:6", "2001:db8:1:2::"),
-            ("2001:db8:1:2:ffff::1", "2001:db8:1:2::"),
-            ("2001:db8:1:3::1", "2001:db8:1:3::"),
-            ("::ffff:1.2.3.4", "1.2.3.4"),
-            ("1.2.3.4", "1.2.3.4"),
-        ] {
-            let address = address.parse().expect("an address");
-            assert_eq!(network_of(address).to_string(), network);
-        }
-    }
-
-    #[test]
-    fn a_host_is_one_that_could_be() {
-        let host = |value: &str| host_of(&headers(&header::HOST, &[value])).map(str::to_owned);
-        for good in ["desks.example:8101", "[::1]:80", &"a".repeat(255)] {
-            assert_eq!(host(good).as_deref(), Some(good));
-        }
-        // What is longer fits no code that is printed.
-        for bad in ["a/b", "a b", "<", &"a".repeat(256)] {
-            assert_eq!(host(bad), None, "{bad}");
-        }
-        assert_eq!(host_of(&HeaderMap::new()), None);
-    }
 
     #[test]
     fn a_bearer_token_stands_alone() {
         let token = |values: &[&str]| {
-            bearer(&headers(&header::AUTHORIZATION, values))
+            let line = |value: &&str| {
+                (
+                    header::AUTHORIZATION,
+                    value.parse().expect("a header value"),
+                )
+            };
+            bearer(&values.iter().map(line).collect())
                 .map(|token| token.map(str::to_owned))
                 .map_err(|problem| problem.code())
         };

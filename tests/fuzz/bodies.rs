@@ -1,11 +1,10 @@
 //! The bodies of requests: each that has checks beyond those of its JSON, with an example that it takes.
 
 use mesto_api::{
-    accounts::wire::{account, credentials, settings},
-    bookings::wire::{booking, check_in, dry_run, group, series, suggestion, waitlist},
+    accounts::wire::{account, admin as user_admin, credentials, settings},
+    bookings::wire::{admin, booking, check_in, dry_run, group, series, suggestion, waitlist},
     spaces::wire::{self, block},
     webhooks::wire as webhook,
-    wire::admin,
 };
 use mesto_booking::ids::BookingId;
 
@@ -29,11 +28,11 @@ bodies! {
     account::Profile [] r#"{"display_name":"Анна"}"#,
     account::RoleChange [] r#"{"role":"front_desk","space":"nevsky"}"#,
     admin::ClearingRequest [] r#"{"space":"nevsky",WHEN,"desks":[DESK],"notice":"Flood"}"#,
-    admin::UserChangeRequest [Some(1)] r#"{"role":"member","status":"disabled"}"#,
+    user_admin::UserChangeRequest [Some(1)] r#"{"role":"member","status":"disabled"}"#,
     block::BlockRequest [] r#"{"desks":[DESK],WHEN,"reason":"Paint","cancel_bookings":true}"#,
     booking::BookingRequest [] r#"{"desk":DESK,WHEN,"user":null}"#,
     booking::BookingChange [BookingId::from_number(7), Some(1)] r#"{"desk":DESK,WHEN}"#,
-    booking::ImportRequest [] r#"{"space":"nevsky","bookings":[{"user":"anna@example.com","desk":DESK,WHEN}]}"#,
+    admin::ImportRequest [] r#"{"space":"nevsky","bookings":[{"user":"anna@example.com","desk":DESK,WHEN}]}"#,
     dry_run::CheckRequest [] r#"{"desk":DESK,"intervals":[{WHEN},{WHEN}]}"#,
     check_in::DeskCheckInRequest [] r#"{"code":"0123456789abcdef"}"#,
     group::GroupRequest [] r#"{WHEN,"seats":[{"desk":DESK,"email":"anna@example.com"},{"desk":"dsk_0000000003000","email":"boris@example.com"}]}"#,

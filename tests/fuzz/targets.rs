@@ -8,7 +8,7 @@ use mesto::config::{Address, Config, Secret};
 use mesto_api::{
     extract,
     spaces::wire::{json_of_toml, parse_minute},
-    wire::{admin::Cursor, parse_instant, show_instant, show_utc},
+    wire::{Cursor, parse_instant, show_instant, show_utc},
 };
 use mesto_booking::{
     Instant, MemoryStore, Stamp, apply,

@@ -4,8 +4,12 @@ use std::sync::Arc;
 
 use axum::{extract::State, http::HeaderMap};
 use mesto_booking::query::{UserCursor, UserFilter};
+use mesto_service::accounts::user_list::UserChange;
 
-use super::wire::account::UserBody;
+use super::wire::{
+    account::{RoleChange, UserBody},
+    admin::{UserChangeRequest, parse_role, parse_user_status},
+};
 use crate::{
     App,
     extract::{
@@ -13,10 +17,7 @@ use crate::{
     },
     problem::Problem,
     response::Answer,
-    wire::{
-        ListBody,
-        admin::{Cursor, UserChangeRequest, parse_role, parse_user_status},
-    },
+    wire::{Cursor, ListBody},
 };
 
 /// Which accounts, from where on.
@@ -136,5 +137,38 @@ pub(crate) async fn change(
         .service
         .change_user(&admin, &request.write, &user, change)
         .await?;
+    Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
+}
+
+/// Give a user a role
+///
+/// `front_desk` comes with the space in whose name its holder may see and manage bookings and blocks.
+#[utoipa::path(put, path = "/api/v1/admin/users/{user}/role", tag = "admin", operation_id = "set_user_role", request_body = RoleChange,
+    params(
+        ("user" = String, Path, description = "The user's id or e-mail address"),
+        ("If-Match" = Option<String>, Header, description = "Only if the account still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+    ),
+    responses((status = 200, description = "The user as it is now", body = UserBody)))]
+pub(crate) async fn set_role(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(user): PathText,
+    headers: HeaderMap,
+    request: Json<RoleChange>,
+) -> Result<Answer<UserBody>, Problem> {
+    let (role, write) = (request.value.parse()?, &request.write);
+    let seen = match if_match(&headers)? {
+        None => app.service.set_role(&admin, write, &user, &role).await?,
+        expected_version => {
+            let change = UserChange {
+                role: Some(role),
+                disabled: None,
+                expected_version,
+            };
+            app.service
+                .change_user(&admin, write, &user, change)
+                .await?
+        }
+    };
     Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
 }

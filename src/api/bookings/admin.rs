@@ -6,17 +6,18 @@ use axum::extract::State;
 use mesto_booking::{ids::BookingId, query::StartCursor};
 use mesto_service::bookings::booking_list::{BookingList, Next, Order};
 
-use super::wire::booking::parse_status;
+use super::wire::{
+    admin::{ClearedBody, ClearingRequest, ImportBody, ImportRequest, ListedBookingBody},
+    booking::parse_status,
+};
 use crate::{
     App,
-    extract::{Given, Json, PageOf, Parameters, Query, Staffed, bad_query},
+    extract::{
+        Administrator, Given, Json, LargeJson, PageOf, Parameters, Query, Staffed, bad_query,
+    },
     problem::Problem,
     response::Answer,
-    wire::{
-        ListBody,
-        admin::{ClearedBody, ClearingRequest, Cursor, ListedBookingBody},
-        parse_bound,
-    },
+    wire::{Cursor, ListBody, parse_bound},
 };
 
 /// Every booking
@@ -136,4 +137,28 @@ pub(crate) async fn cancel(
     let wanted = request.value.parse()?;
     let seen = app.service.clear(&staff, &request.write, wanted).await?;
     Ok(Answer::ok(seen, |cleared| ClearedBody::show(&cleared)))
+}
+
+/// Bring in bookings
+///
+/// A page of bookings of one space, past ones too. The booking window and the limits of users do not apply, all other rules do.
+/// Rows whose desk or user cannot be had then are left out, and the first 32 of them are named. But a row that is off the grid, outside
+/// opening hours, on a closure, or for a user who is not there refuses the whole page, and nothing of it is brought in.
+#[utoipa::path(post, path = "/api/v1/admin/bookings/import", tag = "admin", operation_id = "import_bookings", request_body = ImportRequest, responses(
+    (status = 200, description = "What became of the rows", body = ImportBody),
+    (status = 404, description = "`not_found`: there is no such space"),
+    (status = 409, description = "`stale_schedule`: the schedule kept changing meanwhile"),
+    (status = 422, description = "`invalid_fields` with the first row that refuses the page"),
+))]
+pub(crate) async fn import(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    LargeJson(request): LargeJson<ImportRequest>,
+) -> Result<Answer<ImportBody>, Problem> {
+    let lines = request.value.parse()?;
+    let seen = app
+        .service
+        .import(&admin, &request.write, &request.value.space, &lines)
+        .await?;
+    Ok(Answer::ok(seen, |imported| ImportBody::show(&imported)))
 }

@@ -15,8 +15,7 @@ use super::wire::{
 };
 use crate::{
     App,
-    auth::host_of,
-    extract::{Administrator, Json, NoBody, PathText, Plain, Query, SignedIn, id_in_path},
+    extract::{Administrator, Json, NoBody, PathText, Plain, Query, SignedIn, host_of, id_in_path},
     middleware::AnswerIndex,
     problem::Problem,
     response::Answer,

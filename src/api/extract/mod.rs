@@ -5,6 +5,7 @@
 //! A body that is asked for twice with the same key is compared in a canonical form, in which the order of members and
 //! white space do not count.
 
+mod client;
 mod headers;
 mod json;
 mod query;
@@ -19,17 +20,16 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 pub use self::json::{is_of_kind, read};
+pub use self::{
+    client::{ClientAddress, ClientName, host_of},
+    headers::{IDEMPOTENCY_KEY, if_match, log_index},
+    query::{Given, LOG_INDEXES, PageOf, Parameters, Plain, Query, bad_query},
+};
 use self::{
     headers::idempotency_key,
     json::{bounded, canonical, is_json, json_body, malformed, parse},
 };
-pub use self::{
-    headers::{IDEMPOTENCY_KEY, if_match, log_index},
-    query::{Given, LOG_INDEXES, PageOf, Parameters, Plain, Query, bad_query},
-};
-pub use crate::auth::{
-    Administrator, Anyone, ClientAddress, ClientName, Leaving, Operator, SignedIn, Staffed,
-};
+pub use crate::auth::{Administrator, Anyone, Leaving, Operator, SignedIn, Staffed};
 use mesto_booking::Fingerprint;
 use mesto_service::{Consistency, Context, FieldError, IdempotencyKey, Write, limits::Limits};
 

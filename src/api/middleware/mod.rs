@@ -5,13 +5,13 @@
 //! framework's own, a panic, a time-out) into one shape, and writes one log line. The line names the route and never
 //! the query, a header or a body, so that no token can get into it.
 
+pub(crate) mod admission;
 pub mod compression;
 pub mod etag;
 pub mod metrics;
 pub(crate) mod request_log;
 
 use std::{
-    net::IpAddr,
     panic::AssertUnwindSafe,
     sync::{Arc, OnceLock},
     time::{Duration, Instant},
@@ -20,23 +20,17 @@ use std::{
 use axum::{
     body::Body,
     extract::{MatchedPath, Request, State},
-    http::{
-        HeaderMap, HeaderName, HeaderValue, Method, Response, StatusCode, header, request::Parts,
-    },
+    http::{HeaderMap, HeaderName, HeaderValue, Method, Response, header},
     middleware::Next,
     response::IntoResponse,
 };
 use futures_util::FutureExt;
-use mesto_service::{
-    Context, concurrency_quota::ConcurrencyQuota, entropy::random, limits, replica::ReadError,
-};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use mesto_service::{Context, entropy::random, limits};
 use tracing::Instrument;
 
 use crate::{
     App, ErrorPage, READS_BY_POST,
-    cluster::health::{check_serving, is_probe},
-    extract::log_index,
+    cluster::health::check_serving,
     problem::{Code, Problem},
 };
 
@@ -69,44 +63,6 @@ impl Principal {
     }
 }
 
-/// Requests that are worked on at once, and those that wait for an index before that.
-#[derive(Debug)]
-pub struct Admission {
-    turns: Arc<Semaphore>,
-    limit: usize,
-    index_waits: Semaphore,
-    slow_bodies: SlowBodies,
-    /// Event streams, by the address of the client.
-    pub(super) streams: ConcurrencyQuota<IpAddr>,
-}
-
-/// Room for requests whose body does not come at once. They have a turn and do nothing with it: if each could, a thousand
-/// half-sent requests would keep everybody else out.
-#[derive(Debug, Clone)]
-pub(crate) struct SlowBodies(pub(super) Arc<Semaphore>);
-
-impl Admission {
-    /// Admits `limit` requests at once, and `streams` event streams, of which one client gets half.
-    #[must_use]
-    pub fn new(limit: usize, streams: usize) -> Self {
-        Self {
-            turns: Arc::new(Semaphore::new(limit)),
-            limit,
-            slow_bodies: SlowBodies(Arc::new(Semaphore::new(
-                limit.div_ceil(limits::SLOW_BODIES_PART),
-            ))),
-            streams: ConcurrencyQuota::new(streams.div_ceil(2)),
-            index_waits: Semaphore::new(limits::INDEX_WAITS_MAX),
-        }
-    }
-
-    /// How many requests are worked on now.
-    #[must_use]
-    pub fn in_flight(&self) -> usize {
-        self.limit.saturating_sub(self.turns.available_permits())
-    }
-}
-
 /// The layer itself.
 pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -> Response<Body> {
     // Taken apart, because a body cannot be looked at by two tasks and so must not be borrowed across a wait.
@@ -125,7 +81,7 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
     head.extensions.insert(app.admission.slow_bodies.clone());
     // Whatever is logged while the request is worked on carries its id.
     let span = tracing::info_span!("request", request_id);
-    let response = match admit(&app, &head).await {
+    let response = match admission::admit(&app, &head).await {
         Ok(_turn) => {
             let uri = head.uri.clone();
             let running = run(&app, Request::from_parts(head, body), next);
@@ -150,60 +106,6 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
         started,
     );
     response
-}
-
-/// Checks what can be checked before any work is done, and takes a turn.
-async fn admit(app: &App, head: &Parts) -> Result<Option<OwnedSemaphorePermit>, Problem> {
-    let uri = &head.uri;
-    if uri.path().len() + uri.query().map_or(0, str::len) > limits::URI_BYTES {
-        return Err(Problem::of_status(StatusCode::URI_TOO_LONG));
-    }
-    // The server stops reading a header that goes on and on, but only somewhere beyond the limit.
-    let lengths = head
-        .headers
-        .iter()
-        .map(|(name, value)| name.as_str().len() + value.len());
-    if lengths.sum::<usize>() > limits::HEADER_BYTES {
-        return Err(Problem::of_status(
-            StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE,
-        ));
-    }
-    if let Some(wanted) = log_index(&head.headers, "Mesto-Min-Index")? {
-        wait_for_index(app, wanted).await?;
-    }
-    // What tells whether the node lives must not depend on how busy it is.
-    if is_probe(uri.path()) {
-        return Ok(None);
-    }
-    check_serving(app, uri)?;
-    let turn = Arc::clone(&app.admission.turns).try_acquire_owned();
-    turn.map(Some).map_err(|_| {
-        Problem::new(
-            Code::Overloaded,
-            "the node works on as many requests as it takes; come back soon",
-        )
-    })
-}
-
-/// Waits until the node has got as far as the client wants. Who waits is not worked on and takes no turn; anyone may
-/// send the header, so the waits have a bound of their own, and an index that cannot be reached in time is not waited
-/// for.
-async fn wait_for_index(app: &App, wanted: u64) -> Result<(), Problem> {
-    let ahead = wanted.saturating_sub(*app.applied.borrow());
-    if ahead == 0 {
-        return Ok(());
-    }
-    if ahead > limits::INDEX_AHEAD_MAX {
-        return Err(ReadError::Timeout.into());
-    }
-    let _wait = app.admission.index_waits.try_acquire().map_err(|_| {
-        Problem::new(
-            Code::Overloaded,
-            "as many requests wait for an index as may; come back soon",
-        )
-    })?;
-    let deadline = Duration::from_millis(app.service.limits().min_index_wait_ms);
-    Ok(app.service.replica().wait_applied(wanted, deadline).await?)
 }
 
 /// Whether a method only reads.

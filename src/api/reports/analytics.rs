@@ -10,7 +10,10 @@ use axum::{
 use mesto_booking::statistics::Month;
 use mesto_service::{limits::ANALYTICS_MONTHS_MAX, reports::analytics::Wanted};
 
-use super::wire::analytics::{AnalyticsBody, Table, csv};
+use super::wire::{
+    analytics::AnalyticsBody,
+    csv::{Table, csv},
+};
 use crate::{
     App,
     extract::{Administrator, Given, Parameters, PathText, Query, bad_query},

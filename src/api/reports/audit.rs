@@ -15,7 +15,7 @@ use crate::{
     extract::{Administrator, Given, LOG_INDEXES, PageOf, Parameters, Query, bad_query},
     problem::Problem,
     response::Answer,
-    wire::{ListBody, admin::Cursor},
+    wire::{Cursor, ListBody},
 };
 
 /// The audit trail

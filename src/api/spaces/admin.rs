@@ -1,5 +1,4 @@
-//! Spaces in parts: what of a space changes without its halls, one hall with all that is in it, one desk; and a whole space
-//! as a file.
+//! Administrators' endpoints for spaces, halls and desks, and the export of a space.
 
 use std::sync::Arc;
 
@@ -7,20 +6,18 @@ use axum::{extract::State, http::HeaderMap};
 use mesto_booking::ids::SpaceId;
 
 use super::wire::{
-    DeskBody, FloorDocument, HallBody, SpaceBody, SpaceChange, SpaceDocument, show_toml,
+    AdminSpaceBody, DeskBody, DeskSwitch, FloorDocument, HallBody, SpaceBody, SpaceChange,
+    SpaceDocument, show_toml,
 };
 use crate::{
     App,
     extract::{
-        Administrator, Given, Json, LargeJson, PageOf, Parameters, PathText, PathTexts, Plain,
-        Query, bad_query, id_in_path, if_match,
+        Administrator, Document, Given, Json, LargeJson, PageOf, Parameters, PathText, PathTexts,
+        Plain, Query, bad_query, id_in_path, if_match,
     },
     problem::Problem,
     response::{Answer, File},
-    wire::{
-        ListBody,
-        admin::{AdminSpaceBody, DeskSwitch},
-    },
+    wire::ListBody,
 };
 
 /// Spaces, for administrators
@@ -260,4 +257,68 @@ pub(crate) async fn switch_desk(
         .switch_desk(&admin, &request.write, desk, request.value.active)
         .await?;
     Ok(Answer::ok(seen, |desk| DeskBody::show(&desk)).version(|desk| desk.version))
+}
+
+/// Put a space
+///
+/// Makes a space or changes one, with all its halls, zones and desks, recognised by slug, name and label. Putting the
+/// same document again changes nothing; one that was interrupted is finished by putting it again. An exported file is such a
+/// document; in TOML it is sent as `application/toml`.
+#[utoipa::path(put, path = "/api/v1/admin/spaces/{slug}", tag = "admin", request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))),
+    params(("slug" = String, Path, description = "The slug of the document")),
+    responses(
+        (status = 200, description = "The space as it is now", body = SpaceBody),
+        (status = 201, description = "The space, which is new", body = SpaceBody),
+        (status = 400, description = "`malformed_toml`"),
+        (status = 409, description = "`full`: there are as many halls or desks as there may be"),
+        (status = 412, description = "`version_mismatch`: someone else changed it meanwhile"),
+))]
+pub(crate) async fn put_space(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(slug): PathText,
+    Document(request): Document<SpaceDocument>,
+) -> Result<Answer<SpaceBody>, Problem> {
+    let plan = request.value.parse()?;
+    if plan.details.slug.as_str() != slug {
+        return Err(Problem::field(
+            "/slug",
+            "mismatch",
+            "the slug of the document is not that of the path",
+        ));
+    }
+    let (seen, is_new) = app.service.put_space(&admin, &request.write, plan).await?;
+    let show = |space| SpaceBody::show(&space);
+    Ok(if is_new {
+        located(Answer::created(seen, show))
+    } else {
+        Answer::ok(seen, show)
+    })
+}
+
+/// Make a space
+///
+/// As putting one, but refused where the slug is taken: an exported file with another slug makes a twin of its space.
+#[utoipa::path(post, path = "/api/v1/admin/spaces", tag = "admin", request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))), responses(
+    (status = 201, description = "The space", body = SpaceBody),
+    (status = 400, description = "`malformed_toml`"),
+    (status = 409, description = "`slug_taken`, `full`"),
+))]
+pub(crate) async fn create_space(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    Document(request): Document<SpaceDocument>,
+) -> Result<Answer<SpaceBody>, Problem> {
+    let plan = request.value.parse()?;
+    let seen = app
+        .service
+        .create_space(&admin, &request.write, plan)
+        .await?;
+    Ok(located(Answer::created(seen, |space| {
+        SpaceBody::show(&space)
+    })))
+}
+
+fn located(answer: Answer<SpaceBody>) -> Answer<SpaceBody> {
+    answer.at(|space| format!("/api/v1/spaces/{}", space.summary.id))
 }

@@ -1,6 +1,8 @@
 //! API handlers for spaces: halls, desks, opening hours and blocks.
 
 pub(crate) mod admin;
+pub(crate) mod availability;
 pub(crate) mod blocks;
+pub(crate) mod events;
 pub(crate) mod space;
 pub mod wire;

@@ -4,7 +4,7 @@
 //! of the right types, where unknown fields are refused, then field by field into parsed values; every field that is
 //! not what it should be is named with its JSON pointer.
 
-pub mod admin;
+mod cursor;
 
 use std::{fmt::Display, str::FromStr};
 
@@ -14,6 +14,8 @@ pub use mesto_service::json::{show_instant, show_utc};
 use mesto_service::{Failure, FieldError};
 use serde::Serialize;
 use utoipa::ToSchema;
+
+pub use self::cursor::{Cursor, CursorError};
 
 /// Collects what is wrong with a body, field by field.
 #[derive(Debug, Default)]

@@ -2,7 +2,7 @@
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_api::wire::admin::Cursor;
+use mesto_api::wire::Cursor;
 use mesto_booking::{
     Actor,
     accounts::{account::User, identity::Identity},

@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use mesto_api::{
     problem::Problem,
     spaces::wire::{block::BlockRequest, parse_minute},
-    wire::{admin::Cursor, parse_instant, show_instant},
+    wire::{Cursor, parse_instant, show_instant},
 };
 use mesto_booking::{
     Instant, Interval,

@@ -3,12 +3,9 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
-    bookings::wire::booking::parse_status,
+    bookings::wire::{admin::ClearingRequest, booking::parse_status},
     problem::Problem,
-    wire::{
-        admin::{ClearingRequest, Cursor},
-        parse_instant,
-    },
+    wire::{Cursor, parse_instant},
 };
 use mesto_booking::{
     Instant,

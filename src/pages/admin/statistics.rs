@@ -6,7 +6,7 @@ use axum::{
     response::IntoResponse,
 };
 use maud::{Markup, html};
-use mesto_api::reports::wire::analytics::{Table, csv};
+use mesto_api::reports::wire::csv::{Table, csv};
 use mesto_booking::{
     Instant,
     statistics::{LEAD_HOURS, Month},

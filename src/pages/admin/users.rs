@@ -2,7 +2,10 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::wire::admin::{Cursor, parse_role, parse_user_status};
+use mesto_api::{
+    accounts::wire::admin::{parse_role, parse_user_status},
+    wire::Cursor,
+};
 use mesto_booking::{
     accounts::account::{Role, User, UserStatus},
     ids::UserId,

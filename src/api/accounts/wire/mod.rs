@@ -1,5 +1,6 @@
 //! Request and response bodies for accounts.
 
 pub mod account;
+pub mod admin;
 pub mod credentials;
 pub mod settings;

@@ -1,26 +1,18 @@
-//! Bookings, availability and live changes on the wire.
+//! Request and response bodies of single bookings.
 
 use mesto_booking::{
     bookings::booking::BookingStatus,
-    command::MAX_IMPORT_ROWS,
     ids::{BookingId, DeskId},
-    spaces::layout::Desk,
-    text::{Email, TimeZoneName},
+    text::Email,
 };
 use mesto_service::{
     Failure,
-    bookings::booking::{ImportLine, Imported, Move, NewBooking, Shown},
-    json::show_kind,
-    spaces::{availability::Availability, events::Change, schedule::Slot},
+    bookings::booking::{Move, NewBooking, Shown},
 };
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use crate::{
-    spaces::wire::SpaceSummary,
-    wire::{Fields, show_instant},
-};
+use crate::wire::{Fields, show_instant};
 
 /// A booking to be made.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -64,58 +56,6 @@ pub struct BookingChange {
     #[serde(default)]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
-}
-
-/// Bookings to bring in, all of one space.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ImportRequest {
-    /// The space, by id or slug.
-    #[schema(example = "nevsky")]
-    pub space: String,
-    /// At most 500.
-    #[schema(min_items = 1, max_items = 500)]
-    pub bookings: Vec<ImportItem>,
-}
-
-/// A booking to bring in.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ImportItem {
-    /// For whom: an id or an e-mail address.
-    #[schema(min_length = 1)]
-    pub user: String,
-    /// The desk's id.
-    #[schema(pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
-    pub desk: String,
-    /// From when.
-    #[schema(format = DateTime)]
-    pub starts_at: String,
-    /// Until when; one slot if left out.
-    #[serde(default)]
-    #[schema(format = DateTime)]
-    pub ends_at: Option<String>,
-}
-
-/// What became of an import.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct ImportBody {
-    /// How many were booked.
-    pub accepted: u32,
-    /// How many were not.
-    pub refused: u32,
-    /// The first that were not.
-    pub first_refusals: Vec<RefusedRow>,
-}
-
-/// A row that was not booked.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct RefusedRow {
-    /// Its number, from 0.
-    pub row: u16,
-    /// Why, as the code of a problem.
-    #[schema(example = "slot_taken")]
-    pub code: String,
 }
 
 /// A booking.
@@ -201,54 +141,6 @@ pub struct CheckInWindowBody {
     pub closes_at: String,
 }
 
-/// What is free on one local day.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct AvailabilityBody {
-    /// The space.
-    pub space: SpaceSummary,
-    /// The local date.
-    #[schema(example = "2026-03-02")]
-    pub date: String,
-    /// In whose local time.
-    pub time_zone: String,
-    /// The slots that have not started, in order of start. Those of zones that open at times of their own may overlap
-    /// others.
-    pub slots: Vec<SlotBody>,
-    /// Desks with a free slot.
-    pub desks: Vec<FreeDeskBody>,
-}
-
-/// A slot.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct SlotBody {
-    /// From when.
-    #[schema(format = DateTime)]
-    pub starts_at: String,
-    /// Until when.
-    #[schema(format = DateTime)]
-    pub ends_at: String,
-    /// The local start.
-    #[schema(example = "09:00")]
-    pub local: String,
-}
-
-/// A desk with a free slot.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct FreeDeskBody {
-    /// Its id.
-    pub desk: String,
-    /// What stands on it.
-    pub label: String,
-    /// The hall's id.
-    pub hall: String,
-    /// The zone's id, if it has one.
-    pub zone: Option<String>,
-    /// What it has.
-    pub features: Vec<String>,
-    /// Which slots are free: indexes into `slots`, from 0.
-    pub free: Vec<usize>,
-}
-
 impl BookingRequest {
     /// Takes the address out of `user`, if it is one and not an id.
     ///
@@ -318,56 +210,6 @@ impl BookingChange {
     }
 }
 
-impl ImportRequest {
-    /// The parsed rows.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
-    pub fn parse(&self) -> Result<Vec<ImportLine>, Failure> {
-        let mut fields = Fields::new();
-        if !(1..=MAX_IMPORT_ROWS).contains(&self.bookings.len()) {
-            fields.refuse(
-                "/bookings",
-                "out_of_range",
-                format!("a page has 1 to {MAX_IMPORT_ROWS} bookings"),
-            );
-        }
-        let rows = self.bookings.iter().enumerate().map(|(number, item)| {
-            let at = format!("/bookings/{number}");
-            let desk = fields.parse(&format!("{at}/desk"), &item.desk);
-            let starts_at = fields.instant(&format!("{at}/starts_at"), &item.starts_at);
-            let ends_at = optional(item.ends_at.as_deref(), |text| {
-                fields.instant(&format!("{at}/ends_at"), text)
-            });
-            Some(ImportLine {
-                user: item.user.clone(),
-                desk: desk?,
-                starts_at: starts_at?,
-                ends_at: ends_at?,
-            })
-        });
-        let rows: Option<Vec<ImportLine>> = rows.collect();
-        fields.finish(rows)
-    }
-}
-
-impl ImportBody {
-    /// What became of an import.
-    #[must_use]
-    pub fn show(imported: &Imported) -> Self {
-        let rows = imported.first_refusals.iter();
-        let rows = rows.map(|(row, refusal)| RefusedRow {
-            row: *row,
-            code: refusal.code().to_owned(),
-        });
-        Self {
-            accepted: imported.accepted,
-            refused: imported.refused,
-            first_refusals: rows.collect(),
-        }
-    }
-}
-
 impl BookingBody {
     /// A booking.
     #[must_use]
@@ -408,35 +250,6 @@ impl BookingBody {
     }
 }
 
-impl AvailabilityBody {
-    /// What is free.
-    #[must_use]
-    pub fn show(availability: &Availability, date: String) -> Self {
-        let space = &availability.whole.space;
-        let zone = &space.details.time_zone;
-        let slot = |slot: &Slot| SlotBody {
-            starts_at: show_instant(slot.interval.starts(), zone),
-            ends_at: show_instant(slot.interval.ends(), zone),
-            local: slot.local(),
-        };
-        let desk = |(desk, free): (&Desk, &[usize])| FreeDeskBody {
-            desk: desk.id.to_string(),
-            label: desk.label.to_string(),
-            hall: desk.hall.to_string(),
-            zone: desk.zone.map(|zone| zone.to_string()),
-            features: desk.features.iter().map(ToString::to_string).collect(),
-            free: free.to_vec(),
-        };
-        Self {
-            date,
-            time_zone: zone.to_string(),
-            slots: availability.slots.iter().map(slot).collect(),
-            desks: availability.desks().map(desk).collect(),
-            space: SpaceSummary::show(space),
-        }
-    }
-}
-
 /// How a status is written.
 #[must_use]
 pub fn status_text(status: BookingStatus) -> &'static str {
@@ -457,17 +270,6 @@ pub fn parse_status(text: &str) -> Option<BookingStatus> {
     ]
     .into_iter()
     .find(|status| status_text(*status) == text)
-}
-
-/// What one log entry changed, as the data of an event.
-#[must_use]
-pub fn show_change(change: &Change, zone: &TimeZoneName) -> Value {
-    let kinds: Vec<Value> = change
-        .kinds
-        .iter()
-        .map(|kind| show_kind(kind, zone))
-        .collect();
-    json!({"index": change.index, "at": show_instant(change.at, zone), "changes": kinds})
 }
 
 /// A field that may be left out: `None` only where it is there and wrong.

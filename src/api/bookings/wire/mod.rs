@@ -1,5 +1,6 @@
 //! Request and response bodies for bookings.
 
+pub mod admin;
 pub mod booking;
 pub mod check_in;
 pub mod dry_run;

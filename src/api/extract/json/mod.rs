@@ -13,7 +13,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::{
-    middleware::SlowBodies,
+    middleware::admission::SlowBodies,
     problem::{Code, Problem},
     strict_json::Strict,
 };

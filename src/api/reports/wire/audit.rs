@@ -16,10 +16,7 @@ use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::wire::{
-    admin::{Cursor, CursorError},
-    show_utc,
-};
+use crate::wire::{Cursor, CursorError, show_utc};
 
 /// Something that was done.
 #[derive(Debug, Serialize, ToSchema)]

@@ -1,5 +1,7 @@
 //! Spaces on the wire: as an administrator writes them, and as everyone reads them.
 
+mod admin;
+mod availability;
 pub mod block;
 mod change;
 mod document;
@@ -10,6 +12,8 @@ mod plan;
 mod rules;
 mod shown;
 
+pub use admin::{AdminSpaceBody, DeskSwitch};
+pub use availability::{AvailabilityBody, FreeDeskBody, SlotBody};
 pub use change::{Change, SpaceChange};
 pub use document::{DeskDocument, HallDocument, SpaceDocument, ZoneDocument};
 pub use file::{json_of_toml, show_toml};

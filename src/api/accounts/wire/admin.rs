@@ -1,0 +1,76 @@
+//! Request bodies and filters of the administrators' user list.
+
+use mesto_booking::accounts::account::{RoleKind, UserStatus};
+use mesto_service::{Failure, accounts::user_list::UserChange};
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::account::RoleBody;
+use crate::wire::Fields;
+
+/// What is to be changed about an account.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UserChangeRequest {
+    /// The role from now on.
+    #[serde(default)]
+    pub role: Option<RoleBody>,
+    /// With the role `front_desk`: the space, by id or slug.
+    #[serde(default)]
+    #[schema(example = "nevsky")]
+    pub space: Option<String>,
+    /// `active` or `disabled`, which is barred.
+    #[serde(default)]
+    #[schema(pattern = "^(active|disabled)$")]
+    pub status: Option<String>,
+}
+
+impl UserChangeRequest {
+    /// The parsed change.
+    ///
+    /// # Errors
+    /// Names every field that is not what it should be; a change of nothing is one.
+    pub fn parse(&self, expected_version: Option<u32>) -> Result<UserChange, Failure> {
+        let mut fields = Fields::new();
+        if self.role.is_none() && self.status.is_none() {
+            fields.refuse("", "empty", "name a role or a status");
+        }
+        let role = fields.role(self.role, self.space.as_ref());
+        let disabled = match self.status.as_deref() {
+            None => Some(None),
+            Some("active") => Some(Some(false)),
+            Some("disabled") => Some(Some(true)),
+            Some(_) => {
+                let why = "a status to set is active or disabled";
+                fields.refuse("/status", "unknown_value", why);
+                None
+            }
+        };
+        fields.finish(disabled.zip(role).map(|(disabled, role)| UserChange {
+            role,
+            disabled,
+            expected_version,
+        }))
+    }
+}
+
+/// The kind of role that a text names.
+#[must_use]
+pub fn parse_role(text: &str) -> Option<RoleKind> {
+    match serde_json::from_value(text.into()).ok()? {
+        RoleBody::Member => Some(RoleKind::Member),
+        RoleBody::FrontDesk => Some(RoleKind::FrontDesk),
+        RoleBody::Admin => Some(RoleKind::Admin),
+    }
+}
+
+/// The status of an account that a text names.
+#[must_use]
+pub fn parse_user_status(text: &str) -> Option<UserStatus> {
+    match text {
+        "active" => Some(UserStatus::Active),
+        "disabled" => Some(UserStatus::Disabled),
+        "erased" => Some(UserStatus::Erased),
+        _ => None,
+    }
+}

@@ -1,0 +1,109 @@
+//! Admission control and load shedding: limits on the size and number of requests, and the wait for `Mesto-Min-Index`.
+
+use std::{net::IpAddr, sync::Arc, time::Duration};
+
+use axum::http::{StatusCode, request::Parts};
+use mesto_service::{concurrency_quota::ConcurrencyQuota, limits, replica::ReadError};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+
+use crate::{
+    App,
+    cluster::health::{check_serving, is_probe},
+    extract::log_index,
+    problem::{Code, Problem},
+};
+
+/// Requests that are worked on at once, and those that wait for an index before that.
+#[derive(Debug)]
+pub(crate) struct Admission {
+    turns: Arc<Semaphore>,
+    limit: usize,
+    index_waits: Semaphore,
+    pub(super) slow_bodies: SlowBodies,
+    /// Event streams, by the address of the client.
+    pub(crate) streams: ConcurrencyQuota<IpAddr>,
+}
+
+/// Room for requests whose body does not come at once. They have a turn and do nothing with it: if each could, a thousand
+/// half-sent requests would keep everybody else out.
+#[derive(Debug, Clone)]
+pub(crate) struct SlowBodies(pub(crate) Arc<Semaphore>);
+
+impl Admission {
+    /// Admits `limit` requests at once, and `streams` event streams, of which one client gets half.
+    #[must_use]
+    pub(crate) fn new(limit: usize, streams: usize) -> Self {
+        Self {
+            turns: Arc::new(Semaphore::new(limit)),
+            limit,
+            slow_bodies: SlowBodies(Arc::new(Semaphore::new(
+                limit.div_ceil(limits::SLOW_BODIES_PART),
+            ))),
+            streams: ConcurrencyQuota::new(streams.div_ceil(2)),
+            index_waits: Semaphore::new(limits::INDEX_WAITS_MAX),
+        }
+    }
+
+    /// How many requests are worked on now.
+    #[must_use]
+    pub(crate) fn in_flight(&self) -> usize {
+        self.limit.saturating_sub(self.turns.available_permits())
+    }
+}
+
+/// Checks what can be checked before any work is done, and takes a turn.
+pub(super) async fn admit(
+    app: &App,
+    head: &Parts,
+) -> Result<Option<OwnedSemaphorePermit>, Problem> {
+    let uri = &head.uri;
+    if uri.path().len() + uri.query().map_or(0, str::len) > limits::URI_BYTES {
+        return Err(Problem::of_status(StatusCode::URI_TOO_LONG));
+    }
+    // The server stops reading a header that goes on and on, but only somewhere beyond the limit.
+    let lengths = head
+        .headers
+        .iter()
+        .map(|(name, value)| name.as_str().len() + value.len());
+    if lengths.sum::<usize>() > limits::HEADER_BYTES {
+        return Err(Problem::of_status(
+            StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE,
+        ));
+    }
+    if let Some(wanted) = log_index(&head.headers, "Mesto-Min-Index")? {
+        wait_for_index(app, wanted).await?;
+    }
+    // What tells whether the node lives must not depend on how busy it is.
+    if is_probe(uri.path()) {
+        return Ok(None);
+    }
+    check_serving(app, uri)?;
+    let turn = Arc::clone(&app.admission.turns).try_acquire_owned();
+    turn.map(Some).map_err(|_| {
+        Problem::new(
+            Code::Overloaded,
+            "the node works on as many requests as it takes; come back soon",
+        )
+    })
+}
+
+/// Waits until the node has got as far as the client wants. Who waits is not worked on and takes no turn; anyone may
+/// send the header, so the waits have a bound of their own, and an index that cannot be reached in time is not waited
+/// for.
+async fn wait_for_index(app: &App, wanted: u64) -> Result<(), Problem> {
+    let ahead = wanted.saturating_sub(*app.applied.borrow());
+    if ahead == 0 {
+        return Ok(());
+    }
+    if ahead > limits::INDEX_AHEAD_MAX {
+        return Err(ReadError::Timeout.into());
+    }
+    let _wait = app.admission.index_waits.try_acquire().map_err(|_| {
+        Problem::new(
+            Code::Overloaded,
+            "as many requests wait for an index as may; come back soon",
+        )
+    })?;
+    let deadline = Duration::from_millis(app.service.limits().min_index_wait_ms);
+    Ok(app.service.replica().wait_applied(wanted, deadline).await?)
+}

@@ -1,0 +1,225 @@
+//! Usage statistics as CSV tables.
+
+use mesto_service::reports::analytics::Analytics;
+
+use super::analytics::{DeskUseBody, UseBody, ZoneUseBody, hours, lead_times, weekdays};
+
+/// A table of the numbers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Table {
+    /// By desk.
+    Desks,
+    /// By zone.
+    Zones,
+    /// By month.
+    Months,
+    /// By weekday.
+    Weekdays,
+    /// By hour.
+    Hours,
+    /// By lead time.
+    LeadTimes,
+}
+
+impl Table {
+    const ALL: [(Self, &'static str); 6] = [
+        (Self::Desks, "desks"),
+        (Self::Zones, "zones"),
+        (Self::Months, "months"),
+        (Self::Weekdays, "weekdays"),
+        (Self::Hours, "hours"),
+        (Self::LeadTimes, "lead_times"),
+    ];
+
+    /// The table of this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        let mut all = Self::ALL.iter();
+        all.find(|(_, known)| *known == name)
+            .map(|(table, _)| *table)
+    }
+
+    /// Its name.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        Self::ALL
+            .iter()
+            .find(|(table, _)| *table == self)
+            .map_or("", |(_, name)| name)
+    }
+}
+
+const USE_COLUMNS: [&str; 8] = [
+    "bookings",
+    "cancelled",
+    "no_shows",
+    "minutes",
+    "open_minutes",
+    "occupancy_permille",
+    "cancelled_permille",
+    "no_show_permille",
+];
+const SHARE_COLUMNS: [&str; 3] = ["minutes", "open_minutes", "occupancy_permille"];
+
+/// A table as CSV: RFC 4180, with a header line. The table by desk has all desks.
+#[must_use]
+pub fn csv(analytics: &Analytics, table: Table) -> String {
+    let mut csv = Csv::default();
+    match table {
+        Table::Desks => {
+            csv.head(&["desk", "label", "hall", "zone", "active"], &USE_COLUMNS);
+            for row in analytics.desks.iter().map(DeskUseBody::show) {
+                csv.text(&row.desk);
+                csv.text(&row.label);
+                csv.text(&row.hall);
+                csv.text(row.zone.as_deref().unwrap_or(""));
+                csv.text(if row.active { "true" } else { "false" });
+                csv.usage(&row.usage);
+            }
+        }
+        Table::Zones => {
+            let names = ["hall", "hall_name", "zone", "zone_name", "desks"];
+            csv.head(&names, &USE_COLUMNS);
+            for row in analytics.zones.iter().map(ZoneUseBody::show) {
+                csv.text(&row.hall);
+                csv.text(&row.hall_name);
+                csv.text(row.zone.as_deref().unwrap_or(""));
+                csv.text(row.zone_name.as_deref().unwrap_or(""));
+                csv.number(u64::try_from(row.desks).unwrap_or(u64::MAX));
+                csv.usage(&row.usage);
+            }
+        }
+        Table::Months => {
+            csv.head(&["month"], &USE_COLUMNS);
+            for (month, usage) in &analytics.months {
+                csv.text(&month.to_string());
+                csv.usage(&UseBody::show(usage));
+            }
+        }
+        Table::Weekdays => {
+            csv.head(&["weekday"], &SHARE_COLUMNS);
+            for row in weekdays(&analytics.total) {
+                csv.text(row.weekday);
+                csv.share(row.minutes, row.open_minutes, row.occupancy_permille);
+            }
+        }
+        Table::Hours => {
+            csv.head(&["hour"], &SHARE_COLUMNS);
+            for row in hours(&analytics.total) {
+                csv.number(u64::try_from(row.hour).unwrap_or(u64::MAX));
+                csv.share(row.minutes, row.open_minutes, row.occupancy_permille);
+            }
+        }
+        Table::LeadTimes => {
+            csv.head(&["from_hours", "under_hours", "bookings"], &[]);
+            for row in lead_times(&analytics.total) {
+                csv.optional(row.from_hours);
+                csv.optional(row.under_hours);
+                csv.number(row.bookings.into());
+                csv.end();
+            }
+        }
+    }
+    csv.text
+}
+
+/// A text in CSV under construction.
+#[derive(Default)]
+struct Csv {
+    text: String,
+    in_line: bool,
+}
+
+impl Csv {
+    fn head(&mut self, names: &[&str], more: &[&str]) {
+        for name in names.iter().chain(more) {
+            self.text(name);
+        }
+        self.end();
+    }
+
+    fn field(&mut self, field: &str) {
+        if self.in_line {
+            self.text.push(',');
+        }
+        self.in_line = true;
+        self.text.push_str(field);
+    }
+
+    /// A text that somebody chose. One that a spreadsheet would take for a formula begins with an apostrophe.
+    fn text(&mut self, text: &str) {
+        let formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
+        let guarded = if formula {
+            format!("'{text}")
+        } else {
+            text.to_owned()
+        };
+        if guarded.contains([',', '"', '\n', '\r']) {
+            self.field(&format!("\"{}\"", guarded.replace('"', "\"\"")));
+        } else {
+            self.field(&guarded);
+        }
+    }
+
+    fn number(&mut self, number: u64) {
+        self.field(&number.to_string());
+    }
+
+    fn optional(&mut self, number: Option<u64>) {
+        self.field(&number.map_or(String::new(), |number| number.to_string()));
+    }
+
+    fn usage(&mut self, usage: &UseBody) {
+        for number in [usage.bookings, usage.cancelled, usage.no_shows] {
+            self.number(number.into());
+        }
+        self.number(usage.minutes);
+        self.number(usage.open_minutes);
+        self.optional(usage.occupancy_permille);
+        self.optional(usage.cancelled_permille);
+        self.optional(usage.no_show_permille);
+        self.end();
+    }
+
+    fn share(&mut self, minutes: u64, open_minutes: u64, permille: Option<u64>) {
+        self.number(minutes);
+        self.number(open_minutes);
+        self.optional(permille);
+        self.end();
+    }
+
+    fn end(&mut self) {
+        self.text.push_str("\r\n");
+        self.in_line = false;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn fields_are_quoted_where_they_must_be_and_formulas_are_none() {
+        let mut csv = Csv::default();
+        csv.head(&["a", "b"], &["c"]);
+        csv.text("A-1");
+        csv.text("one, \"two\"");
+        csv.text("=SUM(A1)");
+        csv.end();
+        csv.text("-1");
+        csv.optional(None);
+        csv.number(7);
+        csv.end();
+        assert_eq!(
+            csv.text,
+            "a,b,c\r\nA-1,\"one, \"\"two\"\"\",'=SUM(A1)\r\n'-1,,7\r\n"
+        );
+    }
+
+    #[test]
+    fn tables_are_found_by_their_names() {
+        for (table, name) in Table::ALL {
+            assert_eq!((Table::named(name), table.name()), (Some(table), name));
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! The route table of the API, and the OpenAPI document that is generated from it.
+//!
+//! Each line names a handler. The handler's method and path are declared above it with its documentation, so the document and the
+//! routes cannot disagree. Only the documentation's browser and the probes' second paths are routed elsewhere.
+
+use std::sync::{Arc, LazyLock};
+
+use axum::Router;
+use utoipa_axum::{router::OpenApiRouter, routes};
+
+use crate::{App, accounts, bookings, cluster, docs, mail, openapi, reports, spaces, webhooks};
+
+pub(crate) fn api() -> Router<Arc<App>> {
+    ROUTES_AND_DOCUMENT.0.clone()
+}
+
+/// The OpenAPI document, as JSON.
+#[must_use]
+pub fn openapi_document() -> &'static str {
+    &ROUTES_AND_DOCUMENT.1
+}
+
+/// Both follow from the program alone, and take some milliseconds to make: once for all nodes of a process.
+static ROUTES_AND_DOCUMENT: LazyLock<(Router<Arc<App>>, String)> =
+    LazyLock::new(routes_and_document);
+
+/// The route table.
+fn routes_and_document() -> (Router<Arc<App>>, String) {
+    let (routes, document) = OpenApiRouter::with_openapi(openapi::frame())
+        // Registering, signing in and out.
+        .routes(routes!(accounts::sign_in::register))
+        .routes(routes!(
+            accounts::sign_in::sign_in,
+            accounts::sign_in::sign_out_everywhere
+        ))
+        .routes(routes!(accounts::sign_in::refresh))
+        .routes(routes!(accounts::sign_in::sign_out))
+        .routes(routes!(accounts::email_links::request_password_reset))
+        .routes(routes!(accounts::email_links::reset_password))
+        .routes(routes!(accounts::email_links::verify_email))
+        // Oneself.
+        .routes(routes!(
+            accounts::me::show,
+            accounts::me::change,
+            accounts::me::erase
+        ))
+        .routes(routes!(accounts::me::change_password))
+        .routes(routes!(accounts::me::export))
+        .routes(routes!(bookings::feeds::open, bookings::feeds::close))
+        .routes(routes!(bookings::feeds::mine))
+        .routes(routes!(mail::preferences, mail::set_preferences))
+        .routes(routes!(accounts::email_links::request_email_verification))
+        .routes(routes!(accounts::credentials::sessions))
+        .routes(routes!(accounts::credentials::close_session))
+        .routes(routes!(
+            accounts::credentials::create_token,
+            accounts::credentials::tokens
+        ))
+        .routes(routes!(accounts::credentials::revoke_token))
+        .routes(routes!(
+            accounts::credentials::set_up_totp,
+            accounts::credentials::totp,
+            accounts::credentials::remove_totp
+        ))
+        .routes(routes!(accounts::credentials::confirm_totp))
+        // Spaces, what is free in them, what changes in them.
+        .routes(routes!(spaces::space::list))
+        .routes(routes!(spaces::space::show))
+        .routes(routes!(spaces::availability::show))
+        .routes(routes!(spaces::events::follow))
+        // Bookings.
+        .routes(routes!(bookings::booking::create, bookings::booking::list))
+        .routes(routes!(bookings::booking::check))
+        .routes(routes!(bookings::booking::show, bookings::booking::change))
+        .routes(routes!(bookings::booking::cancel))
+        .routes(routes!(bookings::check_ins::check_in))
+        .routes(routes!(bookings::check_ins::check_in_at_desk))
+        // Waiting lists.
+        .routes(routes!(bookings::waitlist::join, bookings::waitlist::list))
+        .routes(routes!(bookings::waitlist::show, bookings::waitlist::leave))
+        .routes(routes!(bookings::waitlist::confirm))
+        // Several of them together.
+        .routes(routes!(bookings::groups::suggest))
+        .routes(routes!(bookings::groups::create))
+        .routes(routes!(bookings::groups::show))
+        .routes(routes!(bookings::groups::cancel))
+        .routes(routes!(bookings::series::create))
+        .routes(routes!(bookings::series::show))
+        .routes(routes!(bookings::series::cancel))
+        // Administrators.
+        .routes(routes!(spaces::admin::list, spaces::admin::create_space))
+        .routes(routes!(spaces::admin::put_space, spaces::admin::change))
+        .routes(routes!(spaces::admin::export))
+        .routes(routes!(reports::analytics::show))
+        .routes(routes!(spaces::admin::create_hall))
+        .routes(routes!(spaces::admin::show_hall, spaces::admin::put_hall))
+        .routes(routes!(
+            spaces::admin::show_desk,
+            spaces::admin::switch_desk
+        ))
+        .routes(routes!(spaces::blocks::create, spaces::blocks::list))
+        .routes(routes!(spaces::blocks::remove))
+        .routes(routes!(accounts::admin::list))
+        .routes(routes!(accounts::admin::show, accounts::admin::change))
+        .routes(routes!(bookings::feeds::of_desk))
+        .routes(routes!(bookings::check_ins::code))
+        .routes(routes!(bookings::check_ins::qr))
+        .routes(routes!(mail::show))
+        .routes(routes!(mail::retry))
+        .routes(routes!(mail::drop))
+        .routes(routes!(webhooks::create, webhooks::list))
+        .routes(routes!(webhooks::show, webhooks::change, webhooks::remove))
+        .routes(routes!(webhooks::rotate))
+        .routes(routes!(webhooks::ping))
+        .routes(routes!(webhooks::replay))
+        .routes(routes!(webhooks::replay_message))
+        .routes(routes!(accounts::admin::set_role))
+        .routes(routes!(bookings::admin::list))
+        .routes(routes!(bookings::admin::cancel))
+        .routes(routes!(accounts::credentials::remove_totp_of))
+        .routes(routes!(
+            accounts::settings::show,
+            accounts::settings::change
+        ))
+        .routes(routes!(
+            accounts::settings::create_invite,
+            accounts::settings::invites
+        ))
+        .routes(routes!(accounts::settings::remove_invite))
+        .routes(routes!(bookings::admin::import))
+        .routes(routes!(reports::audit::list))
+        .routes(routes!(reports::audit::prove))
+        // Operators.
+        .routes(routes!(cluster::show))
+        .routes(routes!(cluster::init))
+        .routes(routes!(cluster::transfer_leader))
+        .routes(routes!(cluster::snapshot))
+        .routes(routes!(cluster::backup::take))
+        .routes(routes!(cluster::add_node))
+        .routes(routes!(cluster::remove_node, cluster::update_node))
+        .routes(routes!(cluster::upgrade))
+        // Health.
+        .routes(routes!(cluster::health::livez))
+        .routes(routes!(cluster::health::readyz))
+        .routes(routes!(cluster::health::metrics))
+        // What explains all this.
+        .routes(routes!(docs::openapi))
+        .routes(routes!(docs::problems))
+        .split_for_parts();
+    (routes, openapi::complete(document))
+}

@@ -1,0 +1,128 @@
+//! The availability endpoint: free desks and slots on one day, with an `ETag`.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use axum::{
+    extract::State,
+    http::{HeaderMap, HeaderValue, StatusCode, header},
+    response::{IntoResponse, Response},
+};
+use mesto_booking::{
+    spaces::calendar::{DAY_MINUTES, LocalDate},
+    text::Slug,
+};
+use mesto_service::{
+    limits::FILTER_FEATURES_MAX,
+    spaces::availability::{Availability, Wanted},
+};
+
+use super::wire::{AvailabilityBody, parse_minute};
+use crate::{
+    App,
+    extract::{Anyone, Given, Parameters, PathText, Query, bad_query},
+    middleware::{AnswerIndex, etag},
+    problem::Problem,
+};
+
+/// What is free
+///
+/// Desks of a space with a free slot on a local date, and which slots those are. Slots that have started are left out.
+#[utoipa::path(get, path = "/api/v1/spaces/{space}/availability", tag = "spaces", operation_id = "show_availability", security((), ("bearer" = [])),
+    params(
+        ("space" = String, Path, description = "Its id or slug"),
+        ("date" = String, Query, description = "The local date, `YYYY-MM-DD`, from 1970 on", format = Date),
+        ("from" = Option<String>, Query, description = "Only slots that start at this local time or later, `HH:MM`", pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$"),
+        ("to" = Option<String>, Query, description = "Only slots that end by this local time, `HH:MM` up to `24:00`", pattern = "^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$"),
+        ("hall" = Option<String>, Query, description = "Only this hall, by id or name", min_length = 1),
+        ("zone" = Option<String>, Query, description = "Only this zone, by id, name or kind", min_length = 1),
+        ("feature" = Option<Vec<String>>, Query, description = "Only desks with this feature; may be repeated"),
+        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the answer that you already have"),
+    ),
+    responses(
+        (status = 200, description = "What is free", body = AvailabilityBody),
+        (status = 304, description = "It is as it was"),
+        (status = 404, description = "`not_found`: there is no such space, or it has no such hall or zone"),
+))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    _: Anyone,
+    PathText(space): PathText,
+    headers: HeaderMap,
+    query: Query<Wanted>,
+) -> Result<Response, Problem> {
+    let wanted = &query.value;
+    let show = |free: &Availability| {
+        let body = AvailabilityBody::show(free, wanted.date.to_string());
+        serde_json::to_vec(&body).expect("the body holds nothing but texts, numbers and lists")
+    };
+    let free = app
+        .service
+        .availability(query.consistency, &space, wanted, show);
+    let seen = free.await?;
+    let text = seen.value;
+    let tag = HeaderValue::try_from(format!("\"{}\"", text.hash)).expect("a hash is visible ASCII");
+    let mut response = if etag::is_known(&headers, &tag) {
+        StatusCode::NOT_MODIFIED.into_response()
+    } else {
+        let kind = HeaderValue::from_static("application/json");
+        ([(header::CONTENT_TYPE, kind)], text.bytes).into_response()
+    };
+    let headers = response.headers_mut();
+    headers.insert(header::ETAG, tag);
+    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
+    response.extensions_mut().insert(AnswerIndex(seen.index));
+    Ok(response)
+}
+
+impl Parameters for Wanted {
+    const NAMES: &'static [(&'static str, bool)] = &[
+        ("date", false),
+        ("from", false),
+        ("to", false),
+        ("hall", false),
+        ("zone", false),
+        ("feature", true),
+    ];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        let date = given
+            .one("date")
+            .ok_or_else(|| bad_query("date", "it is needed"))?;
+        let date: LocalDate = date
+            .parse()
+            .map_err(|_| bad_query("date", "it must be a date from 1970-01-01 on, YYYY-MM-DD"))?;
+        let mut minute = |name: &str, default: u16| match given.one(name) {
+            None => Ok(default),
+            Some(text) => {
+                parse_minute(&text).ok_or_else(|| bad_query(name, "it must be a local time, HH:MM"))
+            }
+        };
+        let (from_minute, to_minute) = (minute("from", 0)?, minute("to", DAY_MINUTES)?);
+        if from_minute >= to_minute {
+            return Err(bad_query("to", "it must be later than from"));
+        }
+        let mut name = |name: &str| match given.one(name) {
+            Some(text) if text.is_empty() || text.len() > 128 => {
+                Err(bad_query(name, "it must be a name or an id"))
+            }
+            text => Ok(text),
+        };
+        let (hall, zone) = (name("hall")?, name("zone")?);
+        let features = given.all("feature");
+        if features.len() > FILTER_FEATURES_MAX {
+            return Err(bad_query("feature", "there are too many of them"));
+        }
+        let features: Result<BTreeSet<Slug>, _> =
+            features.iter().map(|feature| feature.parse()).collect();
+        let features =
+            features.map_err(|_| bad_query("feature", "it must be the name of a feature"))?;
+        Ok(Self {
+            date,
+            from_minute,
+            to_minute,
+            hall,
+            zone,
+            features,
+        })
+    }
+}

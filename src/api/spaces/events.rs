@@ -1,0 +1,112 @@
+//! Live changes of a space, as a stream of server-sent events (SSE).
+
+use std::{convert::Infallible, sync::Arc, time::Duration};
+
+use axum::{
+    extract::State,
+    http::HeaderMap,
+    response::{
+        IntoResponse, Response,
+        sse::{Event, KeepAlive, Sse},
+    },
+};
+use futures_util::{Stream, StreamExt};
+use mesto_booking::text::TimeZoneName;
+use mesto_service::{
+    json::show_kind,
+    spaces::events::{Change, Item},
+};
+use serde_json::{Value, json};
+
+use crate::{
+    App,
+    extract::{Anyone, ClientAddress, Given, LOG_INDEXES, Parameters, PathText, Query, log_index},
+    problem::{Code, Problem},
+    wire::show_instant,
+};
+
+/// From which index an event stream goes on.
+#[derive(Debug)]
+pub(crate) struct From {
+    after: Option<u64>,
+}
+
+impl Parameters for From {
+    const NAMES: &'static [(&'static str, bool)] = &[("after", false)];
+
+    fn take(given: &mut Given) -> Result<Self, Problem> {
+        Ok(Self {
+            after: given.number("after", LOG_INDEXES)?,
+        })
+    }
+}
+
+/// Live changes
+///
+/// A stream of server-sent events. The first is `ready` (or `reset`: look at everything again); each `change` after it
+/// holds all that one log entry changed, and its `id` is the log index. `Last-Event-ID` resumes without a gap.
+#[utoipa::path(get, path = "/api/v1/spaces/{space}/events", tag = "spaces", operation_id = "follow_space", security((), ("bearer" = [])),
+    params(
+        ("space" = String, Path, description = "Its id or slug"),
+        ("after" = Option<u64>, Query, description = "The log index after which to begin; `Last-Event-ID` goes before it"),
+        ("Last-Event-ID" = Option<u64>, Header, description = "The id of the last event that was seen"),
+    ),
+    responses((status = 200, description = "The stream", body = String, content_type = "text/event-stream")))]
+pub(crate) async fn follow(
+    State(app): State<Arc<App>>,
+    _: Anyone,
+    PathText(space): PathText,
+    headers: HeaderMap,
+    ClientAddress(client): ClientAddress,
+    query: Query<From>,
+) -> Result<Response, Problem> {
+    let share = app.admission.streams.take(&client).ok_or_else(|| {
+        Problem::new(
+            Code::Overloaded,
+            "as many streams as may be are open from your address",
+        )
+    })?;
+    let after = log_index(&headers, "Last-Event-ID")?.or(query.value.after);
+    let subscription = app.service.follow(&space, after, query.consistency);
+    let subscription = subscription.await?;
+    let zone = subscription.time_zone.clone();
+    let stream = subscription.items().map(move |item| {
+        // Held as long as the stream is.
+        let _share = &share;
+        Ok::<Event, Infallible>(show_item(&item, &zone))
+    });
+    let silence = Duration::from_millis(app.service.limits().event_keep_alive_ms);
+    Ok(sse(stream, silence))
+}
+
+fn sse(
+    stream: impl Stream<Item = Result<Event, Infallible>> + Send + 'static,
+    silence: Duration,
+) -> Response {
+    Sse::new(stream)
+        .keep_alive(KeepAlive::new().interval(silence).text("still here"))
+        .into_response()
+}
+
+fn show_item(item: &Item, zone: &TimeZoneName) -> Event {
+    let (name, index, data) = match item {
+        Item::Ready { index } => ("ready", *index, json!({"index": index})),
+        Item::Reset { index } => ("reset", *index, json!({"index": index})),
+        Item::Change(change) => ("change", change.index, show_change(change, zone)),
+    };
+    // JSON on one line: it holds no line break that an event could not carry.
+    Event::default()
+        .event(name)
+        .id(index.to_string())
+        .data(data.to_string())
+}
+
+/// What one log entry changed, as the data of an event.
+fn show_change(change: &Change, zone: &TimeZoneName) -> Value {
+    let kinds: Vec<Value> = change
+        .kinds
+        .iter()
+        .map(|kind| show_kind(kind, zone))
+        .collect();
+    json!({"index": change.index, "at": show_instant(change.at, zone), "changes": kinds})
+}

@@ -1,0 +1,48 @@
+//! Request and response bodies of the administrators' space list and desk switch.
+
+use mesto_service::spaces::floors::SpaceCounts;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::SpaceSummary;
+use crate::wire::show_instant;
+
+/// A space in an administrator's list.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AdminSpaceBody {
+    /// What every list says about it.
+    #[serde(flatten)]
+    pub summary: SpaceSummary,
+    /// Raised by each change of its hours and rules, and of its zones'.
+    pub schedule_revision: u32,
+    /// When it was made.
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// How many halls it has.
+    pub halls: usize,
+    /// How many desks, those included that are switched off.
+    pub desks: usize,
+}
+
+impl AdminSpaceBody {
+    /// A space with how much is in it.
+    #[must_use]
+    pub fn show(counts: &SpaceCounts) -> Self {
+        let space = &counts.space;
+        Self {
+            summary: SpaceSummary::show(space),
+            schedule_revision: space.schedule_revision,
+            created_at: show_instant(space.created_at, &space.details.time_zone),
+            halls: counts.halls,
+            desks: counts.desks,
+        }
+    }
+}
+
+/// Whether a desk can be booked.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DeskSwitch {
+    /// From now on.
+    pub active: bool,
+}

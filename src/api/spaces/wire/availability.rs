@@ -1,0 +1,86 @@
+//! The response body of availability: the free slots of each desk on one day.
+
+use mesto_booking::spaces::layout::Desk;
+use mesto_service::spaces::{availability::Availability, schedule::Slot};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::SpaceSummary;
+use crate::wire::show_instant;
+
+/// What is free on one local day.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AvailabilityBody {
+    /// The space.
+    pub space: SpaceSummary,
+    /// The local date.
+    #[schema(example = "2026-03-02")]
+    pub date: String,
+    /// In whose local time.
+    pub time_zone: String,
+    /// The slots that have not started, in order of start. Those of zones that open at times of their own may overlap
+    /// others.
+    pub slots: Vec<SlotBody>,
+    /// Desks with a free slot.
+    pub desks: Vec<FreeDeskBody>,
+}
+
+/// A slot.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SlotBody {
+    /// From when.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+    /// The local start.
+    #[schema(example = "09:00")]
+    pub local: String,
+}
+
+/// A desk with a free slot.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct FreeDeskBody {
+    /// Its id.
+    pub desk: String,
+    /// What stands on it.
+    pub label: String,
+    /// The hall's id.
+    pub hall: String,
+    /// The zone's id, if it has one.
+    pub zone: Option<String>,
+    /// What it has.
+    pub features: Vec<String>,
+    /// Which slots are free: indexes into `slots`, from 0.
+    pub free: Vec<usize>,
+}
+
+impl AvailabilityBody {
+    /// What is free.
+    #[must_use]
+    pub fn show(availability: &Availability, date: String) -> Self {
+        let space = &availability.whole.space;
+        let zone = &space.details.time_zone;
+        let slot = |slot: &Slot| SlotBody {
+            starts_at: show_instant(slot.interval.starts(), zone),
+            ends_at: show_instant(slot.interval.ends(), zone),
+            local: slot.local(),
+        };
+        let desk = |(desk, free): (&Desk, &[usize])| FreeDeskBody {
+            desk: desk.id.to_string(),
+            label: desk.label.to_string(),
+            hall: desk.hall.to_string(),
+            zone: desk.zone.map(|zone| zone.to_string()),
+            features: desk.features.iter().map(ToString::to_string).collect(),
+            free: free.to_vec(),
+        };
+        Self {
+            date,
+            time_zone: zone.to_string(),
+            slots: availability.slots.iter().map(slot).collect(),
+            desks: availability.desks().map(desk).collect(),
+            space: SpaceSummary::show(space),
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! Pagination cursors that hold more than an id.
+
+use std::{fmt, str::FromStr};
+
+use mesto_booking::{Instant, query::UserCursor};
+
+/// A cursor of a list that goes by more than one id.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Cursor<T>(pub T);
+
+/// A text that no list gave.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct CursorError;
+
+impl fmt::Display for Cursor<UserCursor> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.0 {
+            UserCursor::Id(id) => id.fmt(f),
+            UserCursor::Email(email) => email.fmt(f),
+        }
+    }
+}
+
+impl FromStr for Cursor<UserCursor> {
+    type Err = CursorError;
+
+    fn from_str(text: &str) -> Result<Self, CursorError> {
+        let id = text.parse().map(UserCursor::Id);
+        id.or_else(|_| text.parse().map(UserCursor::Email))
+            .map(Self)
+            .map_err(|_| CursorError)
+    }
+}
+
+/// `<milliseconds>-<id>`, for places in an order of time.
+impl<T: fmt::Display> fmt::Display for Cursor<(Instant, T)> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (at, id) = &self.0;
+        write!(f, "{}-{id}", at.as_ms())
+    }
+}
+
+impl<T: FromStr> FromStr for Cursor<(Instant, T)> {
+    type Err = CursorError;
+
+    fn from_str(text: &str) -> Result<Self, CursorError> {
+        let (ms, id) = text.split_once('-').ok_or(CursorError)?;
+        let digits = ms.len() <= 15 && ms.bytes().all(|byte| byte.is_ascii_digit());
+        let ms: u64 = ms.parse().map_err(|_| CursorError)?;
+        let id = id.parse().map_err(|_| CursorError)?;
+        if digits {
+            Ok(Self((Instant::from_ms(ms), id)))
+        } else {
+            Err(CursorError)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use mesto_booking::{ids::BookingId, query::StartCursor};
+
+    #[test]
+    fn cursors_come_back_as_they_went() {
+        let start = Cursor((
+            Instant::from_ms(1_772_433_000_000),
+            BookingId::from_number(7),
+        ));
+        assert_eq!(start.to_string().parse(), Ok(start));
+        for user in ["usr_0000000002000", "anna@example.com"] {
+            let cursor: Result<Cursor<UserCursor>, _> = user.parse();
+            assert_eq!(cursor.map(|cursor| cursor.to_string()), Ok(user.to_owned()));
+        }
+        for bad in [
+            "",
+            "-",
+            "1",
+            "1-",
+            "x-bkg_0000000002000",
+            "+1-bkg_0000000002000",
+        ] {
+            assert_eq!(
+                bad.parse::<Cursor<StartCursor>>(),
+                Err(CursorError),
+                "{bad}"
+            );
+            assert_eq!(bad.parse::<Cursor<UserCursor>>(), Err(CursorError), "{bad}");
+        }
+    }
+}
