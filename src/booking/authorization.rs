@@ -1,5 +1,6 @@
-//! Rule 1: what the caller may do. Roles are read from the state at this very entry, so that a
-//! right that was taken away is gone, whatever an access token still says.
+//! Authorization: what the caller may do (rule 1).
+//!
+//! Roles are read from the state at this log entry, so a revoked right is gone whatever an access token still says.
 
 use crate::{
     accounts::{
@@ -27,7 +28,6 @@ pub(crate) enum Authority {
     Space {
         /// Who it is.
         own: UserId,
-        /// Where.
         space: SpaceId,
     },
     /// Their own only.
@@ -35,7 +35,7 @@ pub(crate) enum Authority {
 }
 
 impl Authority {
-    /// Whether it covers that user with all that is theirs.
+    /// Whether the caller may act for that user in everything.
     pub(crate) fn covers(self, user: UserId) -> bool {
         match self {
             Authority::All => true,
@@ -58,7 +58,7 @@ impl Authority {
     }
 }
 
-/// The caller's authority. Barred, erased and unknown users have none.
+/// The caller's authority. Suspended, erased and unknown users have none.
 pub(crate) fn authority(store: &dyn Store, actor: Actor) -> Result<Authority, Refusal> {
     let Actor::Member(id) = actor else {
         return Ok(Authority::All);
@@ -93,7 +93,7 @@ pub(crate) fn require_staff_of(
     }
 }
 
-/// With which invitation, if any, a stranger with this address may register.
+/// Checks that an anonymous caller may register with this address. Returns the invitation used, if any.
 pub(crate) fn admission(
     store: &dyn Store,
     now: Instant,
@@ -107,7 +107,7 @@ pub(crate) fn admission(
             Err(Closed::Domain) => Err(Refusal::EmailDomainRefused),
         };
     };
-    // The space may not be there any more in a state to come.
+    // A later state may no longer have the space.
     let has_its_space = |invite: &Invite| match invite.role {
         Role::FrontDesk(space) => keys::space::get(store, space).is_some(),
         Role::Member | Role::Admin => true,
@@ -157,7 +157,7 @@ pub(crate) fn guest(
     Ok(user)
 }
 
-/// Whoever acts for themselves needs an address that is known to be theirs, where that is asked. Whoever acts for somebody else
+/// Where the settings require it, a user who acts for themselves needs a verified address. A caller who acts for somebody else
 /// vouches for them.
 fn check_verified(store: &dyn Store, actor: Actor, user: &User) -> Result<(), Refusal> {
     let is_for_oneself = actor == Actor::Member(user.id);
@@ -175,7 +175,7 @@ fn manages_desk(store: &dyn Store, authority: Authority, desk: DeskId) -> bool {
     keys::desk::get(store, desk).is_some_and(|desk| desk.space == space)
 }
 
-/// Whoever moves somebody else's booking manages the desk that it goes to as well; whoever moves their own could book there.
+/// Moving another user's booking requires managing the target desk too. Moving one's own requires the right to book there.
 pub(crate) fn may_move_to(
     store: &dyn Store,
     actor: Actor,

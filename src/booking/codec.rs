@@ -1,5 +1,4 @@
-//! The one place that knows how values become bytes: a version byte, then bincode (variable-length
-//! little-endian integers).
+//! Serialization of stored values: a version byte, then bincode (variable-length little-endian integers).
 //!
 //! bincode is no longer maintained. Nothing outside this file names it, the golden files under
 //! `tests/golden/` pin its bytes, and the version byte lets another encoding take its place.
@@ -27,7 +26,6 @@ const VERSION_WITH_ADDITION: u8 = 2;
 /// The next byte is a format.
 const WITH_FORMAT: u8 = 3;
 
-/// Why bytes couldn't be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeError {
     /// There is nothing, not even a version.
@@ -50,7 +48,6 @@ pub enum DecodeError {
     TooLong(usize),
 }
 
-/// The value's bytes.
 pub fn encode<T: Serialize>(value: &T) -> Vec<u8> {
     versioned(VERSION, value)
 }
@@ -93,9 +90,6 @@ pub fn format_of(bytes: &[u8]) -> u32 {
 }
 
 /// Reads what [`encode`] wrote.
-///
-/// # Errors
-/// The bytes aren't exactly one value of a known version.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, DecodeError> {
     decode_limited::<T, MAX_DECODED_BYTES>(bytes)
 }

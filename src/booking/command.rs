@@ -1,4 +1,4 @@
-//! What can be asked of the state machine, and by whom.
+//! Commands of the state machine, and their envelope with the actor and the idempotency key.
 //!
 //! A command holds parsed values only, and everything that apply must not find out for itself:
 //! hashes of passwords and tokens, instants computed from local time.
@@ -43,22 +43,20 @@ pub const MAX_COMMAND_BYTES: usize = 128 * 1024;
 pub struct Envelope {
     /// The same key gets the same answer, and is applied once.
     pub dedup: DedupKey,
-    /// What was asked, as the asker put it: another fingerprint under the same key is refused.
+    /// Identifies the request. Another fingerprint under the same key is refused.
     pub fingerprint: Fingerprint,
-    /// Who asks.
     pub actor: Actor,
-    /// What is asked.
     pub command: Command,
-    /// What the secrets are drawn from that its asker is shown, if they may have to be told again. The draw of the try that
-    /// is decided is remembered with the answer, and told with it to every other try.
+    /// The source of the secrets that the caller is shown, if a retry must show them again. The draw of the attempt that is decided
+    /// is stored with the reply, and returned to every other attempt.
     #[serde(skip)]
     pub draw: Option<Draw>,
 }
 
-/// What the secrets of one request follow from, beside the client's own key.
+/// The input from which the secrets of one request are derived, together with the client's own key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Draw {
-    /// Drawn anew for each try.
+    /// Random for each attempt.
     pub seed: Seed,
     /// The key whose secret goes in: the one that signed then.
     pub key: KeyId,
@@ -72,16 +70,13 @@ impl Envelope {
     }
 
     /// Reads what [`Self::encode`] wrote.
-    ///
-    /// # Errors
-    /// The bytes aren't exactly one envelope of a known version.
     pub fn decode(bytes: &[u8]) -> Result<Envelope, codec::DecodeError> {
         let (envelope, draw) = codec::decode_with::<Envelope, _, MAX_COMMAND_BYTES>(bytes)?;
         Ok(Envelope { draw, ..envelope })
     }
 }
 
-/// What names one intention, however often it is sent.
+/// An idempotency key: identifies one request, however often it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum DedupKey {
     /// From a client's `Idempotency-Key`; remembered for 24 to 48 hours.
@@ -101,7 +96,7 @@ impl DedupKey {
     }
 
     /// The key of an `Idempotency-Key` sent without signing in. `scope` is what the request is
-    /// about (the e-mail address of a registration), so that strangers' keys stay apart.
+    /// about (the email address of a registration), so that anonymous callers' keys stay apart.
     #[must_use]
     pub fn for_stranger(scope: &str, client_key: &str) -> DedupKey {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 idempotency key of a stranger");
@@ -147,7 +142,6 @@ impl Fingerprint {
         Fingerprint(first_half(&hasher.finalize()))
     }
 
-    /// The fingerprint with these bytes.
     #[must_use]
     pub const fn from_bytes(bytes: [u8; 16]) -> Fingerprint {
         Fingerprint(bytes)
@@ -169,14 +163,13 @@ fn first_half(hash: &blake3::Hash) -> [u8; 16] {
     *half
 }
 
-/// Who asks. What a member may do is looked up in the state, never taken from the command.
+/// The caller. A member's rights are looked up in the state, never taken from the command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Actor {
-    /// A signed-in user.
     Member(UserId),
-    /// Whoever holds the cluster's own secrets: its command line.
+    /// The operator's command line, which holds the cluster's secrets.
     Operator,
-    /// The cluster itself, and a stranger's request that the service layer let in (registering).
+    /// The cluster itself, or an anonymous request that the service layer accepted (registering).
     System,
 }
 
@@ -188,7 +181,6 @@ pub struct Placement {
     pub space: SpaceId,
     /// The space's revision then.
     pub schedule_revision: u32,
-    /// From when to when.
     pub interval: Interval,
     /// Whether it lies on the grid.
     pub grid: Result<Grid, GridRefusal>,
@@ -197,7 +189,7 @@ pub struct Placement {
     pub bookable_from: Instant,
     /// The local week (Monday to Monday) in which it starts; at most eight days long.
     pub week: Interval,
-    /// When it starts by the clock on the space's wall.
+    /// The local start time.
     pub local: LocalStart,
 }
 
@@ -219,7 +211,6 @@ pub enum GridRefusal {
     Closed,
 }
 
-/// What is asked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Command {
     /// Changes nothing but time, which moves on with every entry.
@@ -233,32 +224,26 @@ pub enum Command {
         /// once to be the first.
         replaces: Option<KeyId>,
     },
-    /// Makes an account, with the role of a member or the one that the invitation gives. System, as far as the settings let
-    /// strangers register; operator and admins.
+    /// Makes an account, with the role of a member or the one that the invitation gives. System, as far as the settings allow
+    /// self-registration; operator and admins.
     RegisterUser {
         /// Must not be taken.
         email: Email,
-        /// What to call the user.
         display_name: Option<DisplayName>,
-        /// The password's hash.
         password_hash: PasswordHash,
         /// The hash of the invitation that is used up by it.
         invite: Option<TokenHash>,
     },
     /// Changes what a user is called. The user or an admin.
     UpdateUser {
-        /// Whose account.
         user: UserId,
-        /// What to call the user from now on.
         display_name: Option<DisplayName>,
-        /// Refused if the account's version is another by now.
+        /// Refused if the account's version differs.
         expected_version: Option<u32>,
     },
     /// Changes a password and closes the user's other sessions. The user or an admin.
     ChangePassword {
-        /// Whose.
         user: UserId,
-        /// The new password's hash.
         password_hash: PasswordHash,
         /// The version of the credential that the old password was checked against; `None` if
         /// none was (an admin).
@@ -270,28 +255,14 @@ pub enum Command {
     /// cancelled, past ones stay as statistics. The user or an admin. Asking again for an erased
     /// user (admin, operator, system) cancels what a first, bounded, pass left. Remembered answers
     /// to the user's own commands go when they are forgotten, within two days.
-    DeleteUser {
-        /// Whose.
-        user: UserId,
-    },
+    DeleteUser { user: UserId },
     /// Gives a user another role. Operator and admins.
-    SetRole {
-        /// Whose, by address.
-        email: Email,
-        /// From now on.
-        role: Role,
-    },
-    /// Bars a user or lets one in again; barring closes the sessions. Operator and admins.
-    SetUserDisabled {
-        /// Whose.
-        user: UserId,
-        /// Barred or not.
-        disabled: bool,
-    },
+    SetRole { email: Email, role: Role },
+    /// Suspends or reinstates a user; suspension closes the sessions. Operator and admins.
+    SetUserDisabled { user: UserId, disabled: bool },
     /// Opens a session for a user whose password the service layer has checked. System, or the
     /// user.
     OpenSession {
-        /// Whose.
         user: UserId,
         /// The version of the credential that the password was checked against.
         credential_version: u32,
@@ -299,9 +270,8 @@ pub enum Command {
         refresh_token_hash: TokenHash,
         /// How long it lasts unless refreshed, at most [`crate::MAX_SESSION_TTL_MS`].
         ttl_ms: u64,
-        /// What the client calls itself.
         label: Option<ClientLabel>,
-        /// The second factor, which a user must have shown who has one.
+        /// Required if the user has a second factor.
         factor: Option<FactorProof>,
     },
     /// Exchanges a refresh token. Showing one that was exchanged before ends the session.
@@ -314,45 +284,36 @@ pub enum Command {
         ttl_ms: u64,
     },
     /// Closes a session. Closing one that isn't there is fine. The user or an admin.
-    CloseSession {
-        /// Which.
-        session: SessionId,
-    },
+    CloseSession { session: SessionId },
     /// Closes all sessions of a user. The user or an admin.
-    CloseAllSessions {
-        /// Whose.
-        user: UserId,
-    },
+    CloseAllSessions { user: UserId },
     /// Makes a space or changes one. Operator and admins.
     PutSpace {
         /// The space to change; `None` makes one.
         space: Option<SpaceId>,
         /// Everything an admin sets; what was there before is replaced.
         details: SpaceDetails,
-        /// Refused if the space's revision is another by now.
+        /// Refused if the space's revision differs.
         expected_revision: Option<u32>,
     },
     /// Makes a hall or changes one. Operator and admins.
     PutHall {
-        /// Where.
         space: SpaceId,
         /// The hall to change; `None` makes one, whose name no other hall of the space has.
         hall: Option<HallId>,
         /// Everything an admin sets; what was there before is replaced.
         draft: HallDraft,
-        /// Refused if the hall's version is another by now.
+        /// Refused if the hall's version differs.
         expected_version: Option<u32>,
     },
     /// Makes or changes desks of a hall, all or none. Operator and admins.
     PutDesks {
-        /// In which hall.
         hall: HallId,
         /// At most [`MAX_DESKS_PER_COMMAND`].
         desks: Vec<DeskDraft>,
     },
     /// Switches a desk on or off; bookings it has stay. Operator and admins.
     SetDeskActive {
-        /// Which.
         desk: DeskId,
         /// Whether it can be booked.
         active: bool,
@@ -361,20 +322,16 @@ pub enum Command {
     CreateBooking {
         /// For whom; `None` is the actor.
         for_user: Option<UserId>,
-        /// Which desk.
         desk: DeskId,
-        /// From when to when.
         placement: Placement,
     },
     /// Gives a booking another time, another desk, or both. As [`Self::CreateBooking`].
     MoveBooking {
-        /// Which.
         booking: BookingId,
         /// The desk to move to; `None` stays.
         desk: Option<DeskId>,
-        /// From when to when.
         placement: Placement,
-        /// Refused if the booking's version is another by now.
+        /// Refused if the booking's version differs.
         expected_version: Option<u32>,
         /// The version from which the proposer took what was not asked to change. Where it is another by now, the placement is as
         /// stale as one by an old schedule, and is refused as such.
@@ -382,14 +339,12 @@ pub enum Command {
     },
     /// Cancels a booking; cancelling a cancelled one changes nothing. As [`Self::CreateBooking`].
     CancelBooking {
-        /// Which.
         booking: BookingId,
-        /// Refused if the booking's version is another by now.
+        /// Refused if the booking's version differs.
         expected_version: Option<u32>,
     },
-    /// Brings in many bookings of one space, past ones too: rules 4 and 5 (not started, window
-    /// and limits) don't apply, all others do. Rows that are refused are left out. Operator and
-    /// admins.
+    /// Imports many bookings of one space, past ones too: rules 4 and 5 (not started, window and limits) don't apply, all others do.
+    /// Rows that are refused are left out. Operator and admins.
     ImportBookings {
         /// The space by whose grid the rows were placed.
         space: SpaceId,
@@ -399,15 +354,9 @@ pub enum Command {
         rows: Vec<ImportRow>,
     },
     /// As [`Self::SetRole`], for whom an id names: an address may get another holder, an id never.
-    SetRoleOf {
-        /// Whose.
-        user: UserId,
-        /// From now on.
-        role: Role,
-    },
+    SetRoleOf { user: UserId, role: Role },
     /// Makes desks of a space unbookable for a while. Operator and admins.
     CreateBlock {
-        /// Where.
         space: SpaceId,
         /// Which desks, when, why.
         block: BlockDraft,
@@ -415,62 +364,43 @@ pub enum Command {
         cancel_bookings: bool,
     },
     /// Makes the desks of a block bookable again. Operator and admins.
-    DeleteBlock {
-        /// Where.
-        space: SpaceId,
-        /// Which.
-        block: BlockId,
-    },
-    /// Gives a user another role, bars one or lets one in again, in one step. Operator and admins.
+    DeleteBlock { space: SpaceId, block: BlockId },
+    /// Changes a user's role and suspension in one step. Operator and admins.
     ChangeUser {
-        /// Whose account.
         user: UserId,
         /// The role from now on; `None` stays.
         role: Option<Role>,
-        /// Barred or not; barring closes the sessions. `None` stays.
+        /// Suspension closes the sessions. `None` leaves it unchanged.
         disabled: Option<bool>,
-        /// Refused if the account's version is another by now.
+        /// Refused if the account's version differs.
         expected_version: Option<u32>,
     },
     /// Makes a hall or changes one, with all its desks, or nothing. Operator and admins.
     PutFloor {
-        /// Where.
         space: SpaceId,
         /// The hall to change; `None` makes one, whose name no other hall of the space has.
         hall: Option<HallId>,
         /// Everything an admin sets.
         floor: FloorDraft,
-        /// Refused if the hall's version is another by now.
+        /// Refused if the hall's version differs.
         expected_version: Option<u32>,
     },
     /// Cancels bookings that haven't started, at most
-    /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::bookings::bulk_cancel::MAX_CLEARED_AT_ONCE). Operator and admins.
+    /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS). Operator and admins.
     ClearBookings {
-        /// Where.
         space: SpaceId,
-        /// Which, and what their users are told.
         bulk_cancel: BulkCancel,
     },
-    /// Opens the asker's calendar feed to a new token. The user only.
-    OpenFeed {
-        /// The hash of the token.
-        token_hash: TokenHash,
-    },
+    /// Gives the caller's calendar feed a new token. The user only.
+    OpenFeed { token_hash: TokenHash },
     /// Closes a calendar feed. Closing one that isn't open is fine. The user or an admin.
-    CloseFeed {
-        /// Whose.
-        user: UserId,
-    },
-    /// About settings, invitations, and the ways to show who one is.
+    CloseFeed { user: UserId },
+    /// Settings, invitations, tokens and second factors.
     Access(AccessCommand),
-    /// Says that the user of a booking has come; saying it again changes nothing. As [`Self::CreateBooking`].
-    CheckIn {
-        /// To which booking.
-        booking: BookingId,
-    },
-    /// As [`Self::CheckIn`], to the asker's own booking of a desk, by the code that stands there.
+    /// Checks in to a booking; doing it again changes nothing. As [`Self::CreateBooking`].
+    CheckIn { booking: BookingId },
+    /// As [`Self::CheckIn`], to the caller's own booking of a desk, by the code that stands there.
     CheckInAtDesk {
-        /// Which desk.
         desk: DeskId,
         /// What its QR code says.
         code: DeskCode,
@@ -481,26 +411,18 @@ pub enum Command {
         for_user: Option<UserId>,
         /// Which desks would do.
         wanted: Wanted,
-        /// From when to when.
         placements: ZonePlacements,
         /// Whether the desk is only to be held until it is confirmed.
         hold: bool,
     },
-    /// Waits no longer; what is held is given back. As [`Self::JoinWaitlist`].
-    LeaveWaitlist {
-        /// Which entry.
-        wait: WaitId,
-    },
+    /// Leaves the waitlist, and frees any held desk. As [`Self::JoinWaitlist`].
+    LeaveWaitlist { wait: WaitId },
     /// Takes what is held. As [`Self::JoinWaitlist`].
-    ConfirmHold {
-        /// For which entry.
-        wait: WaitId,
-    },
-    /// Places entries of a waiting list by the schedule that is in force now; those that cannot be placed end. System only.
+    ConfirmHold { wait: WaitId },
+    /// Re-resolves waitlist entries by the current schedule; entries that cannot be placed end. System only.
     ResolveWaitlist {
-        /// Whose list.
         space: SpaceId,
-        /// At most [`MAX_REPLACED`](crate::bookings::waitlist::MAX_REPLACED).
+        /// At most [`MAX_RESOLVED`](crate::bookings::waitlist::MAX_RESOLVED).
         waits: Vec<(WaitId, Option<ZonePlacements>)>,
     },
     /// Books several desks of one space, all or none. Any user, for anyone who has an account.
@@ -509,45 +431,35 @@ pub enum Command {
         seats: Vec<Seat>,
     },
     /// Cancels the bookings of a group that can still be given up. Who made it, or anyone who may act for all.
-    CancelGroup {
-        /// Which.
-        group: GroupId,
-    },
+    CancelGroup { group: GroupId },
     /// Books a desk for several times, all or none. As [`Self::CreateBooking`].
     CreateSeries {
         /// For whom; `None` is the actor.
         for_user: Option<UserId>,
-        /// Which desk.
         desk: DeskId,
-        /// When it repeats: what people are shown. What is decided goes by the placements.
+        /// For display only. The placements decide what is booked.
         rule: Recurrence,
         /// One to [`MAX_OCCURRENCES`](crate::bookings::group_and_series::MAX_OCCURRENCES), as the proposer worked them out.
         occurrences: Vec<Placement>,
     },
     /// Cancels the bookings of a series that can still be given up. As [`Self::CreateBooking`].
     CancelSeries {
-        /// Which.
         series: SeriesId,
         /// Those only that start then or later; `None` is all.
         from: Option<Instant>,
     },
-    /// About messages, and those who work them off.
+    /// The mail outbox and notification preferences.
     Messages(MessagesCommand),
-    /// About webhooks, and those who deliver for them.
+    /// Webhooks and their deliveries.
     Webhook(WebhookCommand),
 }
 
-/// A booking to bring in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportRow {
-    /// For whom.
     pub user: UserId,
-    /// Which desk.
     pub desk: DeskId,
-    /// From when to when.
     pub interval: Interval,
-    /// How many slots that is.
     pub slots: u16,
-    /// When it starts by the clock on the space's wall.
+    /// The local start time.
     pub local: LocalStart,
 }

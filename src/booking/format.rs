@@ -20,7 +20,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The oldest format that this build reads and decides by.
 pub const OLDEST: u32 = 6;
-/// The newest one.
 pub const NEWEST: u32 = 7;
 
 thread_local! {

@@ -20,7 +20,6 @@ pub const fn index_of(number: u64) -> u64 {
     number >> ORDINAL_BITS
 }
 
-/// The text is not an id of the wanted kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an identifier of this kind")]
 pub struct IdError;
@@ -121,17 +120,17 @@ id!(
     "blk_"
 );
 id!(
-    /// Bookings of several desks that were made in one answer: `grp_…`.
+    /// A group booking: `grp_…`.
     GroupId,
     "grp_"
 );
 id!(
-    /// Bookings that repeat: `srs_…`.
+    /// A series of recurring bookings: `srs_…`.
     SeriesId,
     "srs_"
 );
 id!(
-    /// An entry of a waiting list: `wai_…`.
+    /// An entry of a waitlist: `wai_…`.
     WaitId,
     "wai_"
 );
@@ -156,7 +155,7 @@ id!(
     "key_"
 );
 id!(
-    /// A letter to somebody, named after the record of the ledger that demands it: `ltr_…`.
+    /// An email, named after the ledger record that causes it: `ltr_…`.
     EmailId,
     "ltr_"
 );
@@ -166,7 +165,7 @@ id!(
     "whk_"
 );
 id!(
-    /// What webhooks deliver, named after the record of the ledger that it tells of: `msg_…`.
+    /// A webhook message, named after its ledger record: `msg_…`.
     MessageId,
     "msg_"
 );

@@ -1,4 +1,4 @@
-//! Moments and spans of time in UTC.
+//! Instants, intervals and days in UTC.
 //!
 //! The domain reads no clock: every moment comes from a log entry's stamp or from a command.
 //! Local time (opening hours, midnight) is the proposer's affair; what arrives here is UTC.
@@ -6,9 +6,7 @@
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// Milliseconds in a minute.
 pub const MINUTE_MS: u64 = 60_000;
-/// Milliseconds in an hour.
 pub const HOUR_MS: u64 = 60 * MINUTE_MS;
 /// Milliseconds in a UTC day (leap seconds are not counted, as in POSIX time).
 pub const DAY_MS: u64 = 24 * HOUR_MS;
@@ -102,7 +100,6 @@ impl UtcDay {
         Instant::from_ms(self.0 as u64 * DAY_MS)
     }
 
-    /// The day after.
     #[must_use]
     pub const fn next(self) -> UtcDay {
         UtcDay(self.0.saturating_add(1))
@@ -117,7 +114,6 @@ pub struct Interval {
     ends: Instant,
 }
 
-/// The end of an interval isn't after its start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("an interval must end after it starts")]
 pub struct IntervalError;
@@ -174,7 +170,6 @@ impl Interval {
         self.starts < other.ends && other.starts < self.ends
     }
 
-    /// Whether `moment` lies inside.
     #[must_use]
     pub fn contains(self, moment: Instant) -> bool {
         self.starts <= moment && moment < self.ends

@@ -1,4 +1,4 @@
-//! The pure domain of booking: what may be booked, by whom, and what comes of asking.
+//! The booking domain: a pure, deterministic state machine and its queries.
 //!
 //! ```text
 //! service ─ Envelope ─▶ log ─ bytes ─▶ apply(store, stamp, bytes) ─ bytes ─▶ Reply ─▶ service
@@ -18,11 +18,11 @@
 //! - No booking that isn't cancelled stands inside a block of its desk.
 //! - Who has not checked in in time holds no desk: such a booking is released, which for all of the above is as cancelled.
 //! - No command but the empty one is decided while a timer is due.
-//! - What an entry frees goes to the first on the waiting list whom all rules let have it, before anything else is decided.
+//! - What an entry frees goes to the first on the waitlist whom all rules let have it, before anything else is decided.
 //! - The bookings of a group, and those of a series, were made by one entry, all of them or none.
 //! - Sheets mirror the blocks that haven't ended, and the bookings that aren't cancelled exactly.
 //! - The ledger tells of everything that was done, in order, in one unbroken chain; what it tells of the bookings is what the
-//!   bookings say, those apart that were brought in.
+//!   bookings say, those apart that were imported.
 //! - A key that was answered is answered alike for at least 24 hours.
 //! - Values are valid by construction: whatever has one of these types has passed its checks,
 //!   also when it came out of bytes.

@@ -1,11 +1,10 @@
-//! Messages to people: what of the ledger concerns somebody, and how far it has been worked off.
+//! The mail outbox: which ledger records cause an email, and how far they have been sent.
 //!
-//! There is no list of messages that wait. The ledger is that list: a cursor says up to where it has been worked off, and
-//! [`demand`] says of each record behind it who must be told of it. So a booking writes nothing for its message, none can be
-//! forgotten, and none can be made up. Only what could not be handed over is written down, as a [`FailedEmail`], so that the
-//! cursor can go on without it.
+//! There is no queue of waiting emails. The ledger is the queue: a cursor says how far it has been processed, and [`notification`]
+//! says for each later record who must be notified. So a booking writes nothing for its email, and none can be lost or made up. Only
+//! an email that could not be handed over is stored, as a [`FailedEmail`], so that the cursor can move on.
 //!
-//! A letter is named by the record that demands it: the same [`EmailId`] on every node, at every try.
+//! An email is named by the record that causes it: the same [`EmailId`] on every node, at every attempt.
 
 use crate::{
     accounts::account::User,
@@ -21,17 +20,17 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The most letters that can be reported stuck at once.
+/// The most failed emails that one command can report.
 pub const MAX_REPORTED: usize = 64;
-/// The most stuck letters that are tried again; more are given up at once.
+/// The most failed emails that are tried again; more are given up at once.
 pub const MAX_RETRYING_EMAILS: u16 = 256;
-/// The most letters that were given up and are kept; more push out the oldest.
+/// The most emails that were given up and are kept; more push out the oldest.
 pub const MAX_DEAD_EMAILS: u16 = 256;
-/// How often a letter is tried before it is given up.
+/// How often an email is tried before it is given up.
 pub const MAX_ATTEMPTS: u16 = 10;
 /// The longest time between two tries, in milliseconds.
 pub const MAX_RETRY_MS: u64 = 12 * HOUR_MS;
-/// Of what is longer ago nobody is told any more, in milliseconds: mail that is switched on late must not tell old stories.
+/// Older events cause no email, so that mail that is switched on late does not send old news.
 pub const MAX_AGE_MS: u64 = 48 * HOUR_MS;
 
 /// The least minutes before a booking's start to be reminded of it.
@@ -42,7 +41,6 @@ pub const MAX_REMINDER_MINUTES: u16 = 10_080;
 /// The most records of an entry that are looked at for bookings of a series: more than one has.
 const MAX_LOOKED_AT: usize = 2_048;
 
-/// What a letter is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Topic {
     /// A desk was booked.
@@ -53,20 +51,19 @@ pub enum Topic {
     Cancelled,
     /// A desk was given away because nobody came.
     NoShow,
-    /// Who waited has got a desk.
+    /// A waitlist entry got a desk.
     Promoted,
-    /// A desk is held for who waited, until it is taken.
+    /// A desk is held for a waitlist entry.
     Held,
-    /// What was held was not taken in time.
+    /// A hold was not confirmed in time.
     HoldExpired,
     /// A booking starts soon.
     Reminder,
-    /// Who waited has waited in vain.
+    /// A waitlist entry ended without a desk.
     WaitEnded,
 }
 
 impl Topic {
-    /// All of them.
     pub const ALL: [Topic; 9] = [
         Topic::Booked,
         Topic::Changed,
@@ -96,12 +93,12 @@ impl Topic {
     }
 }
 
-/// What a user wants to be told, and how. Nothing is stored for who never said.
+/// A user's notification preferences. Nothing is stored for the defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Preferences {
     /// In which language; `None` leaves it to the cluster.
     pub language: Option<Language>,
-    /// What not to write about.
+    /// The topics that the user has turned off.
     pub silent: BTreeSet<Topic>,
     /// How many minutes before a booking starts to be reminded of it; `None`: not at all.
     pub reminder_minutes: Option<u16>,
@@ -115,57 +112,47 @@ impl Preferences {
     }
 }
 
-/// What a letter is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
-    /// A booking.
     Booking(BookingId),
-    /// An entry of a waiting list that is there no more.
+    /// An entry of a waitlist that is there no more.
     Wait(WaitId),
 }
 
-/// Somebody must be told.
+/// An email that an event calls for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Demand {
-    /// The letter's name.
     pub letter: EmailId,
-    /// What it is about.
     pub topic: Topic,
-    /// Who.
     pub user: UserId,
-    /// Of what.
     pub subject: Subject,
-    /// How many more of the same series the same was done to, in the same entry.
+    /// How many more bookings of the same series had the same change in the same entry.
     pub others: usize,
 }
 
-/// How far the mail has worked off the ledger, and how many letters are stuck.
+/// The mail cursor in the ledger, and the counts of failed emails.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MailOutbox {
-    /// The first record that nobody has looked at yet has this number or a higher one: a number as of [`EmailId`].
+    /// The first unprocessed record has this [`EmailId`] number or a higher one.
     pub cursor: u64,
-    /// Letters that are tried again.
+    /// Emails that are tried again.
     pub waiting: u16,
-    /// Letters that were given up.
+    /// Emails that were given up.
     pub dead: u16,
 }
 
-/// A letter that could not be handed over.
+/// An email that could not be handed over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FailedEmail {
-    /// Which.
     pub letter: EmailId,
-    /// How often it was tried.
     pub attempts: u16,
-    /// When it was tried last.
     pub tried_at: Instant,
     /// When it is tried again; `None` if it was given up.
     pub retry_at: Option<Instant>,
-    /// What was wrong.
     pub trouble: Trouble,
 }
 
-/// Why a letter could not be handed over. Nothing that a mail server said in words: it may name people.
+/// Why an email could not be handed over. The mail server's text is not stored: it may name people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trouble {
     /// The mail server does not take it now.
@@ -190,50 +177,37 @@ impl Trouble {
     }
 }
 
-/// What became of a try.
+/// The result of an attempt to send an email.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tried {
-    /// Of which letter.
     pub letter: EmailId,
-    /// What was wrong; `None` if it was handed over, or is demanded no more.
+    /// `None` if the email was handed over, or is no longer needed.
     pub trouble: Option<Trouble>,
     /// After how long to try again, in milliseconds.
     pub retry_in_ms: u64,
 }
 
-/// What is asked about messages.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MessagesCommand {
-    /// Moves the mail's cursor on. If it isn't where the asker believes, nothing happens and the answer says where it is.
-    /// System only.
+    /// Advances the mail cursor. If it is not at `from`, nothing happens and the reply says where it is. System only.
     AdvanceMail {
-        /// Where the asker believes it to be.
         from: u64,
-        /// Where it is to be.
         to: u64,
-        /// The letters between the two that could not be handed over, at most [`MAX_REPORTED`].
+        /// The emails between the two that could not be handed over, at most [`MAX_REPORTED`].
         stuck: Vec<Tried>,
     },
-    /// Says what became of stuck letters that were tried again. System only.
+    /// Says what became of failed emails that were tried again. System only.
     SettleEmails {
-        /// At most [`MAX_REPORTED`]; letters that aren't stuck any more are passed over.
+        /// At most [`MAX_REPORTED`]; emails that are no longer failed are passed over.
         letters: Vec<Tried>,
     },
-    /// Has a stuck letter tried at once, as if for the first time. Operator and admins.
-    RetryEmail {
-        /// Which.
-        letter: EmailId,
-    },
-    /// Gives a stuck letter up for good. Operator and admins.
-    DropEmail {
-        /// Which.
-        letter: EmailId,
-    },
-    /// Says what a user wants to be told. The user or an admin.
+    /// Has a failed email tried at once, as if for the first time. Operator and admins.
+    RetryEmail { letter: EmailId },
+    /// Gives a failed email up for good. Operator and admins.
+    DropEmail { letter: EmailId },
+    /// Sets a user's notification preferences. The user or an admin.
     SetPreferences {
-        /// Who.
         user: UserId,
-        /// What, and how.
         preferences: Preferences,
     },
 }
@@ -244,8 +218,7 @@ impl From<MessagesCommand> for Command {
     }
 }
 
-/// The letter that an event demands, if it does, as the state has it: to an active user who wants it, about something that is
-/// not long ago.
+/// The email that an event calls for, if any: its user is active and wants it, and the event is recent.
 #[must_use]
 pub fn demand(store: &dyn Store, event: &Event, now: Instant) -> Option<Demand> {
     if event.at.plus_ms(MAX_AGE_MS) < now {
@@ -254,7 +227,7 @@ pub fn demand(store: &dyn Store, event: &Event, now: Instant) -> Option<Demand> 
     demand_of_any_age(store, event, now)
 }
 
-/// As [`demand`], for a letter that is tried again, however long ago it was first.
+/// As [`notification`], without the age limit, for an email that is retried.
 #[must_use]
 pub fn demand_of_any_age(store: &dyn Store, event: &Event, now: Instant) -> Option<Demand> {
     let (topic, subject) = subject(&event.kind)?;
@@ -291,12 +264,12 @@ fn of_booking(
     if topic == Topic::Cancelled && held.cancelled_at.is_none() {
         return None;
     }
-    // Nobody is reminded of what is over, given up or moved by the time that the letter would go.
+    // Nobody is reminded of what is over, given up or moved by the time that the email would go.
     if let EventKind::ReminderDue { interval, .. } = event.kind {
         let is_still = held.cancelled_at.is_none() && held.interval == interval;
         return (is_still && interval.starts() > now).then_some((held.user, 0));
     }
-    // Nobody is asked to take in time what is held no more, or once more: another letter says until when.
+    // No email asks to confirm a hold that has ended or was extended: another email gives the new deadline.
     if let EventKind::HeldFor { until, .. } = event.kind
         && (until <= now || held.hold.is_none_or(|hold| hold.until != until))
     {
@@ -308,7 +281,7 @@ fn of_booking(
     Some((held.user, others_of_series(store, event, topic, &held)?))
 }
 
-/// How many more bookings of the same series the same entry did the same to; `None` if another of them speaks for all.
+/// How many more bookings of the same series had the same change in this entry; `None` if another one's email covers them all.
 fn others_of_series(
     store: &dyn Store,
     event: &Event,
@@ -335,8 +308,8 @@ fn others_of_series(
     (speaker.ordinal == event.ordinal).then(|| of_series.count())
 }
 
-/// Whether the record beside this one tells the same user the same, and more: a booking that came from the waiting list, and
-/// one that ends because it was only held, and one that was held until it was moved.
+/// Whether the email of the adjacent record already covers this one: a booking that came from the waitlist, a hold that ended, or a
+/// hold that was moved.
 fn is_told_beside(store: &dyn Store, event: &Event, topic: Topic, booking: BookingId) -> bool {
     let beside = match topic {
         Topic::Booked => event.ordinal.checked_add(1),
@@ -362,7 +335,7 @@ fn is_told_beside(store: &dyn Store, event: &Event, topic: Topic, booking: Booki
     })
 }
 
-/// What an event is about, if somebody is written about it.
+/// The topic and subject of an event that causes an email.
 #[must_use]
 pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
     let of = |topic, booking: &BookingId| Some((topic, Subject::Booking(*booking)));

@@ -1,6 +1,6 @@
-//! Names of the variants of an enum, and the list of them, from one table, so that neither can lack what the other has.
+//! The `named!` macro: generates an enum's variant names and their list from one table, so that the two cannot differ.
 
-/// `name` and `NAMES` of an enum. What comes after the semicolon is called as what it holds is called.
+/// Generates `name` and `NAMES` of an enum. Variants after the semicolon take the name of the value that they hold.
 macro_rules! named {
     ($type:ident: $($variant:pat => $name:literal,)* $(; $($holder:pat => $held:expr,)*)?) => {
         impl $type {

@@ -1,8 +1,7 @@
-//! What was read need not be read again while nothing is written.
+//! A read cache for one decision, valid while nothing is written.
 //!
-//! Whoever looks for a desk in twenty zones is judged twenty times, and each time the rules ask for the same sheets of the same
-//! user. They need not know of each other: behind a [`Reader`] each key is read from the store once. It also tells how much was
-//! read, which is what looks for those who wait are bounded by.
+//! A search for a desk in twenty zones is judged twenty times, and each time the rules read the same sheets of the same user. Behind
+//! a [`Reader`], each key is read from the store once. The cache also counts its reads, which bounds the work of waitlist promotion.
 
 use crate::store::{Order, Pair, Store};
 use std::cell::{Cell, RefCell};
@@ -11,7 +10,7 @@ use std::collections::BTreeMap;
 /// A scan as it was asked for: from, to, whether it descends, limit.
 type Scan = (Vec<u8>, Vec<u8>, bool, usize);
 
-/// What was read. To be forgotten when something is written.
+/// Cached reads. Drop it after any write.
 #[derive(Default)]
 pub(crate) struct ReadCache {
     values: RefCell<BTreeMap<Vec<u8>, Option<Vec<u8>>>>,
@@ -20,7 +19,7 @@ pub(crate) struct ReadCache {
 }
 
 impl ReadCache {
-    /// A store that is read through this memo.
+    /// A store that reads through this cache.
     pub(crate) fn reader<'a>(&'a self, under: &'a dyn Store) -> Reader<'a> {
         Reader { memo: self, under }
     }

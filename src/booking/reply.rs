@@ -1,4 +1,4 @@
-//! What the state machine answers.
+//! Replies of the state machine: outcomes and refusals.
 //!
 //! A refusal is an answer like any other: it is decided in the log's order, the same on every
 //! replica, and remembered under the command's key.
@@ -34,9 +34,8 @@ pub struct Reply {
     pub index: u64,
     /// The command had been answered before; this is that answer.
     pub replayed: bool,
-    /// The answer.
     pub result: Result<Outcome, Refusal>,
-    /// What the secrets that belong to the answer are drawn from: of all tries, the one's that was decided.
+    /// The source of the reply's secrets, from the attempt that was decided.
     #[serde(skip)]
     pub draw: Option<Draw>,
 }
@@ -50,18 +49,14 @@ impl Reply {
 }
 
 /// Reads the bytes that apply returned.
-///
-/// # Errors
-/// They aren't exactly one reply of a known version.
 pub fn decode_reply(bytes: &[u8]) -> Result<Reply, codec::DecodeError> {
     let (reply, draw) = codec::decode_with::<Reply, _, { codec::MAX_DECODED_BYTES }>(bytes)?;
     Ok(Reply { draw, ..reply })
 }
 
-/// What was done.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
-    /// It is so now, and there is nothing to tell.
+    /// Done, with nothing to return.
     Done,
     /// The key that signs now.
     SigningKey(KeyId),
@@ -76,23 +71,19 @@ pub enum Outcome {
     },
     /// The session is open, or goes on.
     Session {
-        /// Which.
         id: SessionId,
-        /// Whose.
         user: UserId,
         /// When it ends unless refreshed before.
         expires_at: Instant,
     },
     /// The space was made or changed.
     Space {
-        /// Which.
         id: SpaceId,
         /// Its revision now.
         schedule_revision: u32,
     },
     /// The hall was made or changed.
     Hall {
-        /// Which.
         id: HallId,
         /// Its zones, in the order of the draft.
         zones: Vec<ZoneId>,
@@ -119,11 +110,9 @@ pub enum Outcome {
         /// How many bookings were cancelled for it.
         bookings_cancelled: u32,
     },
-    /// Bookings are cancelled.
     BulkCancelled {
-        /// How many.
         cancelled: u32,
-        /// From when on to clear again, where that was more than one entry may do.
+        /// Where to resume, if there was more than one entry may do.
         resume_at: Option<Instant>,
     },
     /// The calendar feed is open.
@@ -134,9 +123,9 @@ pub enum Outcome {
     Invite(Invite),
     /// The API token as it is.
     ApiToken(ApiToken),
-    /// A token that goes out by mail was noted.
+    /// An emailed token was noted.
     OneTimeToken {
-        /// Whose letter it is.
+        /// Whose email it is.
         user: UserId,
         /// Until when the token is good.
         expires_at: Instant,
@@ -146,23 +135,21 @@ pub enum Outcome {
         /// The index of the log entry that did so.
         made: u64,
     },
-    /// They wait.
+    /// The new waitlist entry.
     Waiting(Wait),
     /// The group as it is now.
     Group {
-        /// The group.
         group: Group,
         /// Its bookings, in the order of its seats.
         bookings: Vec<Booking>,
     },
     /// The series as it is now.
     Series {
-        /// The series.
         series: Series,
         /// Its bookings, in order of time as it was made.
         bookings: Vec<Booking>,
     },
-    /// How far the ledger has been worked off.
+    /// The cursor's position in the ledger.
     Cursor(u64),
     /// The webhook as it is now.
     Webhook(Webhook),
@@ -180,10 +167,10 @@ pub enum Refusal {
     /// The key was used before for another request.
     #[error("this idempotency key was used for another request")]
     IdempotencyKeyReused,
-    /// The caller may not do that (rule 1), or is barred or erased.
+    /// The caller may not do that (rule 1), or is suspended or erased.
     #[error("the caller may not do that")]
     Forbidden,
-    /// There is no such thing, or it is none of the caller's business.
+    /// There is no such thing, or the caller may not see it.
     #[error("there is no such {0}")]
     NotFound(Kind),
     /// It has been changed meanwhile.
@@ -207,12 +194,9 @@ pub enum Refusal {
     /// A zone with desks can't be removed.
     #[error("the zone still has desks")]
     ZoneInUse,
-    /// There are as many as there may be.
+    /// A limit on the number of records is reached.
     #[error("there are as many of these as there may be: {max}")]
-    Full {
-        /// The limit.
-        max: u32,
-    },
+    Full { max: u32 },
     /// No session has that refresh token, or it has expired.
     #[error("no open session has this refresh token")]
     SessionUnknown,
@@ -232,7 +216,7 @@ pub enum Refusal {
     #[error("the desk is not in use")]
     DeskInactive,
     /// The space's schedule has changed since the interval was placed. The proposer places it
-    /// anew and tries again with the same key; this answer is not remembered.
+    /// again and tries again with the same key; this answer is not remembered.
     #[error("the space's schedule has changed to revision {current}")]
     StaleSchedule {
         /// The revision now.
@@ -302,7 +286,6 @@ pub enum Refusal {
     DeskBlocked {
         /// For when the first of the blocks in the way blocks it.
         blocked: Interval,
-        /// Why.
         reason: Option<Reason>,
     },
     /// Bookings stand where desks are to be blocked.
@@ -337,7 +320,7 @@ pub enum Refusal {
     /// What was asked takes a session that was opened not long ago.
     #[error("sign in again first: that was too long ago for this")]
     SignInTooOld,
-    /// No letter brought that token, or it was used, has expired, or a newer one has taken its place.
+    /// The emailed token is unknown, used, expired or replaced by a newer one.
     #[error("the token is not good, or not any more")]
     TokenInvalid,
     /// The address was verified before.
@@ -362,7 +345,7 @@ pub enum Refusal {
         /// Until when one could.
         closed_at: Instant,
     },
-    /// That is not what stands on the desk.
+    /// The code is not the desk's.
     #[error("this is not the desk's code")]
     WrongDeskCode,
     /// The user has no booking of that desk to check in to.
@@ -370,14 +353,11 @@ pub enum Refusal {
     NoBookingHere,
     /// Nobody needs to wait: a desk that would do is free.
     #[error("there is a free desk, which can be booked")]
-    SlotFree {
-        /// Which.
-        desk: DeskId,
-    },
-    /// Nothing is held for that entry of the waiting list.
+    SlotFree { desk: DeskId },
+    /// Nothing is held for that entry of the waitlist.
     #[error("nothing is held that could be confirmed")]
     NothingHeld,
-    /// Some of what was asked for together cannot be had, so nothing was done.
+    /// Some bookings of a group or series were refused, so none was made.
     #[error("{} of the bookings that were asked for together cannot be had", .0.len())]
     Conflicts(Vec<Conflict>),
     /// The desk or the user has another part of the same request at that time (rules 6 and 7 among themselves).
@@ -401,7 +381,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// Whether it only says that the command was not decided: its proposer sends it again, and nothing is remembered.
+    /// Whether the command was not decided: its proposer sends it again, and the refusal is not stored.
     #[must_use]
     pub fn is_passing(&self) -> bool {
         matches!(self, Refusal::StaleSchedule { .. } | Refusal::CatchingUp)
@@ -481,42 +461,26 @@ impl Refusal {
     }
 }
 
-/// What there is none of.
+/// The kind of record that was not found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kind {
-    /// A user.
     User,
-    /// A session.
     Session,
-    /// A space.
     Space,
-    /// A hall.
     Hall,
-    /// A zone.
     Zone,
-    /// A desk.
     Desk,
-    /// A booking.
     Booking,
     /// A block of desks.
     Block,
-    /// An entry of a waiting list.
     Wait,
-    /// An invitation.
     Invite,
-    /// An API token.
     ApiToken,
-    /// A second factor.
     SecondFactor,
-    /// Bookings of several desks.
     Group,
-    /// Bookings that repeat.
     Series,
-    /// A letter that could not be handed over.
     Letter,
-    /// A webhook.
     Webhook,
-    /// What a webhook is told of.
     Message,
 }
 
@@ -548,15 +512,9 @@ impl std::fmt::Display for Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Quota {
     /// Bookings that haven't ended.
-    OpenBookings {
-        /// The limit.
-        max: u16,
-    },
+    OpenBookings { max: u16 },
     /// Hours in a local week.
-    HoursPerWeek {
-        /// The limit.
-        max: u16,
-    },
+    HoursPerWeek { max: u16 },
 }
 
 impl std::fmt::Display for Quota {

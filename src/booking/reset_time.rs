@@ -1,4 +1,4 @@
-//! Setting the cluster's time back, for a state that a wrong clock has moved into the future.
+//! Time reset: sets the cluster's time back after a wrong clock has moved it into the future.
 //!
 //! This runs once, on the state of a new cluster before its nodes start, so it is no command and its work is not bounded.
 //! A booking needs nothing: whether it is past is computed when it is read. What a timer did while the time was wrong

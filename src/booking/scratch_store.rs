@@ -1,9 +1,9 @@
-//! A store on trial: reads see what was written to it, the store under it does not.
+//! A scratch store: buffers writes over another store, which stays unchanged.
 //!
-//! Whether several bookings can be made together depends on each other: one desk for two seats, a quota that the first few
-//! use up. So they are judged one after the other by the very rules that judge a single one, each over a draft in which those
-//! before it stand; then the draft is thrown away, and only if all of them passed are they written. The rules need not know
-//! that there is such a thing as a group, and a refused one has touched nothing.
+//! The bookings of a group or series affect each other: two seats may name one desk, or the first few may use up a quota. So each is
+//! judged by the rules for a single booking, over a scratch store that holds the earlier ones. The scratch store is then dropped,
+//! and the bookings are written only if all have passed. The rules need not know about groups, and a refused group has touched
+//! nothing.
 
 use crate::store::{Order, Pair, Store, StoreMut};
 use std::collections::BTreeMap;
@@ -17,7 +17,6 @@ pub(crate) struct Draft<'a> {
 }
 
 impl<'a> Draft<'a> {
-    /// A draft in which everything is as it is under it.
     pub(crate) fn over(under: &'a dyn Store) -> Draft<'a> {
         Draft {
             under,
@@ -79,7 +78,7 @@ mod tests {
     use proptest::prelude::*;
 
     proptest! {
-        /// A draft reads as the store would if the writes had gone there, and that store stays as it was.
+        /// A scratch store reads as the store would after the same writes, and that store stays unchanged.
         #[test]
         fn a_draft_reads_as_if_it_were_written(
             below in prop::collection::btree_map(0u8..24, any::<u8>(), 0..16),

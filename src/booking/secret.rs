@@ -1,5 +1,4 @@
-//! Values that must not appear in a log line: their `Debug` shows a placeholder, and they have
-//! no `Display`.
+//! Secret values, kept out of logs: their `Debug` shows a placeholder, and they have no `Display`.
 
 use crate::text::TextError;
 use serde::{Deserialize, Serialize};
@@ -57,19 +56,16 @@ impl fmt::Debug for PasswordHash {
     }
 }
 
-/// A 256-bit hash of a token: a refresh token, an API token, an invitation, what a letter brings. The token itself is
-/// known to its holder alone.
+/// A 256-bit hash of a refresh token, an API token, an invitation or an emailed token. Only its holder knows the token itself.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct TokenHash([u8; 32]);
 
 impl TokenHash {
-    /// The hash with these bytes.
     #[must_use]
     pub const fn new(bytes: [u8; 32]) -> TokenHash {
         TokenHash(bytes)
     }
 
-    /// The bytes of the hash.
     #[must_use]
     pub const fn expose(&self) -> &[u8; 32] {
         &self.0
@@ -142,7 +138,6 @@ impl fmt::Debug for KeySecret {
 pub struct Seed([u8; 16]);
 
 impl Seed {
-    /// The seed with these bytes.
     #[must_use]
     pub const fn new(bytes: [u8; 16]) -> Seed {
         Seed(bytes)

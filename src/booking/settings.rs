@@ -1,5 +1,6 @@
-//! What is set for the whole cluster, by administrators, while it runs. It is part of the replicated state, since it decides
-//! who may register and who may book.
+//! Cluster settings, which admins change at run time.
+//!
+//! They are part of the replicated state, since they decide who may register and who may book.
 
 use crate::{
     reply::Invalid,
@@ -10,14 +11,12 @@ use serde::{Deserialize, Serialize};
 /// The most domains that registering may be restricted to.
 pub const MAX_DOMAINS: usize = 20;
 
-/// What is set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
-    /// Who may register.
     pub registration: Registration,
-    /// Whether a user must have shown that the e-mail address is theirs before they book for themselves.
+    /// Whether a user must have shown that the email address is theirs before they book for themselves.
     pub verify_email: bool,
-    /// The language of letters to those who have chosen none.
+    /// The language of emails to users who have chosen none.
     pub language: Language,
     /// Counts changes, from 0: nothing has been set yet.
     pub version: u32,
@@ -31,16 +30,14 @@ pub enum Registration {
     Open,
     /// Who was invited.
     Invitation,
-    /// Whose e-mail address is of one of these domains, in order, each once.
+    /// Whose email address is of one of these domains, in order, each once.
     Domains(Vec<MailDomain>),
 }
 
-/// A language that letters and pages are written in.
+/// A language that emails and pages are written in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Language {
-    /// English.
     English,
-    /// Russian.
     Russian,
 }
 

@@ -1,4 +1,4 @@
-//! What is counted of bookings: per desk and local month, one small record of whole numbers.
+//! Usage statistics: one small record of counters per desk and local month.
 //!
 //! It is kept up to date with every booking that is made, moved, cancelled or given back, in the same entry, so that looking
 //! at a year means reading twelve records a desk, whatever the number of bookings; and nothing of it names anybody, so it
@@ -19,7 +19,7 @@ use std::str::FromStr;
 
 /// The hours of lead time below which each bucket but the first and the last lies.
 pub const LEAD_HOURS: [u64; 7] = [1, 4, 24, 72, 168, 336, 720];
-/// How many buckets of lead time there are: made after the start (brought in), below each of [`LEAD_HOURS`], and above.
+/// How many buckets of lead time there are: made after the start (imported), below each of [`LEAD_HOURS`], and above.
 pub const LEADS: usize = LEAD_HOURS.len() + 2;
 
 /// A month of a local calendar, counted from January 1970.
@@ -50,7 +50,6 @@ impl Month {
         Month(number)
     }
 
-    /// The month after.
     #[must_use]
     pub const fn next(self) -> Month {
         Month(self.0.saturating_add(1))
@@ -135,7 +134,6 @@ impl Counts {
         }
     }
 
-    /// Counts these too.
     pub fn add(&mut self, more: &Counts) {
         self.each(more, |mine, more| *mine += more);
     }

@@ -1,4 +1,4 @@
-//! What the domain needs of a store: ordered keys and values, read and written.
+//! The key-value store traits that the domain reads and writes, and an in-memory store.
 //!
 //! Both traits are infallible. A real store can fail to read, but nothing sensible can be decided
 //! then: its adapter ends the decision there, and nothing of it is committed.
@@ -6,21 +6,15 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-/// In which order a scan gives keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// From the lowest key.
     Ascending,
-    /// From the highest key.
     Descending,
 }
 
-/// A key and its value.
 pub type Pair = (Vec<u8>, Vec<u8>);
 
-/// A store that can be read.
 pub trait Store {
-    /// The value under a key.
     fn get(&self, key: &[u8]) -> Option<Vec<u8>>;
 
     /// At most `limit` pairs with keys in `[from, to)`; an empty `to` is no bound.
@@ -36,7 +30,6 @@ pub trait Store {
 
 /// A store that can be written. Reads see what was written.
 pub trait StoreMut: Store {
-    /// Sets the value under a key.
     fn put(&mut self, key: &[u8], value: Vec<u8>);
 
     /// Sets the value under a key that has none, as those have none that name the very entry that is being applied. A
@@ -56,7 +49,6 @@ pub struct MemoryStore {
 }
 
 impl MemoryStore {
-    /// An empty store.
     #[must_use]
     pub fn new() -> MemoryStore {
         MemoryStore::default()

@@ -1,5 +1,4 @@
-//! Words that people type, parsed once: what a value of these types holds is trimmed, bounded
-//! and free of control characters.
+//! Validated text types: their values are trimmed, bounded and free of control characters.
 //!
 //! Lengths are limited in characters. Format 6 also limits them to two bytes a character on average, so a longer text
 //! needs format 7.
@@ -41,7 +40,6 @@ macro_rules! text {
             /// The most characters that fit.
             pub const MAX_CHARS: usize = $max_chars;
 
-            /// The text itself.
             #[must_use]
             pub fn as_str(&self) -> &str {
                 &self.0
@@ -99,7 +97,7 @@ macro_rules! text {
 }
 
 text!(
-    /// An e-mail address in lower case: a dot-atom, `@`, and a domain name of at least two labels.
+    /// An email address in lower case: a dot-atom, `@`, and a domain name of at least two labels.
     Email,
     254,
     email
@@ -111,7 +109,7 @@ text!(
     line
 );
 text!(
-    /// The part of an e-mail address behind the `@`, in lower case: a host name of at least two labels.
+    /// The part of an email address behind the `@`, in lower case: a host name of at least two labels.
     MailDomain,
     253,
     mail_domain

@@ -1,10 +1,9 @@
-//! Webhooks: programs of others that are told what the ledger says.
+//! Webhooks: subscriptions that deliver ledger events to other programs.
 //!
-//! A webhook is a cursor over the ledger with an address. What it is to be told is a function of its record and the
-//! ledger's ([`Webhook::wants`]), so a booking writes nothing for it, nothing can be forgotten and nothing made up. The cursor
-//! moves on only behind what was delivered; a receiver that does not answer holds up its own webhook alone, and after
-//! [`MAX_ATTEMPTS`] tries switches it off, with the cursor where it stands. So nothing is ever skipped but by an
-//! administrator who puts the cursor elsewhere.
+//! A webhook is a cursor over the ledger with a URL. Its messages are a function of its record and the ledger ([`Webhook::wants`]),
+//! so a booking writes nothing for it, and no message can be lost or made up. The cursor advances only past delivered messages. A
+//! receiver that does not answer holds up only its own webhook, which is switched off after [`MAX_ATTEMPTS`] attempts and keeps its
+//! cursor. So nothing is skipped unless an admin moves the cursor.
 //!
 //! What is delivered is named by its record ([`MessageId`]): the same at every try, from every node, to every webhook.
 //!
@@ -37,7 +36,7 @@ pub const MAX_AGAIN: usize = 16;
 /// The longest address, in bytes.
 pub const MAX_URL_BYTES: usize = 512;
 
-/// What a webhook can be told of. New ones go to the end: their places are stored.
+/// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are stored.
 const KINDS: [&str; 19] = [
     "booked",
     "moved",
@@ -60,12 +59,11 @@ const KINDS: [&str; 19] = [
     "reminder_due",
 ];
 
-/// Kinds of events, at least one of those that a webhook can be told of.
+/// A non-empty set of event kinds that a webhook can subscribe to.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "u32", into = "u32")]
 pub struct Kinds(u32);
 
-/// Not kinds of events that a webhook can be told of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not kinds of events that a webhook can be told of")]
 pub struct KindsError;
@@ -139,7 +137,6 @@ pub struct WebhookUrl(String);
 pub struct WebhookUrlError;
 
 impl WebhookUrl {
-    /// The URL itself.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -219,10 +216,8 @@ pub(crate) fn key_from(signing: &KeySecret) -> KeySecret {
     ))
 }
 
-/// Whether a webhook delivers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum State {
-    /// It does.
     Active,
     /// An administrator has switched it off.
     Paused,
@@ -230,18 +225,14 @@ pub enum State {
     Disabled,
 }
 
-/// A webhook.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Webhook {
-    /// Assigned when it was made.
     pub id: WebhookId,
     /// Of which space; `None` for all of them.
     pub space: Option<SpaceId>,
-    /// Where to.
     pub url: WebhookUrl,
-    /// What of; `None` for everything, kinds to come included.
+    /// The subscribed kinds; `None` for all, including future ones.
     pub kinds: Option<Kinds>,
-    /// Whether it delivers.
     pub state: State,
     /// Which of its secrets signs, from 1.
     pub generation: u16,
@@ -249,36 +240,32 @@ pub struct Webhook {
     pub old_secret_until: Option<Instant>,
     /// The first record of the ledger that it has not passed has this number or a higher one, as of [`MessageId`].
     pub cursor: u64,
-    /// What is to be delivered once more, before anything else.
+    /// Messages to redeliver before any other.
     pub again: Vec<MessageId>,
     /// How many messages were delivered.
     pub delivered: u64,
     /// When the last was delivered.
     pub delivered_at: Option<Instant>,
-    /// What is wrong, since something last went well.
+    /// The failures since the last success.
     pub failing: Option<Failing>,
     /// Which administrator made it; `None` for the operator.
     pub created_by: Option<UserId>,
-    /// When it was made.
     pub created_at: Instant,
     /// Counts what administrators change, from 1.
     pub version: u32,
 }
 
-/// Tries that went wrong, one after the other.
+/// Consecutive failed attempts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failing {
-    /// How many.
     pub attempts: u16,
-    /// When the last was.
     pub tried_at: Instant,
     /// When the next is; `None` if there is none.
     pub retry_at: Option<Instant>,
-    /// What was wrong.
     pub trouble: Trouble,
 }
 
-/// Why something was not delivered. Nothing of what a receiver said but its status.
+/// Why a message was not delivered. Of the receiver's response, only the status is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trouble {
     /// The receiver answered, but not that it took it.
@@ -290,9 +277,9 @@ pub enum Trouble {
     Unresolved,
     /// The host has no address that may be called, or the scheme may not be used.
     Forbidden,
-    /// Nobody takes connections there, or who does hangs up.
+    /// The connection was refused or dropped.
     Unreachable,
-    /// No TLS comes about, or the certificate is not to be trusted.
+    /// The TLS handshake failed, or the certificate is not trusted.
     Tls,
     /// It took too long.
     TimedOut,
@@ -309,20 +296,15 @@ impl Trouble {
 /// What the ledger says about webhooks. Belongs to no space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WebhookEvent {
-    /// Which.
     pub webhook: WebhookId,
-    /// What was done.
     pub what: WebhookAction,
 }
 
-/// What was done to a webhook.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WebhookAction {
-    /// It was made.
     Made,
     /// It was changed, switched on or off.
     Changed,
-    /// It was removed.
     Removed,
     /// It has a new secret.
     SecretRotated,
@@ -344,68 +326,56 @@ named! { WebhookAction:
     WebhookAction::Disabled => "webhook_disabled",
 }
 
-/// What is asked about webhooks. Operator and admins, but for the last.
+/// Webhook commands. Operator and admins, except for the last.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WebhookCommand {
-    /// Makes one, which is told of what comes after.
+    /// Creates a webhook, which receives later events.
     Create {
         /// Of which space; `None` for all of them.
         space: Option<SpaceId>,
-        /// Where to.
         url: WebhookUrl,
-        /// What of; `None` for everything.
+        /// The subscribed kinds; `None` for all.
         kinds: Option<Kinds>,
     },
     /// Changes one; what is `None` stays.
     Change {
-        /// Which.
         webhook: WebhookId,
-        /// Where to.
         url: Option<WebhookUrl>,
-        /// What of.
         kinds: Option<Option<Kinds>>,
         /// Whether it delivers. Switched on, it goes on where it stopped, at once.
         enabled: Option<bool>,
-        /// Refused if its version is another by now.
+        /// Refused if its version differs.
         expected_version: Option<u32>,
     },
-    /// Removes one.
     Delete {
-        /// Which.
         webhook: WebhookId,
     },
     /// Gives one a new secret.
     RotateSecret {
-        /// Which.
         webhook: WebhookId,
         /// How long the old secret signs too, at most [`MAX_OVERLAP_MS`].
         overlap_ms: u64,
     },
-    /// Has one deliver something that means nothing, in its turn.
+    /// Queues a test message.
     Ping {
         /// Which; it must be active.
         webhook: WebhookId,
     },
-    /// Has one go on from an index of the ledger, back or ahead, but not beyond this entry.
+    /// Moves the cursor to a ledger index, back or ahead, but not beyond this entry.
     ReplayFrom {
-        /// Which.
         webhook: WebhookId,
-        /// The log index.
         index: u64,
     },
-    /// Has one deliver something once more, before anything else.
+    /// Redelivers one message before any other.
     ReplayOne {
-        /// Which.
         webhook: WebhookId,
-        /// What: a record that it is told of.
+        /// A message that the webhook subscribes to.
         message: MessageId,
     },
-    /// Says how far one has come. Where its cursor isn't where the asker believes, nothing happens, and the answer says where it
+    /// Says how far one has come. Where its cursor isn't where the caller believes, nothing happens, and the answer says where it
     /// is. System only.
     Advance {
-        /// Which.
         webhook: WebhookId,
-        /// What came of it.
         progress: Progress,
     },
 }
@@ -413,9 +383,9 @@ pub enum WebhookCommand {
 /// How far a webhook has come.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
-    /// The version of the webhook that was told: another may want other messages.
+    /// The version that the dispatcher worked with: another version may want other messages.
     pub version: u32,
-    /// Where the asker believes the cursor to be.
+    /// Where the caller believes the cursor to be.
     pub from: u64,
     /// Where it is to be.
     pub to: u64,
@@ -434,7 +404,7 @@ impl From<WebhookCommand> for Command {
 }
 
 impl Webhook {
-    /// Whether it is to be told of this.
+    /// Whether the webhook subscribes to this event.
     #[must_use]
     pub fn wants(&self, event: &Event) -> bool {
         if let EventKind::Webhook(it) = event.kind {

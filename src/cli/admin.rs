@@ -1,4 +1,4 @@
-//! `mesto admin`: accounts, by e-mail.
+//! `mesto admin`: grants roles to accounts.
 
 use std::process::ExitCode;
 
@@ -11,14 +11,13 @@ use super::{ClusterArgs, Method, say};
 pub(super) enum AdminCommand {
     /// Give an account a role
     ///
-    /// The account must exist: people register themselves. This is how the first admin of a new
-    /// cluster comes to be.
+    /// The account must exist: people register themselves. Use this to appoint the first admin of a new cluster.
     Grant(GrantArgs),
 }
 
 #[derive(Debug, Args)]
 pub(super) struct GrantArgs {
-    /// The e-mail address of the account
+    /// The email address of the account
     email: String,
     /// The role that it gets
     #[arg(long, value_enum, default_value_t = Role::Admin)]

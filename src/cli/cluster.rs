@@ -1,4 +1,4 @@
-//! `mesto cluster`: to see and change a cluster.
+//! `mesto cluster`: shows and changes a cluster.
 
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -22,13 +22,13 @@ pub(super) enum ClusterCommand {
     ///
     /// Each is readable by its owner only. Copy them to every machine of the cluster.
     Secrets(SecretsArgs),
-    /// Make the nodes of the configuration a new cluster; once in its life
+    /// Bootstrap a new cluster from the nodes of the configuration; run it once
     ///
     /// All nodes must be running and empty. A node that belongs to a cluster already refuses.
     Init(InitArgs),
     /// Wait until the nodes serve
     Wait(WaitArgs),
-    /// Ask every node how it is
+    /// Show the status of every node
     Status(StatusArgs),
     /// Hand leadership to another node
     TransferLeader(TransferArgs),
@@ -67,7 +67,7 @@ pub(super) struct WaitArgs {
     /// Wait for one node only
     #[arg(long, value_name = "N")]
     node: Option<u64>,
-    /// Be content when the processes are up, even if they cannot serve yet
+    /// Wait only until the processes are up, even if they cannot serve yet
     #[arg(long)]
     live: bool,
     #[command(flatten)]
@@ -331,7 +331,7 @@ async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
         json!({ "id": args.id, "http": args.http.to_string(), "peer": args.peer.to_string() });
     let deadline = Instant::now() + JOIN_TIMEOUT;
     let mut told = false;
-    // A node that is sent a large state takes longer than a request. Whoever asks again is told how it went on.
+    // Sending a large state takes longer than a request. Repeating the request reports the progress.
     while let Err(error) = client
         .expect(Method::POST, "/api/v1/cluster/nodes", Some(&body))
         .await

@@ -1,4 +1,4 @@
-//! The example space and the example accounts.
+//! `mesto demo`: creates the example space and the example accounts.
 //!
 //! They go in through the public API, as an administrator would do it by hand, so the example is
 //! also a test of what can be done by hand. What exists already is left as it is: a visitor may
@@ -14,9 +14,9 @@ use super::{Client, ClientError, Method, role_path};
 /// The slug of the example space.
 pub const SPACE: &str = "nevsky";
 const SPACE_NAME: &str = "Nevsky 28";
-/// The example administrator: e-mail address and password.
+/// The example administrator: email address and password.
 pub const ADMIN: (&str, &str) = ("admin@example.com", "admin-example-password");
-/// The example member: e-mail address and password.
+/// The example member: email address and password.
 pub const MEMBER: (&str, &str) = ("member@example.com", "member-example-password");
 
 /// How far apart two desks of a row stand, in plan units (centimetres).

@@ -1,6 +1,7 @@
-//! A cluster that is none, for tests of the commands: nodes that answer as the contract says, each
-//! from its own memory. They do not replicate, and some tests want exactly that: a load generator
-//! that sees no double booking there would not see one anywhere.
+//! A fake cluster for tests of the commands.
+//!
+//! Its nodes answer as the API specifies, each from its own memory. They do not replicate, and some tests need exactly that: a load
+//! generator that sees no double booking there would not see one anywhere.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
@@ -39,7 +40,7 @@ pub(crate) struct Memory {
     pub(crate) former_leader: Option<u64>,
     /// So many requests to add a node are answered 503 because it is still being sent the state.
     pub(crate) catching_up: u32,
-    /// Its backup, which is never a sound one, ends with a broken connection.
+    /// Its backup, which is never valid, ends with a broken connection.
     pub(crate) cuts_backups: bool,
     learner: Option<u64>,
     pub(crate) emails: BTreeSet<String>,
@@ -50,7 +51,6 @@ pub(crate) struct Memory {
 type Shared = Arc<Mutex<Memory>>;
 type Answer = (StatusCode, Json<Value>);
 
-/// One running node.
 #[derive(Debug)]
 pub(crate) struct FakeNode {
     pub(crate) address: SocketAddr,

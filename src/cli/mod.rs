@@ -1,4 +1,4 @@
-//! The `mesto` command: what operators type.
+//! The `mesto` command line (CLI).
 //!
 //! `serve` is a node. `verify` reads the directory of a stopped node; `restore` and `recover` fill
 //! empty ones. Every other command is a client that speaks the public HTTP API to a running cluster,
@@ -105,16 +105,16 @@ enum Command {
     /// owner only: it holds the keys that sign access tokens. A stream is checked as it is written;
     /// discard it if the exit code is not 0.
     Backup(backup::BackupArgs),
-    /// Found a new cluster on a backup
+    /// Restore a backup into a new cluster
     ///
-    /// Fills the empty data directories of stopped nodes, and refuses any that is not empty. The new
-    /// cluster has an id of its own, so the old one, if any of it lives, has nothing to do with it.
+    /// Fills the empty data directories of stopped nodes, and refuses any that is not empty. The new cluster gets a new id, so
+    /// surviving nodes of the old one cannot join it.
     Restore(restore::RestoreArgs),
-    /// Found a new cluster on what one node has, when the majority is lost for good
+    /// Recover a new cluster from one node's data, when the majority is lost for good
     ///
-    /// Reads the data directory of a stopped node, leaves it as it is, and fills the empty directory
-    /// of the new cluster's first node. What the lost nodes acknowledged and this one never got is
-    /// gone; without --yes-i-accept-data-loss only what would come of it is told.
+    /// Reads the data directory of a stopped node, leaves it unchanged, and fills the empty directory of the new cluster's first
+    /// node. Writes that the lost nodes acknowledged and this node never received are gone. Without --yes-i-accept-data-loss, the
+    /// command only reports what it would do.
     Recover(restore::RecoverArgs),
     /// Check the data directory of a stopped node, or a backup
     ///
@@ -151,7 +151,6 @@ pub struct ClusterArgs {
 }
 
 impl ClusterArgs {
-    /// Reads the configuration.
     pub fn load_config(&self) -> anyhow::Result<Config> {
         Ok(Config::load(&self.config)?)
     }
@@ -215,7 +214,7 @@ pub fn run() -> ExitCode {
     }
 }
 
-/// A panic over damaged files becomes an error, which tells of it in words; the panic itself is not worth a backtrace.
+/// A panic over damaged files becomes an error with a message, so its backtrace is suppressed.
 fn hush_caught_panics() {
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {

@@ -1,4 +1,4 @@
-//! What a command prints.
+//! Command output: lines, error chains and tables.
 //!
 //! A reader that goes away (`mesto cluster status | head -1`) is not a failure, so a line that
 //! cannot be written is dropped.

@@ -1,7 +1,7 @@
-//! `mesto restore` and `mesto recover`: a new cluster on an old one's state.
+//! `mesto restore` and `mesto recover`: create a new cluster from an old one's state.
 //!
-//! Both work on the disks of stopped nodes and ask nobody, but for one question before `recover`: whether the old cluster
-//! still serves. What is new in the new cluster, and why, is told in `mesto_raft`'s `restore`.
+//! Both work on the disks of stopped nodes. Their only requests check that the old cluster no longer serves. The restore module of
+//! `mesto_raft` explains what differs in the new cluster, and why.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -31,8 +31,8 @@ pub(super) struct RestoreArgs {
     /// The backup
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// Found the cluster of this node; may be given several times. All nodes of the configuration if left out: their
-    /// directories must all be on this machine then
+    /// Restore this node; may be given several times. Defaults to all nodes of the configuration, whose directories must then all be
+    /// on this machine
     #[arg(long, value_name = "N")]
     node: Vec<u64>,
     #[command(flatten)]
@@ -47,7 +47,7 @@ pub(super) struct RecoverArgs {
     /// The node of the configuration that the new cluster begins with; its directory must be empty
     #[arg(long, value_name = "N")]
     node: u64,
-    /// Do it. Without this, only what would come of it is told
+    /// Recover. Without this flag, the command only reports what it would do
     #[arg(long)]
     yes_i_accept_data_loss: bool,
     #[command(flatten)]
@@ -117,7 +117,7 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     let survivor = &args.directory;
     ensure!(
         DataDir::exists(survivor),
-        "{} is no data directory of a node",
+        "{} is not a node's data directory",
         survivor.display()
     );
     let target = config.data_dir(settings(&config, args.node)?);
@@ -127,7 +127,7 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     )?;
     let data = DataDir::open(survivor, &options(&config)).context("cannot open the node's data")?;
     let remains = SurvivingDisk::open(data.engine(), &BookingApp.formats())
-        .context("cannot read what the node has")?;
+        .context("cannot read the node's state")?;
     let info = remains.info().context("cannot read the node's log")?;
     tell_remains(&info);
     refuse_if_it_lives(&config, &info).await?;
@@ -151,7 +151,7 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     tell(&founded, &targets);
     tell_time(&founded, &args.target, &config);
     say(&format!(
-        "{} was left as it was; keep it until you are content",
+        "{} is unchanged; keep it until you have checked the new cluster",
         survivor.display()
     ));
     Ok(ExitCode::SUCCESS)
@@ -212,7 +212,7 @@ impl Targets {
             now_ms,
         )
         .await;
-        founded.context("no cluster was founded; empty the directories before you try again")
+        founded.context("no cluster was created; empty the directories before you try again")
     }
 
     fn finish(&self) -> anyhow::Result<()> {
@@ -244,7 +244,7 @@ fn tell(founded: &Restored, targets: &Targets) {
         founded.old_index, founded.digest
     ));
     say(&format!(
-        "index        goes on behind {}, so that none means two things",
+        "index        continues after {}, so that no index is used twice",
         founded.index
     ));
     for (settings, path, _) in &targets.nodes {
@@ -252,7 +252,7 @@ fn tell(founded: &Restored, targets: &Targets) {
     }
     say("start these nodes; nothing has to be initialized");
     if targets.nodes.len() == 1 {
-        say("one node bears no failure: let others join, empty, with mesto cluster add-node");
+        say("a single node tolerates no failure: add empty nodes with mesto cluster add-node");
     }
 }
 
@@ -312,7 +312,7 @@ fn tell_remains(info: &SurvivingDiskInfo) {
 
 /// While the nodes of the configuration serve, a new cluster under its numbers would book the same desks once more.
 async fn refuse_beside_a_living_one(config: &Config, ids: &[u64]) -> anyhow::Result<()> {
-    // Whoever names a directory that is in use is told that first.
+    // A directory that is in use is reported first.
     let is_used = |node: &NodeSettings| {
         let inside = std::fs::read_dir(config.data_dir(node));
         ids.contains(&node.id) && inside.is_ok_and(|mut inside| inside.next().is_some())
@@ -365,7 +365,7 @@ async fn refuse_if_it_lives(config: &Config, info: &SurvivingDiskInfo) -> anyhow
                  nodes that are lost with `mesto cluster add-node` and `remove-node`"
             ),
             _ => bail!(
-                "a node serves at {node}, where node {id} was, and does not tell of which cluster it is: nothing was done. Give \
+                "a node serves at {node}, where node {id} was, and does not report its cluster: nothing was done. Give \
                  the operator token of that node, or stop it if it belongs to another cluster"
             ),
         }

@@ -1,7 +1,7 @@
 //! `mesto serve`: from the command line to a running node.
 //!
-//! Only what belongs to the process is here: arguments, configuration, logging, the runtime. What a
-//! node is made of is in `node.rs`.
+//! Only the concerns of the process are here: arguments, configuration, logging and the runtimes. [`crate::node`] assembles the
+//! node.
 
 use std::io::IsTerminal as _;
 use std::num::NonZero;

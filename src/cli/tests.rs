@@ -1,4 +1,4 @@
-//! What operators type is understood, and what they mistype is refused.
+//! Tests of the command line: parsing, and the commands against a fake cluster.
 
 use clap::CommandFactory as _;
 

@@ -1,4 +1,4 @@
-//! `mesto verify`: is the data of a stopped node whole, or a backup, and does a node's ledger say what was done?
+//! `mesto verify`: checks a backup, or the data directory and ledger of a stopped node.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -32,8 +32,8 @@ pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
     }
 }
 
-/// Checks what is stored, and in the same pass that the ledger in it is one unbroken chain. Each pair may be as it was
-/// written and the ledger altered all the same, by who knew how to write it: the chain tells.
+/// Checks the stored data and, in the same pass, the ledger's hash chain. The chain reveals a ledger that was altered by somebody
+/// who could also write valid checksums.
 fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
     let mut walk = PairWalk::default();
     let report = mesto_storage::verify_with(directory, &mut |key, value| walk.pair(key, value));
@@ -44,7 +44,7 @@ fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
             walked.records, walked.chain
         )),
         Err(broken) if report.is_sound() => report.damages.push(format!("ledger: {broken}")),
-        // What a damaged state holds is no wonder.
+        // A damaged state is expected to break the chain too.
         _ => {}
     }
     Ok(report)

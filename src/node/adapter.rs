@@ -1,4 +1,4 @@
-//! The store as the domain sees it, over the store as it is.
+//! Adapters from the storage engine to the domain's store traits.
 //!
 //! The domain's store cannot fail; a real one can. A transaction latches a failure and refuses to commit after it, so
 //! nothing that was decided on a failed read ever becomes state. Whoever meets one, deciding or reading, is stopped there.
@@ -74,8 +74,8 @@ impl StoreMut for Writing<'_> {
     }
 }
 
-/// A view whose reader need not think of failures: one that meets damage is ended there and then, by unwinding with the
-/// [`StorageError`] to whoever gave it the view. That is no panic, so no hook tells of it.
+/// A view whose reader need not handle failures: a read that meets damage unwinds with the [`StorageError`] to the owner of the
+/// view. That is not a panic, so no panic hook reports it.
 pub(super) struct Reading<'a, 'v>(pub(super) &'a View<'v>);
 
 fn whole<T>(read: Result<T, StorageError>) -> T {

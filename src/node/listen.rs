@@ -1,4 +1,4 @@
-//! Listening, with room for a crowd.
+//! TCP listeners with a large accept backlog.
 
 use std::io;
 use std::net::SocketAddr;

@@ -1,4 +1,4 @@
-//! What a node says of itself to Prometheus: its health, its place in the cluster, its log, its store.
+//! Prometheus metrics of a node: health, cluster role, log and store.
 
 use std::fmt;
 use std::path::PathBuf;

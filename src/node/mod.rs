@@ -1,4 +1,4 @@
-//! One node of a cluster, put together: the booking domain on consensus, under the service layer and HTTP.
+//! Node assembly: wires the booking domain, consensus, the service layer and HTTP together.
 //!
 //! ```text
 //! http ─► service ─► Replica ─► mesto_raft::Node ─► … ─► BookingApp ─► booking::apply

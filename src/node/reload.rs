@@ -25,7 +25,6 @@ pub type SetLogLevel = Box<dyn Fn(&str) -> anyhow::Result<()> + Send>;
 pub struct Reloader {
     /// SIGHUP. One that arrived during start-up is handled when the node serves.
     pub hangups: Signal,
-    /// The configuration file.
     pub path: PathBuf,
     /// Its text when the node started.
     pub started_with: String,

@@ -1,4 +1,4 @@
-//! A process: from a configuration to a serving node, and to a quiet end.
+//! Node start-up and graceful shutdown.
 //!
 //! The end has an order. First leadership is handed over, while everything else goes on; then no more connections are
 //! accepted and the requests in flight end; then peers are no longer listened to, and consensus stops. A client that is
@@ -153,7 +153,7 @@ pub async fn serve(
     let ended = tokio::select! {
         name = told_to_stop => { tracing::info!(signal = name, "stopping"); Ok(()) }
         why = node.failed() => {
-            // Said at once: what waits for a disk that does not answer may never come to an end.
+            // Logged at once: anything that waits for an unresponsive disk may never end.
             tracing::error!(%why, "consensus has failed and will not go on");
             end_at_last();
             Err(anyhow::anyhow!("consensus has failed and will not go on: {why}"))
@@ -161,7 +161,7 @@ pub async fn serve(
     };
     timekeeping.abort();
     if ended.is_ok() {
-        // What went out must be decided by the one who knows it.
+        // Only this node knows what it has sent, so it must record that before it stops.
         stop_mail.send_replace(true);
         let going = futures_util::future::join_all([mailing, delivering].into_iter().flatten());
         if tokio::time::timeout(STOP_TIMEOUT, going).await.is_err() {

@@ -1,4 +1,4 @@
-//! What can be asked about settings, invitations, API tokens, second factors, and tokens that go out by mail.
+//! Access commands: settings, invitations, API tokens, second factors, password resets and email verification.
 
 use super::{
     account::Role,
@@ -14,109 +14,74 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// What is asked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccessCommand {
-    /// Sets what holds for the whole cluster; what is `None` stays. Operator and admins.
+    /// Changes the cluster's settings; a `None` leaves its setting unchanged. Operator and admins.
     ChangeSettings {
-        /// Who may register.
         registration: Option<Registration>,
         /// Whether an address must be verified before its user books.
         verify_email: Option<bool>,
-        /// The language of letters.
+        /// The default language of emails.
         language: Option<Language>,
-        /// Refused if the settings' version is another by now.
+        /// Refused if the settings' version differs.
         expected_version: Option<u32>,
     },
     /// Makes an invitation. Operator and admins.
     CreateInvite {
-        /// Who may use it; `None` for whoever has it.
+        /// The only address that may use it; `None` for any holder of the token.
         email: Option<Email>,
-        /// What the new account may do.
         role: Role,
-        /// The hash of the token.
         hash: TokenHash,
-        /// How long it is good for, at most [`crate::accounts::invite::MAX_INVITE_TTL_MS`].
+        /// The lifetime, at most [`crate::accounts::invite::MAX_INVITE_TTL_MS`].
         ttl_ms: u64,
     },
-    /// Takes an invitation back, or removes a used one from the list. Operator and admins.
-    DeleteInvite {
-        /// Which.
-        invite: InviteId,
-    },
+    /// Revokes an invitation, or removes a used one from the list. Operator and admins.
+    DeleteInvite { invite: InviteId },
     /// Makes an API token. The user or an admin.
     CreateApiToken {
-        /// Whose.
         user: UserId,
-        /// What its user calls it.
         name: Name,
-        /// What it is good for.
         scopes: Scopes,
         /// The hash of its secret part.
         hash: TokenHash,
-        /// Its last four characters.
         last_four: LastFour,
-        /// How long it is good for, at most [`crate::accounts::token::MAX_API_TOKEN_TTL_MS`].
+        /// The lifetime, at most [`crate::accounts::token::MAX_API_TOKEN_TTL_MS`].
         ttl_ms: u64,
     },
     /// Revokes an API token. The user or an admin.
-    DeleteApiToken {
-        /// Whose.
-        user: UserId,
-        /// Which.
-        token: ApiTokenId,
-    },
+    DeleteApiToken { user: UserId, token: ApiTokenId },
     /// Sets a second factor up, which is asked for once it is confirmed. The user.
     SetUpSecondFactor {
-        /// Whose.
         user: UserId,
-        /// What the authenticator app is told.
+        /// The secret shared with the authenticator app.
         secret: TotpSecret,
     },
     /// Turns a second factor on, since a first code showed that the app has the secret. The user.
     ConfirmSecondFactor {
-        /// Whose.
         user: UserId,
         /// The code, as the service layer has checked it.
         proof: FactorProof,
-        /// The hashes of the codes to recover with.
         recovery: Vec<TokenHash>,
     },
     /// Turns a second factor off. The user, in a session that was opened not long ago; an admin for somebody else; the
     /// operator.
     RemoveSecondFactor {
-        /// Whose.
         user: UserId,
         /// The session in which the user asks.
         session: Option<SessionId>,
     },
-    /// Notes a token that goes out by mail, for setting a new password. The answer is the same whoever has that address, if
-    /// anybody, but for what the one who sends the letter must know. System.
-    RequestPasswordReset {
-        /// The address.
-        email: Email,
-        /// The hash of the token.
-        hash: TokenHash,
-    },
-    /// Sets a new password, closes all sessions, and takes the address for verified: the token came by mail. System.
+    /// Records a password reset token. Only the node that sends the email learns from the reply whether the address has an account.
+    /// System.
+    RequestPasswordReset { email: Email, hash: TokenHash },
+    /// Sets a new password, closes all sessions, and marks the address as verified, because the token came by email. System.
     ResetPassword {
-        /// The hash of the token.
         token: TokenHash,
-        /// The new password's hash.
         password_hash: PasswordHash,
     },
-    /// Notes a token that goes out by mail, for showing that the address is the user's. The user.
-    RequestEmailVerification {
-        /// Whose.
-        user: UserId,
-        /// The hash of the token.
-        hash: TokenHash,
-    },
-    /// Notes that the address is the user's: the token came by mail. System.
-    VerifyEmail {
-        /// The hash of the token.
-        token: TokenHash,
-    },
+    /// Records an email verification token. The user.
+    RequestEmailVerification { user: UserId, hash: TokenHash },
+    /// Marks the address as verified, given the token from the email. System.
+    VerifyEmail { token: TokenHash },
 }
 
 impl From<AccessCommand> for Command {

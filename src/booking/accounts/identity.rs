@@ -1,4 +1,4 @@
-//! What the ledger says about accounts, settings and invitations: by ids only, never a name or an address.
+//! Audit log events about accounts, settings and invitations. They hold only ids, never a name or an address.
 
 use super::account::Role;
 use crate::{
@@ -7,94 +7,70 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// What was done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Identity {
-    /// An account was made.
     Registered {
-        /// The account.
         user: UserId,
         /// The invitation that was used up by it.
         invite: Option<InviteId>,
     },
-    /// A user is called otherwise.
+    /// The display name changed.
     Renamed {
-        /// The account.
         user: UserId,
     },
-    /// A user has another role.
     RoleSet {
-        /// The account.
         user: UserId,
         /// The role from then on.
         role: Role,
     },
-    /// A user was barred.
     Suspended {
-        /// The account.
         user: UserId,
     },
-    /// A user was let in again.
+    /// A suspended user was reinstated.
     Admitted {
-        /// The account.
         user: UserId,
     },
-    /// A password was changed by who knew the old one, or by an admin.
+    /// A password was changed by its user, who knew the old one, or by an admin.
     PasswordChanged {
-        /// The account.
         user: UserId,
     },
-    /// A password was set anew by who got a letter.
+    /// A password was reset with an emailed token.
     PasswordReset {
-        /// The account.
         user: UserId,
     },
     /// Somebody signed in.
     SessionOpened {
-        /// The account.
         user: UserId,
-        /// The session.
         session: SessionId,
     },
     /// A session was closed, or swept away after it had expired.
     SessionClosed {
-        /// The account.
         user: UserId,
-        /// The session.
         session: SessionId,
     },
-    /// An API token was made.
     TokenMade {
-        /// The account.
         user: UserId,
-        /// The token.
         token: ApiTokenId,
     },
     /// An API token was revoked, or swept away after it had expired.
     TokenRevoked {
-        /// The account.
         user: UserId,
-        /// The token.
         token: ApiTokenId,
     },
     /// A second factor was turned on.
     SecondFactorOn {
-        /// The account.
         user: UserId,
     },
     /// A second factor was turned off.
     SecondFactorOff {
-        /// The account.
         user: UserId,
     },
     /// It was shown that the address is the user's.
     EmailVerified {
-        /// The account.
         user: UserId,
     },
     /// An account was erased.
     Erased {
-        /// The account.
         user: UserId,
     },
     /// Settings of the cluster were changed.
@@ -102,21 +78,17 @@ pub enum Identity {
         /// Their version from then on.
         version: u32,
     },
-    /// Somebody was invited.
     InviteMade {
-        /// The invitation.
         invite: InviteId,
         /// The role that it gives.
         role: Role,
     },
     /// An invitation was taken back, or swept away after it had ended.
     InviteRemoved {
-        /// The invitation.
         invite: InviteId,
     },
     /// A new key signs access tokens.
     SigningKeyInstalled {
-        /// The key.
         key: KeyId,
     },
 }

@@ -1,4 +1,4 @@
-//! The second factor: codes of an authenticator app (TOTP, RFC 6238), and codes to recover with where the phone is lost.
+//! Two-factor authentication (2FA): TOTP codes (RFC 6238) and recovery codes.
 //!
 //! The service layer computes which time step a code belongs to; that a step is used once, and never one before the last, is
 //! decided in apply. So the same code is good on one node only, and only once.
@@ -13,17 +13,16 @@ use serde::{Deserialize, Serialize};
 pub const STEP_MS: u64 = MINUTE_MS / 2;
 /// How far a code's step may be from the replicated time, in steps: more than honest clocks are apart.
 pub const MAX_STEPS_OFF: u64 = 20;
-/// The most codes to recover with.
 pub const MAX_RECOVERY_CODES: usize = 16;
 
-/// How long after a sign-in its session may do what would lock the account's owner out, in milliseconds: who finds a browser open
+/// How long after a sign-in its session may do something that could lock the account's owner out. Somebody who finds a browser open
 /// must not be able to.
 pub const FRESH_SIGN_IN_MS: u64 = 15 * MINUTE_MS;
 
 /// The second factor of a user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SecondFactor {
-    /// What the authenticator app knows.
+    /// The secret shared with the authenticator app.
     pub secret: TotpSecret,
     /// The index of the log entry that set it up: another one means another secret.
     pub made: u64,
@@ -31,11 +30,11 @@ pub struct SecondFactor {
     pub confirmed_at: Option<Instant>,
     /// The last time step of which a code was used.
     pub last_step: u64,
-    /// The hashes of the codes to recover with that were not used yet.
+    /// The hashes of the recovery codes that were not used yet.
     pub recovery: Vec<TokenHash>,
 }
 
-/// What the service layer has checked, for apply to decide whether it is new.
+/// A code that the service layer has checked. Apply decides whether it was used before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FactorProof {
     /// A code of the app.
@@ -45,12 +44,12 @@ pub enum FactorProof {
         /// Of this time step.
         step: u64,
     },
-    /// A code to recover with, by its hash.
+    /// A recovery code, by its hash.
     Recovery(TokenHash),
 }
 
 impl SecondFactor {
-    /// The factor as it is once this proof was used; `None` if it is none.
+    /// The factor after this proof has been used; `None` if the proof is invalid.
     pub(crate) fn after(mut self, proof: FactorProof, now: Instant) -> Option<SecondFactor> {
         match proof {
             FactorProof::Code { made, step } => {

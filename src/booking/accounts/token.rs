@@ -1,4 +1,4 @@
-//! Tokens that programs and letters carry: a user's own API tokens, and what proves that a letter was received.
+//! API tokens, and the one-time tokens that are sent by email.
 
 use crate::{
     ids::{ApiTokenId, UserId},
@@ -8,12 +8,11 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The longest that an API token is good for, in milliseconds (366 days).
+/// The longest lifetime of an API token (366 days).
 pub const MAX_API_TOKEN_TTL_MS: u64 = 366 * DAY_MS;
-/// The most API tokens of one user.
 pub const MAX_API_TOKENS: usize = 50;
 
-/// What an API token is good for, at most: its user's role bounds it further.
+/// A permission of an API token. The user's role restricts it further.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Scope {
     /// Reading what the user may read.
@@ -24,15 +23,12 @@ pub enum Scope {
     Admin,
 }
 
-/// Some scopes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Scopes(u8);
 
 impl Scope {
-    /// Each of them.
     pub const ALL: [Scope; 3] = [Scope::Read, Scope::Book, Scope::Admin];
 
-    /// Its stable name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -52,20 +48,18 @@ impl Scope {
 }
 
 impl Scopes {
-    /// Whether this is one of them.
     #[must_use]
     pub const fn contains(self, scope: Scope) -> bool {
         self.0 & scope.bit() != 0
     }
 
-    /// Each of them, in order.
     pub fn iter(self) -> impl Iterator<Item = Scope> {
         Scope::ALL
             .into_iter()
             .filter(move |scope| self.contains(*scope))
     }
 
-    /// Whether there is one at least, and none that this version doesn't know.
+    /// Whether there is at least one scope, and all are known to this version.
     pub(crate) fn are_sound(self) -> bool {
         self == self.iter().collect() && self.0 != 0
     }
@@ -77,24 +71,19 @@ impl FromIterator<Scope> for Scopes {
     }
 }
 
-/// An API token of a user's own. What opens is the token, of which only the hash is here.
+/// A personal API token. Only the hash of its secret is stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApiToken {
     /// Assigned when it was made; part of the token.
     pub id: ApiTokenId,
-    /// Whose it is.
     pub user: UserId,
-    /// What its user calls it.
     pub name: Name,
     /// The hash of its secret part.
     pub hash: TokenHash,
-    /// Its last four characters, so that its user knows it again.
+    /// Lets the user recognize the token.
     pub last_four: LastFour,
-    /// What it is good for.
     pub scopes: Scopes,
-    /// When it was made.
     pub created_at: Instant,
-    /// When it ends.
     pub expires_at: Instant,
 }
 
@@ -103,13 +92,11 @@ pub struct ApiToken {
 #[serde(try_from = "[u8; 4]", into = "[u8; 4]")]
 pub struct LastFour([u8; 4]);
 
-/// The characters are not such as tokens are made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not the end of a token")]
 pub struct LastFourError;
 
 impl LastFour {
-    /// As text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.0).expect("it was checked to be ASCII")
@@ -135,7 +122,7 @@ impl From<LastFour> for [u8; 4] {
     }
 }
 
-/// What a token is for that goes out by mail.
+/// The purpose of an emailed token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Purpose {
     /// Setting a new password.
@@ -145,10 +132,9 @@ pub enum Purpose {
 }
 
 impl Purpose {
-    /// Each of them.
     pub const ALL: [Purpose; 2] = [Purpose::PasswordReset, Purpose::EmailVerification];
 
-    /// How long such a token is good for, in milliseconds.
+    /// The lifetime of such a token.
     #[must_use]
     pub const fn ttl_ms(self) -> u64 {
         match self {
@@ -165,14 +151,11 @@ impl Purpose {
     }
 }
 
-/// A token that is good once, and that a newer one for the same purpose takes the place of.
+/// A single-use token. A newer one for the same purpose replaces it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OneTimeToken {
-    /// Whose it is.
     pub user: UserId,
-    /// What for.
     pub purpose: Purpose,
-    /// Until when it is good.
     pub expires_at: Instant,
 }
 

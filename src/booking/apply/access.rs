@@ -1,4 +1,4 @@
-//! Which decision each question about settings, invitations and identity takes.
+//! Dispatch of the access commands: settings, invitations, tokens and second factors.
 
 use super::{Entry, api_tokens::NewToken};
 use crate::{
@@ -7,7 +7,6 @@ use crate::{
 };
 
 impl Entry<'_> {
-    /// What is asked of settings, invitations, and the many ways to show who one is.
     pub(super) fn decide_access(&mut self, command: AccessCommand) -> Result<Outcome, Refusal> {
         match command {
             AccessCommand::ChangeSettings {

@@ -1,4 +1,4 @@
-//! Accounts: registering, changing, barring, erasing.
+//! Account changes: registration, passwords, roles, suspension and erasure.
 
 use super::{Entry, check_version};
 use crate::{
@@ -28,7 +28,7 @@ impl Entry<'_> {
         if self.authority()? != crate::authorization::Authority::All {
             return Err(Refusal::Forbidden);
         }
-        // Before the address: who may not register learns nothing of those who have.
+        // Checked before the address, so that a caller who may not register cannot learn which addresses are taken.
         let invite = self.check_admission(&email, invite)?;
         if keys::user_by_email::get(self.store, &email).is_some() {
             return Err(Refusal::EmailTaken);
@@ -124,7 +124,7 @@ impl Entry<'_> {
         self.change_user(id, Some(role), None, None)
     }
 
-    /// A front desk stands in a space that there is.
+    /// The space of a front desk must exist.
     pub(super) fn check_role(&self, role: Role) -> Result<(), Refusal> {
         match role {
             Role::FrontDesk(space) if keys::space::get(self.store, space).is_none() => {
@@ -207,7 +207,7 @@ impl Entry<'_> {
         })
     }
 
-    /// Forgets who the user was. The record stays, because bookings name it.
+    /// Erases the personal data. The record stays, because bookings refer to it.
     fn erase(&mut self, mut user: User) {
         if user.status == UserStatus::Erased {
             return;
@@ -223,7 +223,7 @@ impl Entry<'_> {
         self.drop_api_tokens_of(user.id);
         self.withdraw_invitations_by(user.id);
         self.forget_emails_to(user.id);
-        // Reminders are found by when they were wanted, so that stays until the last of the bookings is cancelled.
+        // Reminder timers are found through the user's reminder time, so it stays until the last booking is cancelled.
         let left = Preferences {
             reminder_minutes: keys::preferences::get(self.store, user.id).reminder_minutes,
             ..Preferences::default()

@@ -1,4 +1,4 @@
-//! API tokens of users' own.
+//! Creating and revoking API tokens.
 
 use super::{Entry, full};
 use crate::{
@@ -13,7 +13,6 @@ use crate::{
     text::Name,
 };
 
-/// An API token to be made.
 pub(super) struct NewToken {
     pub(super) name: Name,
     pub(super) scopes: Scopes,
@@ -77,7 +76,6 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Revokes all API tokens of a user.
     pub(super) fn drop_api_tokens_of(&mut self, user: UserId) {
         for token in self.api_tokens(user) {
             self.drop_api_token(&token);

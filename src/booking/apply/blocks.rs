@@ -1,9 +1,9 @@
-//! Blocking desks for a while, and unblocking them.
+//! Creating and deleting blocks, which make desks unbookable for an interval.
 //!
-//! No booking stands inside a block: bookings are refused where a block is ([`crate::bookings::judge`]), and a block is refused where
-//! bookings are, with the list of them, unless it is told to cancel them. That is not the default: who blocks a desk by
-//! mistake must not throw people out by it. A booking that has started is never cancelled, since somebody sits there: the
-//! block must begin when it ends. What has passed of a block when it is decided is left out, so what was is not touched.
+//! No booking overlaps a block. A booking is refused where a block is ([`crate::bookings::judge`]), and a block is refused where
+//! bookings are, with a list of them, unless the command asks to cancel them. That is not the default, so that a mistaken block
+//! throws nobody out. A booking that has started is never cancelled, since somebody sits there: the block must begin when it ends.
+//! The part of a block that has already passed is left out, so the past never changes.
 
 use super::{Entry, full};
 use crate::{
@@ -52,7 +52,7 @@ impl Entry<'_> {
         })
     }
 
-    /// The desks are of the space, and none has as many blocks as it may have.
+    /// Checks that the desks belong to the space, and that none has reached its limit of blocks.
     fn check_blockable(&self, space: SpaceId, draft: &BlockDraft) -> Result<(), Refusal> {
         for desk in &draft.desks {
             let found = keys::desk::get(self.store, *desk).filter(|desk| desk.space == space);

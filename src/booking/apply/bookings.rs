@@ -1,4 +1,4 @@
-//! Booking, moving, cancelling, and bringing in bookings from elsewhere.
+//! Creating, moving, cancelling and importing bookings.
 
 use super::{Entry, check_version};
 use crate::{
@@ -18,14 +18,11 @@ use crate::{
     reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal},
 };
 
-/// What a booking was made together with.
+/// The group, series or waitlist entry that a booking belongs to.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Bonds {
-    /// Bookings of several desks at once.
     pub(super) group: Option<GroupId>,
-    /// Bookings that repeat.
     pub(super) series: Option<SeriesId>,
-    /// Who waited for it, and has to confirm it.
     pub(super) hold: Option<Hold>,
 }
 
@@ -79,7 +76,7 @@ impl Entry<'_> {
             slots,
             check_in,
         } = place;
-        // Nobody is awaited who has been there: bookings that are brought in may lie in the past.
+        // An imported booking may lie in the past, and then needs no check-in.
         let to_come = placement.interval.starts() > self.now();
         let check_in = check_in.filter(|_| to_come);
         let booking = Booking {
@@ -118,7 +115,7 @@ impl Entry<'_> {
         self.promise_reminder(booking);
     }
 
-    /// The one way by which a booking leaves its desk.
+    /// Frees the desk. Every booking that loses its desk goes through here.
     pub(super) fn vacate(&mut self, booking: &Booking) {
         keys::desk_sheet::remove(self.store, booking.space, booking.desk, taken(booking));
         keys::user_sheet::remove(self.store, booking.user, stay(booking));
@@ -259,7 +256,7 @@ impl Entry<'_> {
         booking
     }
 
-    /// Every change of a booking comes by here, so that what is counted of it changes with it.
+    /// Every change of a booking goes through here, which keeps the statistics in step.
     pub(super) fn save_booking(&mut self, booking: &mut Booking) {
         let old = keys::booking::get(self.store, booking.id);
         self.count_anew(&old.expect("what changes was there before"), booking);
@@ -330,7 +327,7 @@ impl Entry<'_> {
             schedule_revision,
             interval,
             grid: Ok(Grid { slots }),
-            // What follows is for rules that don't hold of imports.
+            // The remaining fields serve rules that do not apply to imports.
             bookable_from: Instant::EPOCH,
             week: interval,
             local: row.local,

@@ -1,8 +1,8 @@
-//! Cancelling many bookings of a space at once.
+//! Bulk cancel: cancels many bookings of a space at once.
 //!
-//! The work of an entry is bounded, so a clearing may take several: each goes through whole UTC days in order, stops when it
-//! has cancelled or looked at enough, and says from where to go on. What has started is left alone, as everywhere: somebody
-//! sits there. Deadlines for giving up don't hold, since it is not the users who give up.
+//! The work of an entry is bounded, so a bulk cancel may take several. Each goes through whole UTC days in order, stops when it has
+//! cancelled or read enough, and returns where to resume. Bookings that have started are left alone, as everywhere. Cancellation
+//! deadlines do not apply, since it is not the users who cancel.
 
 use super::Entry;
 use crate::{
@@ -43,7 +43,7 @@ impl Entry<'_> {
         })
     }
 
-    /// The desks that are meant, `None` for all of the space.
+    /// The selected desks; `None` for all desks of the space.
     fn desks_to_clear(
         &self,
         space: SpaceId,
@@ -83,7 +83,7 @@ impl Entry<'_> {
         Ok(Some(desks.map(|desk| desk.id).collect()))
     }
 
-    /// The bookings that may go, as many as one entry cancels, and from when on to look for more.
+    /// As many cancellable bookings as one entry cancels, and the time from which to look for more.
     fn bookings_to_clear(
         &self,
         space: SpaceId,

@@ -1,10 +1,10 @@
-//! Checking in, and losing the desk of who does not.
+//! Check-in, and the release of no-shows.
 //!
-//! When a booking is made or moved, the rules of its desk then say from when until when its user checks in
-//! ([`crate::bookings::booking::Booking::check_in`]); a timer stands at the end. Whoever has not checked in by then has the desk
-//! no longer: the booking is released, its desk and its user are free for what is left of the interval, and its hours count
-//! towards no quota. It stays in the history as a no-show, which is neither cancelled nor active. If the space has switched
-//! checking in off meanwhile, or the cluster was away when the time was over, nobody loses a desk.
+//! When a booking is made or moved, the rules of its desk fix its check-in window ([`crate::bookings::booking::Booking::check_in`]),
+//! and a timer is set for the end of the window. If nobody has checked in by then, the booking is released: its desk and its user
+//! are free for the rest of the interval, and its hours count towards no quota. It stays in the history as a no-show, which is
+//! neither cancelled nor active. If the space has switched check-in off meanwhile, or the cluster was down when the window ended,
+//! nobody loses a desk.
 
 use super::Entry;
 use crate::{
@@ -92,8 +92,8 @@ impl Entry<'_> {
         let is_open = |it: &Booking| it.check_in.is_some_and(|open| open.contains(now));
         let is_expected =
             |it: &Booking| is_open(it) && it.interval.starts() <= now && it.checked_in_at.is_none();
-        // Whoever stays for their next booking checks in to that one once it is the nearer, though the time for the first is
-        // not over; whoever only scans twice says the same again.
+        // A user who stays for their next booking checks in to that one once it is the nearer, even if the first window is still
+        // open. Scanning twice only repeats the check-in.
         let away = |it: &Booking| it.interval.starts().as_ms().abs_diff(now.as_ms());
         let open = bookings.iter().enumerate().filter(|(_, it)| is_open(it));
         let nearest = open.min_by_key(|(_, it)| away(it)).map(|(at, _)| at);
@@ -105,21 +105,21 @@ impl Entry<'_> {
         self.check_in_to(bookings.swap_remove(at))
     }
 
-    /// From now on its user is awaited until the time to check in is over.
+    /// Sets the timer for the end of the check-in window.
     pub(super) fn expect_somebody(&mut self, booking: &Booking) {
         if let Some(timer) = no_show(booking) {
             self.arm(timer);
         }
     }
 
-    /// Its user has come, or need not come any more.
+    /// Removes that timer: the user has come, or need not come any more.
     pub(super) fn expect_nobody(&mut self, booking: &Booking) {
         if let Some(timer) = no_show(booking) {
             self.disarm(timer);
         }
     }
 
-    /// Takes the desk from who has not come.
+    /// Releases a booking whose user has not checked in.
     pub(super) fn release_no_show(&mut self, timer: Timer) {
         let booking = keys::booking::get(self.store, BookingId::from_number(timer.id));
         let mut booking = booking.expect("a timer names a booking that exists");
@@ -130,7 +130,7 @@ impl Entry<'_> {
             return;
         }
         if self.was_away_at(timer.due) {
-            // Whoever sits there could not say so.
+            // The user may be there, but could not check in during the outage.
             booking.check_in = None;
             return self.save_booking(&mut booking);
         }

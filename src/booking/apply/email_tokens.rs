@@ -1,4 +1,4 @@
-//! Tokens that go out by mail: a new one takes the place of the one before, each is good once, and for a while.
+//! Password reset and email verification. Their tokens are single-use and expire, and a new one replaces the previous one.
 
 use super::{Entry, check_unknown};
 use crate::{
@@ -16,8 +16,8 @@ use crate::{
 };
 
 impl Entry<'_> {
-    /// Where nobody who may sign in has the address nothing happens, which the answer alone tells: it goes no further than to
-    /// the node that would send the letter.
+    /// Does nothing if no active account has the address. Only the reply shows that, and it goes no further than the node that would
+    /// send the email.
     pub(super) fn request_password_reset(
         &mut self,
         email: &Email,
@@ -56,7 +56,7 @@ impl Entry<'_> {
         self.set_password(user, password_hash);
         self.note(Identity::PasswordReset { user });
         self.drop_sessions_of(user, None);
-        // Whoever registered the address may have been somebody else, who keeps no way in.
+        // Somebody else may have registered the address, and must keep no access.
         let proven = keys::user::get(self.store, user).and_then(|user| user.email_verified_at);
         let is_older = |made: Instant| proven.is_none_or(|proven| made < proven);
         for token in self.api_tokens(user) {
@@ -83,7 +83,7 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Whose token it is, who may still use it.
+    /// The user of a token that is still valid.
     fn owner(&self, token: TokenHash, purpose: Purpose) -> Result<UserId, Refusal> {
         let known = keys::one_time_token::get(self.store, token)
             .filter(|known| known.purpose == purpose && known.expires_at > self.now())
@@ -135,7 +135,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Only the cluster itself, for a stranger whom the service layer let in.
+    /// Only the cluster itself, on behalf of an anonymous request that the service layer accepted.
     pub(super) fn require_system(&self) -> Result<(), Refusal> {
         if self.actor == Actor::System {
             Ok(())

@@ -1,4 +1,4 @@
-//! Calendar feeds: opening one, under a new token, and closing it.
+//! Opening and closing calendar feeds.
 
 use super::{Entry, check_unknown};
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
 };
 
 impl Entry<'_> {
-    /// Opens the asker's feed to a new token; an earlier one opens nothing from now on.
+    /// Gives the caller's feed a new token, which invalidates the previous one.
     pub(super) fn open_feed(&mut self, token_hash: TokenHash) -> Result<Outcome, Refusal> {
         let Actor::Member(user) = self.actor else {
             return Err(Refusal::BadCommand);

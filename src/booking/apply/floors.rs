@@ -1,8 +1,8 @@
-//! Putting a whole floor: a hall with its plan, its zones and its desks, in one entry.
+//! Saving a floor: a hall with its plan, its zones and its desks, in one entry.
 //!
-//! That is what an editor saves. All of it is checked before anything is written, so a floor is never half of what somebody
-//! drew; and since every change of a desk raises its hall's version, whoever names the version that they drew on cannot
-//! undo what another has done meanwhile. Desks that are left out stay as they are: bookings refer to them for ever.
+//! The floor editor saves this way. Everything is checked before anything is written, so a floor is never saved in part. Every
+//! change of a desk raises its hall's version, so a caller who names the version they edited cannot undo another's change. Desks
+//! that are left out stay as they are: bookings refer to them for ever.
 
 use super::{Entry, check_version, full};
 use crate::{
@@ -96,8 +96,8 @@ impl Entry<'_> {
         any
     }
 
-    /// Desks and zones that are named must be the hall's; what the hall is then must be as halls are: labels that differ,
-    /// desks on the plan and in zones that there are, no more desks than fit.
+    /// Checks that the named desks and zones belong to the hall, and that the resulting hall is valid: unique labels, desks on the
+    /// plan and in existing zones, and no more desks than fit.
     fn check_floor(&self, old: Option<&Hall>, floor: &FloorDraft) -> Result<(), Refusal> {
         let present: BTreeMap<DeskId, Desk> = old
             .into_iter()

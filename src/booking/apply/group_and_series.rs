@@ -1,7 +1,7 @@
-//! Bookings that are made together, all or none, and cancelled together: groups and series.
+//! Creating and cancelling group bookings and series, all or nothing.
 //!
-//! They are judged one after the other over a [`Draft`] in which those before stand, and every one that is refused is
-//! told of, not only the first. Only when all have passed is anything written.
+//! The bookings are judged in order over a [`ScratchStore`] that holds the earlier ones. Every refusal is reported, not only the
+//! first. Nothing is written until all have passed.
 
 use super::{Entry, bookings::Bonds};
 use crate::{
@@ -22,9 +22,9 @@ use crate::{
     store::Store,
 };
 
-/// One booking of several that are asked for together.
+/// One booking of a group or series.
 struct Part<'a> {
-    /// Whose it will be, or why it cannot be theirs.
+    /// Its user, or why that user cannot have it.
     user: Result<UserId, Refusal>,
     desk: DeskId,
     placement: &'a Placement,
@@ -70,8 +70,8 @@ impl Entry<'_> {
         Ok(Outcome::Group { group, bookings })
     }
 
-    /// Whoever makes a group may give a seat to anyone who has an account: that is what groups are for. It is the other's
-    /// own booking then, under the other's own limits, for the other to keep or cancel.
+    /// The organiser of a group may give a seat to anyone who has an account. The booking then belongs to the guest, counts towards
+    /// the guest's limits, and is the guest's to keep or cancel.
     fn guest_of_group(&self, organiser: UserId, seat: &Seat) -> Result<UserId, Refusal> {
         let Some(email) = &seat.guest else {
             return Ok(organiser);
@@ -134,7 +134,7 @@ impl Entry<'_> {
     /// Judges each part with those before it in place.
     ///
     /// # Errors
-    /// Everything that stands in the way of any of them; or that they must all be placed anew.
+    /// The conflicts of all parts; or a stale schedule, if they must all be placed again.
     fn judge_together<'p>(
         &self,
         space: SpaceId,
@@ -189,7 +189,7 @@ impl Entry<'_> {
         })
     }
 
-    /// Enters a part on the draft's sheets, by a number that no booking has: its own place in the request.
+    /// Enters a part on the scratch store's sheets, under a provisional id made from its position in the request.
     fn pencil_in(&self, draft: &mut Draft<'_>, number: u16, passed: &Passed<'_>) {
         let (desk, interval) = (&passed.place.desk, passed.placement.interval);
         let booking = self.pencilled(number);
@@ -272,7 +272,7 @@ impl Entry<'_> {
     /// were moved to a space where the caller has no say.
     ///
     /// # Errors
-    /// There are some left, and none of them can be given up: why the first of them cannot.
+    /// Some bookings are left and none can be cancelled: the refusal for the first of them.
     fn cancel_together(
         &mut self,
         owner: UserId,

@@ -1,4 +1,4 @@
-//! Inviting people to register, and letting them in.
+//! Creating, revoking and redeeming invitations.
 
 use super::{Entry, check_unknown, full};
 use crate::{
@@ -82,8 +82,8 @@ impl Entry<'_> {
         self.note(Identity::InviteRemoved { invite: invite.id });
     }
 
-    /// Who registers by themselves must be let in by the settings or an invitation, which is named by its token. Whoever may
-    /// make accounts for others needs neither. What comes back is the invitation that is used.
+    /// Self-registration needs either the settings' permission or an invitation token. A caller who may create accounts for others
+    /// needs neither. Returns the invitation that is used.
     pub(super) fn check_admission(
         &self,
         email: &Email,
@@ -110,7 +110,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Removes what invitations say of an address.
+    /// Erases an address from all invitations.
     pub(super) fn forget_invitations_of(&mut self, email: &Email) {
         for invite in keys::invite::list(self.store, None, MAX_INVITES) {
             if invite.email.as_ref() == Some(email) {

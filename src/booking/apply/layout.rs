@@ -1,4 +1,4 @@
-//! Laying out spaces, halls and desks.
+//! Creating and changing spaces, halls and desks.
 
 use super::{Entry, check_version, full};
 use crate::{
@@ -16,7 +16,6 @@ use crate::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most spaces.
 const MAX_SPACES: u32 = 1_000;
 
 impl Entry<'_> {
@@ -137,8 +136,8 @@ impl Entry<'_> {
         })
     }
 
-    /// A hall is known by its name, so no two of a space share one: two makers who both saw that there was none must
-    /// not make two, with the same desks in each.
+    /// Hall names are unique in a space. Otherwise two callers who both saw no such hall would create it twice, with the same desks
+    /// in each.
     pub(super) fn check_name(
         &self,
         space: SpaceId,
@@ -160,8 +159,8 @@ impl Entry<'_> {
         id
     }
 
-    /// The zones of a hall with their rules, in the order of the drafts. Placements in flight rest on the old rules, and whoever
-    /// waits for a zone that is gone is to learn it.
+    /// The zones of a hall with their rules, in the order of the drafts. Placements in flight rest on the old rules, and waitlist
+    /// entries for a removed zone must end.
     pub(super) fn put_zones(
         &mut self,
         space: SpaceId,
@@ -191,7 +190,7 @@ impl Entry<'_> {
         zones
     }
 
-    /// What placements rest on has changed.
+    /// Raises the schedule revision, which makes earlier placements stale.
     pub(super) fn raise_schedule(&mut self, space: SpaceId) {
         let mut space = keys::space::get(self.store, space).expect("spaces are never deleted");
         space.schedule_revision += 1;
@@ -333,7 +332,7 @@ impl Entry<'_> {
         Ok(Outcome::Desks(vec![id]))
     }
 
-    /// A desk of the hall has changed: whoever draws on what was there before must look again.
+    /// Raises the hall's version after a change of a desk, so that an editor with the old version must reload.
     fn raise_hall(&mut self, mut hall: Hall) {
         hall.version += 1;
         keys::hall::put(self.store, &hall);
@@ -341,7 +340,7 @@ impl Entry<'_> {
 
     fn save_desk(&mut self, desk: &Desk, old: Option<&Desk>) {
         keys::desk::put(self.store, desk);
-        // Where it stands and what it is called is nothing to those who wait.
+        // A desk's position and label do not matter to the waitlist.
         let for_the_waiting = |desk: &Desk| (desk.zone, desk.features.clone());
         let news =
             old.is_none_or(|old| !old.active || for_the_waiting(old) != for_the_waiting(desk));

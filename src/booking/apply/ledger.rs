@@ -1,4 +1,4 @@
-//! Writing down what an entry did.
+//! Appending events to the ledger (the audit log).
 
 use super::Entry;
 use crate::{
@@ -9,7 +9,7 @@ use crate::{
 };
 
 impl Entry<'_> {
-    /// Adds to the ledger what was done, in a space or to no one space in particular.
+    /// Appends an event, of one space or of none.
     pub(super) fn record(&mut self, space: impl Into<Option<SpaceId>>, kind: EventKind) {
         let ordinal = self.next_event;
         self.next_event += 1;
@@ -28,17 +28,15 @@ impl Entry<'_> {
         keys::ledger::put(self.store, &Record { event, chain });
     }
 
-    /// Adds to the ledger what was done about accounts, settings or invitations.
+    /// Appends an event about accounts, settings or invitations.
     pub(super) fn note(&mut self, what: Identity) {
         self.record(None, EventKind::Identity(what));
     }
 
-    /// How much of everything there is, to be changed.
     pub(super) fn totals(&mut self) -> &mut Totals {
         &mut self.head().totals
     }
 
-    /// The head as this entry has it so far.
     pub(super) fn head_so_far(&self) -> Head {
         self.head
             .map_or_else(|| keys::head::get(self.store), |(_, head)| head)
@@ -54,7 +52,7 @@ impl Entry<'_> {
         &mut self.head.get_or_insert_with(read).1
     }
 
-    /// Writes what the entry kept until its end.
+    /// Writes the head back, if this entry has changed it.
     pub(super) fn finish(self) {
         if let Some((before, head)) = self.head
             && before != head

@@ -1,4 +1,4 @@
-//! Working off the ledger: moving cursors on, and what becomes of letters that could not be handed over.
+//! Mail outbox changes: advancing the cursor, and retrying or dropping failed emails.
 
 use super::Entry;
 use crate::{
@@ -27,7 +27,7 @@ impl Entry<'_> {
     fn advance_mail(&mut self, from: u64, to: u64, stuck: &[Tried]) -> Result<Outcome, Refusal> {
         self.require_system()?;
         let within = |tried: &Tried| (from..to).contains(&tried.letter.number());
-        // No cursor goes beyond this very entry: what it skipped would never be looked at.
+        // The cursor may not pass this entry, or later records would be skipped.
         let bound = EmailId::assigned(self.stamp.index, 0).number();
         if to < from || to > bound || stuck.len() > MAX_REPORTED || !stuck.iter().all(within) {
             return Err(Refusal::BadCommand);
@@ -106,7 +106,7 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Writes down a try that failed, the next of so many.
+    /// Records a failed attempt that follows `before` earlier ones.
     fn note_try(&mut self, outbox: &mut MailOutbox, tried: &Tried, before: u16) {
         let Some(trouble) = tried.trouble else {
             return;
@@ -131,7 +131,7 @@ impl Entry<'_> {
         *count(outbox, letter) -= 1;
     }
 
-    /// Removes the oldest letters that were given up, where there are more than are kept.
+    /// Removes the oldest dead emails beyond the limit.
     fn bury(&mut self, outbox: &mut MailOutbox) {
         if outbox.dead <= MAX_DEAD_EMAILS {
             return;
@@ -145,7 +145,6 @@ impl Entry<'_> {
     }
 }
 
-/// The count that a letter belongs to.
 fn count<'a>(outbox: &'a mut MailOutbox, letter: &FailedEmail) -> &'a mut u16 {
     match letter.retry_at {
         Some(_) => &mut outbox.waiting,

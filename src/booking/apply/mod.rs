@@ -1,4 +1,4 @@
-//! The decision: one synchronous function over the state and a stamped command.
+//! The state machine: applies one stamped command to the state, synchronously and deterministically.
 //!
 //! ```text
 //! bytes ─ decode ─▶ fire timers that are due
@@ -108,14 +108,14 @@ struct Entry<'a> {
     actor: Actor,
     next_ordinal: u16,
     next_event: u16,
-    /// As it was and as it is: read when it is first needed, written when the entry is done, if it has changed.
+    /// The old and the current head. It is read on first use, and written at the end of the entry if it has changed.
     head: Option<(Head, Head)>,
-    /// What is to be done for those who wait.
+    /// Pending waitlist promotion.
     serving: Promotion,
 }
 
 impl Entry<'_> {
-    /// Answers a command: as it was answered before, or by deciding it, unless timers are still due.
+    /// Replays the stored reply of an idempotency key, or decides the command unless timers are still due.
     fn answer(&mut self, envelope: Envelope, caught_up: Result<(), Refusal>) -> Reply {
         let Envelope {
             dedup,
@@ -135,7 +135,7 @@ impl Entry<'_> {
             _ => self.decide(command),
         };
         self.promote_waitlist();
-        // A refusal tells no secrets.
+        // A refusal carries no secrets.
         let draw = draw.filter(|_| result.is_ok());
         let is_passing = result.as_ref().is_err_and(Refusal::is_passing);
         if !is_empty && !is_passing {
@@ -159,22 +159,18 @@ impl Entry<'_> {
         self.stamp.now
     }
 
-    /// See [`authorization::authority`].
     fn authority(&self) -> Result<Authority, Refusal> {
         authorization::authority(self.store, self.actor)
     }
 
-    /// See [`authorization::require_admin`].
     fn require_admin(&self) -> Result<(), Refusal> {
         authorization::require_admin(self.store, self.actor)
     }
 
-    /// See [`authorization::require_staff_of`].
     fn require_staff_of(&self, space: SpaceId) -> Result<(), Refusal> {
         authorization::require_staff_of(self.store, self.actor, space)
     }
 
-    /// See [`authorization::account`].
     fn account(&self, id: UserId) -> Result<User, Refusal> {
         authorization::account(self.store, self.actor, id)
     }
@@ -317,7 +313,7 @@ impl Entry<'_> {
     }
 }
 
-/// Refuses if the asker has seen another version than there is.
+/// Refuses if the caller expects another version than the current one.
 fn check_version(expected: Option<u32>, current: u32) -> Result<(), Refusal> {
     match expected {
         Some(expected) if expected != current => Err(Refusal::VersionMismatch { current }),
@@ -325,7 +321,7 @@ fn check_version(expected: Option<u32>, current: u32) -> Result<(), Refusal> {
     }
 }
 
-/// Refuses a secret whose hash is known already. Each is drawn anew, and what was given out once never comes back.
+/// Refuses a secret whose hash is already stored. Secrets are random, so none is issued twice.
 fn check_unknown(is_known: bool) -> Result<(), Refusal> {
     if is_known {
         Err(Refusal::BadCommand)
@@ -334,7 +330,7 @@ fn check_unknown(is_known: bool) -> Result<(), Refusal> {
     }
 }
 
-/// As many as there may be.
+/// The refusal for a limit that is reached.
 fn full(max: usize) -> Refusal {
     Refusal::Full {
         max: u32::try_from(max).expect("limits are small"),

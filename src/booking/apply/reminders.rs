@@ -1,12 +1,12 @@
-//! Reminding people before their bookings start, who want that.
+//! Reminders before bookings start, for users who want them.
 //!
-//! A timer stands as long before a booking's start as its user wants to be reminded; when it fires, the ledger says that it is
-//! time, which is what the mail goes by. Timers are set when a desk is taken and put off when it is given up, and all of a
-//! user's are set anew when the user chooses another time. A timer that is there all the same, because more bookings were
-//! to come than one entry goes through, knows that it is not meant: it fires for a booking that does not start then.
+//! A timer is set the user's chosen time before a booking's start. When it fires, it appends a ledger event, which causes the email.
+//! Timers are set when a desk is taken and removed when it is given up, and all of a user's timers are reset when the user chooses
+//! another time. A timer may be left over, because the user had more upcoming bookings than one entry goes through. It does nothing,
+//! since its booking does not start at the matching time.
 //!
-//! Nobody is reminded of the same start twice, whatever time they choose later and wherever the booking is moved meanwhile. A
-//! timer at the start, of a kind of its own, stands for that it was done; once it fires, there is nothing left to remember.
+//! Nobody is reminded of the same start twice, whatever time they choose later and wherever the booking is moved. A timer of its own
+//! kind, set at the start, marks the reminder as sent; once it fires, there is nothing left to remember.
 
 use super::Entry;
 use crate::{
@@ -20,12 +20,12 @@ use crate::{
     ledger::EventKind,
 };
 
-/// For how many bookings to come the reminders are set anew when their user chooses another time; later ones keep the old
+/// For how many bookings to come the reminders are set again when their user chooses another time; later ones keep the old
 /// time, and so have none.
 const MAX_RESET: usize = 500;
 
 impl Entry<'_> {
-    /// Its user is to be reminded of a booking, if there is time left and the user wants it.
+    /// Sets the reminder of a booking, if there is time left and the user wants one.
     pub(super) fn promise_reminder(&mut self, booking: &Booking) {
         let minutes = keys::preferences::get(self.store, booking.user).reminder_minutes;
         if let Some(timer) = reminder(booking, minutes)
@@ -35,7 +35,6 @@ impl Entry<'_> {
         }
     }
 
-    /// There is nothing more to remind of.
     pub(super) fn retract_reminder(&mut self, booking: &Booking) {
         let minutes = keys::preferences::get(self.store, booking.user).reminder_minutes;
         if let Some(timer) = reminder(booking, minutes) {
@@ -43,7 +42,7 @@ impl Entry<'_> {
         }
     }
 
-    /// A user wants to be reminded at another time than before.
+    /// Moves a user's reminders after the user has chosen another time.
     pub(super) fn reset_reminders(&mut self, user: UserId, before: Option<u16>, now: Option<u16>) {
         if before == now {
             return;
@@ -62,7 +61,7 @@ impl Entry<'_> {
         }
     }
 
-    /// It is time.
+    /// Handles a reminder timer.
     pub(super) fn remind(&mut self, timer: Timer) {
         let booking = keys::booking::get(self.store, BookingId::from_number(timer.id));
         let booking = booking.expect("a timer names a booking that exists");

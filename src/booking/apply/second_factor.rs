@@ -1,4 +1,4 @@
-//! Second factors: setting one up, turning it on with a first code, using codes up, turning it off.
+//! Two-factor authentication changes: set-up, confirmation, use of codes, and removal.
 
 use super::Entry;
 use crate::{
@@ -102,7 +102,7 @@ impl Entry<'_> {
         used.map(Some).ok_or(Refusal::CodeRejected)
     }
 
-    /// Nobody sets up, or proves, what somebody else knows.
+    /// Only the user can set up or prove their own second factor.
     pub(super) fn require_oneself(&self, user: UserId) -> Result<(), Refusal> {
         let is_oneself = self.actor == Actor::Member(user);
         if is_oneself && self.account(user)?.is_active() {

@@ -1,4 +1,4 @@
-//! Sessions and the keys that sign access tokens.
+//! Opening, refreshing and closing sessions, and rotating the keys that sign access tokens.
 
 use super::{Entry, check_unknown, check_version};
 use crate::{
@@ -24,7 +24,6 @@ const SWEPT_SESSIONS: usize = 4;
 /// The most signing keys; installing one more drops the oldest.
 const MAX_SIGNING_KEYS: usize = 8;
 
-/// A session to be opened.
 pub(super) struct Opening {
     pub(super) credential_version: u32,
     pub(super) refresh_token_hash: TokenHash,
@@ -126,7 +125,7 @@ impl Entry<'_> {
             .filter(|session| session.expires_at > self.now())
             .ok_or(Refusal::SessionUnknown)?;
         if session.refresh_token_hash != old {
-            // Two hold a copy of the token, and nobody can tell which of them is the user.
+            // Two parties hold the token, and there is no telling which of them is the user.
             self.drop_session(&session);
             return Err(Refusal::RefreshTokenReused);
         }

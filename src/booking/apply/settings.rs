@@ -1,4 +1,4 @@
-//! What is set for the whole cluster.
+//! Changing the cluster's settings.
 
 use super::{Entry, check_version};
 use crate::{

@@ -1,4 +1,4 @@
-//! Keeping the statistics up to date: see [`crate::statistics`].
+//! Updating the statistics: see [`crate::statistics`].
 
 use super::Entry;
 use crate::{

@@ -1,4 +1,4 @@
-//! Timers: what the passing of replicated time does by itself.
+//! Timers: actions that the cluster's time triggers.
 //!
 //! Before an entry's command is decided, the timers that are due by its stamp fire, in order of due time, at most
 //! [`MAX_FIRED_PER_ENTRY`] of them; what they do is recorded as done by the system. If more are due, the command is not
@@ -6,10 +6,10 @@
 //! try fires as many more. So every command that is decided sees a state in which everything has happened that was due by
 //! its stamp, as if time went by without steps, and the work of one entry stays bounded.
 //!
-//! Nothing happens while nobody writes. The leader therefore proposes an empty command when a timer is due, so a timer that
-//! fires long after was due while the cluster was away. Nobody could be heard then, and so nobody loses a desk by such a
-//! timer: who was awaited is taken to be there, and who had to confirm a desk gets the time once more, or has it, if its time
-//! has begun. Everything else happens late, as it would have happened in time.
+//! Nothing happens while nobody writes, so the leader proposes an empty command when a timer is due. A timer that fires long after
+//! that was therefore due during an outage. Users could not act then, so nobody loses a desk by such a timer: a user who had to
+//! check in counts as present, and a hold is extended, or confirmed if its booking has begun. Everything else happens late, as it
+//! would have happened in time.
 
 use super::Entry;
 use crate::command::Actor;
@@ -68,19 +68,18 @@ impl Entry<'_> {
         }
     }
 
-    /// Whether nobody could be heard at that time, which was due then and is handled only now.
+    /// Whether the cluster was down at this due time, judging by how late it is handled.
     pub(super) fn was_away_at(&self, due: Instant) -> bool {
         self.now().ms_since(due) > MAX_LATE_MS
     }
 
-    /// Sets a timer.
     pub(super) fn arm(&mut self, timer: Timer) {
         keys::timer::put(self.store, timer);
         let next = &mut self.head().next_due;
         *next = Some(next.map_or(timer.due, |due| due.min(timer.due)));
     }
 
-    /// Puts a timer off.
+    /// Removes a timer.
     pub(super) fn disarm(&mut self, timer: Timer) {
         keys::timer::delete(self.store, timer);
         if self.head().next_due == Some(timer.due) {

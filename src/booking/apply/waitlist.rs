@@ -1,7 +1,7 @@
-//! The waiting list: joining, leaving, confirming. How those on it get their desks is in `serving.rs`.
+//! Joining and leaving a waitlist, and confirming holds. `waitlist_promotion.rs` hands out the desks.
 //!
-//! An entry rests on the schedule by which it was placed. When that changes, its leader places the list anew
-//! ([`Command::ResolveWaitlist`](crate::Command::ReplaceWaits)); until then such entries are passed over.
+//! An entry rests on the schedule by which it was placed. When that changes, the leader re-resolves the list
+//! ([`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)); until then such entries are passed over.
 
 use super::{
     Entry, full,
@@ -107,7 +107,7 @@ impl Entry<'_> {
         }
     }
 
-    /// One waits for a thing once at a time: two entries would be served one after the other, whatever becomes of the first desk.
+    /// Refuses a duplicate entry: both would be promoted, one after the other, whatever becomes of the first desk.
     fn check_waits_once(
         &self,
         user: UserId,
@@ -175,7 +175,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Whoever moves what is held for them, or sits down there, means to have it: it need not be confirmed any more.
+    /// Moving a held booking, or checking in to it, confirms it.
     pub(super) fn hold_is_wanted(&mut self, hold: Hold, booking: BookingId) {
         let wait = keys::wait::get(self.store, hold.wait);
         let wait = wait.expect("what is held names the entry for which it is held");
@@ -223,7 +223,7 @@ impl Entry<'_> {
         Ok(Outcome::Booking(self.take_hold(&wait, held)))
     }
 
-    /// A timer: nobody has confirmed what was held.
+    /// Handles the timer of a hold that nobody has confirmed.
     pub(super) fn expire_hold(&mut self, timer: Timer) {
         let wait = keys::wait::get(self.store, WaitId::from_number(timer.id));
         let wait = wait.expect("a timer names an entry that exists");
@@ -245,7 +245,8 @@ impl Entry<'_> {
         self.give_back(&wait);
     }
 
-    /// Whoever had to confirm could not be heard. They get the time once more; if it has begun, they may be sitting there.
+    /// The user could not confirm during an outage. The hold is extended; if the booking has begun, it is confirmed, since they may
+    /// be sitting there.
     fn give_the_benefit_of_the_doubt(&mut self, wait: Wait, booking: BookingId) {
         let mut held = self.held_booking(booking);
         if held.interval.starts() <= self.now() {
@@ -261,7 +262,7 @@ impl Entry<'_> {
         self.hold_for(wait, Held { booking, until });
     }
 
-    /// What was held is a booking like any other from now on.
+    /// Turns a hold into an ordinary booking.
     fn take_hold(&mut self, wait: &Wait, mut held: Booking) -> Booking {
         held.hold = None;
         self.save_booking(&mut held);
@@ -269,7 +270,7 @@ impl Entry<'_> {
         held
     }
 
-    /// A timer: the interval has started, so nobody can be given it any more.
+    /// Handles the timer of an entry whose interval has started.
     pub(super) fn end_wait(&mut self, id: u64) {
         let wait = keys::wait::get(self.store, WaitId::from_number(id));
         let wait = wait.expect("a timer names an entry that exists");
@@ -313,7 +314,7 @@ impl Entry<'_> {
             .any(|(_, listed)| listed.wanted.zone == Some(zone))
     }
 
-    /// The schedule of a space has changed: whoever waits there is to be placed anew.
+    /// Marks a space's waitlist for re-resolving after its schedule has changed.
     pub(super) fn outdate_list(&mut self, space: SpaceId) {
         let list = keys::wait_of_space::after(self.store, space, None, 1);
         if !list.is_empty() {
@@ -362,7 +363,7 @@ impl Entry<'_> {
             let wait = keys::wait::get(self.store, id).filter(|wait| wait.space == space);
             let Some(mut wait) = wait else { continue };
             let has_place = |placements: &ZonePlacements| {
-                // What is held for somebody stands as a booking does, whatever the schedule says now.
+                // A held booking stands like any other, whatever the schedule says now.
                 placements.interval() == wait.placements.interval()
                     && (wait.held.is_some() || self.could_be_had(&wait.wanted, placements))
             };

@@ -1,22 +1,22 @@
-//! Being served: how those who wait get the desks that they wait for.
+//! Waitlist promotion: gives a freed desk to the first eligible entry.
 //!
 //! ```text
-//! whatever frees a desk ──▶ Serving::freed ──▶ give ──▶ seat: booked, or held
-//!                                                │ passed over: they are elsewhere, or have booked enough
-//!                                                ▼
-//! whoever gives up a booking ──▶ Serving::given_up ──▶ retry, if passed over ──▶ seat
+//! a desk is freed ──▶ Promotion::freed ──▶ give ──▶ seat: booked, or held
+//!                                            │ passed over: the user is elsewhere, or over a quota
+//!                                            ▼
+//! a user gives up a booking ──▶ Promotion::given_up ──▶ retry, if passed over ──▶ seat
 //! ```
 //!
-//! Everything that makes a desk free notes it in [`Promotion::freed`]; when the entry has done its own work, the lists of the
-//! spaces are gone through in order, and the first whom all rules let have a desk gets it, in the same entry.
+//! Every operation that frees a desk notes it in [`Promotion::freed`]. At the end of the same log entry, the waitlists of those
+//! spaces are walked in order, and the first entry that passes all rules gets the desk.
 //!
-//! An entry of the list is *passed over* if a desk could be had but for what its user has booked. That is written down, and
-//! only such an entry is looked at again when its user gives up a booking that may have been the reason: one at the same time,
-//! or, since quotas are a space's, one in the same space. A look that finds nothing to have takes the note away. So giving
-//! bookings up again and again costs no more looks than desks that have become free meanwhile.
+//! A waitlist entry is *passed over* if only its user's own bookings keep it from a desk. That is recorded, and only such an entry
+//! is retried when its user gives up a booking that may have been the reason: one at the same time, or, since quotas are per space,
+//! one in the same space. A search that finds no desk clears the mark. So giving up bookings repeatedly costs no more checks than
+//! the number of desks freed meanwhile.
 //!
-//! The work of one entry is bounded by [`MAX_LOOKS_PER_ENTRY`]. What is left is written down, with a timer that is due at once;
-//! since nothing is decided while a timer is due, nobody can come in between.
+//! The work of one log entry is bounded by [`MAX_CHECKS_PER_ENTRY`]. The rest is stored, with a timer that is due at once. No
+//! command is decided while a timer is due, so nobody can jump the queue.
 
 use super::{Entry, bookings::Bonds, waitlist::expires};
 use crate::{
@@ -42,9 +42,9 @@ use crate::{
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// How many desks one entry looks at for those who wait; one list entry more, with the desks of its hall, at the most.
+/// How many desks one log entry checks. It may exceed this by one waitlist entry with the desks of its hall.
 const MAX_LOOKS_PER_ENTRY: usize = 512;
-/// How many keys a look may read: one that has to read more, because its user has booked much, counts as several.
+/// How many keys one check may read. A check that reads more, because its user has many bookings, counts as several.
 const KEYS_PER_LOOK: usize = 16;
 /// How many freed desks one record holds.
 const FREED_PER_RECORD: usize = 64;
@@ -52,17 +52,15 @@ const FREED_PER_RECORD: usize = 64;
 /// A desk that is free, and when.
 pub(super) type Freed = (SpaceId, DeskId, Interval);
 
-/// What an entry has to do for those who wait.
+/// The promotion work of one log entry.
 pub(super) struct Promotion {
-    /// Desks that became free.
     pub(super) freed: Vec<Freed>,
-    /// What users gave up: where, and for when.
+    /// Bookings that users gave up.
     pub(super) given_up: BTreeSet<(UserId, SpaceId, Interval)>,
-    /// Entries that were placed anew: they were passed over for as long as they rested on another schedule.
+    /// Entries that were re-resolved. They were passed over while they rested on an old schedule.
     pub(super) placed_anew: Vec<WaitId>,
-    /// The timer of what is being gone on with. What is left of it then keeps its place before all that came later.
+    /// The timer of the work that is being resumed. Any remainder keeps its place before all later work.
     resumed: Option<Timer>,
-    /// How many desks may still be looked at.
     looks_left: usize,
 }
 
@@ -79,7 +77,6 @@ impl Default for Promotion {
 }
 
 impl Promotion {
-    /// Whether no more can be looked at in this entry.
     pub(super) fn is_exhausted(&self) -> bool {
         self.looks_left == 0
     }
@@ -90,20 +87,20 @@ impl Promotion {
     }
 }
 
-/// What was read about spaces, zones and desks. Serving changes nothing of it, so each is read once.
+/// Spaces, zones and desks that were read. Promotion changes none of them, so each is read once.
 #[derive(Default)]
 pub(super) struct Known {
     grounds: BTreeMap<(SpaceId, Option<ZoneId>), Rc<Ground>>,
     halls: BTreeMap<HallId, Rc<[Desk]>>,
 }
 
-/// What a look at all desks that would do has found.
+/// The result of a search through all matching desks.
 pub(super) struct Look {
-    /// One that could be booked.
+    /// A desk that could be booked.
     pub(super) free: Option<DeskId>,
-    /// Whether there is one that could be booked but for who has it.
+    /// Whether some desk could be booked if it were not taken.
     pub(super) may_wait: bool,
-    /// Whether there is one that could be booked but for what the user has booked.
+    /// Whether some desk could be booked but for the user's own bookings.
     pub(super) hindered: bool,
     /// Why there is none.
     pub(super) refusal: Option<Refusal>,
@@ -111,14 +108,12 @@ pub(super) struct Look {
     looks: usize,
 }
 
-/// What came of giving somebody a desk.
+/// The result of offering a desk to an entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Seating {
-    /// It is theirs.
     Done,
-    /// It would be, but for what they have booked.
+    /// Only the user's own bookings prevent it.
     Hindered,
-    /// It cannot be had.
     No,
 }
 
@@ -136,7 +131,7 @@ impl Entry<'_> {
         Rc::clone(desks.or_insert_with(|| all().into_iter().map(read).collect()))
     }
 
-    /// The desks that would do for an entry.
+    /// The desks that match an entry.
     fn desks_for(&self, known: &mut Known, wait: &Wait) -> Vec<Desk> {
         let wanted = &wait.wanted;
         let would_do = |desk: &&Desk| wanted.takes(desk);
@@ -163,8 +158,8 @@ impl Entry<'_> {
         self.look_through(&ReadCache::default(), user, placements, desks, known)
     }
 
-    /// The same, with what was read already. What is about the user and the interval is judged once a zone, and read
-    /// once altogether.
+    /// As [`Self::search`], with a read cache. Rules about the user and the interval are judged once per zone, and their keys are
+    /// read once.
     fn look_through(
         &self,
         memo: &ReadCache,
@@ -204,7 +199,7 @@ impl Entry<'_> {
             }
         }
         for desk in but_for_the_user {
-            // Of who is hindered in every zone nothing was looked at, and it costs nothing to look again when they are not.
+            // If the user's bookings prevent every zone, no desk was checked, and a later retry costs nothing extra.
             if !look.may_wait {
                 look.hindered = true;
                 break;
@@ -236,7 +231,7 @@ impl Entry<'_> {
         Case::on(store, self.now(), wish, (desk, ground))
     }
 
-    /// Gives what this entry has freed to those who wait for it.
+    /// Offers the desks that this log entry has freed to the waitlists.
     pub(super) fn promote_waitlist(&mut self) {
         let freed = std::mem::take(&mut self.serving.freed);
         let given_up = std::mem::take(&mut self.serving.given_up);
@@ -287,7 +282,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Goes on with what an entry before could not finish.
+    /// Resumes work that an earlier log entry could not finish.
     pub(super) fn go_on_serving(&mut self, timer: Timer) {
         let mut known = Known::default();
         self.serving.resumed = Some(timer);
@@ -313,7 +308,7 @@ impl Entry<'_> {
         self.arm(timer);
     }
 
-    /// Goes through a space's list, after an entry of it, with desks that are free.
+    /// Offers freed desks to a space's waitlist, starting after the entry `after`.
     fn give(
         &mut self,
         space: SpaceId,
@@ -329,7 +324,7 @@ impl Entry<'_> {
         let mut last = after;
         for (id, listed) in list {
             let wants = |(desk, around, ground): &&(Desk, Interval, Rc<Ground>)| {
-                // Who rests on another schedule is passed over until they are placed anew.
+                // An entry on an old schedule is passed over until it is re-resolved.
                 let is_fresh = listed.revision == ground.space().schedule_revision;
                 is_fresh && listed.wanted.takes(desk) && around.overlaps(listed.interval)
             };
@@ -365,7 +360,7 @@ impl Entry<'_> {
         keys::wait::get(self.store, id).expect("a list names entries that exist")
     }
 
-    /// The desks, and when they are of use to somebody: a buffer further than they are free.
+    /// The freed desks, with their intervals widened by the buffer: entries within that reach may now fit.
     fn with_buffers(
         &self,
         freed: &[(DeskId, Interval)],
@@ -380,7 +375,7 @@ impl Entry<'_> {
         freed.iter().map(with_buffer).collect()
     }
 
-    /// Looks whether an entry can be given any desk that would do.
+    /// Tries all matching desks for an entry.
     fn retry(&mut self, id: WaitId, known: &mut Known) {
         let Some(wait) = keys::wait::get(self.store, id).filter(|wait| wait.held.is_none()) else {
             return;
@@ -394,7 +389,7 @@ impl Entry<'_> {
         };
         let current = self.ground(known, any).space().schedule_revision;
         if wait.placements.revision() != current {
-            // It is to be placed anew, and is looked at again then.
+            // The entry is retried when it is re-resolved.
             return self.serving.take_looks(1, 0);
         }
         let memo = ReadCache::default();
@@ -417,8 +412,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Gives a desk to who waits for it, if all rules let them have it. What `memo` knows must still be so, and is not after a
-    /// desk was given.
+    /// Gives a desk to an entry, if all rules allow it. `reads` must be current, which it no longer is once a desk was given.
     fn seat(&mut self, wait: &Wait, desk: &Desk, ground: &Ground, memo: &ReadCache) -> Seating {
         let user = keys::user::get(self.store, wait.user);
         if !user.is_some_and(|user| user.is_active()) {
@@ -462,12 +456,12 @@ impl Entry<'_> {
         Seating::Done
     }
 
-    /// Until when a desk is held from now on for somebody who has to confirm it.
+    /// When a hold that begins now expires.
     pub(super) fn hold_until(&self, interval: Interval) -> Instant {
         self.now().plus_ms(HOLD_MS).min(interval.starts())
     }
 
-    /// Notes what is held for an entry, and says so.
+    /// Stores a hold and records its event.
     pub(super) fn hold_for(&mut self, mut wait: Wait, held: Held) {
         wait.held = Some(held);
         self.save_wait(&wait);

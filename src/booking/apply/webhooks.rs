@@ -1,4 +1,4 @@
-//! Webhooks: making and changing them, and how far they have come.
+//! Creating, changing and advancing webhooks.
 
 use super::{Entry, check_version, full};
 use crate::{
@@ -91,7 +91,7 @@ impl Entry<'_> {
         }
         if keys::webhook_key::get(self.store).is_none() {
             let signing = keys::signing_key::all(self.store);
-            // Whoever proposes this has seen to it that there is one.
+            // The proposer has made sure that a signing key exists.
             let newest = signing.last().ok_or(Refusal::BadCommand)?;
             keys::webhook_key::put(self.store, &key_from(&newest.secret));
         }
@@ -140,7 +140,7 @@ impl Entry<'_> {
 
     fn advance_webhook(&mut self, id: WebhookId, told: &Progress) -> Result<Outcome, Refusal> {
         self.require_system()?;
-        // No cursor goes beyond this very entry: what it skipped would never be looked at.
+        // The cursor may not pass this entry, or later records would be skipped.
         let bound = MessageId::assigned(self.stamp.index, 0).number();
         if told.to < told.from || told.to > bound || told.again.len() > MAX_AGAIN {
             return Err(Refusal::BadCommand);
@@ -201,7 +201,7 @@ impl Entry<'_> {
 /// How many secrets one webhook may have, one after the other.
 const MAX_ROTATIONS: usize = u16::MAX as usize;
 
-/// Switches a webhook on or off. On, it begins anew with its tries.
+/// Switches a webhook on or off. Switching on resets its attempts.
 fn switch(hook: &mut Webhook, enabled: bool) {
     if enabled {
         hook.state = State::Active;

@@ -1,4 +1,4 @@
-//! Bookings.
+//! The booking record and its status.
 
 use crate::{
     ids::{BookingId, DeskId, GroupId, HallId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
@@ -10,21 +10,14 @@ use serde::{Deserialize, Serialize};
 /// One user, one desk, one or more consecutive slots.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Booking {
-    /// Assigned when it was made.
     pub id: BookingId,
-    /// Whose it is.
     pub user: UserId,
-    /// Where the desk is.
     pub space: SpaceId,
-    /// In which hall.
     pub hall: HallId,
-    /// The desk.
     pub desk: DeskId,
-    /// From when to when.
     pub interval: Interval,
     /// How many slots of the space's grid that was when it was placed.
     pub slots: u16,
-    /// When it was made.
     pub created_at: Instant,
     /// When it was cancelled, if it was.
     pub cancelled_at: Option<Instant>,
@@ -34,32 +27,29 @@ pub struct Booking {
     pub index: u64,
     /// The desk's zone when the booking was placed, if it had one.
     pub zone: Option<ZoneId>,
-    /// When it starts by the clock on the space's wall, as the proposer worked it out.
+    /// The local start time, as the proposer computed it.
     pub local: LocalStart,
-    /// The bookings that were made in one answer with it, if it was one of several desks.
+    /// The group booking that it belongs to.
     pub group: Option<GroupId>,
-    /// The bookings that repeat with it, if it does.
+    /// The series that it belongs to.
     pub series: Option<SeriesId>,
-    /// When its user came, if that was said.
     pub checked_in_at: Option<Instant>,
-    /// When it was taken away because nobody came.
+    /// When it was released as a no-show.
     pub released_at: Option<Instant>,
-    /// From when until when its user checks in, if that is asked; fixed when it was made or last moved.
+    /// The check-in window, if check-in is required; fixed when the booking was made or last moved.
     pub check_in: Option<Interval>,
-    /// It is only held for somebody who waited for it, and has to be confirmed.
+    /// Set while the booking is an unconfirmed offer from the waitlist.
     pub hold: Option<Hold>,
 }
 
-/// What a booking is held for.
+/// An unconfirmed offer from the waitlist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hold {
-    /// The entry of the waiting list.
     pub wait: WaitId,
-    /// Until then it has to be confirmed; then it is cancelled.
+    /// The booking is cancelled unless it is confirmed by then.
     pub until: Instant,
 }
 
-/// What has become of a booking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum BookingStatus {
     /// It holds its desk, and hasn't ended.

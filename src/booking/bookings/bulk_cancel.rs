@@ -1,4 +1,4 @@
-//! Cancelling many bookings of a space at once, with a word to those who lose theirs.
+//! Bulk cancel requests and their limits. `apply/bulk_cancel.rs` carries them out.
 
 use crate::{
     ids::{DeskId, HallId, ZoneId},
@@ -9,9 +9,9 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The most desks that a clearing can name; a hall, a zone or the whole space can have more.
+/// The most desks that a bulk cancel can name; a hall, a zone or the whole space can have more.
 pub const MAX_BULK_CANCEL_DESKS: usize = 64;
-/// The most UTC days that one clearing can span.
+/// The most UTC days that one bulk cancel can span.
 pub const MAX_BULK_CANCEL_DAYS: u64 = 400;
 /// The most bookings that one entry cancels.
 pub const MAX_BULK_CANCEL_BOOKINGS: usize = 100;
@@ -29,15 +29,11 @@ pub struct BulkCancel {
     pub zone: Option<ZoneId>,
     /// Only at these desks; all if there are none.
     pub desks: BTreeSet<DeskId>,
-    /// What those are told who lose a booking.
+    /// The message for the users who lose a booking.
     pub notice: Option<Notice>,
 }
 
 impl BulkCancel {
-    /// Checks the bounds that the fields' types don't.
-    ///
-    /// # Errors
-    /// The first field out of bounds.
     pub fn validate(&self) -> Result<(), Invalid> {
         if self.desks.len() > MAX_BULK_CANCEL_DESKS {
             return Err(Invalid::BulkCancelDesks);

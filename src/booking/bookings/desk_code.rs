@@ -1,4 +1,4 @@
-//! What a desk's QR code says, so that only who is there can check in by it.
+//! Desk codes: the content of a desk's QR code, which proves presence at check-in.
 //!
 //! A code is derived from the desk's id and a secret of the state, so it needs no record of its own, is the same for ever,
 //! and cannot be guessed. The secret is derived from the first key that signs access tokens, which a node drew at random:
@@ -13,7 +13,6 @@ use std::str::FromStr;
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeskCode([u8; 10]);
 
-/// The text is not a code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a desk's code is sixteen letters and digits")]
 pub struct DeskCodeError;
@@ -22,7 +21,6 @@ const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 const DIGITS: usize = 16;
 
 impl DeskCode {
-    /// The code of a desk under a secret.
     #[must_use]
     pub fn of(secret: &KeySecret, desk: DeskId) -> DeskCode {
         let mut hasher = blake3::Hasher::new_keyed(secret.expose());

@@ -1,4 +1,4 @@
-//! The dry run: what each rule says of a booking, or an account, that nobody has asked for yet.
+//! Dry run: checks a booking or a registration against every rule without making it.
 //!
 //! It judges by the same `Case` as apply, and changes nothing. What it says is true of the state that it looks at; by the
 //! time the booking is asked for, others may have been there.
@@ -21,34 +21,29 @@ use crate::{
 };
 use std::collections::BTreeMap;
 
-/// What is asked about, but for the interval.
+/// The booking to check, apart from its interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// Who would ask for it.
     pub actor: Actor,
     /// For whom, if not for the actor; nothing where a booking moves.
     pub for_user: Option<UserId>,
-    /// Which desk.
     pub desk: DeskId,
     /// The booking that would move there; `None` for a new one.
     pub moving: Option<BookingId>,
 }
 
-/// What a rule says.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// Which rule.
     pub rule: Rule,
-    /// What it says.
     pub verdict: Verdict,
 }
 
-/// Who would sit at a desk, by rule 1.
+/// The user who would get the booking, by rule 1.
 struct Sitter {
     user: UserId,
     /// The booking that would move.
     booking: Option<Booking>,
-    /// Whether the deadline for giving that up is nothing to who asks.
+    /// Whether the caller is exempt from the cancellation deadline.
     at_any_time: bool,
 }
 
@@ -92,7 +87,7 @@ impl Sitter {
     }
 }
 
-/// Tells of many desks whether they could be booked. What they have in common is read once.
+/// Tells for many desks whether they could be booked. The data that they share is read once.
 pub struct Sieve<'a> {
     store: &'a dyn Store,
     now: Instant,
@@ -103,7 +98,7 @@ pub struct Sieve<'a> {
 }
 
 impl<'a> Sieve<'a> {
-    /// For somebody who has nothing else: by every rule that is not about a person.
+    /// For a user without other bookings: skips the rules about the person.
     #[must_use]
     pub fn for_anybody(store: &'a dyn Store, now: Instant) -> Self {
         Sieve {
@@ -143,10 +138,10 @@ impl<'a> Sieve<'a> {
     }
 }
 
-/// Whether a stranger could register with this address, by the state as it is.
+/// Whether an anonymous caller could register with this address, by the state as it is.
 ///
 /// # Errors
-/// What apply would answer with.
+/// The refusal that apply would give.
 pub fn check_registration(
     store: &dyn Store,
     now: Instant,

@@ -1,9 +1,9 @@
-//! Calendar feeds: what a calendar program may fetch without signing in.
+//! The calendar feed record, which lets a calendar program fetch bookings without signing in.
 
 use crate::{instant::Instant, secret::TokenHash};
 use serde::{Deserialize, Serialize};
 
-/// What opens a user's feed. Its token grants the feed and nothing else, and only its hash is here.
+/// A user's feed. Its token grants the feed and nothing else, and only the token's hash is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Feed {
     /// The hash of the one token that is good.

@@ -1,4 +1,4 @@
-//! Bookings that are made together: of several desks at once (a group), or of one desk again and again (a series).
+//! Group bookings (several desks at once) and series (recurring bookings of one desk).
 //!
 //! Each is one log entry and all or nothing. What comes of it are ordinary bookings, each with its own user, version and
 //! events, which say what they belong to; the record here says who may cancel them together.
@@ -24,7 +24,6 @@ pub const MAX_OCCURRENCES: usize = 40;
 /// A seat of a group to be booked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seat {
-    /// Which desk.
     pub desk: DeskId,
     /// Whose it will be, by address; `None` is the caller.
     pub guest: Option<Email>,
@@ -32,16 +31,14 @@ pub struct Seat {
     pub placement: Placement,
 }
 
-/// Bookings of several desks that were made in one answer.
+/// Bookings of several desks that one command made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Group {
-    /// Assigned when it was made.
     pub id: GroupId,
     /// Where its desks were.
     pub space: SpaceId,
     /// Who made it, and may cancel all of it.
     pub organiser: UserId,
-    /// When it was made.
     pub created_at: Instant,
     /// How many bookings it has, cancelled ones included.
     pub size: u16,
@@ -50,17 +47,13 @@ pub struct Group {
 /// Bookings of one desk that repeat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Series {
-    /// Assigned when it was made.
     pub id: SeriesId,
     /// Where its desk was.
     pub space: SpaceId,
     /// The desk that it was made for.
     pub desk: DeskId,
-    /// Whose it is.
     pub user: UserId,
-    /// When it repeats.
     pub rule: Recurrence,
-    /// When it was made.
     pub created_at: Instant,
     /// How many bookings it has, cancelled ones included.
     pub size: u16,
@@ -84,11 +77,10 @@ fn following(number: u64, size: u16) -> impl Iterator<Item = BookingId> + use<> 
     (1..=u64::from(size)).map(move |ordinal| BookingId::from_number(number + ordinal))
 }
 
-/// What stands in the way of one seat, or of one time.
+/// Why one seat of a group, or one occurrence of a series, was refused.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conflict {
     /// Which one of those that were asked for, from 0.
     pub part: u16,
-    /// Why it cannot be had.
     pub refusal: Refusal,
 }

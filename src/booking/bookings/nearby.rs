@@ -1,4 +1,4 @@
-//! Which of many places lie near each other.
+//! Finding sets of nearby desks, for group suggestions.
 //!
 //! How far apart a set of places is, its spread, is the sum of the distances between any two of it. To find the set of `n` with
 //! the least spread is hard in general; here, every place is tried as a centre with its `n - 1` nearest, and the best of these

@@ -1,5 +1,6 @@
-//! What repeats: every so many days or weeks, on these weekdays, until a date. A series is stored with that, for those who look at it;
-//! on which dates it falls is the proposer's affair, and travels in the command.
+//! Recurrence rules: every so many days or weeks, on given weekdays, until a date.
+//!
+//! A series stores its rule for display. The proposer computes the dates, which travel in the command.
 //!
 //! As text it is a recurrence rule of iCalendar (RFC 5545, section 3.3.10). Weeks begin on Monday.
 
@@ -50,13 +51,11 @@ impl Weekdays {
         Weekdays(1 << date.weekday())
     }
 
-    /// Whether the day is one of them.
     #[must_use]
     pub const fn contains(self, day: u8) -> bool {
         day < 7 && self.0 & (1 << day) != 0
     }
 
-    /// The days, in order.
     pub fn iter(self) -> impl Iterator<Item = u8> {
         (0..7).filter(move |day| self.contains(*day))
     }
@@ -80,10 +79,9 @@ impl From<Weekdays> for u8 {
     }
 }
 
-/// When something repeats, as a series is stored with it: where it ends is a date, whatever way that was said.
+/// The recurrence of a series. Its end is always a date, however the request expressed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recurrence {
-    /// Days or weeks.
     pub frequency: Frequency,
     /// How many of them from one time to the next.
     pub interval: u8,

@@ -18,15 +18,13 @@ const VERSION: u8 = 3;
 /// Enough for [`Instant::MAX`].
 const INSTANT_BYTES: usize = 6;
 
-/// What stands on a sheet.
+/// A line of a sheet: an interval and some numbers.
 pub trait Line: Copy + Eq {
     /// How many numbers it has beside its interval.
     const NUMBERS: usize;
 
-    /// From when to when.
     fn interval(&self) -> Interval;
 
-    /// Those numbers.
     fn numbers(&self) -> impl IntoIterator<Item = u64>;
 
     /// The line of an interval and its numbers, which are asked for by their places.

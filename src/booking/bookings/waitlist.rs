@@ -1,8 +1,8 @@
-//! The waiting list: who wants a desk that is not free, and gets it when it is.
+//! Waitlist entries: requests for a desk that is not free yet.
 //!
-//! First come, first served, in the order of the log. Whoever wants one desk, any desk of a zone, or any of a hall, waits
-//! until one is free and all rules let them have it; the entry that frees it gives it to them. Or it holds it for them, and
-//! gives it to the next if they do not confirm it in time.
+//! First come, first served, in the order of the log. An entry asks for one desk, any desk of a zone, or any desk of a hall. It
+//! waits until a desk is free and all rules allow the booking; the log entry that frees the desk then books it. An entry may ask for
+//! a hold instead, which goes to the next entry unless it is confirmed in time.
 
 use crate::{
     command::Placement,
@@ -15,31 +15,27 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The most entries of one user on all waiting lists.
+/// The most entries of one user on all waitlists.
 pub const MAX_WAITS_PER_USER: usize = 20;
-/// The most entries on the waiting list of a space.
+/// The most entries on the waitlist of a space.
 pub const MAX_WAITS_PER_SPACE: usize = 1_000;
-/// The most entries that one [`Command::ResolveWaitlist`](crate::Command::ReplaceWaits) places anew.
+/// The most entries that one [`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist) re-resolves.
 pub const MAX_REPLACED: usize = 16;
 /// How long a desk is held for somebody who has to confirm it, in milliseconds; until the interval starts at the most.
 pub const HOLD_MS: u64 = 15 * MINUTE_MS;
 
-/// Somebody who waits.
+/// A waitlist entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Wait {
     /// Assigned when it was made; the list is in this order.
     pub id: WaitId,
-    /// Who.
     pub user: UserId,
-    /// Where.
     pub space: SpaceId,
-    /// What.
     pub wanted: Wanted,
-    /// What the proposer found out about the interval.
+    /// The interval, as the proposer placed it.
     pub placements: ZonePlacements,
     /// Whether the desk is only held until it is confirmed.
     pub hold: bool,
-    /// When it was made.
     pub created_at: Instant,
     /// What is held now, if something is.
     pub held: Option<Held>,
@@ -48,16 +44,14 @@ pub struct Wait {
 /// A desk that is held for somebody.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Held {
-    /// By this booking.
     pub booking: BookingId,
     /// Until then it has to be confirmed.
     pub until: Instant,
 }
 
-/// Which desks would do: those of a hall that meet all that is given.
+/// The desks that an entry accepts: those of a hall that meet all given conditions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Wanted {
-    /// In which hall.
     pub hall: HallId,
     /// Only in this zone.
     pub zone: Option<ZoneId>,
@@ -68,7 +62,7 @@ pub struct Wanted {
 }
 
 impl Wanted {
-    /// Whether a desk would do, switched on or not.
+    /// Whether a desk matches, active or not.
     #[must_use]
     pub fn takes(&self, desk: &Desk) -> bool {
         desk.hall == self.hall
@@ -80,8 +74,7 @@ impl Wanted {
                 .all(|wanted| desk.features.contains(wanted))
     }
 
-    /// Whether the two are for the same desk, zone or hall. Other features do not make it another one, or who names them one by
-    /// one would stand on the list as often.
+    /// Whether both are for the same desk, zone or hall. Features are ignored, or a user could join once per feature.
     #[must_use]
     pub fn is_for_the_same(&self, other: &Wanted) -> bool {
         match (self.desk, other.desk) {
@@ -121,13 +114,11 @@ pub struct ZonePlacements {
 }
 
 impl ZonePlacements {
-    /// The interval.
     #[must_use]
     pub fn interval(&self) -> Interval {
         self.space.interval
     }
 
-    /// By which schedule.
     #[must_use]
     pub fn revision(&self) -> u32 {
         self.space.schedule_revision
@@ -143,16 +134,12 @@ impl ZonePlacements {
         found.map_or(&self.space, |at| &self.zones[at].1)
     }
 
-    /// All of them.
     pub fn all(&self) -> impl Iterator<Item = &Placement> {
         let zones = self.zones.iter().map(|(_, placement)| placement);
         std::iter::once(&self.space).chain(zones)
     }
 
     /// Whether they are about one interval in one space by one schedule; no honest proposer makes others.
-    ///
-    /// # Errors
-    /// They contradict each other.
     pub fn check(&self) -> Result<(), Refusal> {
         let first = &self.space;
         let agree = self.all().all(|placement| {

@@ -1,4 +1,4 @@
-//! Answers that were given, so that the same question gets the same answer.
+//! Idempotency: stored replies, so that a repeated request gets the same reply.
 //!
 //! Key: `0x40`, kind of dedup key 1 (0 client's, 1 node's), generation 4, dedup key 16.
 //! Value: [`Answer`].
@@ -28,22 +28,20 @@ const NODE: u8 = 1;
 /// How long a generation lasts, in milliseconds.
 const GENERATION_MS: u64 = DAY_MS;
 
-/// An answer that was given.
+/// A stored reply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Answer {
-    /// What was asked.
     pub(crate) fingerprint: Fingerprint,
     /// The log index at which it was answered.
     pub(crate) index: u64,
-    /// The answer.
     pub(crate) result: Result<Outcome, Refusal>,
-    /// What its secrets are drawn from. Forgotten with it, so that whoever asks after that is told others.
+    /// The source of its secrets. It expires with the reply, so a later request gets other secrets.
     #[serde(skip)]
     pub(crate) draw: Option<Draw>,
 }
 
 impl Answer {
-    /// The reply to who asks again: this answer, if it is the same question, else a refusal.
+    /// The reply to a repeated key: this one if the request is the same, else a refusal.
     pub(crate) fn replay(self, fingerprint: Fingerprint, stamp: Stamp) -> Reply {
         if self.fingerprint == fingerprint {
             Reply {
@@ -92,7 +90,6 @@ pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<An
     in_generation(current).or_else(|| in_generation(current.checked_sub(1)?))
 }
 
-/// Remembers an answer.
 pub(crate) fn put(store: &mut dyn StoreMut, dedup: DedupKey, now: Instant, answer: &Answer) {
     let (key_space, bytes) = parts(dedup);
     super::put_bytes(

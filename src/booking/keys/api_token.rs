@@ -14,17 +14,14 @@ fn key(id: ApiTokenId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, id: ApiTokenId) -> Option<ApiToken> {
     super::get(store, &key(id))
 }
 
-/// Writes the record under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, token: &ApiToken) {
     super::put(store, &key(token.id), token);
 }
 
-/// Removes a record.
 pub(crate) fn delete(store: &mut dyn StoreMut, id: ApiTokenId) {
     store.delete(&key(id));
 }

@@ -16,12 +16,10 @@ fn key(user: UserId, token: ApiTokenId) -> Vec<u8> {
     )
 }
 
-/// Adds a token.
 pub(crate) fn put(store: &mut dyn StoreMut, user: UserId, token: ApiTokenId) {
     store.put(&key(user, token), Vec::new());
 }
 
-/// Removes a token.
 pub(crate) fn delete(store: &mut dyn StoreMut, user: UserId, token: ApiTokenId) {
     store.delete(&key(user, token));
 }

@@ -17,17 +17,14 @@ fn key(space: SpaceId, block: BlockId) -> Vec<u8> {
     )
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, space: SpaceId, block: BlockId) -> Option<Block> {
     super::get(store, &key(space, block))
 }
 
-/// Writes the record under its own ids.
 pub(crate) fn put(store: &mut dyn StoreMut, block: &Block) {
     super::put(store, &key(block.space, block.id), block);
 }
 
-/// Removes the record.
 pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, block: BlockId) {
     store.delete(&key(space, block));
 }

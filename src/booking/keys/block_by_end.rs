@@ -16,7 +16,6 @@ fn key(space: SpaceId, ends: Instant, block: BlockId) -> Vec<u8> {
     super::key(KIND, &[&numbers[0], &numbers[1], &numbers[2]])
 }
 
-/// Notes a block.
 pub(crate) fn put(store: &mut dyn StoreMut, block: &Block) {
     store.put(
         &key(block.space, block.interval.ends(), block.id),
@@ -24,7 +23,6 @@ pub(crate) fn put(store: &mut dyn StoreMut, block: &Block) {
     );
 }
 
-/// Removes a block.
 pub(crate) fn delete(store: &mut dyn StoreMut, block: &Block) {
     store.delete(&key(block.space, block.interval.ends(), block.id));
 }

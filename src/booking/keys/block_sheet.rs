@@ -20,9 +20,7 @@ pub(super) const KIND: u8 = 0x25;
 /// A desk is blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Blocked {
-    /// From when to when.
     pub interval: Interval,
-    /// By which block.
     pub block: BlockId,
 }
 

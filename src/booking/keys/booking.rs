@@ -14,7 +14,6 @@ fn key(id: BookingId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, id: BookingId) -> Option<Booking> {
     super::get(store, &key(id))
 }
@@ -24,7 +23,6 @@ pub(crate) fn put_new(store: &mut dyn StoreMut, booking: &Booking) {
     super::put_new(store, &key(booking.id), booking);
 }
 
-/// Writes the record under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking) {
     super::put(store, &key(booking.id), booking);
 }

@@ -14,7 +14,6 @@ pub(crate) fn get(store: &dyn Store) -> Option<KeySecret> {
     super::get(store, &[KIND])
 }
 
-/// Writes it.
 pub(crate) fn put(store: &mut dyn StoreMut, secret: &KeySecret) {
     super::put(store, &[KIND], secret);
 }

@@ -14,12 +14,10 @@ fn key(id: DeskId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, id: DeskId) -> Option<Desk> {
     super::get(store, &key(id))
 }
 
-/// Writes the record under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, desk: &Desk) {
     super::put(store, &key(desk.id), desk);
 }

@@ -1,4 +1,4 @@
-//! What is counted of a desk's bookings in a local month.
+//! Statistics of a desk's bookings in a local month.
 //!
 //! Key: `0x51`, space 8, month 4 (since January 1970), desk 8. Value: [`Counts`]. Where nothing is counted there is no record.
 //!

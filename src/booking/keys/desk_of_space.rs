@@ -18,12 +18,10 @@ pub(crate) fn put(store: &mut dyn StoreMut, space: SpaceId, hall: HallId, desk: 
     );
 }
 
-/// The desks of a space.
 pub(crate) fn of_space(store: &dyn Store, space: SpaceId) -> Vec<DeskId> {
     scan(store, &super::key(KIND, &[&space.number().to_be_bytes()]))
 }
 
-/// The desks of a hall.
 pub(crate) fn of_hall(store: &dyn Store, space: SpaceId, hall: HallId) -> Vec<DeskId> {
     let numbers = [space.number(), hall.number()].map(u64::to_be_bytes);
     scan(store, &super::key(KIND, &[&numbers[0], &numbers[1]]))

@@ -21,14 +21,12 @@ pub(super) const KIND: u8 = 0x22;
 /// A desk is taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Taken {
-    /// From when to when.
     pub interval: Interval,
-    /// By which booking.
     pub booking: BookingId,
 }
 
 impl Taken {
-    /// Whether it lets nobody else have the interval, when the desk stays empty for `buffer_minutes` between two users.
+    /// Whether it keeps other users from the interval, given a buffer of `buffer_minutes` between two users.
     #[must_use]
     pub fn hinders(&self, interval: Interval, buffer_minutes: u16) -> bool {
         let buffer_ms = u64::from(buffer_minutes) * MINUTE_MS;

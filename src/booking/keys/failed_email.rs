@@ -1,6 +1,6 @@
-//! Letters that could not be handed over, oldest first.
+//! Failed emails, oldest first.
 //!
-//! Key: `0x64`, letter 8. Value: [`FailedEmail`].
+//! Key: `0x64`, email 8. Value: [`FailedEmail`].
 
 use crate::{
     ids::EmailId,
@@ -14,22 +14,19 @@ fn key(letter: EmailId) -> Vec<u8> {
     super::key(KIND, &[&letter.number().to_be_bytes()])
 }
 
-/// Writes a letter under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, letter: &FailedEmail) {
     super::put(store, &key(letter.letter), letter);
 }
 
-/// Removes a letter.
 pub(crate) fn delete(store: &mut dyn StoreMut, letter: EmailId) {
     store.delete(&key(letter));
 }
 
-/// Reads one.
 pub(crate) fn get(store: &dyn Store, letter: EmailId) -> Option<FailedEmail> {
     super::get(store, &key(letter))
 }
 
-/// At most `limit` letters, oldest first, those after `after`.
+/// At most `limit` emails, oldest first, those after `after`.
 pub(crate) fn list(store: &dyn Store, after: Option<EmailId>, limit: usize) -> Vec<FailedEmail> {
     let mut from = after.map_or_else(|| vec![KIND], key);
     if after.is_some() {

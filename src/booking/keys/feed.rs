@@ -14,17 +14,14 @@ fn key(user: UserId) -> Vec<u8> {
     super::key(KIND, &[&user.number().to_be_bytes()])
 }
 
-/// Writes a user's feed.
 pub(crate) fn put(store: &mut dyn StoreMut, user: UserId, feed: &Feed) {
     super::put(store, &key(user), feed);
 }
 
-/// Removes it.
 pub(crate) fn delete(store: &mut dyn StoreMut, user: UserId) {
     store.delete(&key(user));
 }
 
-/// Reads it.
 pub(crate) fn get(store: &dyn Store, user: UserId) -> Option<Feed> {
     super::get(store, &key(user))
 }

@@ -1,4 +1,4 @@
-//! Whose calendar feed a token opens.
+//! Index from a calendar feed's token to its user.
 //!
 //! Key: `0x62`, token hash 32. Value: [`UserId`].
 
@@ -14,17 +14,14 @@ fn key(token: TokenHash) -> Vec<u8> {
     super::key(KIND, &[token.expose()])
 }
 
-/// Notes whose feed the token opens.
 pub(crate) fn put(store: &mut dyn StoreMut, token: TokenHash, user: UserId) {
     super::put(store, &key(token), &user);
 }
 
-/// Lets the token open nothing.
 pub(crate) fn delete(store: &mut dyn StoreMut, token: TokenHash) {
     store.delete(&key(token));
 }
 
-/// Whose feed it opens.
 pub(crate) fn get(store: &dyn Store, token: TokenHash) -> Option<UserId> {
     super::get(store, &key(token))
 }

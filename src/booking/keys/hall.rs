@@ -17,12 +17,10 @@ fn key(space: SpaceId, hall: HallId) -> Vec<u8> {
     )
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, space: SpaceId, hall: HallId) -> Option<Hall> {
     super::get(store, &key(space, hall))
 }
 
-/// Writes the record under its own ids.
 pub(crate) fn put(store: &mut dyn StoreMut, hall: &Hall) {
     super::put(store, &key(hall.space, hall.id), hall);
 }

@@ -1,4 +1,4 @@
-//! In which space a hall is.
+//! Index from a hall to its space.
 //!
 //! Key: `0x13`, hall 8. Value: [`SpaceId`].
 
@@ -13,7 +13,6 @@ fn key(hall: HallId) -> Vec<u8> {
     super::key(KIND, &[&hall.number().to_be_bytes()])
 }
 
-/// The hall's space.
 pub(crate) fn get(store: &dyn Store, hall: HallId) -> Option<SpaceId> {
     super::get(store, &key(hall))
 }

@@ -1,4 +1,4 @@
-//! Where the ledger ends, and how much of everything there is.
+//! The head of the ledger, with the totals.
 //!
 //! Key: `0x50`. Value: [`Head`]. One record, because whatever changes one of its parts changes another as well.
 
@@ -9,12 +9,10 @@ use crate::{
 
 const KIND: u8 = 0x50;
 
-/// The head as it is.
 pub(crate) fn get(store: &dyn Store) -> Head {
     super::get(store, &[KIND]).unwrap_or_default()
 }
 
-/// Writes it.
 pub(crate) fn put(store: &mut dyn StoreMut, head: &Head) {
     super::put(store, &[KIND], head);
 }

@@ -14,17 +14,14 @@ fn key(id: InviteId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, id: InviteId) -> Option<Invite> {
     super::get(store, &key(id))
 }
 
-/// Writes the record under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, invite: &Invite) {
     super::put(store, &key(invite.id), invite);
 }
 
-/// Removes a record.
 pub(crate) fn delete(store: &mut dyn StoreMut, id: InviteId) {
     store.delete(&key(id));
 }

@@ -1,4 +1,4 @@
-//! Which invitation a token is.
+//! Index from an invitation's token to its id.
 //!
 //! Key: `0x0f`, hash of the token 32. Value: [`InviteId`].
 
@@ -14,17 +14,14 @@ fn key(hash: TokenHash) -> Vec<u8> {
     super::key(KIND, &[hash.expose()])
 }
 
-/// The invitation of a token.
 pub(crate) fn get(store: &dyn Store, hash: TokenHash) -> Option<InviteId> {
     super::get(store, &key(hash))
 }
 
-/// Notes the invitation of a token.
 pub(crate) fn put(store: &mut dyn StoreMut, hash: TokenHash, invite: InviteId) {
     super::put(store, &key(hash), &invite);
 }
 
-/// Forgets a token.
 pub(crate) fn delete(store: &mut dyn StoreMut, hash: TokenHash) {
     store.delete(&key(hash));
 }

@@ -14,7 +14,6 @@ fn key((index, ordinal): (u64, u16)) -> Vec<u8> {
     super::key(KIND, &[&index.to_be_bytes(), &ordinal.to_be_bytes()])
 }
 
-/// Adds a record.
 pub(crate) fn put(store: &mut dyn StoreMut, record: &Record) {
     let event = &record.event;
     super::put_new(store, &key((event.index, event.ordinal)), record);
@@ -36,8 +35,8 @@ pub(crate) fn before(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<Rec
     scan(store, &[KIND], &key(at), Order::Descending, limit)
 }
 
-/// As [`from`], for who doubts what is there: each with the place that its key says, and `None` if it doesn't read as a
-/// record of that place.
+/// As [`from`], for verification: each record comes with the position in its key, and is `None` if it does not decode as a record of
+/// that position.
 pub(crate) fn doubted(
     store: &dyn Store,
     at: (u64, u16),

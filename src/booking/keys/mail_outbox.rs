@@ -1,4 +1,4 @@
-//! How far the mail has worked off the ledger.
+//! The mail outbox: its cursor in the ledger and its counts of failed emails.
 //!
 //! Key: `0x63`. Value: [`MailOutbox`].
 
@@ -9,12 +9,10 @@ use crate::{
 
 const KIND: u8 = 0x63;
 
-/// The outbox as it is.
 pub(crate) fn get(store: &dyn Store) -> MailOutbox {
     super::get(store, &[KIND]).unwrap_or_default()
 }
 
-/// Writes it.
 pub(crate) fn put(store: &mut dyn StoreMut, outbox: &MailOutbox) {
     super::put(store, &[KIND], outbox);
 }

@@ -51,7 +51,7 @@
 //! | `0x62` | [`feed_by_token`] | token hash 32 |
 //! | `0x60` | [`timer`] | due 8, kind 1, id 8 |
 //! | `0x63` | [`mail_outbox`] | |
-//! | `0x64` | [`failed_email`] | letter 8 |
+//! | `0x64` | [`failed_email`] | email 8 |
 //! | `0x65` | [`webhook`] | webhook 8 |
 //! | `0x66` | [`webhook_key`] | |
 //! | `0x67` | [`preferences`] | user 8 |
@@ -117,12 +117,11 @@ use serde::de::DeserializeOwned;
 /// The longest value that the store takes, in bytes.
 pub(crate) const MAX_VALUE_BYTES: usize = 7 * 1024;
 
-/// What the keys of everything bear that says what can be booked at all: spaces, halls, desks, rules, blocks. They change
-/// seldom, so that one mark does for all spaces.
+/// The mark of all layout keys: spaces, halls, desks, rules and blocks. They change seldom, so one mark serves all spaces.
 pub(crate) const LAYOUT_MARK: &[u8] = &[space::KIND];
 
-/// The mark that a key bears, if any: by it whoever keeps an answer is told that something has changed from which it was
-/// worked out. The sheets of a space's desks bear one for each day.
+/// The change mark of a key, if it has one. A cache uses marks to learn that the data behind a result has changed. A space's desk
+/// sheets have one mark per day.
 #[must_use]
 pub fn mark(key: &[u8]) -> Option<&[u8]> {
     match *key.first()? {
@@ -206,12 +205,10 @@ fn change_sheet<L: Line>(store: &mut dyn StoreMut, key: &[u8], change: impl FnOn
     }
 }
 
-/// Writes a value under a key.
 pub(super) fn put<T: Serialize>(store: &mut dyn StoreMut, key: &[u8], value: &T) {
     put_bytes(store, key, codec::encode(value));
 }
 
-/// Writes the bytes of a value under a key.
 pub(super) fn put_bytes(store: &mut dyn StoreMut, key: &[u8], bytes: Vec<u8>) {
     check_length(key, &bytes);
     store.put(key, bytes);

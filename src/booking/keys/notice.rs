@@ -1,4 +1,4 @@
-//! What administrators said to those whose bookings an entry cancelled.
+//! Cancellation notices: an admin's message to the users whose bookings an entry cancelled.
 //!
 //! Key: `0x54`, log index 8. Value: [`Said`].
 //!
@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x54;
 
-/// What was said, and of which bookings.
+/// A notice and the bookings that it is about.
 #[derive(Serialize, Deserialize)]
 struct Said {
     notice: Notice,
@@ -28,14 +28,14 @@ fn key(index: u64) -> Vec<u8> {
     super::key(KIND, &[&index.to_be_bytes()])
 }
 
-/// What was said of a booking with the entry at this index.
+/// The notice about a booking in the entry at this index.
 pub(crate) fn get(store: &dyn Store, index: u64, booking: BookingId) -> Option<Notice> {
     let said: Said = super::get(store, &key(index))?;
     let is_meant = said.bookings.binary_search(&booking).is_ok();
     is_meant.then_some(said.notice)
 }
 
-/// Keeps what is said of some bookings with the entry at this index.
+/// Stores the notice of the entry at this index.
 pub(crate) fn put(
     store: &mut dyn StoreMut,
     index: u64,

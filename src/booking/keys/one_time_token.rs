@@ -1,4 +1,4 @@
-//! What tokens that went out by mail are good for.
+//! One-time tokens that were sent by email, by hash.
 //!
 //! Key: `0x0b`, hash of the token 32. Value: [`OneTimeToken`].
 
@@ -14,17 +14,14 @@ fn key(hash: TokenHash) -> Vec<u8> {
     super::key(KIND, &[hash.expose()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, hash: TokenHash) -> Option<OneTimeToken> {
     super::get(store, &key(hash))
 }
 
-/// Writes a token's record.
 pub(crate) fn put(store: &mut dyn StoreMut, hash: TokenHash, token: &OneTimeToken) {
     super::put(store, &key(hash), token);
 }
 
-/// Forgets a token.
 pub(crate) fn delete(store: &mut dyn StoreMut, hash: TokenHash) {
     store.delete(&key(hash));
 }

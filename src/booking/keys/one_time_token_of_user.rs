@@ -15,17 +15,14 @@ fn key(user: UserId, purpose: Purpose) -> Vec<u8> {
     super::key(KIND, &[&user.number().to_be_bytes(), &[purpose.number()]])
 }
 
-/// The hash of the token, if there is one.
 pub(crate) fn get(store: &dyn Store, user: UserId, purpose: Purpose) -> Option<TokenHash> {
     super::get(store, &key(user, purpose))
 }
 
-/// Notes the token.
 pub(crate) fn put(store: &mut dyn StoreMut, user: UserId, purpose: Purpose, hash: TokenHash) {
     super::put(store, &key(user, purpose), &hash);
 }
 
-/// Forgets the token.
 pub(crate) fn delete(store: &mut dyn StoreMut, user: UserId, purpose: Purpose) {
     store.delete(&key(user, purpose));
 }

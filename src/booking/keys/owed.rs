@@ -1,8 +1,8 @@
-//! What is still to be done about waiting lists.
+//! Pending waitlist work: unfinished promotion, and lists to re-resolve.
 //!
-//! Key: `0x2f`, kind 1, id 8. Of kind 0 the id is one of its own and the value is [`Owed`]: what an entry that freed a lot
-//! left to the next ones; a timer that is due at once names it. Of kind 1 the id is a space's and the value is empty: its
-//! schedule has changed, and entries of its list are to be placed anew.
+//! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: promotion that one log entry left to the
+//! next ones. A timer that is due at once names it. Kind 1 has a space's id and an empty value: the space's schedule has changed,
+//! and its waitlist must be re-resolved.
 
 use crate::{
     ids::{DeskId, SpaceId, WaitId},
@@ -15,12 +15,10 @@ const KIND: u8 = 0x2f;
 const OWED: u8 = 0;
 const STALE: u8 = 1;
 
-/// What is left to do.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Owed {
     /// Desks are free, and the list was looked at up to an entry.
     Freed {
-        /// Of which space.
         space: SpaceId,
         /// Which desks, and when; few enough for one value.
         freed: Vec<(DeskId, Interval)>,
@@ -35,12 +33,11 @@ fn key(kind: u8, id: u64) -> Vec<u8> {
     super::key(KIND, &[&[kind], &id.to_be_bytes()])
 }
 
-/// Notes what is left.
 pub(crate) fn put(store: &mut dyn StoreMut, id: u64, owed: &Owed) {
     super::put(store, &key(OWED, id), owed);
 }
 
-/// What was left, which is forgotten by that.
+/// Removes and returns pending work.
 pub(crate) fn take(store: &mut dyn StoreMut, id: u64) -> Option<Owed> {
     let key = key(OWED, id);
     let owed = super::get(store, &key);
@@ -48,17 +45,17 @@ pub(crate) fn take(store: &mut dyn StoreMut, id: u64) -> Option<Owed> {
     owed
 }
 
-/// Notes that the list of a space is to be placed anew.
+/// Notes that the list of a space is to be placed again.
 pub(crate) fn put_stale(store: &mut dyn StoreMut, space: SpaceId) {
     store.put(&key(STALE, space.number()), Vec::new());
 }
 
-/// It has been.
+/// Notes that the list has been re-resolved.
 pub(crate) fn delete_stale(store: &mut dyn StoreMut, space: SpaceId) {
     store.delete(&key(STALE, space.number()));
 }
 
-/// The first spaces whose lists are to be placed anew.
+/// The first spaces whose lists are to be placed again.
 pub(crate) fn stale(store: &dyn Store, limit: usize) -> Vec<SpaceId> {
     let end = super::after(&[KIND, STALE]);
     let pairs = store.scan(&[KIND, STALE], &end, Order::Ascending, limit);

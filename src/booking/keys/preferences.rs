@@ -1,4 +1,4 @@
-//! What users want to be told; nothing for who never said.
+//! Notification preferences, by user. A user with the defaults has no record.
 //!
 //! Key: `0x67`, user 8. Value: [`Preferences`].
 
@@ -14,12 +14,11 @@ fn key(user: UserId) -> Vec<u8> {
     super::key(KIND, &[&user.number().to_be_bytes()])
 }
 
-/// What a user wants.
 pub(crate) fn get(store: &dyn Store, user: UserId) -> Preferences {
     super::get(store, &key(user)).unwrap_or_default()
 }
 
-/// Writes it; what everybody gets anyway is not written.
+/// Writes the preferences, unless they are the defaults.
 pub(crate) fn put(store: &mut dyn StoreMut, user: UserId, preferences: &Preferences) {
     if *preferences == Preferences::default() {
         store.delete(&key(user));

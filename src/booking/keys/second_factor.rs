@@ -14,17 +14,14 @@ fn key(id: UserId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, id: UserId) -> Option<SecondFactor> {
     super::get(store, &key(id))
 }
 
-/// Writes a user's record.
 pub(crate) fn put(store: &mut dyn StoreMut, id: UserId, factor: &SecondFactor) {
     super::put(store, &key(id), factor);
 }
 
-/// Removes a user's record.
 pub(crate) fn delete(store: &mut dyn StoreMut, id: UserId) {
     store.delete(&key(id));
 }

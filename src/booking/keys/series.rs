@@ -14,12 +14,10 @@ fn key(id: SeriesId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, id: SeriesId) -> Option<Series> {
     super::get(store, &key(id))
 }
 
-/// Writes the record under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, series: &Series) {
     super::put(store, &key(series.id), series);
 }

@@ -19,12 +19,10 @@ fn key(user: UserId, session: SessionId) -> Vec<u8> {
     )
 }
 
-/// Adds a session.
 pub(crate) fn put(store: &mut dyn StoreMut, user: UserId, session: SessionId) {
     store.put(&key(user, session), Vec::new());
 }
 
-/// Removes a session.
 pub(crate) fn delete(store: &mut dyn StoreMut, user: UserId, session: SessionId) {
     store.delete(&key(user, session));
 }

@@ -1,4 +1,4 @@
-//! What is set for the whole cluster.
+//! The cluster's settings.
 //!
 //! Key: `0x0d`. Value: [`Settings`].
 
@@ -14,7 +14,6 @@ pub(crate) fn get(store: &dyn Store) -> Settings {
     super::get(store, &[KIND]).unwrap_or_default()
 }
 
-/// Sets it.
 pub(crate) fn put(store: &mut dyn StoreMut, settings: &Settings) {
     super::put(store, &[KIND], settings);
 }

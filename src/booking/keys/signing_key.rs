@@ -14,17 +14,14 @@ fn key(id: KeyId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// Writes the record under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, signing_key: &SigningKey) {
     super::put(store, &key(signing_key.id), signing_key);
 }
 
-/// Removes a record.
 pub(crate) fn delete(store: &mut dyn StoreMut, id: KeyId) {
     store.delete(&key(id));
 }
 
-/// Reads one.
 pub(crate) fn get(store: &dyn Store, id: KeyId) -> Option<SigningKey> {
     super::get(store, &key(id))
 }

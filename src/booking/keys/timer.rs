@@ -1,7 +1,7 @@
-//! Timers: what apply does by itself once the replicated time has come.
+//! Timers, in order of due time.
 //!
-//! Key: `0x60`, due in milliseconds 8, kind 1, id 8. Value: empty. In order of time, so that what is due is read from the
-//! front. Who sets a timer knows its three parts, and so can put it off again.
+//! Key: `0x60`, due in milliseconds 8, kind 1, id 8. Value: empty. Due timers are read from the front. The code that sets a timer
+//! knows its three parts, and so can remove it again.
 
 use crate::{
     instant::Instant,
@@ -10,17 +10,16 @@ use crate::{
 
 const KIND: u8 = 0x60;
 
-/// What happens when a timer is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub(crate) enum TimerKind {
-    /// Whose time to check in is over loses the desk. The id is the booking's.
+    /// Releases a booking whose check-in window has ended. The id is the booking's.
     NoShow = 1,
-    /// What is held for somebody goes to the next. The id is that of an entry of a waiting list, as below.
+    /// Passes a hold on to the next waitlist entry. The id is the waitlist entry's.
     HoldExpires = 2,
-    /// Who waits for an interval that starts waits in vain.
+    /// Ends a waitlist entry whose interval starts. The id is the waitlist entry's.
     WaitEnds = 3,
-    /// More is to be done about a waiting list. The id names what.
+    /// Resumes waitlist promotion. The id names the pending work.
     Owed = 4,
     /// Somebody is reminded of a booking. The id is the booking's.
     Reminder = 5,
@@ -28,12 +27,10 @@ pub(crate) enum TimerKind {
     Reminded = 6,
 }
 
-/// Something that is to happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Timer {
     /// When; not before.
     pub(crate) due: Instant,
-    /// What.
     pub(crate) kind: TimerKind,
     /// To what, as its kind says.
     pub(crate) id: u64,
@@ -50,17 +47,15 @@ fn key(timer: Timer) -> Vec<u8> {
     )
 }
 
-/// Sets a timer.
 pub(crate) fn put(store: &mut dyn StoreMut, timer: Timer) {
     store.put(&key(timer), Vec::new());
 }
 
-/// Puts a timer off; fine if there is none.
+/// Removes a timer, if it is set.
 pub(crate) fn delete(store: &mut dyn StoreMut, timer: Timer) {
     store.delete(&key(timer));
 }
 
-/// Whether there is this timer.
 pub(crate) fn is_set(store: &dyn Store, timer: Timer) -> bool {
     store.get(&key(timer)).is_some()
 }

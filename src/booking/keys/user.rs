@@ -14,12 +14,10 @@ fn key(id: UserId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, id: UserId) -> Option<User> {
     super::get(store, &key(id))
 }
 
-/// Writes the record under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, user: &User) {
     super::put(store, &key(user.id), user);
 }

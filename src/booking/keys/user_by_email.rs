@@ -1,4 +1,4 @@
-//! Which account has an address: what keeps addresses unique.
+//! Index from an email address to its account, which keeps addresses unique.
 //!
 //! Key: `0x02`, the address in lower case. Value: [`UserId`].
 
@@ -14,17 +14,14 @@ fn key(email: &Email) -> Vec<u8> {
     super::key(KIND, &[email.as_str().as_bytes()])
 }
 
-/// Whose the address is.
 pub(crate) fn get(store: &dyn Store, email: &Email) -> Option<UserId> {
     super::get(store, &key(email))
 }
 
-/// Gives the address to a user.
 pub(crate) fn put(store: &mut dyn StoreMut, email: &Email, user: UserId) {
     super::put(store, &key(email), &user);
 }
 
-/// Sets the address free.
 pub(crate) fn delete(store: &mut dyn StoreMut, email: &Email) {
     store.delete(&key(email));
 }

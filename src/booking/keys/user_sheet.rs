@@ -18,11 +18,8 @@ const KIND: u8 = 0x23;
 /// A user is expected in a space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stay {
-    /// From when to when.
     pub interval: Interval,
-    /// By which booking.
     pub booking: BookingId,
-    /// Where.
     pub space: SpaceId,
     /// In which zone: quotas may be the zone's own.
     pub zone: Option<ZoneId>,

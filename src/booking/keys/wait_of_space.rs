@@ -1,7 +1,7 @@
-//! The waiting list of a space, in its order.
+//! The waitlist of a space, in its order.
 //!
-//! Key: `0x2d`, space 8, wait 8. Value: [`Listed`], what a look at the list has to know of an entry. A list is short, so
-//! whoever frees a desk reads it whole, in one scan.
+//! Key: `0x2d`, space 8, wait 8. Value: [`Listed`], the part of an entry that promotion needs. A list is short, so promotion reads
+//! it whole, in one scan.
 
 use crate::{
     bookings::waitlist::{Wait, Wanted},
@@ -16,9 +16,7 @@ const KIND: u8 = 0x2d;
 /// An entry of the list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Listed {
-    /// For when.
     pub(crate) interval: Interval,
-    /// For what.
     pub(crate) wanted: Wanted,
     /// By which schedule it was placed.
     pub(crate) revision: u32,
@@ -33,7 +31,6 @@ fn key(space: SpaceId, id: WaitId) -> Vec<u8> {
     )
 }
 
-/// Enters an entry, or changes it.
 pub(crate) fn put(store: &mut dyn StoreMut, wait: &Wait) {
     let listed = Listed {
         interval: wait.placements.interval(),
@@ -44,7 +41,6 @@ pub(crate) fn put(store: &mut dyn StoreMut, wait: &Wait) {
     super::put(store, &key(wait.space, wait.id), &listed);
 }
 
-/// Takes an entry off.
 pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, id: WaitId) {
     store.delete(&key(space, id));
 }

@@ -1,4 +1,4 @@
-//! What a user waits for, oldest first.
+//! The waitlist entries of a user, oldest first.
 //!
 //! Key: `0x2e`, user 8, wait 8. Value: one byte, 1 if a desk that would do could be had but for what the user has booked: such
 //! an entry was passed over, and is looked at again when the user gives something up. Few:
@@ -28,7 +28,6 @@ pub(crate) fn is_passed_over(store: &dyn Store, user: UserId, id: WaitId) -> boo
     super::get(store, &key(user, id)).unwrap_or(false)
 }
 
-/// Removes one.
 pub(crate) fn delete(store: &mut dyn StoreMut, user: UserId, id: WaitId) {
     store.delete(&key(user, id));
 }

@@ -14,17 +14,14 @@ fn key(id: WebhookId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
-/// The record, if there is one.
 pub(crate) fn get(store: &dyn Store, id: WebhookId) -> Option<Webhook> {
     super::get(store, &key(id))
 }
 
-/// Writes the record under its own id.
 pub(crate) fn put(store: &mut dyn StoreMut, webhook: &Webhook) {
     super::put(store, &key(webhook.id), webhook);
 }
 
-/// Removes a record.
 pub(crate) fn delete(store: &mut dyn StoreMut, id: WebhookId) {
     store.delete(&key(id));
 }

@@ -1,4 +1,4 @@
-//! The key from which the secrets of webhooks follow.
+//! The key from which webhook secrets are derived.
 //!
 //! Key: `0x66`. Value: [`KeySecret`]. Written with the first webhook, and never again: receivers hold what follows from it.
 
@@ -14,7 +14,6 @@ pub(crate) fn get(store: &dyn Store) -> Option<KeySecret> {
     super::get(store, &[KIND])
 }
 
-/// Writes it.
 pub(crate) fn put(store: &mut dyn StoreMut, key: &KeySecret) {
     super::put(store, &[KIND], key);
 }

@@ -32,7 +32,7 @@ pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
     get(store, desk.space, desk.zone?)
 }
 
-/// The limits that hold of a desk.
+/// The limits that apply to a desk.
 pub(crate) fn limits_of_desk(store: &dyn Store, space: &Space, desk: &Desk) -> Rules {
     let rules = space.details.rules;
     of_desk(store, desk).map_or(rules, |own| own.limits(rules))

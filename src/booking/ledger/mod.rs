@@ -1,8 +1,8 @@
-//! The ledger: everything that was ever done, in log order, each record chained to the one before.
+//! The ledger: the hash-chained audit log, which is also the event stream and the outbox.
 //!
-//! One list serves three readers. Those who look at a space follow its events; administrators read who did what when;
-//! messages (mail, webhooks) are worked off it by a cursor, so that none is forgotten and none made up. Nothing is ever
-//! removed, and records name people by id only, so that erasing an account leaves the ledger whole.
+//! It lists every change in log order, for three readers. Clients follow the events of a space; admins read who did what when;
+//! emails and webhooks are sent from it by a cursor, so that none is lost and none made up. Nothing is ever removed, and records
+//! name people by id only, so that erasing an account leaves the ledger whole.
 //!
 //! Each record carries the hash of itself and of the hash before it. Who knows one hash can tell whether anything up to
 //! there was altered or left out: see [`Event::chained`].
@@ -24,7 +24,6 @@ use std::fmt;
 
 pub use walk::{Break, PairWalk, Walked};
 
-/// Something that was done.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
     /// The log index that brought it about.
@@ -33,24 +32,21 @@ pub struct Event {
     pub ordinal: u16,
     /// When, in replicated time.
     pub at: Instant,
-    /// Who.
     pub actor: Actor,
     /// Where; `None` for what is not about one space, such as an account.
     pub space: Option<SpaceId>,
-    /// What.
     pub kind: EventKind,
 }
 
 /// An event and its place in the chain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Record {
-    /// What was done.
     pub event: Event,
     /// [`Event::chained`] over the record before.
     pub chain: ChainHash,
 }
 
-/// What vouches for all records up to one: 256 bits of BLAKE3.
+/// The hash that covers all records up to one: 256 bits of BLAKE3.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChainHash([u8; 32]);
 
@@ -58,13 +54,11 @@ impl ChainHash {
     /// Before the first record.
     pub const START: ChainHash = ChainHash([0; 32]);
 
-    /// The hash with these bytes.
     #[must_use]
     pub const fn from_bytes(bytes: [u8; 32]) -> ChainHash {
         ChainHash(bytes)
     }
 
-    /// The bytes of the hash.
     #[must_use]
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
@@ -99,7 +93,6 @@ impl Event {
 /// Where the ledger ends, and what else every entry may need to know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Head {
-    /// How much of everything there is.
     pub totals: Totals,
     /// How many records the ledger has.
     pub records: u64,
@@ -120,7 +113,7 @@ impl Default for Head {
     }
 }
 
-/// Why somebody waited in vain.
+/// Why a waitlist entry ended without a desk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EndOfWait {
     /// The interval has started.
@@ -145,18 +138,14 @@ impl EndOfWait {
 pub enum EventKind {
     /// A desk was taken.
     Booked {
-        /// The booking.
         booking: BookingId,
         /// The desk it holds now.
         desk: DeskId,
-        /// For when.
         interval: Interval,
     },
     /// A booking changed its desk or its time within the space.
     Moved {
-        /// The booking.
         booking: BookingId,
-        /// The desk it held.
         from_desk: DeskId,
         /// For when it held that.
         from: Interval,
@@ -167,152 +156,97 @@ pub enum EventKind {
     },
     /// A desk became free again.
     Cancelled {
-        /// The booking.
         booking: BookingId,
-        /// The desk it held.
         desk: DeskId,
-        /// For when.
         interval: Interval,
     },
     /// Many bookings came at once; look at the whole availability again.
-    Imported {
-        /// How many.
-        bookings: u32,
-    },
+    Imported { bookings: u32 },
     /// A desk was made, changed, switched on or off.
-    DeskChanged {
-        /// Which.
-        desk: DeskId,
-    },
+    DeskChanged { desk: DeskId },
     /// A hall was made or changed.
-    HallChanged {
-        /// Which.
-        hall: HallId,
-    },
+    HallChanged { hall: HallId },
     /// The space itself was made or changed: name, hours, rules, open or not.
     SpaceChanged,
     /// Desks cannot be booked for a while.
     Blocked {
-        /// By which block.
         block: BlockId,
         /// Which desks.
         desks: Vec<DeskId>,
-        /// For when.
         interval: Interval,
     },
     /// A block is gone.
     Unblocked {
-        /// Which.
         block: BlockId,
         /// Whose desks those were.
         desks: Vec<DeskId>,
-        /// For when.
         interval: Interval,
     },
     /// A user's calendar feed was opened to a new token.
-    FeedOpened {
-        /// Whose.
-        user: UserId,
-    },
+    FeedOpened { user: UserId },
     /// A user's calendar feed was closed.
-    FeedClosed {
-        /// Whose.
-        user: UserId,
-    },
+    FeedClosed { user: UserId },
     /// Something about accounts, settings or invitations. Belongs to no space.
     Identity(Identity),
     /// Somebody came.
     CheckedIn {
-        /// To which booking.
         booking: BookingId,
-        /// Its desk.
         desk: DeskId,
-        /// For when.
         interval: Interval,
     },
     /// A desk became free again because nobody came.
     NoShow {
-        /// The booking.
         booking: BookingId,
-        /// The desk it held.
         desk: DeskId,
-        /// For when.
         interval: Interval,
     },
     /// Somebody waits for a desk.
     WaitJoined {
-        /// The entry of the waiting list.
         wait: WaitId,
-        /// Who.
         user: UserId,
-        /// For when.
         interval: Interval,
-        /// For what.
         wanted: Wanted,
     },
-    /// Somebody waits no longer: by their own wish, or because they can book no more, or gave back what was held.
-    WaitLeft {
-        /// The entry.
-        wait: WaitId,
-        /// Who.
-        user: UserId,
-    },
-    /// Somebody waited in vain.
+    /// A waitlist entry was removed: its user left, can book no more, or gave back a hold.
+    WaitLeft { wait: WaitId, user: UserId },
+    /// A waitlist entry ended without a desk.
     WaitEnded {
-        /// The entry.
         wait: WaitId,
-        /// Who.
         user: UserId,
-        /// Why.
         why: EndOfWait,
     },
-    /// Somebody got what they waited for; the booking is told of just before.
+    /// A waitlist entry got a desk. The booking's event comes just before.
     Promoted {
-        /// The entry.
         wait: WaitId,
-        /// The booking.
         booking: BookingId,
-        /// Who.
         user: UserId,
     },
-    /// Something is held for somebody who waited; the booking is told of just before.
+    /// A desk is held for a waitlist entry. The booking's event comes just before.
     HeldFor {
-        /// The entry.
         wait: WaitId,
-        /// The booking.
         booking: BookingId,
-        /// Who.
         user: UserId,
         /// Until then it has to be confirmed.
         until: Instant,
     },
     /// Somebody took what was held.
     HoldConfirmed {
-        /// The entry.
         wait: WaitId,
-        /// The booking.
         booking: BookingId,
-        /// Who.
         user: UserId,
     },
-    /// Nobody took what was held; that the booking is cancelled is told of just after.
+    /// A hold was not confirmed. The cancellation's event comes just after.
     HoldExpired {
-        /// The entry.
         wait: WaitId,
-        /// The booking.
         booking: BookingId,
-        /// Who.
         user: UserId,
     },
     /// Something about a webhook. Belongs to no space.
     Webhook(WebhookEvent),
     /// A booking starts soon: it is time to remind its user.
     ReminderDue {
-        /// The booking.
         booking: BookingId,
-        /// Its desk.
         desk: DeskId,
-        /// For when.
         interval: Interval,
     },
 }
@@ -424,16 +358,14 @@ impl EventKind {
     }
 }
 
-/// How much of everything there is, kept up to date by apply so that metrics needn't count.
+/// Counts of records, kept up to date by apply so that metrics needn't count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Totals {
     /// Accounts that aren't erased.
     pub users: u64,
     /// Sessions that are open, or expired and not yet swept away.
     pub sessions: u64,
-    /// Spaces.
     pub spaces: u64,
-    /// Halls.
     pub halls: u64,
     /// Desks, the inactive ones included.
     pub desks: u64,

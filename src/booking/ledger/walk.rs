@@ -1,7 +1,7 @@
-//! Walking the chain: recomputing each hash from the record and the hash before it.
+//! Audit log verification: walks the ledger and recomputes each hash from the record and the previous hash.
 //!
 //! A record that was altered, left out, added or put elsewhere breaks the chain there; a tail that was cut off ends it where
-//! the head doesn't. What a walk cannot see is a ledger that was made anew as a whole, with all hashes: for that, somebody has
+//! the head doesn't. What a walk cannot see is a ledger that was made again as a whole, with all hashes: for that, somebody has
 //! to have kept a hash elsewhere, and compares.
 
 use super::{ChainHash, Head, Record};
@@ -131,9 +131,6 @@ impl PairWalk {
     }
 
     /// How far the walk has come, and what stopped it: the end, if all is well.
-    ///
-    /// # Errors
-    /// Where the chain is broken.
     pub fn finish(self) -> Result<Walked, Break> {
         match self.broken {
             Some(broken) => Err(broken),

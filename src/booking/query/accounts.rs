@@ -1,4 +1,4 @@
-//! People, and what proves who they are.
+//! Queries of accounts, invitations, tokens and sessions.
 
 use super::{Page, page};
 use crate::{
@@ -14,13 +14,11 @@ use crate::{
     store::Store,
     text::Email,
 };
-/// An account.
 #[must_use]
 pub fn user(store: &dyn Store, id: UserId) -> Option<User> {
     keys::user::get(store, id)
 }
 
-/// The account with an address.
 #[must_use]
 pub fn user_by_email(store: &dyn Store, email: &Email) -> Option<User> {
     user(store, keys::user_by_email::get(store, email)?)
@@ -128,7 +126,6 @@ pub fn signing_keys(store: &dyn Store) -> Vec<SigningKey> {
     keys::signing_key::all(store)
 }
 
-/// One of them.
 #[must_use]
 pub fn signing_key(store: &dyn Store, id: KeyId) -> Option<SigningKey> {
     keys::signing_key::get(store, id)

@@ -1,4 +1,4 @@
-//! Who did what when: the ledger, for those who look into it.
+//! Audit log queries: filtering the ledger, and verifying its hash chain.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page};
 use crate::command::Actor;
@@ -15,11 +15,9 @@ const CHUNK: usize = 200;
 /// Which records. What is `None` lets all through.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AuditFilter {
-    /// About this space.
     pub space: Option<SpaceId>,
     /// Of what this one did.
     pub actor: Option<Actor>,
-    /// About this booking.
     pub booking: Option<BookingId>,
     /// About this account: itself, what it waits for, its bookings.
     pub account: Option<UserId>,
@@ -103,9 +101,6 @@ pub fn audit(
 
 /// Recomputes the chain from where a walk has come to, over at most `limit` records: answers how far it has come then, and
 /// whether that is the end, which is held against the head.
-///
-/// # Errors
-/// Where the chain is broken.
 pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bool), Break> {
     let limit = limit.clamp(1, MAX_WALKED);
     let mut walked = from;
@@ -125,7 +120,7 @@ pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bo
     Ok((walked, at_end))
 }
 
-/// The last record up to a log index: with its hash an old one is compared that somebody kept.
+/// The last record up to a log index, for comparing its hash with one that was saved earlier.
 #[must_use]
 pub fn last_record_upto(store: &dyn Store, index: u64) -> Option<Record> {
     keys::ledger::before(store, (index.saturating_add(1), 0), 1).pop()

@@ -1,4 +1,4 @@
-//! What calendar feeds show.
+//! Queries for calendar feeds.
 
 use crate::{
     bookings::{

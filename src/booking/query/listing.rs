@@ -1,4 +1,4 @@
-//! Lists for those who manage a space: every booking, every account, as far as a filter lets them through.
+//! The admin's booking list and user list, with filters and paging.
 //!
 //! A filter may let few through, and a page must not take for ever to find them: each looks at a bounded number of records
 //! and says from where to go on, even where it has found nothing.
@@ -22,15 +22,10 @@ const MAX_SHEETS_EXAMINED: usize = 10_000;
 /// Which bookings. What is `None` lets all through.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BookingFilter {
-    /// Of this space.
     pub space: Option<SpaceId>,
-    /// In this hall.
     pub hall: Option<HallId>,
-    /// Of this desk.
     pub desk: Option<DeskId>,
-    /// Of this user.
     pub user: Option<UserId>,
-    /// With this status.
     pub status: Option<BookingStatus>,
     /// Ending after this.
     pub from: Option<Instant>,
@@ -185,9 +180,8 @@ fn sheets(
 pub struct UserFilter {
     /// With this kind of role.
     pub role: Option<RoleKind>,
-    /// With this status.
     pub status: Option<UserStatus>,
-    /// Whose e-mail address starts with this, in lower case.
+    /// Whose email address starts with this, in lower case.
     pub email: Option<String>,
 }
 

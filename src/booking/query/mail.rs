@@ -1,4 +1,4 @@
-//! What those who work off the ledger need, and those who watch them.
+//! Queries of the mail outbox and of webhooks.
 
 use super::{Page, page};
 use crate::{
@@ -11,22 +11,20 @@ use crate::{
     webhooks::{MAX_WEBHOOKS, SigningSecret, Webhook},
 };
 
-/// The most records of an entry that lets somebody join a waiting list.
+/// The most records of an entry that lets somebody join a waitlist.
 const MAX_BESIDE_JOINING: usize = 2_048;
 
-/// What a user wants to be told.
 #[must_use]
 pub fn preferences(store: &dyn Store, user: UserId) -> Preferences {
     keys::preferences::get(store, user)
 }
 
-/// How far the mail has worked off the ledger.
 #[must_use]
 pub fn mail_outbox(store: &dyn Store) -> MailOutbox {
     keys::mail_outbox::get(store)
 }
 
-/// Letters that could not be handed over, oldest first; `after` is the last one of the page before.
+/// Emails that could not be handed over, oldest first; `after` is the last one of the page before.
 #[must_use]
 pub fn failed_emails(
     store: &dyn Store,
@@ -40,13 +38,12 @@ pub fn failed_emails(
     )
 }
 
-/// A letter that could not be handed over.
 #[must_use]
 pub fn failed_email(store: &dyn Store, letter: EmailId) -> Option<FailedEmail> {
     keys::failed_email::get(store, letter)
 }
 
-/// The event that demanded a letter.
+/// The event that caused an email.
 #[must_use]
 pub fn event_of_email(store: &dyn Store, letter: EmailId) -> Option<Event> {
     event_at(store, letter.origin())
@@ -58,7 +55,7 @@ pub fn event_of_message(store: &dyn Store, message: MessageId) -> Option<Event> 
     event_at(store, message.origin())
 }
 
-/// The event by which somebody joined a waiting list, also once they wait no more.
+/// The event by which somebody joined a waitlist, also once they wait no more.
 #[must_use]
 pub fn event_of_wait(store: &dyn Store, wait: WaitId) -> Option<Event> {
     // An entry lets one person join, so what else it did is little.
@@ -97,7 +94,6 @@ pub fn webhooks_page(
     )
 }
 
-/// A webhook.
 #[must_use]
 pub fn webhook(store: &dyn Store, id: WebhookId) -> Option<Webhook> {
     keys::webhook::get(store, id)

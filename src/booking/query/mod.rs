@@ -1,6 +1,6 @@
-//! What reads need: functions over a [`Store`], each one consistent view.
+//! Queries: read-only functions over one consistent view of a [`Store`].
 //!
-//! Queries decide nothing. They see all that there is; whether the asker may see it is for the
+//! Queries decide nothing. They see all that there is; whether the caller may see it is for the
 //! layer above. Every list is bounded, by a `limit` or by what apply lets exist.
 
 mod accounts;
@@ -75,26 +75,23 @@ pub struct Page<T, C> {
 /// A booking with what is needed to show it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BookingDetails {
-    /// The booking.
     pub booking: Booking,
     /// What stands on the desk today.
     pub desk_label: Label,
     /// The space's time zone today.
     pub time_zone: TimeZoneName,
-    /// What its user was told when it was cancelled with others, if anything.
+    /// The notice of the bulk cancel that cancelled it, if any.
     pub notice: Option<Notice>,
 }
 
-/// What is set for the whole cluster.
 #[must_use]
 pub fn settings(store: &dyn Store) -> Settings {
     keys::settings::get(store)
 }
 
-/// An entry of a waiting list, and how many come before it.
+/// An entry of a waitlist, and how many come before it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
-    /// The entry.
     pub wait: Wait,
     /// Its place among those who may want the same desk at an overlapping time, from 1.
     pub position: usize,
@@ -110,7 +107,6 @@ pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<Waiting> {
         .collect()
 }
 
-/// An entry of a waiting list.
 #[must_use]
 pub fn wait(store: &dyn Store, id: WaitId) -> Option<Waiting> {
     waiting(store, keys::wait::get(store, id)?)
@@ -134,16 +130,16 @@ pub fn waiting(store: &dyn Store, wait: Wait) -> Option<Waiting> {
     })
 }
 
-/// The most spaces whose lists are looked at to place them anew, at a time.
+/// The most spaces whose lists are looked at to place them again, at a time.
 const MAX_OUTDATED_LISTS: usize = 64;
 
-/// Spaces whose waiting lists are to be placed anew: the first few.
+/// Spaces whose waitlists are to be placed again: the first few.
 #[must_use]
 pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
     keys::owed::stale(store, MAX_OUTDATED_LISTS)
 }
 
-/// Of a space's waiting list, the first entries that are to be placed anew, few enough for one command; none may be left.
+/// Of a space's waitlist, the first entries that are to be placed again, few enough for one command; none may be left.
 #[must_use]
 pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<Wait>)> {
     let space = keys::space::get(store, space)?;
@@ -173,7 +169,6 @@ pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
     row
 }
 
-/// A booking.
 #[must_use]
 pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {
     keys::booking::get(store, id)
@@ -349,14 +344,13 @@ pub fn ledger_before(store: &dyn Store, before: (u64, u16), limit: usize) -> Vec
     keys::ledger::before(store, before, limit)
 }
 
-/// Where the ledger ends.
 #[must_use]
 pub fn head(store: &dyn Store) -> Head {
     keys::head::get(store)
 }
 
-/// What a command under this key would be told without being decided: the answer that the key got
-/// before, or that it was used for something else. `None` if it would be decided.
+/// The reply that a command under this key would get without being decided: the stored one, or a refusal if the key was used for
+/// another request. `None` if the command would be decided.
 #[must_use]
 pub fn answer(
     store: &dyn Store,
@@ -374,7 +368,6 @@ pub fn desk_months(store: &dyn Store, space: SpaceId, month: Month) -> Vec<(Desk
     keys::desk_month::of_month(store, space, month)
 }
 
-/// How much of everything there is.
 #[must_use]
 pub fn totals(store: &dyn Store) -> Totals {
     head(store).totals

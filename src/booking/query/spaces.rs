@@ -1,4 +1,4 @@
-//! Spaces with their halls, zones and desks, and when a desk can be had.
+//! Queries of spaces, halls, zones, desks and their availability.
 
 use super::{Page, page};
 use std::collections::BTreeMap;
@@ -17,7 +17,6 @@ use crate::{
     store::Store,
     text::Slug,
 };
-/// A space.
 #[must_use]
 pub fn space(store: &dyn Store, id: SpaceId) -> Option<Space> {
     keys::space::get(store, id)
@@ -58,7 +57,6 @@ pub fn zone_rules_of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<ZoneId
     keys::zone_rules::of_space(store, space)
 }
 
-/// A hall.
 #[must_use]
 pub fn hall(store: &dyn Store, id: HallId) -> Option<Hall> {
     keys::hall::get(store, keys::hall_by_id::get(store, id)?, id)
@@ -70,7 +68,6 @@ pub fn halls(store: &dyn Store, space: SpaceId) -> Vec<Hall> {
     keys::hall::of_space(store, space)
 }
 
-/// A desk.
 #[must_use]
 pub fn desk(store: &dyn Store, id: DeskId) -> Option<Desk> {
     keys::desk::get(store, id)
@@ -226,7 +223,6 @@ pub fn blocks_by_end(
 /// What is around a desk, as the same state has it. A hall has hundreds of desks, so whoever asks often keeps these.
 #[derive(Clone, Copy, Debug)]
 pub struct Surroundings<'a> {
-    /// Its space.
     pub space: &'a Space,
     /// As [`zone_rules_of_space`] gives them.
     pub zone_rules: &'a BTreeMap<ZoneId, ZoneRules>,

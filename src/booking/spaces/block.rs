@@ -1,4 +1,4 @@
-//! Desks that cannot be booked for a while, and why.
+//! Blocks: intervals in which desks cannot be booked.
 
 use crate::{
     ids::{BlockId, BookingId, DeskId, SpaceId},
@@ -22,17 +22,13 @@ pub const MAX_IN_THE_WAY: usize = 100;
 /// Desks of one space that cannot be booked for an interval.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Block {
-    /// Assigned when it was made.
     pub id: BlockId,
-    /// Where.
     pub space: SpaceId,
     /// Which desks, in order, each once.
     pub desks: Vec<DeskId>,
-    /// From when to when.
     pub interval: Interval,
-    /// What those are told who want such a desk.
+    /// Shown to users who try to book such a desk.
     pub reason: Option<Reason>,
-    /// When it was made.
     pub created_at: Instant,
 }
 
@@ -43,7 +39,7 @@ pub struct BlockDraft {
     pub desks: BTreeSet<DeskId>,
     /// From when to when. What has passed of it when it is decided is left out.
     pub interval: Interval,
-    /// What those are told who want such a desk.
+    /// Shown to users who try to book such a desk.
     pub reason: Option<Reason>,
 }
 
@@ -52,17 +48,11 @@ pub struct BlockDraft {
 pub struct InTheWay {
     /// From when to when it has the desk.
     pub interval: Interval,
-    /// Of which desk.
     pub desk: DeskId,
-    /// Which.
     pub booking: BookingId,
 }
 
 impl BlockDraft {
-    /// Checks the bounds that the fields' types don't.
-    ///
-    /// # Errors
-    /// The first field out of bounds.
     pub fn validate(&self) -> Result<(), Invalid> {
         if !(1..=MAX_DESKS_PER_BLOCK).contains(&self.desks.len()) {
             return Err(Invalid::BlockDesks);

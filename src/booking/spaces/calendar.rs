@@ -115,7 +115,6 @@ impl LocalDate {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "(LocalDate, u16)", into = "(LocalDate, u16)")]
 pub struct LocalStart {
-    /// The date.
     pub date: LocalDate,
     /// Minutes since midnight by that clock, under [`DAY_MINUTES`].
     pub minute: u16,
@@ -185,7 +184,6 @@ impl fmt::Debug for LocalDate {
 /// A date on which a space doesn't open.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Closure {
-    /// The local date.
     pub date: LocalDate,
     /// What visitors are told.
     pub reason: Option<Reason>,
@@ -215,9 +213,6 @@ pub enum OpeningError {
 
 impl Opening {
     /// `[opens, closes)` in minutes after local midnight.
-    ///
-    /// # Errors
-    /// [`OpeningError::Empty`].
     pub fn new(opens_minute: u16, closes_minute: u16) -> Result<Opening, OpeningError> {
         if opens_minute < closes_minute && closes_minute <= DAY_MINUTES {
             Ok(Opening {
@@ -263,9 +258,6 @@ pub struct OpeningHours([Vec<Opening>; 7]);
 
 impl OpeningHours {
     /// The openings of each weekday, Monday first, each day's in order.
-    ///
-    /// # Errors
-    /// [`OpeningError::Overlap`] or [`OpeningError::TooMany`].
     pub fn new(days: [Vec<Opening>; 7]) -> Result<OpeningHours, OpeningError> {
         for day in &days {
             if day.len() > MAX_OPENINGS_PER_DAY {
@@ -282,9 +274,6 @@ impl OpeningHours {
     }
 
     /// The same openings every day.
-    ///
-    /// # Errors
-    /// As [`Self::new`].
     pub fn daily(openings: &[Opening]) -> Result<OpeningHours, OpeningError> {
         OpeningHours::new(std::array::from_fn(|_| openings.to_vec()))
     }

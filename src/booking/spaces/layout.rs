@@ -1,8 +1,8 @@
-//! Spaces, halls, zones and desks: what there is to book, when, and under which rules.
+//! The layout: spaces, halls, zones and desks.
 //!
 //! A change of a space, or of a zone's rules, raises its `schedule_revision`. The proposer names the revision by which
 //! it placed an interval on the grid; a booking placed by an older one is refused and placed
-//! anew. Desks are never deleted, only switched off, because bookings refer to them for ever.
+//! again. Desks are never deleted, only switched off, because bookings refer to them for ever.
 
 pub use super::rules::{
     CheckIn, DEFAULT_DAYS_AHEAD, MAX_BUFFER_MINUTES, MAX_CLOSURES, MAX_DAYS_AHEAD,
@@ -48,14 +48,11 @@ pub const MAX_FEATURES: usize = 12;
 /// One coworking, as the state holds it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Space {
-    /// Assigned when it was made.
     pub id: SpaceId,
-    /// What an admin set.
     pub details: SpaceDetails,
     /// Raised by every change of `details`, of a zone's rules, and of which rules a desk is under, from 1: by all that a
     /// placement rests on.
     pub schedule_revision: u32,
-    /// When it was made.
     pub created_at: Instant,
 }
 
@@ -64,7 +61,6 @@ pub struct Space {
 pub struct SpaceDetails {
     /// Unique among spaces.
     pub slug: Slug,
-    /// What people call it.
     pub name: Name,
     /// In which its opening hours and closures are meant.
     pub time_zone: TimeZoneName,
@@ -74,7 +70,6 @@ pub struct SpaceDetails {
     pub closures: Vec<Closure>,
     /// Length of a slot, [`MIN_SLOT_MINUTES`] to [`MAX_SLOT_MINUTES`].
     pub slot_minutes: u16,
-    /// Limits of booking.
     pub rules: Rules,
     /// Whether it takes bookings at all.
     pub open: bool,
@@ -99,10 +94,6 @@ impl Space {
 }
 
 impl SpaceDetails {
-    /// Checks the bounds that the fields' types don't.
-    ///
-    /// # Errors
-    /// The first field out of bounds.
     pub fn validate(&self) -> Result<(), Invalid> {
         check(
             (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES).contains(&self.slot_minutes),
@@ -116,15 +107,10 @@ impl SpaceDetails {
 /// A room or floor of a space, as the state holds it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hall {
-    /// Assigned when it was made.
     pub id: HallId,
-    /// Where it is.
     pub space: SpaceId,
-    /// What people call it.
     pub name: Name,
-    /// The floor plan.
     pub plan: Plan,
-    /// Its named parts.
     pub zones: Vec<Zone>,
     /// Counts changes of this record and of its desks, from 1.
     pub version: u32,
@@ -146,13 +132,10 @@ pub struct Plan {
 /// A straight wall from one point to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Wall {
-    /// Where it begins.
     pub from: Point,
-    /// Where it ends.
     pub to: Point,
 }
 
-/// A point of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Point {
     /// Plan units from the left.
@@ -164,18 +147,14 @@ pub struct Point {
 /// A word on the plan, such as "kitchen".
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlanLabel {
-    /// Where it stands.
     pub at: Point,
-    /// The word.
     pub text: Label,
 }
 
 /// A named part of a hall.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Zone {
-    /// Assigned when it was made.
     pub id: ZoneId,
-    /// What people call it.
     pub name: Name,
     /// What it is for (`quiet`, `window`, `team`).
     pub kind: Slug,
@@ -184,9 +163,7 @@ pub struct Zone {
 /// What an admin sets about a hall.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HallDraft {
-    /// What people call it.
     pub name: Name,
-    /// The floor plan.
     pub plan: Plan,
     /// All its zones; a zone that is left out is removed, which only an empty one can be.
     pub zones: Vec<ZoneDraft>,
@@ -201,15 +178,10 @@ pub struct ZoneDraft {
     pub name: Name,
     /// What it is for (`quiet`, `window`, `team`).
     pub kind: Slug,
-    /// Its own rules.
     pub rules: ZoneRules,
 }
 
 impl HallDraft {
-    /// Checks the bounds that the fields' types don't.
-    ///
-    /// # Errors
-    /// The first field out of bounds.
     pub fn validate(&self) -> Result<(), Invalid> {
         let plan = &self.plan;
         let sides = 1..=MAX_PLAN_SIDE;
@@ -254,11 +226,8 @@ impl Plan {
 /// A bookable place, as the state holds it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Desk {
-    /// Assigned when it was made.
     pub id: DeskId,
-    /// Where it is.
     pub space: SpaceId,
-    /// In which hall.
     pub hall: HallId,
     /// In which zone, if any.
     pub zone: Option<ZoneId>,
@@ -296,10 +265,6 @@ pub struct DeskDraft {
 }
 
 impl DeskDraft {
-    /// Checks the bounds that the fields' types don't.
-    ///
-    /// # Errors
-    /// The first field out of bounds.
     pub fn validate(&self, plan: &Plan) -> Result<(), Invalid> {
         check(plan.holds(self.at), Invalid::DeskPosition)?;
         check(self.rotation_degrees < 360, Invalid::DeskRotation)?;
@@ -310,7 +275,6 @@ impl DeskDraft {
 /// What an admin sets about a hall with all that is in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FloorDraft {
-    /// The hall itself.
     pub hall: HallDraft,
     /// Desks to make or change, at most [`MAX_DESKS_PER_HALL`]; those that are left out stay as they are.
     pub desks: Vec<FloorDesk>,
@@ -336,10 +300,6 @@ pub struct FloorDesk {
 }
 
 impl FloorDraft {
-    /// Checks the bounds that the fields' types don't.
-    ///
-    /// # Errors
-    /// The first field out of bounds.
     pub fn validate(&self) -> Result<(), Invalid> {
         self.hall.validate()?;
         check(self.desks.len() <= MAX_DESKS_PER_HALL, Invalid::FloorDesks)?;

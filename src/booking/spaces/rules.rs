@@ -1,4 +1,4 @@
-//! The limits of booking that an administrator sets: for a space, and for zones that differ from it.
+//! Booking limits that an admin sets for a space, and the overrides of zones.
 
 use super::calendar::{Closure, OpeningHours};
 use crate::{
@@ -48,7 +48,7 @@ pub struct Rules {
     pub check_in: Option<CheckIn>,
 }
 
-/// When one checks in to a booking. Who does not come in time loses the desk.
+/// The check-in window. A user who does not check in in time loses the desk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckIn {
     /// How long before its start one can.
@@ -89,10 +89,6 @@ impl Default for Rules {
 }
 
 impl Rules {
-    /// Checks the bounds that the fields' types don't.
-    ///
-    /// # Errors
-    /// The first field out of bounds.
     pub fn validate(&self) -> Result<(), Invalid> {
         let (longest, shortest) = (self.longest_slots, self.shortest_slots);
         let apart = longest.is_none_or(|longest| shortest.is_none_or(|least| least <= longest));
@@ -184,10 +180,6 @@ impl ZoneRules {
         self.opening_hours.is_some() || self.closures.is_some()
     }
 
-    /// Checks the bounds that the fields' types don't.
-    ///
-    /// # Errors
-    /// The first field out of bounds.
     pub fn validate(&self) -> Result<(), Invalid> {
         self.limits(Rules::default()).validate()?;
         match &self.closures {
@@ -197,10 +189,7 @@ impl ZoneRules {
     }
 }
 
-/// Closures come in order of date, each date once, and not without number.
-///
-/// # Errors
-/// They don't.
+/// Checks that closures are in order of date, with each date once, and within the limit.
 pub fn check_closures(closures: &[Closure]) -> Result<(), Invalid> {
     let in_order = closures.windows(2).all(|pair| pair[0].date < pair[1].date);
     if closures.len() > MAX_CLOSURES || !in_order {

@@ -1,4 +1,4 @@
-//! Where a backup goes: a file that is replaced atomically, or a stream that is written once.
+//! The destination of a backup: a file that is replaced atomically, or a stream that is written once.
 
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, IsTerminal as _, Write as _};
@@ -10,7 +10,6 @@ use anyhow::{Context as _, ensure};
 use mesto_raft::BackupInfo;
 use mesto_storage::snapshot::StreamCheck;
 
-/// An open destination.
 pub(super) struct Destination {
     /// What messages call it.
     pub(super) name: String,

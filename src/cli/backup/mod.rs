@@ -1,4 +1,4 @@
-//! `mesto backup`, and what is said of a backup's file.
+//! `mesto backup`, and the verification of a backup file.
 
 mod destination;
 
@@ -33,7 +33,7 @@ pub(super) struct BackupArgs {
     /// standard output; a named pipe or a device is written to
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// Take what the asked node has, without a majority; it may lack what was acknowledged last
+    /// Back up the node's local state, without a majority; it may lack the latest acknowledged writes
     #[arg(long)]
     local: bool,
     #[command(flatten)]
@@ -65,7 +65,7 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Reads a whole backup and says that it is sound, or why not.
+/// Reads a whole backup and reports whether it is valid.
 pub(super) fn verify(file: &Path) -> anyhow::Result<ExitCode> {
     let (info, pairs) = check(file)?;
     say(&format!("{}: a backup of {pairs} pairs", file.display()));

@@ -37,7 +37,6 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The longest answer that is read.
 const MAX_ANSWER_BYTES: usize = 16 * 1024 * 1024;
 
-/// A client of a cluster.
 #[derive(Clone)]
 pub struct Client {
     http: reqwest::Client,
@@ -55,7 +54,6 @@ pub struct Client {
 /// What a node answered.
 #[derive(Clone, Debug)]
 pub struct Answer {
-    /// The HTTP status.
     pub status: u16,
     /// The body; `null` where it is empty or no JSON.
     pub body: Value,
@@ -64,7 +62,6 @@ pub struct Answer {
 /// Why there is no answer, or not the wanted one.
 #[derive(Debug, Error)]
 pub enum ClientError {
-    /// The client could not be built.
     #[error("cannot set up the HTTP client: {0}")]
     Setup(#[source] reqwest::Error),
     /// No node served the request in time.
@@ -87,16 +84,12 @@ pub enum ClientError {
         /// The latest failure of each node, one a line.
         nodes: String,
     },
-    /// The cluster refused.
     #[error("{request} was refused with {status} {code}: {detail}")]
     Refused {
         /// Method and path.
         request: String,
-        /// The HTTP status.
         status: u16,
-        /// The stable code of the problem.
         code: String,
-        /// The problem's text.
         detail: String,
     },
 }
@@ -142,7 +135,6 @@ impl Answer {
         }
     }
 
-    /// Whether the status is one of success.
     pub fn is_success(&self) -> bool {
         (200..300).contains(&self.status)
     }
@@ -202,7 +194,6 @@ impl Client {
         self
     }
 
-    /// The nodes that it knows.
     pub fn nodes(&self) -> &[Address] {
         &self.nodes
     }

@@ -1,4 +1,4 @@
-//! Requests to the nodes in turn, with one retry, and the judgement of their answers.
+//! Load requests: round-robin over the nodes with one retry, and the classification of responses.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -25,7 +25,6 @@ pub(super) struct Nodes {
     next: AtomicUsize,
 }
 
-/// One request.
 #[derive(Clone, Debug)]
 pub(super) struct Call {
     pub(super) kind: Kind,
@@ -36,7 +35,6 @@ pub(super) struct Call {
     pub(super) key: Option<String>,
 }
 
-/// What came back.
 #[derive(Debug)]
 pub(super) struct Reply {
     pub(super) outcome: Outcome,

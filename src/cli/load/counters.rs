@@ -1,4 +1,4 @@
-//! What the nodes say of their disks in `/metrics`, before and after a run.
+//! Disk counters from the nodes' `/metrics`, before and after a run.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Starts requests when they are due, and stops when the time is up.
+//! The load generator's open and closed loops.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,4 +1,4 @@
-//! Fills the space under load with many bookings, by pages of an import.
+//! `mesto load --fill`: imports many bookings, page by page.
 //!
 //! The bookings of one slot are those of all users, each at another desk, and the desks move on
 //! from slot to slot, so that every desk gets its share and nobody is booked twice at a time. Pages

@@ -1,4 +1,4 @@
-//! What is sent, in which proportions.
+//! The request mix: the kinds of request and their weights.
 
 use std::str::FromStr;
 

@@ -1,4 +1,4 @@
-//! `mesto load`: drives a running cluster, and says how it held.
+//! `mesto load`: a load generator for a running cluster.
 //!
 //! Two ways to send:
 //! - **Open loop** (`--rate`): requests start on a schedule, like people who do not know of each
@@ -42,7 +42,6 @@ use super::ClusterArgs;
 use mix::Mix;
 use schedule::Arrivals;
 
-/// The longest run.
 const MAX_SECONDS: u64 = 24 * 3_600;
 /// The most users: each needs its password hashed twice before anything can start.
 const MAX_USERS: u64 = 2_000;

@@ -1,4 +1,4 @@
-//! The summary: for people, and for programs.
+//! The load report, as text and as JSON.
 
 use std::time::Duration;
 
@@ -22,7 +22,6 @@ const QUANTILES: [(&str, f64); 6] = [
 /// How many examples of a broken promise are shown.
 const MAX_EXAMPLES: usize = 5;
 
-/// What came out.
 #[derive(Debug)]
 pub(super) struct Summary {
     json: Value,

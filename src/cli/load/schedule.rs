@@ -1,4 +1,4 @@
-//! When the requests of an open loop are due.
+//! The arrival schedule of an open loop.
 
 use std::time::Duration;
 

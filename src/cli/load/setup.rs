@@ -1,7 +1,7 @@
-//! The stage: a space of its own, users of its own, their tokens.
+//! The load fixture: a dedicated space, its users and their tokens.
 //!
 //! Everything is found again by the next run: the space by its slug, which names its size, and the
-//! users by their e-mail addresses. Their passwords are derived from the operator token, so that
+//! users by their email addresses. Their passwords are derived from the operator token, so that
 //! a cluster that others can reach does not get accounts that anybody knows.
 
 use std::collections::VecDeque;
@@ -293,7 +293,7 @@ async fn sign_in(
         .context("the session names no user")?
         .to_owned();
     let mine = client.clone().with_token(&tokens.access);
-    // Where mail goes out, none must go to who does not exist, with members' letters behind it.
+    // Keeps emails to made-up addresses from delaying those to real members.
     mine.expect(
         Method::PUT,
         "/api/v1/me/notifications",

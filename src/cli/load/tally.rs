@@ -1,4 +1,4 @@
-//! What came of the requests: latencies, outcomes, and the one promise that can be judged from here.
+//! Load results: latencies, outcomes, and detection of double bookings.
 //!
 //! Latencies are kept in HDR histograms, to three digits, from 1 µs to two minutes. Each kind has
 //! two: one for the whole run and one for the last second, which the live view takes away.
@@ -20,9 +20,9 @@ const MAX_ERROR_KINDS: usize = 64;
 /// How a request ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
-    /// As wished.
+    /// It succeeded.
     Done,
-    /// Someone else has the desk, or the user has another booking: right, but not as wished.
+    /// The desk is taken, or the user has another booking: a correct refusal.
     Conflict,
     /// The cluster could not serve: overload, no leader, a broken connection. Named by its code.
     Failed(String),
@@ -30,7 +30,6 @@ pub(super) enum Outcome {
     Unexpected(String),
 }
 
-/// One answered request.
 #[derive(Clone, Debug)]
 pub(super) struct Sample {
     pub(super) kind: Kind,

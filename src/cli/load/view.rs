@@ -48,7 +48,6 @@ impl View {
         }
     }
 
-    /// Ends the view.
     pub(super) fn stop(self) {
         if let Some(task) = self.task {
             task.abort();

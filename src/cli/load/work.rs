@@ -1,4 +1,4 @@
-//! One unit of work: choose, send, judge, remember.
+//! One load request: choosing it, sending it and recording its result.
 
 use std::time::Instant;
 

@@ -1,4 +1,4 @@
-//! The cluster as all of its nodes see it together.
+//! `mesto cluster status`: combines the views of all nodes, and compares their digests.
 //!
 //! Every node is asked for itself, because only a node knows its own state; what a node says about
 //! the others is used for members that the configuration does not name. A node that merely answers
@@ -36,7 +36,6 @@ const MAX_LAG: u64 = 1_000;
 /// How long one node may take to answer.
 const ASK_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The whole picture.
 #[derive(Debug)]
 pub(super) struct Status {
     /// What the configuration calls the cluster, if it was read.
@@ -64,9 +63,9 @@ struct NodeStatus {
     member: Option<bool>,
     /// What was committed somewhere, and it has not applied.
     lag: Option<u64>,
-    /// What keeps it from being healthy, for people.
+    /// Why it is not healthy, as text.
     troubles: Vec<String>,
-    /// What is worth knowing, but no trouble.
+    /// A remark that does not affect its health.
     note: Option<&'static str>,
     /// What it runs, by its own word or another node's.
     build: Option<Build>,
@@ -175,8 +174,8 @@ async fn ask_repeatedly(
     (nodes, digests)
 }
 
-/// Whether a node can serve. The error says why it did not answer at all. No token is presented:
-/// strangers are asked at addresses that nobody here has written down.
+/// Whether a node can serve. The error says why it did not answer at all. No token is sent, because unlisted members are asked at
+/// addresses that the configuration does not name.
 async fn ask_ready(client: &Client, address: &Address) -> Result<bool, String> {
     let client = client.clone().without_token();
     let call = client.try_once(address, Method::GET, READY_PATH, None, "");
@@ -272,7 +271,7 @@ fn members_of(node: &NodeStatus) -> BTreeSet<u64> {
     members.filter_map(|member| member["id"].as_u64()).collect()
 }
 
-/// Members that were not asked: known by hearsay only.
+/// Members that were not asked, and are known only from other nodes' views.
 fn strangers(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
     let known: BTreeSet<u64> = nodes.iter().map(|node| node.id).collect();
     let mut strangers = BTreeMap::new();
@@ -408,7 +407,7 @@ impl Status {
 }
 
 impl NodeStatus {
-    /// Whether it said how it is.
+    /// Whether it reported its state.
     fn has_told(&self) -> bool {
         !self.view.is_null()
     }

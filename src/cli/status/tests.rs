@@ -1,4 +1,4 @@
-//! How the nodes' answers become one status.
+//! Tests of `mesto cluster status`.
 
 use super::*;
 

@@ -1,9 +1,9 @@
-//! The rules of booking, each written once, in their order of precedence: [`Rule::ALL`].
+//! The booking rules, each written once, in their order of precedence: [`Rule::ALL`].
 //!
 //! ```text
 //!   (of a move: the booking is not cancelled, has not started, may still be given up)
 //! 2 space open, desk active
-//!   (then: placed by the space's present schedule? if not, the proposer places it anew)
+//!   (then: placed by the space's present schedule? if not, the proposer places it again)
 //! 3 on the grid, in opening hours, no closure     the proposer's verdict
 //! 4 not started
 //! 5 notice, days ahead, longest, shortest, open bookings, hours a week
@@ -11,9 +11,9 @@
 //! 7 the user is free
 //! ```
 //!
-//! A `Case` is one wish with what all rules look at; `Case::judge` is one rule's verdict about it. Deciding a command
-//! takes the first rule that is broken (`Case::decide`); a dry run lists them all ([`crate::bookings::dry_run`]). Rule 1 (the
-//! caller may act for the user, who may book) and that the desk exists come before there is a case.
+//! A `Case` is one candidate booking with the data that the rules read; `Case::judge` gives one rule's verdict on it. Deciding a
+//! command takes the first broken rule (`Case::decide`); a dry run lists them all ([`crate::bookings::dry_run`]). Rule 1 (the caller
+//! may act for the user, who may book) and the desk's existence are checked before there is a case.
 //!
 //! Limits are those of the desk's zone where it has rules of its own ([`ZoneRules`]), else the space's.
 //!
@@ -106,8 +106,7 @@ rules! {
 }
 
 impl Rule {
-    /// What holds of bookings that are brought in, past ones too: not rules 4 and 5, nor the schedule, which is checked for
-    /// all rows together.
+    /// The rules for imported bookings, which may be past: not rules 4 and 5, nor the schedule, which is checked once for all rows.
     pub(crate) const OF_IMPORTS: &'static [Rule] = &[
         Rule::SpaceOpen,
         Rule::DeskActive,
@@ -117,7 +116,7 @@ impl Rule {
         Rule::Buffer,
         Rule::UserFree,
     ];
-    /// What must hold of who joins a waiting list, of at least one of the desks that would do.
+    /// The rules for joining a waitlist. At least one matching desk must pass them.
     pub(crate) const OF_WAITING: &'static [Rule] = &[
         Rule::SpaceOpen,
         Rule::Schedule,
@@ -133,73 +132,65 @@ impl Rule {
         Rule::HoursPerWeek,
         Rule::UserFree,
     ];
-    /// What one waits for: that the desk itself can be had.
+    /// The rules that a waitlist entry waits for: the desk itself is available.
     pub(crate) const WAITED_FOR: &'static [Rule] = &[
         Rule::DeskActive,
         Rule::NotBlocked,
         Rule::DeskFree,
         Rule::Buffer,
     ];
-    /// What is about the person who will sit there.
+    /// The rules about the user.
     pub(crate) const OF_PEOPLE: &'static [Rule] =
         &[Rule::OpenBookings, Rule::HoursPerWeek, Rule::UserFree];
-    /// What is about the booking that moves, not about where it goes.
+    /// The rules about the booking that moves, not about its target.
     pub const OF_MOVES: &'static [Rule] =
         &[Rule::NotCancelled, Rule::NotBegun, Rule::CancelDeadline];
 }
 
-/// What a rule says of a case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It is kept.
     Satisfied,
-    /// It is broken, which is refused so.
+    /// Broken, with this refusal.
     Broken(Refusal),
-    /// It cannot be told, because a rule before it, on which it builds, is broken.
+    /// Undecided, because an earlier rule that it builds on is broken.
     Open,
 }
 
-/// Who wants to sit where.
+/// A booking to be judged.
 #[derive(Clone, Copy)]
 pub(crate) struct Wish<'a> {
-    /// Who will sit there.
     pub(crate) user: UserId,
-    /// Where.
     pub(crate) desk: DeskId,
-    /// When, and what the proposer found out about that.
+    /// The interval, as the proposer placed it.
     pub(crate) placement: &'a Placement,
-    /// The booking that moves, whose present place is as good as free.
+    /// The booking that moves. Its present place counts as free.
     pub(crate) moving: Option<Moving<'a>>,
 }
 
-/// The booking that moves.
 #[derive(Clone, Copy)]
 pub(crate) struct Moving<'a> {
-    /// As it is.
     pub(crate) booking: &'a Booking,
-    /// Whether the deadline for cancelling is nothing to who moves it.
+    /// Whether the caller is exempt from the cancellation deadline.
     pub(crate) at_any_time: bool,
 }
 
-/// Where and how long a wish that passed the rules will sit.
+/// The place of a candidate that passed the rules.
 pub(crate) struct Place {
-    /// The desk as it is.
     pub(crate) desk: Desk,
     /// How many slots the interval covers.
     pub(crate) slots: u16,
-    /// When one checks in there, if that is asked.
+    /// The check-in window, if check-in is required.
     pub(crate) check_in: Option<CheckIn>,
 }
 
-/// What the cases of one zone's desks share. Whoever looks at many desks reads it once.
+/// The space and the rules of one zone. A caller that judges many desks reads them once.
 pub(crate) struct Ground {
     space: Space,
-    /// What the zone has of its own.
+    /// The zone's own rules.
     zone: ZoneRules,
 }
 
 impl Ground {
-    /// What a desk stands on.
     pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Ground {
         Ground {
             space: keys::space::get(store, desk.space).expect("spaces are never deleted"),
@@ -207,25 +198,23 @@ impl Ground {
         }
     }
 
-    /// The space.
     pub(crate) fn space(&self) -> &Space {
         &self.space
     }
 
-    /// The limits that hold there.
     pub(crate) fn limits(&self) -> Rules {
         self.zone.limits(self.space.details.rules)
     }
 }
 
-/// A wish, and what all rules look at.
+/// A candidate with the data that the rules read.
 pub(crate) struct Case<'a> {
     store: &'a dyn Store,
     now: Instant,
     wish: Wish<'a>,
     desk: Borrowed<'a, Desk>,
     ground: Borrowed<'a, Ground>,
-    /// The limits that hold of the desk.
+    /// The limits that apply to the desk.
     rules: Rules,
 }
 
@@ -280,7 +269,7 @@ pub(crate) fn may_give_up(
     now: Instant,
 ) -> Result<(), Refusal> {
     if booking.hold.is_some() {
-        // Nobody has taken it yet, and the next one waits.
+        // The hold is unconfirmed, and the next entry is waiting.
         return Ok(());
     }
     let desk = keys::desk::get(store, booking.desk).expect("desks are never deleted");
@@ -294,7 +283,7 @@ pub(crate) fn may_give_up(
 }
 
 impl<'a> Case<'a> {
-    /// The case of a wish.
+    /// The case of a candidate.
     ///
     /// # Errors
     /// There is no such desk.
@@ -316,7 +305,7 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// The case of a wish for a desk that was read already, with what it stands on.
+    /// The case for a desk that was read already, with its zone's context.
     pub(crate) fn on(
         store: &'a dyn Store,
         now: Instant,
@@ -333,12 +322,11 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// Whether the desk is in that space.
     pub(crate) fn is_in(&self, space: SpaceId) -> bool {
         self.desk.space == space
     }
 
-    /// Where the wish will sit.
+    /// The place of the candidate.
     ///
     /// # Errors
     /// The first of `rules`, which are in order, that is broken.
@@ -349,7 +337,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// Where a wish will sit that breaks no rule.
+    /// The place of a candidate that breaks no rule.
     pub(crate) fn place(&self) -> Place {
         Place {
             check_in: self.rules.check_in,
@@ -360,7 +348,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// What the first of `rules`, which are in order, that is broken is refused with.
+    /// The refusal of the first broken rule among `rules`, which are in order.
     pub(crate) fn broken(&self, rules: &[Rule]) -> Option<Refusal> {
         rules.iter().find_map(|rule| match self.judge(*rule) {
             Verdict::Broken(refusal) => Some(refusal),
@@ -368,7 +356,6 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// What a rule says.
     pub(crate) fn judge(&self, rule: Rule) -> Verdict {
         if self.stays_put() && !matches!(rule, Rule::NotCancelled | Rule::NotBegun) {
             return Verdict::Satisfied;
@@ -531,7 +518,7 @@ impl<'a> Case<'a> {
         Verdict::Satisfied
     }
 
-    /// Bookings that overlap are none of its business, nor are the user's own: see [`Rules::buffer_minutes`].
+    /// Ignores overlapping bookings and the user's own: see [`Rules::buffer_minutes`].
     fn buffer(&self) -> Verdict {
         let (interval, minutes) = (self.interval(), self.rules.buffer_minutes);
         if minutes == 0 {

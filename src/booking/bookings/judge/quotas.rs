@@ -1,4 +1,4 @@
-//! The user's quotas (rule 5): open bookings, and hours of the local week.
+//! Booking quotas (rule 5): a user's open bookings, and hours in the local week.
 
 use super::{Case, Verdict, kept};
 use crate::{

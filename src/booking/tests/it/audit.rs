@@ -1,4 +1,4 @@
-//! The chain of the ledger: walked in pieces, and broken wherever anything was altered, left out, added or moved.
+//! The ledger's hash chain: it verifies in pieces, and breaks wherever a record was altered, removed, added or moved.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,4 +1,4 @@
-//! Where what is allowed ends: the last that passes, and the first that does not.
+//! Boundary values: the last one that passes, and the first one that does not.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,4 +1,4 @@
-//! What one entry does and one look sees is bounded; what is left comes next, and nothing is left out.
+//! Bounded work: one entry and one query do a limited amount, and the rest follows without gaps.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -34,7 +34,7 @@ fn hour(day: u64, hour: u64) -> Interval {
     Interval::new(moment(day, hour * 60), moment(day, (hour + 1) * 60)).unwrap()
 }
 
-/// Thirty-three desks are due to be taken from who did not come, of which one entry takes thirty-two.
+/// Thirty-three desks are due to be taken from whoever did not come, of which one entry takes thirty-two.
 #[test]
 fn nothing_is_decided_while_more_is_due_than_one_entry_does() {
     let mut world = World::new();
@@ -138,7 +138,7 @@ fn a_clearing_of_an_empty_hall_counts_what_it_reads_of_others() {
 fn of_letters_that_were_given_up_the_newest_are_kept() {
     let mut world = World::new();
     let mut report = |number: usize| {
-        // The cursor is where the report before has put it; the letters are those of the entry before.
+        // The cursor is where the report before has put it; the emails are those of the entry before.
         let (from, index) = (query::mail_outbox(&world.store).cursor, world.index);
         let letters = (0..number).map(|n| EmailId::assigned(index, u16::try_from(n).unwrap()));
         let stuck = letters.map(|letter| Tried {

@@ -1,4 +1,4 @@
-//! Clearing more than one entry may cancel: piece by piece, each bounded, nothing left out and nothing twice.
+//! A bulk cancel that takes several entries: each is bounded, and no booking is skipped or cancelled twice.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,4 +1,4 @@
-//! What the command lines about groups and series mean, and the largest of both.
+//! Scenario commands for groups and series, and tests of the largest of each.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

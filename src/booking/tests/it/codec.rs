@@ -1,4 +1,4 @@
-//! The bytes of the domain: what is sent through the log, what is answered, what is stored.
+//! Golden bytes of commands, replies and stored values.
 //!
 //! `tests/golden/booking.txt` pins them, one `name hex` line each: a program that writes other
 //! bytes, or can't read these any more, would fall out with its own log. After a deliberate change
@@ -307,7 +307,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
     ]
 }
 
-/// Commands about bookings that are made together, the first of them at this index.
+/// Commands about groups and series, the first of them at this index.
 fn bundle_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
     let at = |day: u64| Placement {

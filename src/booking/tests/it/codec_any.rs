@@ -1,5 +1,4 @@
-//! Bytes that nobody wrote, and values that anybody may: what decodes comes back as it went, what does not is refused, and the
-//! domain answers all of it.
+//! Decoding arbitrary bytes: valid values round-trip, invalid ones are refused, and apply never panics.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,4 +1,4 @@
-//! The golden commands and refusals that are about time: checking in.
+//! The golden commands and refusals of check-in and waitlists.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

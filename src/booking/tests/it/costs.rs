@@ -1,4 +1,4 @@
-//! What rules cost, and the bounds of blocks: a decision reads as many keys whatever has been, and what blocks allow fits.
+//! Read costs of the rules, which do not grow with history, and the size limits of blocks.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

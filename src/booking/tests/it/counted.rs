@@ -1,4 +1,4 @@
-//! Statistics counted a second time: from the bookings, minute by minute.
+//! A naive recount of the statistics from the bookings, minute by minute.
 
 use mesto_booking::{
     Actor, Interval, MemoryStore,

@@ -1,5 +1,4 @@
-//! Of all tries of a request, one is decided: what its secrets are drawn from is told to the others, for as long as its answer is
-//! remembered.
+//! Idempotent secrets: every retry gets the draw of the attempt that was decided, until the stored reply expires.
 
 use crate::world::{World, moment};
 use mesto_booking::command::{Command, Draw};

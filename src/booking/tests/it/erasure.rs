@@ -1,4 +1,4 @@
-//! What must be gone is gone: the data of an erased user, and keys that no longer sign.
+//! Erasure: nothing is left of an erased user's data. Also retired signing keys.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -37,7 +37,7 @@ fn records_with(world: &World, needle: &[u8]) -> usize {
         .count()
 }
 
-/// An API token, a second factor, a letter on its way, and an invitation to the same address.
+/// An API token, a second factor, an email on its way, and an invitation to the same address.
 fn hold_all_of_identity(world: &mut World, user: UserId, hashes: [TokenHash; 3]) {
     let member = Actor::Member(user);
     let email: Email = "anna@example.com".parse().unwrap();

@@ -1,4 +1,4 @@
-//! The bounds of the domain: that they hold, and that what they allow fits the store.
+//! Limits: they are enforced, and the largest allowed values fit the store.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

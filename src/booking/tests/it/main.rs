@@ -1,4 +1,4 @@
-//! The domain from outside: its bytes and bounds, scenarios as text, and properties against a naive model.
+//! Integration tests of the domain: golden bytes, limits, scenarios, and properties against a naive model.
 
 mod audit;
 mod borders;

@@ -1,4 +1,4 @@
-//! What scenarios tell of messages: who is to be told, and what is stuck.
+//! Scenario commands for the mail outbox: pending and failed emails.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -93,7 +93,7 @@ impl Story {
         letter.map_or(EmailId::from_number(0), |letter| letter.letter)
     }
 
-    /// Who is to be told what, and which letters are stuck.
+    /// The pending and the failed emails, as text.
     pub(crate) fn letters(&self) -> String {
         let mut text = String::new();
         for demand in self.demanded() {

@@ -1,5 +1,6 @@
-//! The rules of the contract written down a second time, over plain lists: no sheets, no keys,
-//! no bytes. Slow, and plain enough to be compared with the contract by eye.
+//! A naive model of the booking rules over plain lists: no sheets, no keys, no bytes.
+//!
+//! It is slow, and plain enough to be compared with the specification by eye.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -119,7 +120,7 @@ impl Model {
         Ok(booking.clone())
     }
 
-    /// With which role the actor acts: nobody's if barred or unknown.
+    /// With which role the actor acts: nobody's if suspended or unknown.
     pub(crate) fn role(&self, actor: Actor) -> Option<Role> {
         let Actor::Member(id) = actor else {
             return Some(Role::Admin);
@@ -359,7 +360,7 @@ impl Model {
         }
     }
 
-    /// The limits that hold of a desk that there is.
+    /// The limits that apply to a desk that there is.
     fn limits(&self, desk: DeskId) -> Rules {
         let (_, space, _) = self.desks.iter().find(|(id, ..)| *id == desk).unwrap();
         let rules = self.spaces[*space].2;

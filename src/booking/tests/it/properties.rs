@@ -251,7 +251,7 @@ impl Pair {
         assert!(offered || has_buffer || !broken.is_empty(), "{placement:?}");
     }
 
-    /// A sieve passes what the command is going to get, whichever desks it was shown before.
+    /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.
     fn compare_with_sieve(&self, question: &Question, placement: &Placement, is_had: bool) {
         let (store, now) = (&self.world.store, self.world.now);
         let sieve = Sieve::for_question(store, now, question, placement.interval);

@@ -1,4 +1,4 @@
-//! What reads find: pages of lists, things by their ids and names, and answers that were given.
+//! Queries: paging, look-ups by id and name, and stored replies.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,4 +1,4 @@
-//! First come, first served, also where more is freed than one entry can give away.
+//! Waitlist order: first come, first served, even when promotion takes several entries.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,4 +1,4 @@
-//! What a scenario shows: replies, and what can be read, as text.
+//! Scenario output: replies and query results as text.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

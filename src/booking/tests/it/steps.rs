@@ -1,4 +1,4 @@
-//! The steps of random histories, and how they are drawn.
+//! The steps of random histories, and their generators.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

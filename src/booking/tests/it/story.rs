@@ -1,4 +1,4 @@
-//! A story that goes on in a little world: what the command lines of a scenario mean.
+//! The scenario interpreter: turns the lines of a script into commands.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -610,7 +610,7 @@ pub(crate) fn hash(token: &str) -> TokenHash {
     TokenHash::new(bytes)
 }
 
-/// The hash of a refresh token, whose lineage is named by the first two letters.
+/// The hash of a refresh token, whose lineage is named by the first two emails.
 fn refresh_hash(token: &str) -> TokenHash {
     let mut bytes = [0; 32];
     let (lineage, own) = bytes.split_at_mut(16);

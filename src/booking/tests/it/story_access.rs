@@ -1,4 +1,4 @@
-//! The lines of a story that are about settings, invitations and identity, and what is shown of these.
+//! Scenario commands and output for settings, invitations, tokens and second factors.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -132,7 +132,7 @@ impl Story {
     }
 
     /// `code=10:00`: the code that the app shows then, by the secret that the user has now, or as `made` says. `recover=r1`:
-    /// a code to recover with.
+    /// a recovery code.
     pub(crate) fn factor_proof(&self, user: &str, line: &Line<'_>) -> Option<FactorProof> {
         if let Some(code) = line.options.get("recover") {
             return Some(FactorProof::Recovery(hash(code)));

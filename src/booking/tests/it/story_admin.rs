@@ -1,4 +1,4 @@
-//! What administrators do in a story, and what they look at.
+//! Scenario commands and output for admins.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,4 +1,4 @@
-//! What a scenario's lines about spaces, halls, desks and blocks mean.
+//! Scenario commands for spaces, halls, desks and blocks.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

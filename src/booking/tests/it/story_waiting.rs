@@ -1,4 +1,4 @@
-//! What a scenario's lines about waiting lists mean, and what is shown of them.
+//! Scenario commands and output for waitlists.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -197,7 +197,7 @@ impl Story {
         )
     }
 
-    /// The spaces whose lists the leader has to place anew.
+    /// The spaces whose lists the leader has to place again.
     pub(crate) fn outdated_lists(&self) -> String {
         let store = &self.world.store;
         let mut text = String::new();

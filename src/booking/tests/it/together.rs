@@ -1,5 +1,4 @@
-//! Bookings that are made together, in random histories: the model books them one by one and takes all of them back if one
-//! cannot be had.
+//! Groups and series in random histories: the model books the parts one by one, and undoes all if one is refused.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,4 +1,4 @@
-//! Waiting lists and holds against a naive model: whatever is booked, moved, cancelled, waited for, left, confirmed, and however
+//! Waitlists and holds against a naive model: whatever is booked, moved, cancelled, waited for, left, confirmed, and however
 //! time passes, the same people win as in plain lists that are gone through from the beginning each time.
 //!
 //! The model remembers nothing of whom it passed over: whoever gives something up is looked at again with all that they wait

@@ -86,7 +86,7 @@ impl Story {
         Some((actor, command.into()))
     }
 
-    /// What a courier comes to who delivers everything, or something until there is trouble.
+    /// The progress of a dispatcher that delivers everything, or stops at a failure.
     fn progress(&self, hook: WebhookId, line: &Line<'_>) -> Progress {
         let found = query::webhook(&self.world.store, hook);
         let cursor = found.as_ref().map_or(0, |hook| hook.cursor);

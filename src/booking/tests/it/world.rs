@@ -1,5 +1,4 @@
-//! A little world to try the domain in: a store in memory, a log index, a clock that tests turn,
-//! and a proposer for spaces in UTC.
+//! The test fixture: an in-memory store, a log index, a manual clock, and a proposer for spaces in UTC.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -206,7 +205,7 @@ fn place_in(space: &Space, interval: Interval) -> Placement {
     }
 }
 
-/// A row to bring in, as an honest proposer makes it where the time zone is UTC.
+/// A row to import, as an honest proposer makes it where the time zone is UTC.
 pub(crate) fn import_row(user: UserId, desk: DeskId, interval: Interval, slots: u16) -> ImportRow {
     ImportRow {
         user,
