@@ -225,7 +225,7 @@ async fn view_of(client: &Client, node: &Address, deadline: Instant) -> anyhow::
             Err(error) => root_cause(&error),
         };
         if Instant::now() >= deadline {
-            bail!("node {node} must be running, but cannot be asked: {failure}");
+            bail!("node {node} must be running, but cannot be reached: {failure}");
         }
         tokio::time::sleep(POLL).await;
     }
@@ -302,7 +302,7 @@ async fn transfer_leader(args: &TransferArgs) -> anyhow::Result<()> {
         .await?;
     match args.to {
         Some(leader) => say(&format!("node {leader} leads")),
-        None => say("another node leads; `mesto cluster status` tells which"),
+        None => say("another node leads; `mesto cluster status` shows which"),
     }
     Ok(())
 }
@@ -370,7 +370,7 @@ async fn remove_node(args: &RemoveNodeArgs) -> anyhow::Result<()> {
         )
         .await?;
     say(&format!(
-        "node {} is no member any more; stop it, and never use its number again",
+        "node {} is no longer a member; stop it, and never use its number again",
         args.id
     ));
     Ok(())

@@ -95,7 +95,7 @@ fn share_files(config: &mut Config) {
         tracing::warn!(
             files,
             connections = possible,
-            "fewer connections of clients are open at one time than http.max_connections allows; raise the limit of open files"
+            "the open file limit allows fewer client connections than http.max_connections; raise the limit"
         );
         config.http.max_connections = possible;
     }
@@ -155,7 +155,7 @@ impl ConsensusThread {
     fn stop(mut self) {
         drop(self.stop.take());
         if self.thread.join().is_err() {
-            tracing::error!("the thread of consensus panicked");
+            tracing::error!("the consensus thread panicked");
         }
     }
 }
@@ -175,7 +175,7 @@ fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
     if !level.contains("openraft") {
         directives += ",openraft=error";
     }
-    EnvFilter::try_new(directives).context("log.level cannot be understood")
+    EnvFilter::try_new(directives).context("log.level is invalid")
 }
 
 fn start_log(settings: &LogSettings) -> anyhow::Result<SetLogLevel> {

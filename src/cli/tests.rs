@@ -555,7 +555,7 @@ fn a_backup_file_that_breaks_off_is_asked_of_the_next_node() {
     let file = cluster.directory().join("backup");
     std::fs::write(&file, "older").expect("it is written");
     let error = fails(&cluster, &format!("mesto backup {}", file.display()));
-    assert!(error.contains("no sound backup"), "{error}");
+    assert!(error.contains("not a valid backup"), "{error}");
     assert_eq!(backups_asked_for(&cluster), 2);
     assert_eq!(std::fs::read_to_string(file).expect("it stays"), "older");
 }

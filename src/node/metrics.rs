@@ -148,7 +148,7 @@ impl Collector for NodeMetrics {
         )?;
         gauge(
             "mesto_raft_members_up",
-            "Members that were heard of lately",
+            "Members that responded recently",
             up as u64,
         )?;
         gauge(
@@ -163,7 +163,7 @@ impl Collector for NodeMetrics {
         )?;
         gauge(
             "mesto_state_layer_bytes",
-            "Bytes of the state that are not carried to the store yet",
+            "Bytes in memtables that are not flushed yet",
             state.memtable_bytes as u64,
         )?;
         gauge(
@@ -197,17 +197,17 @@ impl Collector for NodeMetrics {
         )?;
         counter(
             "mesto_state_carried_layers",
-            "Layers of the state carried to the store",
+            "Memtables flushed to the store",
             state.flushed_memtables,
         )?;
         counter(
             "mesto_state_scrubs",
-            "Passes that have read all tables of the state and found them sound",
+            "Scrubs that have read all tables of the state and found no damage",
             state.scrubs,
         )?;
         counter(
             "mesto_state_carried_pairs",
-            "Pairs of the state carried to the store",
+            "Entries flushed to the store",
             state.flushed_entries,
         )?;
         counter(

@@ -69,14 +69,12 @@ pub async fn serve(
     let node = consensus
         .spawn(starting)
         .await
-        .context("starting consensus ended badly")?;
+        .context("the task that starts consensus failed")?;
     let node = node.context("cannot start consensus")?;
 
     let peer_address = settings.peer_listen().clone();
     let peer_listener = consensus.spawn(async move { listen(&peer_address).await });
-    let peer_listener = peer_listener
-        .await
-        .context("listening for peers ended badly")??;
+    let peer_listener = peer_listener.await.context("the peer server failed")??;
     // Before anybody can see that this node is up: a signal that comes earlier ends it on the spot, or is lost.
     let told_to_stop = told_by_signal()?;
     let client_listener = listen(settings.http_listen()).await?;
@@ -165,12 +163,12 @@ pub async fn serve(
         stop_mail.send_replace(true);
         let going = futures_util::future::join_all([mailing, delivering].into_iter().flatten());
         if tokio::time::timeout(STOP_TIMEOUT, going).await.is_err() {
-            tracing::warn!("what was on its way out was not ended in time");
+            tracing::warn!("outgoing emails and webhooks did not finish in time");
         }
         node.step_down().await;
     }
     stop_clients.send_replace(true);
-    clients.await.context("the HTTP server ended badly")?;
+    clients.await.context("the HTTP server failed")?;
     // Before consensus: what peers go on saying would find nobody, and be logged as a failure.
     stop_peers.send_replace(true);
     if tokio::time::timeout(STOP_TIMEOUT, &mut peers)
@@ -195,7 +193,7 @@ pub async fn serve(
 fn end_at_last() {
     let end = || {
         std::thread::sleep(END_TIMEOUT);
-        tracing::error!("something still waits for the disk; the process ends without it");
+        tracing::error!("a task still waits for the disk; exiting without it");
         std::process::exit(1);
     };
     // Without another thread it ends all the same, unless the disk hangs.
@@ -286,7 +284,7 @@ async fn keep_sealed(data: Arc<DataDir>) {
             // A store that can no longer be written ends the process; see `Node::failed`. A marker that could not be
             // written, on a full disk for instance, is older than it could be, and is written the next time.
             Ok(Err(error)) => tracing::error!(%error, "the data could not be sealed"),
-            Err(error) => tracing::error!(%error, "sealing the data ended badly"),
+            Err(error) => tracing::error!(%error, "the task that seals the data failed"),
         }
     }
 }

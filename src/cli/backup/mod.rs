@@ -58,17 +58,17 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     let (name, bytes) = (destination.name.clone(), destination.bytes);
     let (info, pairs) = destination.finish()?;
     print(&format!(
-        "{name}: {pairs} pairs, {bytes} bytes, from {node}"
+        "{name}: {pairs} entries, {bytes} bytes, from {node}"
     ));
     tell(&info, print);
-    print("it holds hashes of passwords and the keys that sign access tokens: keep it like those");
+    print("it holds password hashes and the keys that sign access tokens: store it securely");
     Ok(ExitCode::SUCCESS)
 }
 
 /// Reads a whole backup and reports whether it is valid.
 pub(super) fn verify(file: &Path) -> anyhow::Result<ExitCode> {
     let (info, pairs) = check(file)?;
-    say(&format!("{}: a backup of {pairs} pairs", file.display()));
+    say(&format!("{}: a backup of {pairs} entries", file.display()));
     tell(&info, say);
     say("sound");
     Ok(ExitCode::SUCCESS)
@@ -77,7 +77,7 @@ pub(super) fn verify(file: &Path) -> anyhow::Result<ExitCode> {
 pub(super) fn check(file: &Path) -> anyhow::Result<(BackupInfo, u64)> {
     let reader = snapshot::open_file(file)?;
     BackupInfo::check(reader.as_ref())
-        .with_context(|| format!("{} is no sound backup", file.display()))
+        .with_context(|| format!("{} is not a valid backup", file.display()))
 }
 
 fn tell(info: &BackupInfo, say: fn(&str)) {
@@ -148,6 +148,6 @@ async fn within<T>(
     limit: Duration,
     work: impl Future<Output = Result<T, NodeFailure>>,
 ) -> Result<T, NodeFailure> {
-    let silent = |_| NodeFailure::NoAnswer(format!("it was silent for {} s", limit.as_secs()));
+    let silent = |_| NodeFailure::NoAnswer(format!("it sent nothing for {} s", limit.as_secs()));
     tokio::time::timeout(limit, work).await.map_err(silent)?
 }

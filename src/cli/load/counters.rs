@@ -113,7 +113,7 @@ impl Counters {
             .map(|(name, growth)| format!("all nodes together: {name} {:.0}/s", growth / seconds));
         let syncs = self
             .sync_ms()
-            .map(|ms| format!("a log was synced in {ms} ms (p50)"));
+            .map(|ms| format!("log sync took {ms} ms (p50)"));
         flushes.chain(syncs).collect()
     }
 }
@@ -161,7 +161,7 @@ mod tests {
         // Ten more: one up to 0.1 ms, eight up to 0.2 ms, one slower.
         let grown = after.since(&before);
         assert_eq!(grown.sync_ms(), Some(0.15));
-        assert_eq!(grown.lines(1.0), ["a log was synced in 0.15 ms (p50)"]);
+        assert_eq!(grown.lines(1.0), ["log sync took 0.15 ms (p50)"]);
         assert_eq!(read(&[&node([0, 0, 0, 9])]).sync_ms(), None);
         assert_eq!(Counters::default().sync_ms(), None);
     }

@@ -77,12 +77,12 @@ impl FromStr for Mix {
                 .into_iter()
                 .find(|kind| kind.name() == name.trim())
             else {
-                bail!("`{name}` is none of availability, book, cancel");
+                bail!("`{name}` is not one of availability, book, cancel");
             };
             let weight: u32 = weight
                 .trim()
                 .parse()
-                .with_context(|| format!("the weight of {name} is no number"))?;
+                .with_context(|| format!("the weight of {name} is not a number"))?;
             ensure!(weight <= 1_000_000, "the weight of {name} is above 1000000");
             weights[kind.position()] = weight;
         }

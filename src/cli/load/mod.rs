@@ -130,7 +130,7 @@ pub(crate) fn run(args: &LoadArgs) -> anyhow::Result<ExitCode> {
         .iter()
         .find(|node| !node.is_loopback() && !args.allow_remote)
     {
-        anyhow::bail!("{remote} is another machine; say --allow-remote if it is yours to load");
+        anyhow::bail!("{remote} is another machine; pass --allow-remote if it is yours to load");
     }
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)

@@ -328,7 +328,7 @@ impl Status {
         let cluster = match &self.cluster {
             Some(id) => id,
             None if told => "not initialized",
-            None => "nothing is known of it: no node tells its state",
+            None => "unknown: no node reports its state",
         };
         let leader = match (self.leader, self.claimed) {
             (Some(id), _) => format!(", node {id} leads"),
@@ -338,7 +338,7 @@ impl Status {
             (None, Some(id)) => {
                 format!(", no node can serve; node {id} was the leader, but no quorum confirms it")
             }
-            (None, None) if told => ", nobody leads".to_owned(),
+            (None, None) if told => ", no leader".to_owned(),
             (None, None) => String::new(),
         };
         let term = self
@@ -392,9 +392,9 @@ impl Status {
         lines.push(match &self.digests {
             Agreement::Equal { index, nodes } => format!("{nodes} nodes have the same state at index {index}"),
             Agreement::Differ { index } => {
-                format!("THE STATES DIFFER at index {index}: keep the data of the node that differs for an inquiry, and replace that node")
+                format!("THE STATES DIFFER at index {index}: keep the data of the node that differs for investigation, and replace that node")
             }
-            Agreement::NotCompared => "no two nodes were met at one index, so their states were not compared".to_owned(),
+            Agreement::NotCompared => "no two nodes reported the same index, so their states were not compared".to_owned(),
         });
         let verdict = if self.is_healthy() {
             "healthy"

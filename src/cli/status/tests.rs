@@ -134,7 +134,7 @@ fn nobody_up_is_said_plainly() {
     assert!(!status.is_healthy());
     assert_eq!(status.to_json()["leader"], Value::Null);
     let headline = &status.to_lines()[0];
-    assert!(headline.contains("nothing is known of it"), "{headline}");
+    assert!(headline.contains("no node reports its state"), "{headline}");
     assert!(!headline.contains("not initialized") && !headline.contains("term"));
 }
 

@@ -149,7 +149,7 @@ async fn a_backup_that_is_damaged_or_cut_off_is_refused() {
             &["verify", text(&file)],
         ] {
             let refusal = refused(&cluster, words);
-            assert!(refusal.contains("is no sound backup"), "{refusal}");
+            assert!(refusal.contains("is not a valid backup"), "{refusal}");
         }
         assert!(!cluster.data(1).exists(), "nothing was begun");
     }
