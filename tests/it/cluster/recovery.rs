@@ -152,7 +152,7 @@ async fn a_crowd_of_connections_leaves_a_node_its_files() {
     cluster.ready().await;
     cluster.converge().await;
     assert_eq!(cluster.pid(node), before);
-    assert!(cluster.logged(node).contains("fewer connections"));
+    assert!(cluster.logged(node).contains("fewer client connections"));
 }
 
 /// As docs/operating/nodes.md has it.
