@@ -318,7 +318,7 @@ impl Entry<'_> {
     pub(super) fn outdate_list(&mut self, space: SpaceId) {
         let list = keys::wait_of_space::after(self.store, space, None, 1);
         if !list.is_empty() {
-            keys::owed::put_stale(self.store, space);
+            keys::pending_work::put_stale(self.store, space);
         }
     }
 
@@ -378,7 +378,7 @@ impl Entry<'_> {
         }
         let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
         if list.iter().all(|(_, listed)| listed.revision == current) {
-            keys::owed::delete_stale(self.store, space);
+            keys::pending_work::delete_stale(self.store, space);
         }
         Ok(Outcome::Done)
     }

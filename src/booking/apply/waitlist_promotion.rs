@@ -30,7 +30,7 @@ use crate::{
     instant::{Instant, Interval, MINUTE_MS},
     keys::{
         self,
-        owed::Owed,
+        pending_work::Owed,
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
@@ -286,7 +286,7 @@ impl Entry<'_> {
     pub(super) fn go_on_serving(&mut self, timer: Timer) {
         let mut known = Known::default();
         self.serving.resumed = Some(timer);
-        match keys::owed::take(self.store, timer.id) {
+        match keys::pending_work::take(self.store, timer.id) {
             Some(Owed::Freed {
                 space,
                 freed,
@@ -304,7 +304,7 @@ impl Entry<'_> {
             kind: TimerKind::Owed,
             id: u64::from(self.ordinal()) | self.stamp.index << 16,
         });
-        keys::owed::put(self.store, timer.id, owed);
+        keys::pending_work::put(self.store, timer.id, owed);
         self.arm(timer);
     }
 

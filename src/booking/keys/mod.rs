@@ -39,7 +39,7 @@
 //! | `0x2c` | [`wait`] | wait 8 |
 //! | `0x2d` | [`wait_of_space`] | space 8, wait 8 |
 //! | `0x2e` | [`wait_of_user`] | user 8, wait 8 |
-//! | `0x2f` | [`owed`] | kind 1, id 8 |
+//! | `0x2f` | [`pending_work`] | kind 1, id 8 |
 //! | `0x27` | [`group`] | group 8 |
 //! | `0x28` | [`series`] | series 8 |
 //! | `0x30` | [`ledger`] | index 8, ordinal 2 |
@@ -84,7 +84,7 @@ pub(crate) mod mail_outbox;
 pub(crate) mod notice;
 pub(crate) mod one_time_token;
 pub(crate) mod one_time_token_of_user;
-pub(crate) mod owed;
+pub(crate) mod pending_work;
 pub(crate) mod preferences;
 pub(crate) mod second_factor;
 pub(crate) mod series;

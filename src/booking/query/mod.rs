@@ -136,7 +136,7 @@ const MAX_OUTDATED_LISTS: usize = 64;
 /// Spaces whose waitlists are to be placed again: the first few.
 #[must_use]
 pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
-    keys::owed::stale(store, MAX_OUTDATED_LISTS)
+    keys::pending_work::stale(store, MAX_OUTDATED_LISTS)
 }
 
 /// Of a space's waitlist, the first entries that are to be placed again, few enough for one command; none may be left.

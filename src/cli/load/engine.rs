@@ -12,7 +12,7 @@ use tokio::sync::Semaphore;
 use tokio::task::{JoinHandle, JoinSet};
 
 use super::{
-    LoadArgs, Pattern, counters::Counters, report::Summary, schedule::Schedule, setup::Stage,
+    LoadArgs, Pattern, counters::Counters, fixture::Stage, report::Summary, schedule::Schedule,
     view::View, work::Work,
 };
 use crate::cli::Client;

@@ -18,9 +18,9 @@ use serde_json::{Value, json};
 use super::{
     LoadArgs,
     counters::Counters,
+    fixture::{SLOT_S, SLOTS, Stage, rfc3339},
     mix::Kind,
     report::Summary,
-    setup::{SLOT_S, SLOTS, Stage, rfc3339},
     tally::{Outcome, Sample, Tally},
     view::show,
 };

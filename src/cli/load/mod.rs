@@ -24,10 +24,10 @@ mod calls;
 mod counters;
 mod engine;
 mod fill;
+mod fixture;
 mod mix;
 mod report;
 mod schedule;
-mod setup;
 mod tally;
 mod view;
 mod work;
@@ -142,7 +142,7 @@ pub(crate) fn run(args: &LoadArgs) -> anyhow::Result<ExitCode> {
 
 async fn drive(args: &LoadArgs) -> anyhow::Result<ExitCode> {
     let operator = args.cluster.client()?;
-    let stage = setup::prepare(args, &operator).await?;
+    let stage = fixture::prepare(args, &operator).await?;
     let summary = match args.fill {
         Some(bookings) => fill::run(args, &operator, &stage, bookings).await?,
         None => engine::run(args, stage).await?,

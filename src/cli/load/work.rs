@@ -7,8 +7,8 @@ use rand::rngs::StdRng;
 use serde::Deserialize;
 
 use super::calls::{Call, Nodes};
+use super::fixture::{SLOT_S, SLOTS, Stage, rfc3339};
 use super::mix::{Kind, Mix};
-use super::setup::{SLOT_S, SLOTS, Stage, rfc3339};
 use super::tally::{Outcome, Sample, Tally};
 use super::{LoadArgs, Pattern};
 

@@ -14,7 +14,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    codec::password,
+    golden::password,
     world::{World, desk_draft, hall_draft, import_row, moment, space_details},
 };
 

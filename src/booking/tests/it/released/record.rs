@@ -9,9 +9,9 @@
 use super::edge_cases;
 use super::trace::{self, History};
 use crate::properties::Pair;
-use crate::scenarios::is_command;
-use crate::steps::a_step;
-use crate::story::Story;
+use crate::properties::steps::a_step;
+use crate::scenario::is_command;
+use crate::scenario::story::Story;
 use crate::world::World;
 use mesto_booking::format::NEWEST;
 use proptest::strategy::{Strategy as _, ValueTree as _};
@@ -58,8 +58,8 @@ fn scenarios() -> Vec<(String, World)> {
 
 /// One command of every kind. The later ones need the account that the earlier ones end by erasing, hence two histories.
 fn golden_commands() -> [(String, World); 2] {
-    let envelopes = crate::codec::envelopes();
-    let early = crate::codec::commands().len();
+    let envelopes = crate::golden::envelopes();
+    let early = crate::golden::commands().len();
     let erasure = envelopes
         .iter()
         .position(|(name, _)| *name == "close_session");

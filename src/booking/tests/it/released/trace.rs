@@ -3,7 +3,7 @@
 //! `# NAME` starts a history on an empty store. Every other line is one log entry: index, time in milliseconds, then in
 //! hexadecimal the command, the reply and a hash of the whole state after the entry.
 
-use crate::codec::{hex, unhex};
+use crate::golden::{hex, unhex};
 use flate2::{Compression, read::GzDecoder, write::GzEncoder};
 use mesto_booking::{Instant, MemoryStore, Stamp, apply};
 use std::io::{self, Write as _};

@@ -16,7 +16,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    codec::{commands, envelopes},
+    golden::{commands, envelopes},
     world::{World, local_of},
 };
 use proptest::prelude::*;

@@ -13,7 +13,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    story::{Line, Story},
+    scenario::story::{Line, Story},
     world::hall_draft,
 };
 use std::collections::BTreeSet;

@@ -13,8 +13,8 @@ use mesto_booking::{
 };
 
 use crate::{
-    shown::show_time,
-    story::{Line, Story},
+    scenario::output::show_time,
+    scenario::story::{Line, Story},
 };
 use std::fmt::Write as _;
 

@@ -14,7 +14,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    story::{Line, Story},
+    scenario::story::{Line, Story},
     world::{desk_draft, hall_draft, space_details},
 };
 

@@ -12,8 +12,8 @@ use mesto_booking::{
 };
 
 use crate::{
-    shown::{show, show_time},
-    story::{Line, Story},
+    scenario::output::{show, show_time},
+    scenario::story::{Line, Story},
 };
 use std::fmt::Write as _;
 

@@ -1,4 +1,4 @@
-//! The commands and refusals of administrators, for the golden bytes: see [`crate::codec`].
+//! The commands and refusals of administrators, for the golden bytes: see [`crate::golden`].
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

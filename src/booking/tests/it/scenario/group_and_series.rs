@@ -21,7 +21,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    story::{Line, Story, email},
+    scenario::story::{Line, Story, email},
     world::{World, desk_draft, hall_draft, moment},
 };
 

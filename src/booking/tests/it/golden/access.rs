@@ -1,4 +1,4 @@
-//! The commands and refusals about settings, invitations and identity, for the golden bytes: see [`crate::codec`].
+//! The commands and refusals about settings, invitations and identity, for the golden bytes: see [`crate::golden`].
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
@@ -17,7 +17,7 @@ use mesto_booking::{
     settings::{Language, Registration},
 };
 
-use crate::{codec::password, world::moment};
+use crate::{golden::password, world::moment};
 
 /// Commands about settings, invitations and identity, the first of which is at that index.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {

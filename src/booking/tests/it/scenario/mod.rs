@@ -6,7 +6,17 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use crate::story::Story;
+mod access;
+mod admin;
+pub(crate) mod group_and_series;
+mod layout;
+mod mail;
+mod output;
+pub(crate) mod story;
+mod waitlist;
+pub(crate) mod webhooks;
+
+use crate::scenario::story::Story;
 use std::fmt::Write as _;
 use std::path::Path;
 

@@ -7,6 +7,12 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+mod group_and_series;
+mod model;
+mod statistics;
+pub(crate) mod steps;
+mod waitlist;
+
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
     Refusal, Stamp,
@@ -29,9 +35,8 @@ use mesto_booking::{
 };
 
 use crate::{
-    counted,
-    model::{Model, is_active},
-    steps::{DESKS, Step, Time, USERS, a_step},
+    properties::model::{Model, is_active},
+    properties::steps::{DESKS, Step, Time, USERS, a_step},
     world::{World, desk_draft, hall_draft, moment},
 };
 use proptest::prelude::*;
@@ -551,7 +556,7 @@ impl Pair {
         }
         self.check_sheets(&active);
         self.check_lists();
-        counted::check(&self.world.store, &self.model.bookings);
+        statistics::check(&self.world.store, &self.model.bookings);
         self.check_together();
         let totals = query::totals(&self.world.store);
         let cancelled = |b: &&Booking| b.cancelled_at.is_some();

@@ -20,8 +20,8 @@ use mesto_booking::{
 };
 
 use crate::{
-    story::{Line, Story},
-    story_access::show_settings,
+    scenario::access::show_settings,
+    scenario::story::{Line, Story},
     world::moment,
 };
 use std::fmt::Write as _;

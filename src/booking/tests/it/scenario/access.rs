@@ -21,8 +21,8 @@ use mesto_booking::{
 };
 
 use crate::{
-    shown::show_time,
-    story::{Line, Story, email, hash, password},
+    scenario::output::show_time,
+    scenario::story::{Line, Story, email, hash, password},
 };
 use std::fmt::Write as _;
 

@@ -7,6 +7,10 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+mod access;
+mod admin;
+mod check_in_and_waitlist;
+
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,
     Stamp, StoreMut,
@@ -34,7 +38,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    codec_access, codec_admin, codec_times, webhooks,
+    scenario::webhooks,
     world::{hall_draft, local_of, moment, space_details, week_of},
 };
 use std::collections::BTreeSet;
@@ -478,11 +482,11 @@ pub(crate) fn envelopes() -> Vec<(&'static str, Envelope)> {
     };
     let mut all = commands();
     all.extend(late_commands());
-    all.extend(codec_admin::commands());
+    all.extend(admin::commands());
     let first = all.len() as u64 + 1;
-    all.extend(codec_times::commands(first));
+    all.extend(check_in_and_waitlist::commands(first));
     let first = all.len() as u64 + 1;
-    all.extend(codec_access::commands(first));
+    all.extend(access::commands(first));
     let first = all.len() as u64 + 1;
     all.extend(bundle_commands(first));
     let first = all.len() as u64 + 1;
@@ -597,9 +601,9 @@ fn refusals() -> Vec<Refusal> {
 fn all_refusals() -> impl Iterator<Item = Refusal> {
     refusals()
         .into_iter()
-        .chain(codec_admin::refusals())
-        .chain(codec_access::refusals())
-        .chain(codec_times::refusals())
+        .chain(admin::refusals())
+        .chain(access::refusals())
+        .chain(check_in_and_waitlist::refusals())
         .chain(webhooks::refusals())
         .chain([Refusal::AlreadyWaiting {
             wait: WaitId::from_number(0x6_0000),

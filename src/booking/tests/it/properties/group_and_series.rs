@@ -15,10 +15,10 @@ use mesto_booking::{
 };
 
 use crate::{
-    bundles::daily,
-    model::Model,
     properties::Pair,
-    steps::{Step, Time},
+    properties::model::Model,
+    properties::steps::{Step, Time},
+    scenario::group_and_series::daily,
     world::moment,
 };
 

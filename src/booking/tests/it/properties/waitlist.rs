@@ -19,7 +19,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    model::MAX_LATE_MS,
+    properties::model::MAX_LATE_MS,
     world::{World, moment},
 };
 use proptest::prelude::*;
