@@ -1,0 +1,160 @@
+//! Queries of bookings, groups and series.
+
+use super::{MAX_PAGE_ITEMS, Page, Stay};
+use crate::{
+    bookings::{
+        booking::{Booking, BookingStatus},
+        group_and_series::{Group, Series},
+    },
+    ids::{BookingId, GroupId, SeriesId, UserId},
+    instant::{Instant, Interval},
+    keys,
+    spaces::layout::MAX_DAYS_AHEAD,
+    store::Store,
+    text::{Label, Notice, TimeZoneName},
+};
+use std::collections::BTreeSet;
+
+/// A booking with what is needed to show it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BookingDetails {
+    pub booking: Booking,
+    /// What stands on the desk today.
+    pub desk_label: Label,
+    /// The space's time zone today.
+    pub time_zone: TimeZoneName,
+    /// The notice of the bulk cancel that cancelled it, if any.
+    pub notice: Option<Notice>,
+}
+
+/// Where a user is expected within a span of time, in order.
+#[must_use]
+pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
+    let mut row: Vec<Stay> = Vec::new();
+    for day in span.days() {
+        let sheet = keys::user_sheet::get(store, user, day);
+        for stay in sheet.overlapping(span) {
+            if row.last() != Some(&stay) {
+                row.push(stay);
+            }
+        }
+    }
+    row
+}
+
+#[must_use]
+pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {
+    keys::booking::get(store, id)
+}
+
+/// A group with its bookings, in the order of its seats.
+#[must_use]
+pub fn group(store: &dyn Store, id: GroupId) -> Option<(Group, Vec<Booking>)> {
+    let group = keys::group::get(store, id)?;
+    Some((group, parts(store, group.bookings())))
+}
+
+/// A series with its bookings, in order of time as it was made.
+#[must_use]
+pub fn series(store: &dyn Store, id: SeriesId) -> Option<(Series, Vec<Booking>)> {
+    let series = keys::series::get(store, id)?;
+    let bookings = parts(store, series.bookings());
+    Some((series, bookings))
+}
+
+fn parts(store: &dyn Store, ids: impl Iterator<Item = BookingId>) -> Vec<Booking> {
+    let read = |id| booking(store, id).expect("a group and a series have bookings that exist");
+    ids.map(read).collect()
+}
+
+/// A booking with its desk's label and its space's time zone.
+///
+/// # Panics
+/// The booking's desk or space isn't there, which nothing ever removes.
+#[must_use]
+pub fn booking_details(store: &dyn Store, booking: Booking) -> BookingDetails {
+    let desk = desk(store, booking.desk).expect("desks are never deleted");
+    let space = space(store, booking.space).expect("spaces are never deleted");
+    BookingDetails {
+        notice: booking
+            .cancelled_at
+            .and_then(|_| keys::notice::get(store, booking.index, booking.id)),
+        booking,
+        desk_label: desk.label,
+        time_zone: space.details.time_zone,
+    }
+}
+
+/// A user's bookings, newest first; `before` is the last one looked at for the page before.
+/// At most [`MAX_PAGE_ITEMS`] items, and at most [`MAX_EXAMINED`] bookings are looked at.
+#[must_use]
+pub fn bookings_of_user(
+    store: &dyn Store,
+    user: UserId,
+    status: Option<BookingStatus>,
+    before: Option<BookingId>,
+    limit: usize,
+    now: Instant,
+) -> Page<Booking, BookingId> {
+    let limit = limit.clamp(1, MAX_PAGE_ITEMS);
+    if status == Some(BookingStatus::Active) {
+        return active_bookings(store, user, before, limit, now);
+    }
+    let mut items = Vec::new();
+    let mut cursor = before;
+    for _ in 0..MAX_EXAMINED.div_ceil(limit) {
+        let ids = keys::booking_of_user::newest(store, user, cursor, limit);
+        let last = ids.len() < limit;
+        for id in ids {
+            let booking = booking(store, id).expect("the index of a user's bookings names them");
+            cursor = Some(id);
+            if status.is_none_or(|wanted| booking.status(now) == wanted) {
+                items.push(booking);
+                if items.len() == limit {
+                    return finish(items, |id| {
+                        !keys::booking_of_user::newest(store, user, Some(id), 1).is_empty()
+                    });
+                }
+            }
+        }
+        if last {
+            return Page { items, next: None };
+        }
+    }
+    Page {
+        items,
+        next: cursor,
+    }
+}
+
+/// Active bookings are few among many: the user's sheets from today on name exactly those.
+fn active_bookings(
+    store: &dyn Store,
+    user: UserId,
+    before: Option<BookingId>,
+    limit: usize,
+    now: Instant,
+) -> Page<Booking, BookingId> {
+    let sheets = usize::from(MAX_DAYS_AHEAD) + 31;
+    let ids: BTreeSet<BookingId> = keys::user_sheet::from_day(store, user, now.day(), sheets)
+        .into_iter()
+        .filter(|stay| stay.interval.ends() > now)
+        .map(|stay| stay.booking)
+        .filter(|id| before.is_none_or(|before| *id < before))
+        .collect();
+    let oldest = ids.first().copied();
+    let read = |id: &BookingId| booking(store, *id).expect("a sheet names bookings that exist");
+    let items = ids.iter().rev().take(limit).map(read).collect();
+    finish(items, |id| oldest.is_some_and(|oldest| oldest < id))
+}
+
+fn finish(
+    items: Vec<Booking>,
+    more_after: impl FnOnce(BookingId) -> bool,
+) -> Page<Booking, BookingId> {
+    let last = items.last().map(|booking| booking.id);
+    Page {
+        next: last.filter(|id| more_after(*id)),
+        items,
+    }
+}

@@ -1,0 +1,105 @@
+//! Ledger queries: the event stream of a space, and the events behind emails and webhook messages.
+
+use crate::{
+    ids::{EmailId, MessageId, SpaceId, WaitId},
+    keys,
+    ledger::{Event, EventKind, Head, Record},
+    store::Store,
+};
+
+/// What was done in a space after a log index, as far as one look at the ledger went.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Changes {
+    /// The space's events in order, never only a part of one index's.
+    pub events: Vec<Event>,
+    /// The log index up to which the ledger was looked at: the next look begins after it.
+    pub upto: u64,
+    /// Whether the ledger goes on behind that.
+    pub more: bool,
+}
+
+/// The events of a space after a log index, but for those that are one person's business. Looks at `limit` records of the
+/// ledger, whoever they are about, and at the rest of the last one's index, whose number one entry bounds.
+#[must_use]
+pub fn changes_of(store: &dyn Store, space: SpaceId, after_index: u64, limit: usize) -> Changes {
+    let limit = limit.max(1);
+    let mut from = (after_index.saturating_add(1), 0);
+    let (mut events, mut upto, mut looked) = (Vec::new(), after_index, 0);
+    loop {
+        let records = keys::ledger::from(store, from, limit);
+        let last = records.len() < limit;
+        for Record { event, .. } in records {
+            if looked >= limit && event.index != upto {
+                return Changes {
+                    events,
+                    upto,
+                    more: true,
+                };
+            }
+            looked += 1;
+            upto = event.index;
+            from = (event.index, event.ordinal.saturating_add(1));
+            if event.space == Some(space) && !event.kind.is_personal() {
+                events.push(event);
+            }
+        }
+        if last {
+            return Changes {
+                events,
+                upto,
+                more: false,
+            };
+        }
+    }
+}
+
+/// At most `limit` records of the ledger, in order, from the one at this log index and ordinal on.
+#[must_use]
+pub fn ledger(store: &dyn Store, from: (u64, u16), limit: usize) -> Vec<Record> {
+    keys::ledger::from(store, from, limit)
+}
+
+/// At most `limit` records of the ledger before this log index and ordinal, the newest first.
+#[must_use]
+pub fn ledger_before(store: &dyn Store, before: (u64, u16), limit: usize) -> Vec<Record> {
+    keys::ledger::before(store, before, limit)
+}
+
+#[must_use]
+pub fn head(store: &dyn Store) -> Head {
+    keys::head::get(store)
+}
+
+/// The most records of an entry that lets somebody join a waitlist.
+const MAX_BESIDE_JOINING: usize = 2_048;
+
+/// The event that caused an email.
+#[must_use]
+pub fn event_of_email(store: &dyn Store, letter: EmailId) -> Option<Event> {
+    event_at(store, letter.origin())
+}
+
+/// The event that a message tells of.
+#[must_use]
+pub fn event_of_message(store: &dyn Store, message: MessageId) -> Option<Event> {
+    event_at(store, message.origin())
+}
+
+/// The event by which somebody joined a waitlist, also once they wait no more.
+#[must_use]
+pub fn event_of_wait(store: &dyn Store, wait: WaitId) -> Option<Event> {
+    // An entry lets one person join, so what else it did is little.
+    let (index, _) = MessageId::from_number(wait.number()).origin();
+    let records = keys::ledger::from(store, (index, 0), MAX_BESIDE_JOINING);
+    let mut events = records.into_iter().map(|record| record.event);
+    events.find(|event| {
+        event.index == index
+            && matches!(event.kind, EventKind::WaitJoined { wait: it, .. } if it == wait)
+    })
+}
+
+fn event_at(store: &dyn Store, at: (u64, u16)) -> Option<Event> {
+    let records = keys::ledger::from(store, at, 1);
+    let event = records.into_iter().next()?.event;
+    ((event.index, event.ordinal) == at).then_some(event)
+}

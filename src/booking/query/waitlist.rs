@@ -1,0 +1,75 @@
+//! Waitlist queries: entries with their positions, and lists to re-resolve.
+
+use crate::{
+    bookings::waitlist::{MAX_REPLACED, MAX_WAITS_PER_SPACE, Wait},
+    ids::{DeskId, SpaceId, UserId, WaitId},
+    keys::{self, wait_of_space::Listed},
+    spaces::layout::Space,
+    store::Store,
+    text::TimeZoneName,
+};
+
+/// An entry of a waitlist, and how many come before it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Waiting {
+    pub wait: Wait,
+    /// Its place among those who may want the same desk at an overlapping time, from 1.
+    pub position: usize,
+    /// The space's time zone today.
+    pub time_zone: TimeZoneName,
+}
+
+/// What a user waits for, oldest first; few.
+#[must_use]
+pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<Waiting> {
+    let ids = keys::wait_of_user::all(store, user).into_iter();
+    ids.filter_map(|(id, _)| waiting(store, keys::wait::get(store, id)?))
+        .collect()
+}
+
+#[must_use]
+pub fn wait(store: &dyn Store, id: WaitId) -> Option<Waiting> {
+    waiting(store, keys::wait::get(store, id)?)
+}
+
+/// An entry with its place; `None` where this state does not know its space.
+#[must_use]
+pub fn waiting(store: &dyn Store, wait: Wait) -> Option<Waiting> {
+    let space = keys::space::get(store, wait.space)?;
+    let zone_of = |desk: DeskId| keys::desk::get(store, desk)?.zone;
+    let competes = |listed: &Listed| {
+        let overlaps = listed.interval.overlaps(wait.placements.interval());
+        overlaps && listed.wanted.competes(&wait.wanted, zone_of)
+    };
+    let before = keys::wait_of_space::before(store, wait.space, wait.id).into_iter();
+    let position = before.filter(|(_, listed)| competes(listed)).count() + 1;
+    Some(Waiting {
+        position,
+        time_zone: space.details.time_zone,
+        wait,
+    })
+}
+
+/// The most spaces whose lists are looked at to place them again, at a time.
+const MAX_OUTDATED_LISTS: usize = 64;
+
+/// Spaces whose waitlists are to be placed again: the first few.
+#[must_use]
+pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
+    keys::pending_work::stale(store, MAX_OUTDATED_LISTS)
+}
+
+/// Of a space's waitlist, the first entries that are to be placed again, few enough for one command; none may be left.
+#[must_use]
+pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<Wait>)> {
+    let space = keys::space::get(store, space)?;
+    let list = keys::wait_of_space::after(store, space.id, None, MAX_WAITS_PER_SPACE);
+    let is_outdated = |listed: &Listed| listed.revision != space.schedule_revision;
+    let waits = list
+        .into_iter()
+        .filter(|(_, listed)| is_outdated(listed))
+        .take(MAX_REPLACED)
+        .filter_map(|(id, _)| keys::wait::get(store, id))
+        .collect();
+    Some((space, waits))
+}
