@@ -106,7 +106,7 @@ pub struct Preferences {
 
 impl Preferences {
     /// Whether they are within bounds.
-    pub(crate) fn are_sound(&self) -> bool {
+    pub(crate) fn are_valid(&self) -> bool {
         let bounds = MIN_REMINDER_MINUTES..=MAX_REMINDER_MINUTES;
         self.reminder_minutes.is_none_or(|it| bounds.contains(&it))
     }
@@ -275,7 +275,7 @@ fn of_booking(
     {
         return None;
     }
-    if is_told_beside(store, event, topic, booking) {
+    if is_covered_by_adjacent(store, event, topic, booking) {
         return None;
     }
     Some((held.user, others_of_series(store, event, topic, &held)?))
@@ -297,7 +297,7 @@ fn others_of_series(
         .map(|record| &record.event)
         .take_while(|other| other.index == event.index);
     let mut of_series = of_entry.filter(|other| {
-        let subject = subject(&other.kind).filter(|(said, _)| *said == topic);
+        let subject = subject(&other.kind).filter(|(other_topic, _)| *other_topic == topic);
         let booking = subject.and_then(|(_, about)| match about {
             Subject::Booking(booking) => keys::booking::get(store, booking),
             Subject::Wait(_) => None,
@@ -310,7 +310,12 @@ fn others_of_series(
 
 /// Whether the email of the adjacent record already covers this one: a booking that came from the waitlist, a hold that ended, or a
 /// hold that was moved.
-fn is_told_beside(store: &dyn Store, event: &Event, topic: Topic, booking: BookingId) -> bool {
+fn is_covered_by_adjacent(
+    store: &dyn Store,
+    event: &Event,
+    topic: Topic,
+    booking: BookingId,
+) -> bool {
     let beside = match topic {
         Topic::Booked => event.ordinal.checked_add(1),
         Topic::Cancelled => event.ordinal.checked_sub(1),
@@ -322,8 +327,8 @@ fn is_told_beside(store: &dyn Store, event: &Event, topic: Topic, booking: Booki
     let records = keys::ledger::from(store, (event.index, ordinal), 1);
     let beside = records.first().map(|record| &record.event);
     let beside = beside.filter(|it| (it.index, it.ordinal) == (event.index, ordinal));
-    let told = beside.and_then(|beside| subject(&beside.kind));
-    told.is_some_and(|(other, of)| {
+    let adjacent = beside.and_then(|beside| subject(&beside.kind));
+    adjacent.is_some_and(|(other, of)| {
         let tells = matches!(
             (topic, other),
             (

@@ -21,7 +21,7 @@ pub(crate) struct ReadCache {
 impl ReadCache {
     /// A store that reads through this cache.
     pub(crate) fn reader<'a>(&'a self, under: &'a dyn Store) -> Reader<'a> {
-        Reader { memo: self, under }
+        Reader { cache: self, under }
     }
 
     /// How many keys were read from the store itself.
@@ -36,18 +36,18 @@ impl ReadCache {
 
 /// See [`ReadCache::reader`].
 pub(crate) struct Reader<'a> {
-    memo: &'a ReadCache,
+    cache: &'a ReadCache,
     under: &'a dyn Store,
 }
 
 impl Store for Reader<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        if let Some(known) = self.memo.values.borrow().get(key) {
+        if let Some(known) = self.cache.values.borrow().get(key) {
             return known.clone();
         }
         let value = self.under.get(key);
-        self.memo.count(1);
-        let mut values = self.memo.values.borrow_mut();
+        self.cache.count(1);
+        let mut values = self.cache.values.borrow_mut();
         values.insert(key.to_vec(), value.clone());
         value
     }
@@ -59,12 +59,12 @@ impl Store for Reader<'_> {
             order == Order::Descending,
             limit,
         );
-        if let Some(known) = self.memo.scans.borrow().get(&scan) {
+        if let Some(known) = self.cache.scans.borrow().get(&scan) {
             return known.clone();
         }
         let pairs = self.under.scan(from, to, order, limit);
-        self.memo.count(1 + pairs.len());
-        let mut scans = self.memo.scans.borrow_mut();
+        self.cache.count(1 + pairs.len());
+        let mut scans = self.cache.scans.borrow_mut();
         scans.insert(scan, pairs.clone());
         pairs
     }
@@ -81,21 +81,21 @@ mod tests {
         for key in 0..3 {
             store.put(&[key], vec![key]);
         }
-        let memo = ReadCache::default();
+        let cache = ReadCache::default();
         for _ in 0..2 {
-            let reader = memo.reader(&store);
+            let reader = cache.reader(&store);
             assert_eq!(reader.get(&[1]), Some(vec![1]));
             assert_eq!(reader.get(&[9]), None);
             let all = reader.scan(&[0], &[], Order::Ascending, 9);
             assert_eq!(all, store.scan(&[0], &[], Order::Ascending, 9));
-            assert_eq!(memo.keys(), 2 + 4);
+            assert_eq!(cache.keys(), 2 + 4);
         }
-        let reader = memo.reader(&store);
+        let reader = cache.reader(&store);
         assert_eq!(
             reader.scan(&[0], &[], Order::Descending, 1),
             [(vec![2], vec![2])]
         );
         assert_eq!(reader.scan(&[0], &[], Order::Ascending, 1).len(), 1);
-        assert_eq!(memo.keys(), 2 + 4 + 2 + 2);
+        assert_eq!(cache.keys(), 2 + 4 + 2 + 2);
     }
 }

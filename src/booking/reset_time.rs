@@ -68,7 +68,7 @@ fn shift_back(created_at: &mut Instant, expires_at: &mut Instant, now: Instant) 
 
 /// Unfinished waitlist promotion is due at once, which was at the wrong time.
 fn resume_waitlist_work(store: &mut dyn StoreMut, now: Instant) {
-    let is_late = |timer: &Timer| timer.kind == TimerKind::Owed && timer.due > now;
+    let is_late = |timer: &Timer| timer.kind == TimerKind::PendingWork && timer.due > now;
     for timer in keys::timer::all(store).into_iter().filter(is_late) {
         keys::timer::delete(store, timer);
         keys::timer::put(store, Timer { due: now, ..timer });

@@ -10,22 +10,22 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 
 /// Writes over a store that are seen here only.
-pub(crate) struct Draft<'a> {
+pub(crate) struct ScratchStore<'a> {
     under: &'a dyn Store,
     /// What was written by key; `None` is removed.
     written: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
 }
 
-impl<'a> Draft<'a> {
-    pub(crate) fn over(under: &'a dyn Store) -> Draft<'a> {
-        Draft {
+impl<'a> ScratchStore<'a> {
+    pub(crate) fn over(under: &'a dyn Store) -> ScratchStore<'a> {
+        ScratchStore {
             under,
             written: BTreeMap::new(),
         }
     }
 }
 
-impl Store for Draft<'_> {
+impl Store for ScratchStore<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         match self.written.get(key) {
             Some(written) => written.clone(),
@@ -61,7 +61,7 @@ impl Store for Draft<'_> {
     }
 }
 
-impl StoreMut for Draft<'_> {
+impl StoreMut for ScratchStore<'_> {
     fn put(&mut self, key: &[u8], value: Vec<u8>) {
         self.written.insert(key.to_vec(), Some(value));
     }
@@ -80,7 +80,7 @@ mod tests {
     proptest! {
         /// A scratch store reads as the store would after the same writes, and that store stays unchanged.
         #[test]
-        fn a_draft_reads_as_if_it_were_written(
+        fn a_scratch_store_reads_as_if_it_were_written(
             below in prop::collection::btree_map(0u8..24, any::<u8>(), 0..16),
             writes in prop::collection::vec((0u8..24, prop::option::of(any::<u8>())), 0..16),
             (from, to) in (0u8..26, 0u8..26), limit in 0usize..12, descending: bool,
@@ -89,18 +89,18 @@ mod tests {
             below.iter().for_each(|(key, value)| store.put(&[*key], vec![*value]));
             let mut expected = store.clone();
             let untouched = store.clone();
-            let mut draft = Draft::over(&store);
+            let mut scratch = ScratchStore::over(&store);
             for (key, value) in &writes {
                 match value {
-                    Some(value) => { draft.put(&[*key], vec![*value]); expected.put(&[*key], vec![*value]); }
-                    None => { draft.delete(&[*key]); expected.delete(&[*key]); }
+                    Some(value) => { scratch.put(&[*key], vec![*value]); expected.put(&[*key], vec![*value]); }
+                    None => { scratch.delete(&[*key]); expected.delete(&[*key]); }
                 }
             }
             let order = if descending { Order::Descending } else { Order::Ascending };
             let end: &[u8] = if to == 25 { &[] } else { &[to] };
-            prop_assert_eq!(draft.scan(&[from], end, order, limit), expected.scan(&[from], end, order, limit));
+            prop_assert_eq!(scratch.scan(&[from], end, order, limit), expected.scan(&[from], end, order, limit));
             for key in 0..24 {
-                prop_assert_eq!(draft.get(&[key]), expected.get(&[key]));
+                prop_assert_eq!(scratch.get(&[key]), expected.get(&[key]));
             }
             prop_assert_eq!(&store, &untouched);
         }

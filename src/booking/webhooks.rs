@@ -32,7 +32,7 @@ pub const MAX_RETRY_MS: u64 = 12 * HOUR_MS;
 /// The longest that an old secret signs beside the new one, in milliseconds.
 pub const MAX_OVERLAP_MS: u64 = 7 * DAY_MS;
 /// The most messages that wait to be delivered once more.
-pub const MAX_AGAIN: usize = 16;
+pub const MAX_REDELIVERIES: usize = 16;
 /// The longest address, in bytes.
 pub const MAX_URL_BYTES: usize = 512;
 
@@ -389,7 +389,7 @@ pub struct Progress {
     pub from: u64,
     /// Where it is to be.
     pub to: u64,
-    /// What was delivered once more, or cannot be, at most [`MAX_AGAIN`].
+    /// What was delivered once more, or cannot be, at most [`MAX_REDELIVERIES`].
     pub again: Vec<MessageId>,
     /// How many messages were delivered.
     pub delivered: u16,

@@ -330,7 +330,7 @@ async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
     let body =
         json!({ "id": args.id, "http": args.http.to_string(), "peer": args.peer.to_string() });
     let deadline = Instant::now() + JOIN_TIMEOUT;
-    let mut told = false;
+    let mut announced = false;
     // Sending a large state takes longer than a request. Repeating the request reports the progress.
     while let Err(error) = client
         .expect(Method::POST, "/api/v1/cluster/nodes", Some(&body))
@@ -340,9 +340,9 @@ async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
         if !is_slow || Instant::now() >= deadline || !is_learner(&client, args.id).await {
             return Err(error.into());
         }
-        if !told {
+        if !announced {
             say(&format!("node {} is being sent the state", args.id));
-            told = true;
+            announced = true;
         }
     }
     say(&format!(

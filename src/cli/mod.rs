@@ -203,19 +203,19 @@ struct DemoArgs {
 
 /// Parses the arguments of the process, does what they say, and answers the exit code.
 pub fn run() -> ExitCode {
-    hush_caught_panics();
+    silence_caught_panics();
     let line = CommandLine::parse();
     match execute(line.command) {
         Ok(code) => code,
         Err(error) => {
-            output::complain(&format!("error: {}", output::chain(&error)));
+            output::print_error(&format!("error: {}", output::chain(&error)));
             ExitCode::FAILURE
         }
     }
 }
 
 /// A panic over damaged files becomes an error with a message, so its backtrace is suppressed.
-fn hush_caught_panics() {
+fn silence_caught_panics() {
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {
         if !mesto_storage::panic_is_caught() {
@@ -249,7 +249,7 @@ async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
             args.if_unused,
             "{refusal}. Its administrator has a published password; --force adds it anyway"
         );
-        output::complain(&refusal);
+        output::print_error(&refusal);
         return Ok(ExitCode::SUCCESS);
     }
     for line in crate::cli::demo::fill(&client).await? {

@@ -11,7 +11,7 @@ pub fn say(line: &str) {
 }
 
 /// Writes a line to standard error.
-pub(crate) fn complain(line: &str) {
+pub(crate) fn print_error(line: &str) {
     drop(writeln!(io::stderr().lock(), "{line}"));
 }
 

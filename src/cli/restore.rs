@@ -82,19 +82,19 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     } else {
         args.node.clone()
     };
-    refuse_beside_a_living_one(&config, &ids).await?;
+    refuse_if_nodes_serve(&config, &ids).await?;
     let targets = Targets::begin(&config, &ids)?;
     let origin = RestoreSource::Backup(snapshot::open_file(&args.file)?);
-    let founded = targets.found(origin, &args.target).await?;
+    let restored = targets.restore(origin, &args.target).await?;
     ensure!(
-        founded.digest == info.digest,
+        restored.digest == info.digest,
         "the restored state has the digest {}, but the backup {}",
-        founded.digest,
+        restored.digest,
         info.digest
     );
     targets.finish()?;
-    tell(&founded, &targets);
-    tell_time(&founded, &args.target, &config);
+    print_summary(&restored, &targets);
+    print_time(&restored, &args.target, &config);
     Ok(ExitCode::SUCCESS)
 }
 
@@ -129,8 +129,8 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     let remains = SurvivingDisk::open(data.engine(), &BookingApp.formats())
         .context("cannot read the node's state")?;
     let info = remains.info().context("cannot read the node's log")?;
-    tell_remains(&info);
-    refuse_if_it_lives(&config, &info).await?;
+    print_recovery_report(&info);
+    refuse_if_cluster_serves(&config, &info).await?;
     if !args.yes_i_accept_data_loss {
         say("");
         say(
@@ -140,16 +140,16 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
         return Ok(ExitCode::FAILURE);
     }
     let targets = Targets::begin(&config, &[args.node])?;
-    let founded = targets
-        .found(
+    let restored = targets
+        .restore(
             RestoreSource::SurvivingDisk(Box::new(remains)),
             &args.target,
         )
         .await?;
     targets.finish()?;
     say("");
-    tell(&founded, &targets);
-    tell_time(&founded, &args.target, &config);
+    print_summary(&restored, &targets);
+    print_time(&restored, &args.target, &config);
     say(&format!(
         "{} is unchanged; keep it until you have checked the new cluster",
         survivor.display()
@@ -191,7 +191,7 @@ impl Targets {
         Ok(Self { nodes: nodes? })
     }
 
-    async fn found(&self, origin: RestoreSource, args: &TargetArgs) -> anyhow::Result<Restored> {
+    async fn restore(&self, origin: RestoreSource, args: &TargetArgs) -> anyhow::Result<Restored> {
         let home = |(settings, _, data): &(NodeSettings, PathBuf, DataDir)| RestoreTarget {
             id: settings.id,
             address: Address {
@@ -204,7 +204,7 @@ impl Targets {
         };
         let homes = self.nodes.iter().map(home).collect();
         let now_ms = args.reset_time.then(|| SystemClock.now_ms());
-        let founded = mesto_raft::restore(
+        let restored = mesto_raft::restore(
             origin,
             homes,
             Arc::new(BookingApp),
@@ -212,7 +212,7 @@ impl Targets {
             now_ms,
         )
         .await;
-        founded.context("no cluster was created; empty the directories before you try again")
+        restored.context("no cluster was created; empty the directories before you try again")
     }
 
     fn finish(&self) -> anyhow::Result<()> {
@@ -237,15 +237,15 @@ fn options(config: &Config) -> DataDirOptions {
     }
 }
 
-fn tell(founded: &Restored, targets: &Targets) {
-    say(&format!("new cluster  {}", founded.cluster));
+fn print_summary(restored: &Restored, targets: &Targets) {
+    say(&format!("new cluster  {}", restored.cluster));
     say(&format!(
         "state        everything up to index {} of the old cluster, digest {}",
-        founded.old_index, founded.digest
+        restored.old_index, restored.digest
     ));
     say(&format!(
         "index        continues after {}, so that no index is used twice",
-        founded.index
+        restored.index
     ));
     for (settings, path, _) in &targets.nodes {
         say(&format!("node {:<8}{}", settings.id, shown(path)));
@@ -257,8 +257,8 @@ fn tell(founded: &Restored, targets: &Targets) {
 }
 
 /// Says whether the data is from the future, and what was done about it.
-fn tell_time(founded: &Restored, args: &TargetArgs, config: &Config) {
-    let ahead_ms = founded.old_time_ms.saturating_sub(SystemClock.now_ms());
+fn print_time(restored: &Restored, args: &TargetArgs, config: &Config) {
+    let ahead_ms = restored.old_time_ms.saturating_sub(SystemClock.now_ms());
     let ahead = mesto_raft::describe_ms(ahead_ms);
     match (args.reset_time, ahead_ms > config.raft.max_clock_skew_ms) {
         (true, true) => say(&format!(
@@ -278,7 +278,7 @@ fn shown(path: &Path) -> String {
     path.display().to_string()
 }
 
-fn tell_remains(info: &SurvivingDiskInfo) {
+fn print_recovery_report(info: &SurvivingDiskInfo) {
     let (term, last) = info.last;
     let unknown = || "(unknown)".to_owned();
     say(&format!(
@@ -311,7 +311,7 @@ fn tell_remains(info: &SurvivingDiskInfo) {
 }
 
 /// While the nodes of the configuration serve, a new cluster under its numbers would book the same desks once more.
-async fn refuse_beside_a_living_one(config: &Config, ids: &[u64]) -> anyhow::Result<()> {
+async fn refuse_if_nodes_serve(config: &Config, ids: &[u64]) -> anyhow::Result<()> {
     // A directory that is in use is reported first.
     let is_used = |node: &NodeSettings| {
         let inside = std::fs::read_dir(config.data_dir(node));
@@ -337,7 +337,7 @@ async fn refuse_beside_a_living_one(config: &Config, ids: &[u64]) -> anyhow::Res
 
 /// A cluster that still has its majority must not get a twin. Where another cluster has taken over an address of the old one,
 /// that says nothing about the old one.
-async fn refuse_if_it_lives(config: &Config, info: &SurvivingDiskInfo) -> anyhow::Result<()> {
+async fn refuse_if_cluster_serves(config: &Config, info: &SurvivingDiskInfo) -> anyhow::Result<()> {
     for (id, address, _) in &info.members {
         let Ok(node) = address.http.parse::<crate::config::Address>() else {
             continue;

@@ -63,7 +63,7 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     for warning in config.warnings() {
         tracing::warn!("{warning}");
     }
-    share_files(&mut config);
+    budget_open_files(&mut config);
     let consensus = ConsensusThread::start()?;
     let serving = crate::node::serve(config, args.node, &consensus.handle, reloader);
     let ended = clients.block_on(Box::pin(serving));
@@ -75,11 +75,11 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
 }
 
 /// Files and sockets that a node needs beside those of its clients: for the store, snapshots, peers, mail, webhooks.
-const FILES_OF_ITS_OWN: u64 = 256;
+const RESERVED_FILES: u64 = 256;
 
 /// Lets this process open as many files as it may, and clients no more of them than leaves the node its own. Without a free one
 /// neither the log nor a snapshot can go on, which ends the node.
-fn share_files(config: &mut Config) {
+fn budget_open_files(config: &mut Config) {
     let limit = getrlimit(Resource::Nofile);
     let raised = Rlimit {
         current: limit.maximum,
@@ -103,7 +103,7 @@ fn share_files(config: &mut Config) {
 
 /// How many connections of clients there may be at one time where so many files may be open.
 fn connections_within(files: u64, wanted: usize) -> usize {
-    let left = files.saturating_sub(FILES_OF_ITS_OWN).max(files / 2);
+    let left = files.saturating_sub(RESERVED_FILES).max(files / 2);
     usize::try_from(left).unwrap_or(usize::MAX).min(wanted)
 }
 

@@ -45,18 +45,18 @@ struct Writing<'a>(&'a mut Transaction);
 
 impl Writing<'_> {
     /// After a failure a transaction reads nothing. The domain would take that for a state that cannot be, and panic.
-    fn sound<T>(&self, read: T) -> T {
-        whole(self.0.error().map_or(Ok(read), Err))
+    fn checked<T>(&self, read: T) -> T {
+        or_unwind(self.0.error().map_or(Ok(read), Err))
     }
 }
 
 impl Store for Writing<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        self.sound(self.0.get(key))
+        self.checked(self.0.get(key))
     }
 
     fn scan(&self, from: &[u8], to: &[u8], by: Order, limit: usize) -> Vec<Pair> {
-        self.sound(self.0.scan(from, to, order(by), limit))
+        self.checked(self.0.scan(from, to, order(by), limit))
     }
 }
 
@@ -78,17 +78,17 @@ impl StoreMut for Writing<'_> {
 /// view. That is not a panic, so no panic hook reports it.
 pub(super) struct Reading<'a, 'v>(pub(super) &'a View<'v>);
 
-fn whole<T>(read: Result<T, StorageError>) -> T {
+fn or_unwind<T>(read: Result<T, StorageError>) -> T {
     read.unwrap_or_else(|error| resume_unwind(Box::new(error)))
 }
 
 impl Store for Reading<'_, '_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        whole(self.0.get(key))
+        or_unwind(self.0.get(key))
     }
 
     fn scan(&self, from: &[u8], to: &[u8], by: Order, limit: usize) -> Vec<Pair> {
-        whole(self.0.scan(from, to, order(by), limit))
+        or_unwind(self.0.scan(from, to, order(by), limit))
     }
 
     fn changed_at(&self, mark: &[u8]) -> Option<u64> {

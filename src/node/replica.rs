@@ -26,13 +26,16 @@ const _: () = assert!(mesto_service::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_
 pub struct ClusterReplica {
     node: Node,
     /// The nodes that a new cluster begins with.
-    founders: BTreeMap<u64, Address>,
+    initial_members: BTreeMap<u64, Address>,
 }
 
 impl ClusterReplica {
-    /// The replica of `node`; `founders` are the nodes that [`Control::initialize`] begins a cluster with.
-    pub fn new(node: Node, founders: BTreeMap<u64, Address>) -> Self {
-        Self { node, founders }
+    /// The replica of `node`; `initial_members` are the nodes that [`Control::initialize`] begins a cluster with.
+    pub fn new(node: Node, initial_members: BTreeMap<u64, Address>) -> Self {
+        Self {
+            node,
+            initial_members,
+        }
     }
 }
 
@@ -180,7 +183,7 @@ impl Control for ClusterReplica {
     fn initialize(&self) -> BoxFuture<'_, Result<String, ControlError>> {
         async move {
             self.node
-                .initialize(self.founders.clone())
+                .initialize(self.initial_members.clone())
                 .await
                 .map_err(control_error)
         }
@@ -278,12 +281,12 @@ mod tests {
 
     /// A disk that can no longer read the state, from some moment on.
     #[derive(Clone)]
-    struct Spoiled {
+    struct DamagedDisk {
         engine: Arc<dyn Engine>,
         unreadable: Arc<AtomicBool>,
     }
 
-    impl EngineLayer for Spoiled {
+    impl EngineLayer for DamagedDisk {
         fn below(&self) -> &dyn Engine {
             self.engine.as_ref()
         }
@@ -322,7 +325,7 @@ mod tests {
     async fn alone() -> (ClusterReplica, Arc<AtomicBool>) {
         let disk = MemoryDisk::new();
         let unreadable = Arc::new(AtomicBool::new(false));
-        let engine = Spoiled {
+        let engine = DamagedDisk {
             engine: disk.engine(),
             unreadable: Arc::clone(&unreadable),
         };

@@ -76,19 +76,19 @@ pub async fn serve(
     let peer_listener = consensus.spawn(async move { listen(&peer_address).await });
     let peer_listener = peer_listener.await.context("the peer server failed")??;
     // Before anybody can see that this node is up: a signal that comes earlier ends it on the spot, or is lost.
-    let told_to_stop = told_by_signal()?;
+    let stop_requested = stop_signal()?;
     let client_listener = listen(settings.http_listen()).await?;
     let (stop_peers, peers_stopped) = watch::channel(false);
     let mut peers = consensus.spawn(serve_peers(
         peer_listener,
         node.receiver(),
         key,
-        Box::pin(told(peers_stopped)),
+        Box::pin(stopped(peers_stopped)),
     ));
 
     // A node with a wrong clock, or beside another cluster, must know it before its first client comes.
     node.check_health().await;
-    let replica = Arc::new(ClusterReplica::new(node.clone(), founders(&config)));
+    let replica = Arc::new(ClusterReplica::new(node.clone(), initial_members(&config)));
     let letters = super::mail::mail(&config, &settings, &folder)?;
     let service = Service::new(Parts {
         replica: Arc::clone(&replica) as _,
@@ -125,7 +125,7 @@ pub async fn serve(
         client_listener,
         router,
         service,
-        told(clients_stopped),
+        stopped(clients_stopped),
         grace,
     ));
     tracing::info!(node = id, version = mesto_service::replica::VERSION, format = node.format(), http = %settings.http, peer = %settings.peer, data = %folder.display(), "serving");
@@ -149,11 +149,11 @@ pub async fn serve(
         tokio::spawn(dispatcher.run(mail_stopped.clone()))
     });
     let ended = tokio::select! {
-        name = told_to_stop => { tracing::info!(signal = name, "stopping"); Ok(()) }
+        name = stop_requested => { tracing::info!(signal = name, "stopping"); Ok(()) }
         why = node.failed() => {
             // Logged at once: anything that waits for an unresponsive disk may never end.
             tracing::error!(%why, "consensus has failed and will not go on");
-            end_at_last();
+            exit_after_timeout();
             Err(anyhow::anyhow!("consensus has failed and will not go on: {why}"))
         }
     };
@@ -190,7 +190,7 @@ pub async fn serve(
 
 /// Ends the process later, whatever still waits by then for a disk that does not answer. What was acknowledged is on other disks
 /// too, and whoever starts the node again should be able to.
-fn end_at_last() {
+fn exit_after_timeout() {
     let end = || {
         std::thread::sleep(END_TIMEOUT);
         tracing::error!("a task still waits for the disk; exiting without it");
@@ -227,7 +227,7 @@ fn parts(
         },
         transport: Arc::new(transport.context("cannot set up the HTTP client for peers")?),
         key,
-        configured: founders(config),
+        configured: initial_members(config),
         clock: Arc::new(LeaderClock(clock)),
         app: Arc::new(BookingApp),
         tuning: tuning(&config.cluster.name, &config.raft),
@@ -253,7 +253,7 @@ fn tuning(cluster_name: &str, raft: &RaftSettings) -> Tuning {
     }
 }
 
-fn founders(config: &Config) -> BTreeMap<u64, Address> {
+fn initial_members(config: &Config) -> BTreeMap<u64, Address> {
     let address = |node: &NodeSettings| Address {
         peer: node.peer.to_string(),
         http: node.http.to_string(),
@@ -269,7 +269,7 @@ fn mib(count: u64) -> usize {
     usize::try_from(count << 20).unwrap_or(usize::MAX)
 }
 
-async fn told(mut stop: watch::Receiver<bool>) {
+async fn stopped(mut stop: watch::Receiver<bool>) {
     // A sender that is gone has nothing left to wait for either.
     let _ = stop.wait_for(|stop| *stop).await;
 }
@@ -290,7 +290,7 @@ async fn keep_sealed(data: Arc<DataDir>) {
 }
 
 /// Listens from now on for signals that ask this process to stop, and ends with the name of the first.
-fn told_by_signal() -> anyhow::Result<impl Future<Output = &'static str>> {
+fn stop_signal() -> anyhow::Result<impl Future<Output = &'static str>> {
     let mut terminate = signal(SignalKind::terminate()).context("cannot listen for SIGTERM")?;
     let mut interrupt = signal(SignalKind::interrupt()).context("cannot listen for SIGINT")?;
     Ok(async move {

@@ -60,7 +60,7 @@ impl Scopes {
     }
 
     /// Whether there is at least one scope, and all are known to this version.
-    pub(crate) fn are_sound(self) -> bool {
+    pub(crate) fn are_valid(self) -> bool {
         self == self.iter().collect() && self.0 != 0
     }
 }
@@ -171,9 +171,9 @@ mod tests {
         assert!(some.contains(Scope::Read) && some.contains(Scope::Admin));
         assert!(!some.contains(Scope::Book));
         assert!(some.iter().eq([Scope::Read, Scope::Admin]));
-        assert!(some.are_sound());
-        assert!(!Scopes::default().are_sound());
-        assert!(!Scopes(9).are_sound());
+        assert!(some.are_valid());
+        assert!(!Scopes::default().are_valid());
+        assert!(!Scopes(9).are_valid());
     }
 
     #[test]

@@ -33,7 +33,7 @@ impl Entry<'_> {
         if !(1..=MAX_API_TOKEN_TTL_MS).contains(&made.ttl_ms) {
             return Err(Refusal::Invalid(Invalid::ApiTokenTtl));
         }
-        if !made.scopes.are_sound() {
+        if !made.scopes.are_valid() {
             return Err(Refusal::Invalid(Invalid::Scopes));
         }
         let (expired, left): (Vec<ApiToken>, Vec<ApiToken>) = self

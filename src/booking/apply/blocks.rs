@@ -127,7 +127,7 @@ impl Entry<'_> {
             keys::block::get(self.store, space, id).ok_or(Refusal::NotFound(Kind::Block))?;
         self.forget_block(&block);
         for desk in &block.desks {
-            self.serving.freed.push((space, *desk, block.interval));
+            self.promotion.freed.push((space, *desk, block.interval));
         }
         let (desks, interval) = (block.desks, block.interval);
         self.record(

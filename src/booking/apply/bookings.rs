@@ -6,7 +6,7 @@ use crate::{
     bookings::{
         booking::{Booking, Hold},
         judge::{
-            Case, MAX_BOOKING_MS, MAX_DAYS_TOUCHED, Moving, Place, Rule, Wish, check_coherent,
+            Candidate, Case, MAX_BOOKING_MS, MAX_DAYS_TOUCHED, Moving, Place, Rule, check_coherent,
             may_change, may_give_up,
         },
     },
@@ -20,7 +20,7 @@ use crate::{
 
 /// The group, series or waitlist entry that a booking belongs to.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Bonds {
+pub(super) struct Links {
     pub(super) group: Option<GroupId>,
     pub(super) series: Option<SeriesId>,
     pub(super) hold: Option<Hold>,
@@ -35,19 +35,19 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
         let user = guest(self.store, self.actor, for_user, desk)?;
-        let wish = Wish {
+        let candidate = Candidate {
             user,
             desk,
             placement,
             moving: None,
         };
-        let place = self.case(wish)?.decide(Rule::ALL)?;
-        let booking = self.book(user, &place, placement, Bonds::default());
-        self.tell_booked(&booking);
+        let place = self.case(candidate)?.decide(Rule::ALL)?;
+        let booking = self.book(user, &place, placement, Links::default());
+        self.record_booked(&booking);
         Ok(Outcome::Booking(booking))
     }
 
-    pub(super) fn tell_booked(&mut self, booking: &Booking) {
+    pub(super) fn record_booked(&mut self, booking: &Booking) {
         let (id, desk, interval) = (booking.id, booking.desk, booking.interval);
         self.record(
             booking.space,
@@ -59,8 +59,8 @@ impl Entry<'_> {
         );
     }
 
-    pub(super) fn case<'a>(&'a self, wish: Wish<'a>) -> Result<Case<'a>, Refusal> {
-        Case::of(self.store, self.now(), wish)
+    pub(super) fn case<'a>(&'a self, candidate: Candidate<'a>) -> Result<Case<'a>, Refusal> {
+        Case::of(self.store, self.now(), candidate)
     }
 
     /// Writes a booking that has passed the rules.
@@ -69,7 +69,7 @@ impl Entry<'_> {
         user: UserId,
         place: &Place,
         placement: &Placement,
-        bonds: Bonds,
+        links: Links,
     ) -> Booking {
         let Place {
             desk,
@@ -93,12 +93,12 @@ impl Entry<'_> {
             index: self.stamp.index,
             zone: desk.zone,
             local: placement.local,
-            group: bonds.group,
-            series: bonds.series,
+            group: links.group,
+            series: links.series,
             checked_in_at: None,
             released_at: None,
             check_in: check_in.map(|rule| rule.window(placement.interval)),
-            hold: bonds.hold,
+            hold: links.hold,
         };
         keys::booking::put_new(self.store, &booking);
         keys::booking_of_user::put(self.store, user, booking.id);
@@ -111,20 +111,20 @@ impl Entry<'_> {
     fn occupy(&mut self, booking: &Booking) {
         keys::desk_sheet::insert(self.store, booking.space, booking.desk, taken(booking));
         keys::user_sheet::insert(self.store, booking.user, stay(booking));
-        self.expect_somebody(booking);
-        self.promise_reminder(booking);
+        self.await_check_in(booking);
+        self.schedule_reminder(booking);
     }
 
     /// Frees the desk. Every booking that loses its desk goes through here.
     pub(super) fn vacate(&mut self, booking: &Booking) {
         keys::desk_sheet::remove(self.store, booking.space, booking.desk, taken(booking));
         keys::user_sheet::remove(self.store, booking.user, stay(booking));
-        self.expect_nobody(booking);
-        self.retract_reminder(booking);
+        self.stop_awaiting_check_in(booking);
+        self.cancel_reminder(booking);
         let freed = (booking.space, booking.desk, booking.interval);
-        self.serving.freed.push(freed);
+        self.promotion.freed.push(freed);
         let given_up = (booking.user, booking.space, booking.interval);
-        self.serving.given_up.insert(given_up);
+        self.promotion.given_up.insert(given_up);
     }
 
     pub(super) fn move_booking(
@@ -150,7 +150,7 @@ impl Entry<'_> {
             booking: &old,
             at_any_time: authority.manages(old.space),
         };
-        let case = self.case(Wish {
+        let case = self.case(Candidate {
             user: old.user,
             desk: to.0,
             placement,
@@ -178,16 +178,16 @@ impl Entry<'_> {
             ..old.clone()
         };
         if let Some(hold) = old.hold {
-            self.hold_is_wanted(hold, id);
+            self.confirm_hold_implicitly(hold, id);
         }
         self.vacate(&old);
         self.occupy(&new);
         self.save_booking(&mut new);
-        self.tell_moved(&old, &new);
+        self.record_moved(&old, &new);
         Ok(Outcome::Booking(new))
     }
 
-    fn tell_moved(&mut self, old: &Booking, new: &Booking) {
+    fn record_moved(&mut self, old: &Booking, new: &Booking) {
         let (booking, desk, interval) = (old.id, old.desk, old.interval);
         if old.space == new.space {
             let (from_desk, from) = (desk, interval);
@@ -211,7 +211,7 @@ impl Entry<'_> {
                     interval,
                 },
             );
-            self.tell_booked(new);
+            self.record_booked(new);
         }
     }
 
@@ -259,7 +259,7 @@ impl Entry<'_> {
     /// Every change of a booking goes through here, which keeps the statistics in step.
     pub(super) fn save_booking(&mut self, booking: &mut Booking) {
         let old = keys::booking::get(self.store, booking.id);
-        self.count_anew(&old.expect("what changes was there before"), booking);
+        self.recount(&old.expect("what changes was there before"), booking);
         booking.version += 1;
         booking.index = self.stamp.index;
         keys::booking::put(self.store, booking);
@@ -332,13 +332,13 @@ impl Entry<'_> {
             week: interval,
             local: row.local,
         };
-        let wish = Wish {
+        let candidate = Candidate {
             user: row.user,
             desk: row.desk,
             placement: &placement,
             moving: None,
         };
-        let case = self.case(wish)?;
+        let case = self.case(candidate)?;
         if !case.is_in(space) {
             return Err(Refusal::NotFound(Kind::Desk));
         }
@@ -346,7 +346,7 @@ impl Entry<'_> {
             return Err(Refusal::TooLong);
         }
         let place = case.decide(Rule::OF_IMPORTS)?;
-        Ok(self.book(row.user, &place, &placement, Bonds::default()))
+        Ok(self.book(row.user, &place, &placement, Links::default()))
     }
 }
 

@@ -6,7 +6,7 @@
 
 use super::Entry;
 use crate::{
-    bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_SHEETS_LOOKED_AT},
+    bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_SHEETS_READ},
     ids::{BookingId, DeskId, SpaceId},
     instant::{Instant, Interval, UtcDay},
     keys::{self, desk_sheet::Taken},
@@ -16,7 +16,7 @@ use crate::{
 use std::collections::BTreeSet;
 
 impl Entry<'_> {
-    pub(super) fn clear(
+    pub(super) fn bulk_cancel(
         &mut self,
         space: SpaceId,
         bulk_cancel: &BulkCancel,
@@ -24,11 +24,11 @@ impl Entry<'_> {
         self.require_staff_of(space)?;
         keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         bulk_cancel.validate().map_err(Refusal::Invalid)?;
-        let desks = self.desks_to_clear(space, bulk_cancel)?;
+        let desks = self.selected_desks(space, bulk_cancel)?;
         let starts = bulk_cancel.interval.starts().max(self.now());
         let interval = Interval::new(starts, bulk_cancel.interval.ends());
         let interval = interval.map_err(|_| Refusal::InThePast)?;
-        let (found, resume_at) = self.bookings_to_clear(space, desks.as_ref(), interval);
+        let (found, resume_at) = self.bookings_to_cancel(space, desks.as_ref(), interval);
         for id in &found {
             let booking = keys::booking::get(self.store, *id);
             self.cancel(booking.expect("a sheet names bookings that exist"));
@@ -44,7 +44,7 @@ impl Entry<'_> {
     }
 
     /// The selected desks; `None` for all desks of the space.
-    fn desks_to_clear(
+    fn selected_desks(
         &self,
         space: SpaceId,
         bulk_cancel: &BulkCancel,
@@ -84,7 +84,7 @@ impl Entry<'_> {
     }
 
     /// As many cancellable bookings as one entry cancels, and the time from which to look for more.
-    fn bookings_to_clear(
+    fn bookings_to_cancel(
         &self,
         space: SpaceId,
         desks: Option<&BTreeSet<DeskId>>,
@@ -93,7 +93,7 @@ impl Entry<'_> {
         let (mut found, mut looked_at): (Vec<BookingId>, usize) = (Vec::new(), 0);
         for day in keys::desk_sheet::days(self.store, space, interval) {
             let resume_at = Some(interval.starts().max(day.starts()));
-            if looked_at >= MAX_SHEETS_LOOKED_AT {
+            if looked_at >= MAX_SHEETS_READ {
                 return (found, resume_at);
             }
             let (read, sheets) = self.sheets(space, day, desks);

@@ -46,9 +46,9 @@ impl Entry<'_> {
             return Err(Refusal::CheckInTooLate { closed_at });
         }
         if let Some(hold) = booking.hold.take() {
-            self.hold_is_wanted(hold, booking.id);
+            self.confirm_hold_implicitly(hold, booking.id);
         }
-        self.expect_nobody(&booking);
+        self.stop_awaiting_check_in(&booking);
         booking.checked_in_at = Some(self.now());
         self.save_booking(&mut booking);
         let (id, desk, interval) = (booking.id, booking.desk, booking.interval);
@@ -106,14 +106,14 @@ impl Entry<'_> {
     }
 
     /// Sets the timer for the end of the check-in window.
-    pub(super) fn expect_somebody(&mut self, booking: &Booking) {
+    pub(super) fn await_check_in(&mut self, booking: &Booking) {
         if let Some(timer) = no_show(booking) {
             self.arm(timer);
         }
     }
 
     /// Removes that timer: the user has come, or need not come any more.
-    pub(super) fn expect_nobody(&mut self, booking: &Booking) {
+    pub(super) fn stop_awaiting_check_in(&mut self, booking: &Booking) {
         if let Some(timer) = no_show(booking) {
             self.disarm(timer);
         }
@@ -129,7 +129,7 @@ impl Entry<'_> {
         if rules.check_in.is_none() {
             return;
         }
-        if self.was_away_at(timer.due) {
+        if self.was_down_at(timer.due) {
             // The user may be there, but could not check in during the outage.
             booking.check_in = None;
             return self.save_booking(&mut booking);

@@ -72,14 +72,14 @@ impl Entry<'_> {
         if keys::feed::get(self.store, user).is_some_and(|feed| is_older(feed.created_at)) {
             self.drop_feed(user);
         }
-        self.take_for_verified(user);
+        self.mark_verified(user);
         Ok(Outcome::Done)
     }
 
     pub(super) fn verify_email(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {
         self.require_system()?;
         let user = self.owner(token, Purpose::EmailVerification)?;
-        self.take_for_verified(user);
+        self.mark_verified(user);
         Ok(Outcome::Done)
     }
 
@@ -125,7 +125,7 @@ impl Entry<'_> {
         }
     }
 
-    fn take_for_verified(&mut self, user: UserId) {
+    fn mark_verified(&mut self, user: UserId) {
         self.forget_email(user, Purpose::EmailVerification);
         let mut user = keys::user::get(self.store, user).expect("accounts are never removed");
         if user.email_verified_at.is_none() {

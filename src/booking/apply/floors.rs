@@ -58,8 +58,8 @@ impl Entry<'_> {
         let moved = self.put_floor_desks(&hall, drafts);
         let zones = hall.zones.iter().map(|zone| zone.id).collect();
         // The rules of its zones are kept beside a hall, and are what its schedule rests on.
-        let is_ruled_anew = self.schedule_revision(space)? != revision;
-        if moved || is_ruled_anew || old.as_ref() != Some(&hall) {
+        let has_new_rules = self.schedule_revision(space)? != revision;
+        if moved || has_new_rules || old.as_ref() != Some(&hall) {
             hall.version += 1;
             keys::hall::put(self.store, &hall);
             self.record(space, EventKind::HallChanged { hall: id });

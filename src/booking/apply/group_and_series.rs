@@ -3,14 +3,14 @@
 //! The bookings are judged in order over a [`ScratchStore`] that holds the earlier ones. Every refusal is reported, not only the
 //! first. Nothing is written until all have passed.
 
-use super::{Entry, bookings::Bonds};
+use super::{Entry, bookings::Links};
 use crate::{
     accounts::account::User,
     authorization::{Authority, guest},
     bookings::{
         booking::Booking,
         group_and_series::{Conflict, Group, MAX_OCCURRENCES, MAX_SEATS, Seat, Series},
-        judge::{Case, Place, Rule, Wish, check_coherent, may_change, may_give_up},
+        judge::{Candidate, Case, Place, Rule, check_coherent, may_change, may_give_up},
         recurrence::Recurrence,
     },
     command::Placement,
@@ -18,7 +18,7 @@ use crate::{
     instant::Instant,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
     reply::{Invalid, Kind, Outcome, Refusal},
-    scratch_store::Draft,
+    scratch_store::ScratchStore,
     store::Store,
 };
 
@@ -52,13 +52,13 @@ impl Entry<'_> {
             placement: &seat.placement,
         });
         let parts: Vec<Part<'_>> = parts.collect();
-        let passed = self.judge_together(space, &parts)?;
+        let passed = self.judge_parts(space, &parts)?;
         let id = GroupId::assigned(self.stamp.index, self.ordinal());
-        let bonds = Bonds {
+        let links = Links {
             group: Some(id),
-            ..Bonds::default()
+            ..Links::default()
         };
-        let bookings = self.book_together(&passed, bonds);
+        let bookings = self.book_parts(&passed, links);
         let group = Group {
             id,
             space,
@@ -111,13 +111,13 @@ impl Entry<'_> {
             placement,
         });
         let parts: Vec<Part<'_>> = parts.collect();
-        let passed = self.judge_together(space, &parts)?;
+        let passed = self.judge_parts(space, &parts)?;
         let id = SeriesId::assigned(self.stamp.index, self.ordinal());
-        let bonds = Bonds {
+        let links = Links {
             series: Some(id),
-            ..Bonds::default()
+            ..Links::default()
         };
-        let bookings = self.book_together(&passed, bonds);
+        let bookings = self.book_parts(&passed, links);
         let series = Series {
             id,
             space,
@@ -135,19 +135,19 @@ impl Entry<'_> {
     ///
     /// # Errors
     /// The conflicts of all parts; or a stale schedule, if they must all be placed again.
-    fn judge_together<'p>(
+    fn judge_parts<'p>(
         &self,
         space: SpaceId,
         parts: &[Part<'p>],
     ) -> Result<Vec<Passed<'p>>, Refusal> {
-        let mut draft = Draft::over(self.store);
+        let mut scratch = ScratchStore::over(self.store);
         let mut passed: Vec<(u16, Passed<'p>)> = Vec::with_capacity(parts.len());
         let mut conflicts = Vec::new();
         for (part, number) in parts.iter().zip(0u16..) {
             check_coherent(part.placement)?;
-            match self.judge_part(&draft, space, part) {
+            match self.judge_part(&scratch, space, part) {
                 Ok(one) => {
-                    self.pencil_in(&mut draft, number, &one);
+                    self.enter_provisionally(&mut scratch, number, &one);
                     passed.push((number, one));
                 }
                 Err(refusal @ Refusal::StaleSchedule { .. }) => return Err(refusal),
@@ -171,13 +171,13 @@ impl Entry<'_> {
         part: &Part<'p>,
     ) -> Result<Passed<'p>, Refusal> {
         let user = part.user.clone()?;
-        let wish = Wish {
+        let candidate = Candidate {
             user,
             desk: part.desk,
             placement: part.placement,
             moving: None,
         };
-        let case = Case::of(store, self.now(), wish)?;
+        let case = Case::of(store, self.now(), candidate)?;
         if !case.is_in(space) {
             return Err(Refusal::OtherSpace);
         }
@@ -190,22 +190,27 @@ impl Entry<'_> {
     }
 
     /// Enters a part on the scratch store's sheets, under a provisional id made from its position in the request.
-    fn pencil_in(&self, draft: &mut Draft<'_>, number: u16, passed: &Passed<'_>) {
+    fn enter_provisionally(
+        &self,
+        scratch: &mut ScratchStore<'_>,
+        number: u16,
+        passed: &Passed<'_>,
+    ) {
         let (desk, interval) = (&passed.place.desk, passed.placement.interval);
-        let booking = self.pencilled(number);
+        let booking = self.provisional_id(number);
         let taken = Taken { interval, booking };
-        keys::desk_sheet::insert(draft, desk.space, desk.id, taken);
+        keys::desk_sheet::insert(scratch, desk.space, desk.id, taken);
         let stay = Stay {
             interval,
             booking,
             space: desk.space,
             zone: desk.zone,
         };
-        keys::user_sheet::insert(draft, passed.user, stay);
+        keys::user_sheet::insert(scratch, passed.user, stay);
     }
 
     /// An id that no booking has yet: what was due before this command may have made some in this very entry.
-    fn pencilled(&self, number: u16) -> BookingId {
+    fn provisional_id(&self, number: u16) -> BookingId {
         BookingId::assigned(self.stamp.index, self.next_ordinal + number)
     }
 
@@ -220,7 +225,7 @@ impl Entry<'_> {
             Refusal::SlotTaken { taken } => {
                 one.place.desk.id == desk && one.placement.interval == *taken
             }
-            Refusal::UserAlreadyBooked { booking } => *booking == self.pencilled(*number),
+            Refusal::UserAlreadyBooked { booking } => *booking == self.provisional_id(*number),
             _ => false,
         };
         match passed.iter().find(is_that) {
@@ -229,7 +234,7 @@ impl Entry<'_> {
         }
     }
 
-    fn book_together(&mut self, passed: &[Passed<'_>], bonds: Bonds) -> Vec<Booking> {
+    fn book_parts(&mut self, passed: &[Passed<'_>], links: Links) -> Vec<Booking> {
         let mut bookings = Vec::with_capacity(passed.len());
         for Passed {
             user,
@@ -237,8 +242,8 @@ impl Entry<'_> {
             placement,
         } in passed
         {
-            let booking = self.book(*user, place, placement, bonds);
-            self.tell_booked(&booking);
+            let booking = self.book(*user, place, placement, links);
+            self.record_booked(&booking);
             bookings.push(booking);
         }
         bookings
@@ -250,7 +255,7 @@ impl Entry<'_> {
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
             .ok_or(Refusal::NotFound(Kind::Group))?;
         let owner = group.organiser;
-        let bookings = self.cancel_together(owner, group.bookings(), Instant::EPOCH)?;
+        let bookings = self.cancel_parts(owner, group.bookings(), Instant::EPOCH)?;
         Ok(Outcome::Group { group, bookings })
     }
 
@@ -264,7 +269,7 @@ impl Entry<'_> {
             .filter(|series| authority.covers(series.user) || authority.manages(series.space))
             .ok_or(Refusal::NotFound(Kind::Series))?;
         let from = from.unwrap_or(Instant::EPOCH);
-        let bookings = self.cancel_together(series.user, series.bookings(), from)?;
+        let bookings = self.cancel_parts(series.user, series.bookings(), from)?;
         Ok(Outcome::Series { series, bookings })
     }
 
@@ -273,7 +278,7 @@ impl Entry<'_> {
     ///
     /// # Errors
     /// Some bookings are left and none can be cancelled: the refusal for the first of them.
-    fn cancel_together(
+    fn cancel_parts(
         &mut self,
         owner: UserId,
         ids: impl Iterator<Item = BookingId>,

@@ -348,7 +348,9 @@ impl Entry<'_> {
             && news
             && let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX)
         {
-            self.serving.freed.push((desk.space, desk.id, from_now_on));
+            self.promotion
+                .freed
+                .push((desk.space, desk.id, from_now_on));
         }
         self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
     }

@@ -39,10 +39,10 @@ impl Entry<'_> {
         outbox.cursor = to;
         for tried in stuck {
             if keys::failed_email::get(self.store, tried.letter).is_none() {
-                self.note_try(&mut outbox, tried, 0);
+                self.record_attempt(&mut outbox, tried, 0);
             }
         }
-        self.bury(&mut outbox);
+        self.prune_dead_emails(&mut outbox);
         keys::mail_outbox::put(self.store, &outbox);
         Ok(Outcome::Cursor(to))
     }
@@ -56,10 +56,10 @@ impl Entry<'_> {
         for tried in letters {
             if let Some(letter) = keys::failed_email::get(self.store, tried.letter) {
                 self.forget_failed(&mut outbox, &letter);
-                self.note_try(&mut outbox, tried, letter.attempts);
+                self.record_attempt(&mut outbox, tried, letter.attempts);
             }
         }
-        self.bury(&mut outbox);
+        self.prune_dead_emails(&mut outbox);
         keys::mail_outbox::put(self.store, &outbox);
         Ok(Outcome::Done)
     }
@@ -97,7 +97,7 @@ impl Entry<'_> {
         preferences: &Preferences,
     ) -> Result<Outcome, Refusal> {
         self.account(user)?;
-        if !preferences.are_sound() {
+        if !preferences.are_valid() {
             return Err(Refusal::Invalid(Invalid::ReminderMinutes));
         }
         let before = keys::preferences::get(self.store, user);
@@ -107,7 +107,7 @@ impl Entry<'_> {
     }
 
     /// Records a failed attempt that follows `before` earlier ones.
-    fn note_try(&mut self, outbox: &mut MailOutbox, tried: &Tried, before: u16) {
+    fn record_attempt(&mut self, outbox: &mut MailOutbox, tried: &Tried, before: u16) {
         let Some(trouble) = tried.trouble else {
             return;
         };
@@ -132,7 +132,7 @@ impl Entry<'_> {
     }
 
     /// Removes the oldest dead emails beyond the limit.
-    fn bury(&mut self, outbox: &mut MailOutbox) {
+    fn prune_dead_emails(&mut self, outbox: &mut MailOutbox) {
         if outbox.dead <= MAX_DEAD_EMAILS {
             return;
         }

@@ -83,7 +83,7 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
         next_ordinal: 0,
         next_event: 0,
         head: None,
-        serving: Promotion::default(),
+        promotion: Promotion::default(),
     };
     let caught_up = entry.fire_due();
     // A build of the active format could not read a newer command, so no build may.
@@ -111,7 +111,7 @@ struct Entry<'a> {
     /// The old and the current head. It is read on first use, and written at the end of the entry if it has changed.
     head: Option<(Head, Head)>,
     /// Pending waitlist promotion.
-    serving: Promotion,
+    promotion: Promotion,
 }
 
 impl Entry<'_> {
@@ -283,7 +283,7 @@ impl Entry<'_> {
                 floor,
                 expected_version,
             } => self.put_floor(space, hall, floor, expected_version),
-            Command::ClearBookings { space, bulk_cancel } => self.clear(space, &bulk_cancel),
+            Command::ClearBookings { space, bulk_cancel } => self.bulk_cancel(space, &bulk_cancel),
             Command::OpenFeed { token_hash } => self.open_feed(token_hash),
             Command::CloseFeed { user } => self.close_feed(user),
             Command::Access(command) => self.decide_access(command),

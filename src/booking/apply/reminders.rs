@@ -26,7 +26,7 @@ const MAX_RESET: usize = 500;
 
 impl Entry<'_> {
     /// Sets the reminder of a booking, if there is time left and the user wants one.
-    pub(super) fn promise_reminder(&mut self, booking: &Booking) {
+    pub(super) fn schedule_reminder(&mut self, booking: &Booking) {
         let minutes = keys::preferences::get(self.store, booking.user).reminder_minutes;
         if let Some(timer) = reminder(booking, minutes)
             && timer.due > self.now()
@@ -35,7 +35,7 @@ impl Entry<'_> {
         }
     }
 
-    pub(super) fn retract_reminder(&mut self, booking: &Booking) {
+    pub(super) fn cancel_reminder(&mut self, booking: &Booking) {
         let minutes = keys::preferences::get(self.store, booking.user).reminder_minutes;
         if let Some(timer) = reminder(booking, minutes) {
             self.disarm(timer);

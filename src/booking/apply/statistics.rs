@@ -16,7 +16,7 @@ impl Entry<'_> {
     }
 
     /// Counts a booking as it is now instead of as it was.
-    pub(super) fn count_anew(&mut self, old: &Booking, new: &Booking) {
+    pub(super) fn recount(&mut self, old: &Booking, new: &Booking) {
         let (less, more) = (Counts::of(old), Counts::of(new));
         if less == more && place(old) == place(new) {
             return;

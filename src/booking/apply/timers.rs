@@ -36,7 +36,7 @@ impl Entry<'_> {
         }
         let principal = std::mem::replace(&mut self.actor, Actor::System);
         for _ in 0..MAX_FIRED_PER_ENTRY {
-            if self.serving.is_exhausted() {
+            if self.promotion.is_exhausted() {
                 break;
             }
             let Some(timer) = keys::timer::first(self.store).filter(|timer| timer.due <= now)
@@ -62,14 +62,14 @@ impl Entry<'_> {
             TimerKind::NoShow => self.release_no_show(timer),
             TimerKind::HoldExpires => self.expire_hold(timer),
             TimerKind::WaitEnds => self.end_wait(timer.id),
-            TimerKind::Owed => self.go_on_serving(timer),
+            TimerKind::PendingWork => self.resume_promotion(timer),
             TimerKind::Reminder => self.remind(timer),
             TimerKind::Reminded => {}
         }
     }
 
     /// Whether the cluster was down at this due time, judging by how late it is handled.
-    pub(super) fn was_away_at(&self, due: Instant) -> bool {
+    pub(super) fn was_down_at(&self, due: Instant) -> bool {
         self.now().ms_since(due) > MAX_LATE_MS
     }
 

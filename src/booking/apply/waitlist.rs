@@ -5,7 +5,7 @@
 
 use super::{
     Entry, full,
-    waitlist_promotion::{Known, Look},
+    waitlist_promotion::{LayoutCache, Search},
 };
 use crate::{
     authorization::{authority, guest},
@@ -13,7 +13,7 @@ use crate::{
         booking::{Booking, Hold},
         judge::check_coherent,
         waitlist::{
-            Held, MAX_REPLACED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, Wanted,
+            Held, MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, Wanted,
             ZonePlacements, is_within_bounds,
         },
     },
@@ -46,13 +46,13 @@ impl Entry<'_> {
         let one = desks.first().ok_or(Refusal::NotFound(Kind::Desk))?;
         // All of them are of one space, which is what counts for who may act for whom.
         let user = guest(self.store, self.actor, for_user, one.id)?;
-        let Look {
+        let Search {
             free,
             may_wait,
-            hindered,
+            passed_over,
             refusal,
             ..
-        } = self.look(user, &placements, &desks, &mut Known::default());
+        } = self.search(user, &placements, &desks, &mut LayoutCache::default());
         if let Some(desk) = free {
             return Err(Refusal::SlotFree { desk });
         }
@@ -72,7 +72,7 @@ impl Entry<'_> {
             held: None,
         };
         self.save_wait(&wait);
-        keys::wait_of_user::put(self.store, user, wait.id, hindered);
+        keys::wait_of_user::put(self.store, user, wait.id, passed_over);
         self.arm(ends(&wait));
         self.record(
             wait.space,
@@ -176,7 +176,7 @@ impl Entry<'_> {
     }
 
     /// Moving a held booking, or checking in to it, confirms it.
-    pub(super) fn hold_is_wanted(&mut self, hold: Hold, booking: BookingId) {
+    pub(super) fn confirm_hold_implicitly(&mut self, hold: Hold, booking: BookingId) {
         let wait = keys::wait::get(self.store, hold.wait);
         let wait = wait.expect("what is held names the entry for which it is held");
         self.confirmed(&wait, booking);
@@ -230,8 +230,8 @@ impl Entry<'_> {
         let held = wait
             .held
             .expect("a timer names an entry that something is held for");
-        if self.was_away_at(timer.due) {
-            return self.give_the_benefit_of_the_doubt(wait, held.booking);
+        if self.was_down_at(timer.due) {
+            return self.extend_hold_after_outage(wait, held.booking);
         }
         self.forget_wait(&wait);
         self.record(
@@ -247,7 +247,7 @@ impl Entry<'_> {
 
     /// The user could not confirm during an outage. The hold is extended; if the booking has begun, it is confirmed, since they may
     /// be sitting there.
-    fn give_the_benefit_of_the_doubt(&mut self, wait: Wait, booking: BookingId) {
+    fn extend_hold_after_outage(&mut self, wait: Wait, booking: BookingId) {
         let mut held = self.held_booking(booking);
         if held.interval.starts() <= self.now() {
             self.take_hold(&wait, held);
@@ -323,7 +323,7 @@ impl Entry<'_> {
     }
 
     /// Whether the space is open for that, and the zone still there.
-    fn could_be_had(&self, wanted: &Wanted, placements: &ZonePlacements) -> bool {
+    fn is_available(&self, wanted: &Wanted, placements: &ZonePlacements) -> bool {
         let is_open = |zone| placements.of(zone).grid.is_ok();
         match (wanted.desk, wanted.zone) {
             (Some(desk), _) => {
@@ -346,7 +346,7 @@ impl Entry<'_> {
         }
         let present = keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         let current = present.schedule_revision;
-        if rows.len() > MAX_REPLACED {
+        if rows.len() > MAX_RESOLVED {
             return Err(Refusal::BadCommand);
         }
         for (_, placements) in &rows {
@@ -365,13 +365,13 @@ impl Entry<'_> {
             let has_place = |placements: &ZonePlacements| {
                 // A held booking stands like any other, whatever the schedule says now.
                 placements.interval() == wait.placements.interval()
-                    && (wait.held.is_some() || self.could_be_had(&wait.wanted, placements))
+                    && (wait.held.is_some() || self.is_available(&wait.wanted, placements))
             };
             match placements.filter(has_place) {
                 Some(placements) => {
                     wait.placements = placements;
                     self.save_wait(&wait);
-                    self.serving.placed_anew.push(id);
+                    self.promotion.resolved.push(id);
                 }
                 None => self.end(&wait, EndOfWait::NoPlace),
             }

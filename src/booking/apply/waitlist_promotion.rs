@@ -18,11 +18,11 @@
 //! The work of one log entry is bounded by [`MAX_CHECKS_PER_ENTRY`]. The rest is stored, with a timer that is due at once. No
 //! command is decided while a timer is due, so nobody can jump the queue.
 
-use super::{Entry, bookings::Bonds, waitlist::expires};
+use super::{Entry, bookings::Links, waitlist::expires};
 use crate::{
     bookings::{
         booking::Hold,
-        judge::{Case, Ground, Rule, Wish},
+        judge::{Candidate, Case, Rule, ZoneContext},
         waitlist::{HOLD_MS, Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
     },
     command::{Actor, Placement},
@@ -30,7 +30,7 @@ use crate::{
     instant::{Instant, Interval, MINUTE_MS},
     keys::{
         self,
-        pending_work::Owed,
+        pending_work::PendingWork,
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
@@ -43,9 +43,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// How many desks one log entry checks. It may exceed this by one waitlist entry with the desks of its hall.
-const MAX_LOOKS_PER_ENTRY: usize = 512;
+const MAX_CHECKS_PER_ENTRY: usize = 512;
 /// How many keys one check may read. A check that reads more, because its user has many bookings, counts as several.
-const KEYS_PER_LOOK: usize = 16;
+const KEYS_PER_CHECK: usize = 16;
 /// How many freed desks one record holds.
 const FREED_PER_RECORD: usize = 64;
 
@@ -58,10 +58,10 @@ pub(super) struct Promotion {
     /// Bookings that users gave up.
     pub(super) given_up: BTreeSet<(UserId, SpaceId, Interval)>,
     /// Entries that were re-resolved. They were passed over while they rested on an old schedule.
-    pub(super) placed_anew: Vec<WaitId>,
+    pub(super) resolved: Vec<WaitId>,
     /// The timer of the work that is being resumed. Any remainder keeps its place before all later work.
     resumed: Option<Timer>,
-    looks_left: usize,
+    checks_left: usize,
 }
 
 impl Default for Promotion {
@@ -69,70 +69,70 @@ impl Default for Promotion {
         Promotion {
             freed: Vec::new(),
             given_up: BTreeSet::new(),
-            placed_anew: Vec::new(),
+            resolved: Vec::new(),
             resumed: None,
-            looks_left: MAX_LOOKS_PER_ENTRY,
+            checks_left: MAX_CHECKS_PER_ENTRY,
         }
     }
 }
 
 impl Promotion {
     pub(super) fn is_exhausted(&self) -> bool {
-        self.looks_left == 0
+        self.checks_left == 0
     }
 
-    fn take_looks(&mut self, looks: usize, keys: usize) {
-        let looks = looks.max(keys / KEYS_PER_LOOK).max(1);
-        self.looks_left = self.looks_left.saturating_sub(looks);
+    fn spend_checks(&mut self, checks: usize, keys: usize) {
+        let checks = checks.max(keys / KEYS_PER_CHECK).max(1);
+        self.checks_left = self.checks_left.saturating_sub(checks);
     }
 }
 
 /// Spaces, zones and desks that were read. Promotion changes none of them, so each is read once.
 #[derive(Default)]
-pub(super) struct Known {
-    grounds: BTreeMap<(SpaceId, Option<ZoneId>), Rc<Ground>>,
+pub(super) struct LayoutCache {
+    contexts: BTreeMap<(SpaceId, Option<ZoneId>), Rc<ZoneContext>>,
     halls: BTreeMap<HallId, Rc<[Desk]>>,
 }
 
 /// The result of a search through all matching desks.
-pub(super) struct Look {
+pub(super) struct Search {
     /// A desk that could be booked.
     pub(super) free: Option<DeskId>,
     /// Whether some desk could be booked if it were not taken.
     pub(super) may_wait: bool,
     /// Whether some desk could be booked but for the user's own bookings.
-    pub(super) hindered: bool,
+    pub(super) passed_over: bool,
     /// Why there is none.
     pub(super) refusal: Option<Refusal>,
     /// How many desks were looked at.
-    looks: usize,
+    checks: usize,
 }
 
 /// The result of offering a desk to an entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Seating {
+enum Offer {
     Done,
     /// Only the user's own bookings prevent it.
-    Hindered,
-    No,
+    PassedOver,
+    Unavailable,
 }
 
 impl Entry<'_> {
-    fn ground(&self, known: &mut Known, desk: &Desk) -> Rc<Ground> {
-        let read = || Rc::new(Ground::of_desk(self.store, desk));
-        let ground = known.grounds.entry((desk.space, desk.zone));
-        Rc::clone(ground.or_insert_with(read))
+    fn context(&self, layout: &mut LayoutCache, desk: &Desk) -> Rc<ZoneContext> {
+        let read = || Rc::new(ZoneContext::of_desk(self.store, desk));
+        let context = layout.contexts.entry((desk.space, desk.zone));
+        Rc::clone(context.or_insert_with(read))
     }
 
-    fn desks_of_hall(&self, known: &mut Known, space: SpaceId, hall: HallId) -> Rc<[Desk]> {
+    fn desks_of_hall(&self, layout: &mut LayoutCache, space: SpaceId, hall: HallId) -> Rc<[Desk]> {
         let read = |id| keys::desk::get(self.store, id).expect("the index of desks names them");
         let all = || keys::desk_of_space::of_hall(self.store, space, hall);
-        let desks = known.halls.entry(hall);
+        let desks = layout.halls.entry(hall);
         Rc::clone(desks.or_insert_with(|| all().into_iter().map(read).collect()))
     }
 
     /// The desks that match an entry.
-    fn desks_for(&self, known: &mut Known, wait: &Wait) -> Vec<Desk> {
+    fn desks_for(&self, layout: &mut LayoutCache, wait: &Wait) -> Vec<Desk> {
         let wanted = &wait.wanted;
         let would_do = |desk: &&Desk| wanted.takes(desk);
         match wanted.desk {
@@ -141,78 +141,78 @@ impl Entry<'_> {
                 desk.iter().filter(would_do).cloned().collect()
             }
             None => {
-                let desks = self.desks_of_hall(known, wait.space, wanted.hall);
+                let desks = self.desks_of_hall(layout, wait.space, wanted.hall);
                 desks.iter().filter(would_do).cloned().collect()
             }
         }
     }
 
     /// Looks for a desk that a user could book now.
-    pub(super) fn look(
+    pub(super) fn search(
         &self,
         user: UserId,
         placements: &ZonePlacements,
         desks: &[Desk],
-        known: &mut Known,
-    ) -> Look {
-        self.look_through(&ReadCache::default(), user, placements, desks, known)
+        layout: &mut LayoutCache,
+    ) -> Search {
+        self.search_cached(&ReadCache::default(), user, placements, desks, layout)
     }
 
     /// As [`Self::search`], with a read cache. Rules about the user and the interval are judged once per zone, and their keys are
     /// read once.
-    fn look_through(
+    fn search_cached(
         &self,
-        memo: &ReadCache,
+        reads: &ReadCache,
         user: UserId,
         placements: &ZonePlacements,
         desks: &[Desk],
-        known: &mut Known,
-    ) -> Look {
-        let store = memo.reader(self.store);
+        layout: &mut LayoutCache,
+    ) -> Search {
+        let store = reads.reader(self.store);
         let mut zones: BTreeMap<Option<ZoneId>, Option<Refusal>> = BTreeMap::new();
-        let mut look = Look {
+        let mut search = Search {
             free: None,
             may_wait: false,
-            hindered: false,
+            passed_over: false,
             refusal: None,
-            looks: 0,
+            checks: 0,
         };
         let mut but_for_the_user = Vec::new();
         for desk in desks {
-            let ground = self.ground(known, desk);
-            let case = self.case_on(&store, user, placements, (desk, &ground));
+            let context = self.context(layout, desk);
+            let case = self.case_on(&store, user, placements, (desk, &context));
             let broken = zones
                 .entry(desk.zone)
                 .or_insert_with(|| case.broken(Rule::OF_WAITING));
             if let Some(refusal) = broken {
-                look.refusal.get_or_insert_with(|| refusal.clone());
+                search.refusal.get_or_insert_with(|| refusal.clone());
                 if refusal.is_about_the_user() {
                     but_for_the_user.push(desk);
                 }
                 continue;
             }
-            look.may_wait = true;
-            look.looks += 1;
+            search.may_wait = true;
+            search.checks += 1;
             if case.broken(Rule::WAITED_FOR).is_none() {
-                look.free = Some(desk.id);
-                return look;
+                search.free = Some(desk.id);
+                return search;
             }
         }
         for desk in but_for_the_user {
             // If the user's bookings prevent every zone, no desk was checked, and a later retry costs nothing extra.
-            if !look.may_wait {
-                look.hindered = true;
+            if !search.may_wait {
+                search.passed_over = true;
                 break;
             }
-            let ground = self.ground(known, desk);
-            look.looks += 1;
-            let case = self.case_on(&store, user, placements, (desk, &ground));
+            let context = self.context(layout, desk);
+            search.checks += 1;
+            let case = self.case_on(&store, user, placements, (desk, &context));
             if case.broken(Rule::WAITED_FOR).is_none() {
-                look.hindered = true;
+                search.passed_over = true;
                 break;
             }
         }
-        look
+        search
     }
 
     fn case_on<'a>(
@@ -220,34 +220,34 @@ impl Entry<'_> {
         store: &'a dyn Store,
         user: UserId,
         placements: &'a ZonePlacements,
-        (desk, ground): (&'a Desk, &'a Ground),
+        (desk, context): (&'a Desk, &'a ZoneContext),
     ) -> Case<'a> {
-        let wish = Wish {
+        let candidate = Candidate {
             user,
             desk: desk.id,
             placement: placements.of(desk.zone),
             moving: None,
         };
-        Case::on(store, self.now(), wish, (desk, ground))
+        Case::on(store, self.now(), candidate, (desk, context))
     }
 
     /// Offers the desks that this log entry has freed to the waitlists.
     pub(super) fn promote_waitlist(&mut self) {
-        let freed = std::mem::take(&mut self.serving.freed);
-        let given_up = std::mem::take(&mut self.serving.given_up);
-        let mut retries = std::mem::take(&mut self.serving.placed_anew);
+        let freed = std::mem::take(&mut self.promotion.freed);
+        let given_up = std::mem::take(&mut self.promotion.given_up);
+        let mut retries = std::mem::take(&mut self.promotion.resolved);
         if freed.is_empty() && given_up.is_empty() && retries.is_empty() {
             return;
         }
-        let principal = std::mem::replace(&mut self.actor, Actor::System);
-        let mut known = Known::default();
+        let actor = std::mem::replace(&mut self.actor, Actor::System);
+        let mut layout = LayoutCache::default();
         let mut spaces: BTreeMap<SpaceId, Vec<(DeskId, Interval)>> = BTreeMap::new();
         for (space, desk, interval) in freed {
             spaces.entry(space).or_default().push((desk, interval));
         }
         for (space, freed) in spaces {
             for some in freed.chunks(FREED_PER_RECORD) {
-                self.give(space, some.to_vec(), None, &mut known);
+                self.give(space, some.to_vec(), None, &mut layout);
             }
         }
         self.note_passed_over(&given_up, &mut retries);
@@ -255,9 +255,9 @@ impl Entry<'_> {
         retries.sort_unstable();
         retries.dedup();
         for wait in retries {
-            self.retry(wait, &mut known);
+            self.retry(wait, &mut layout);
         }
-        self.actor = principal;
+        self.actor = actor;
     }
 
     /// The entries that were passed over, perhaps because of what their users have given up now.
@@ -283,28 +283,28 @@ impl Entry<'_> {
     }
 
     /// Resumes work that an earlier log entry could not finish.
-    pub(super) fn go_on_serving(&mut self, timer: Timer) {
-        let mut known = Known::default();
-        self.serving.resumed = Some(timer);
+    pub(super) fn resume_promotion(&mut self, timer: Timer) {
+        let mut layout = LayoutCache::default();
+        self.promotion.resumed = Some(timer);
         match keys::pending_work::take(self.store, timer.id) {
-            Some(Owed::Freed {
+            Some(PendingWork::Freed {
                 space,
                 freed,
                 after,
-            }) => self.give(space, freed, after, &mut known),
-            Some(Owed::Retry(wait)) => self.retry(wait, &mut known),
+            }) => self.give(space, freed, after, &mut layout),
+            Some(PendingWork::Retry(wait)) => self.retry(wait, &mut layout),
             None => {}
         }
-        self.serving.resumed = None;
+        self.promotion.resumed = None;
     }
 
-    fn owe(&mut self, owed: &Owed) {
-        let timer = self.serving.resumed.unwrap_or_else(|| Timer {
+    fn defer(&mut self, pending: &PendingWork) {
+        let timer = self.promotion.resumed.unwrap_or_else(|| Timer {
             due: self.now(),
-            kind: TimerKind::Owed,
+            kind: TimerKind::PendingWork,
             id: u64::from(self.ordinal()) | self.stamp.index << 16,
         });
-        keys::pending_work::put(self.store, timer.id, owed);
+        keys::pending_work::put(self.store, timer.id, pending);
         self.arm(timer);
     }
 
@@ -314,42 +314,43 @@ impl Entry<'_> {
         space: SpaceId,
         freed: Vec<(DeskId, Interval)>,
         after: Option<WaitId>,
-        known: &mut Known,
+        layout: &mut LayoutCache,
     ) {
         let list = keys::wait_of_space::after(self.store, space, after, MAX_WAITS_PER_SPACE);
         if list.is_empty() {
             return;
         }
-        let desks = self.with_buffers(&freed, known);
+        let desks = self.with_buffers(&freed, layout);
         let mut last = after;
         for (id, listed) in list {
-            let wants = |(desk, around, ground): &&(Desk, Interval, Rc<Ground>)| {
+            let wants = |(desk, around, context): &&(Desk, Interval, Rc<ZoneContext>)| {
                 // An entry on an old schedule is passed over until it is re-resolved.
-                let is_fresh = listed.revision == ground.space().schedule_revision;
+                let is_fresh = listed.revision == context.space().schedule_revision;
                 is_fresh && listed.wanted.takes(desk) && around.overlaps(listed.interval)
             };
-            let (mut wait, mut is_hindered) = (None, false);
-            let memo = ReadCache::default();
-            for (desk, _, ground) in desks.iter().filter(wants).filter(|_| !listed.held) {
-                if self.serving.is_exhausted() {
+            let (mut wait, mut is_passed_over) = (None, false);
+            let reads = ReadCache::default();
+            for (desk, _, context) in desks.iter().filter(wants).filter(|_| !listed.held) {
+                if self.promotion.is_exhausted() {
                     let after = last;
-                    self.owe(&Owed::Freed {
+                    self.defer(&PendingWork::Freed {
                         space,
                         freed,
                         after,
                     });
                     return;
                 }
-                let before = memo.keys();
+                let before = reads.keys();
                 let wait = wait.get_or_insert_with(|| self.listed_wait(id));
-                let seating = self.seat(wait, desk, ground, &memo);
-                self.serving.take_looks(1, memo.keys() - before);
-                is_hindered = seating == Seating::Hindered || is_hindered && seating == Seating::No;
-                if seating == Seating::Done {
+                let offer = self.seat(wait, desk, context, &reads);
+                self.promotion.spend_checks(1, reads.keys() - before);
+                is_passed_over =
+                    offer == Offer::PassedOver || is_passed_over && offer == Offer::Unavailable;
+                if offer == Offer::Done {
                     break;
                 }
             }
-            if let Some(wait) = wait.filter(|_| is_hindered) {
+            if let Some(wait) = wait.filter(|_| is_passed_over) {
                 self.note_whether_passed_over(&wait, true);
             }
             last = Some(id);
@@ -364,46 +365,46 @@ impl Entry<'_> {
     fn with_buffers(
         &self,
         freed: &[(DeskId, Interval)],
-        known: &mut Known,
-    ) -> Vec<(Desk, Interval, Rc<Ground>)> {
+        layout: &mut LayoutCache,
+    ) -> Vec<(Desk, Interval, Rc<ZoneContext>)> {
         let with_buffer = |(desk, interval): &(DeskId, Interval)| {
             let desk = keys::desk::get(self.store, *desk).expect("desks are never deleted");
-            let ground = self.ground(known, &desk);
-            let buffer_ms = u64::from(ground.limits().buffer_minutes) * MINUTE_MS;
-            (desk, interval.widened(buffer_ms), ground)
+            let context = self.context(layout, &desk);
+            let buffer_ms = u64::from(context.limits().buffer_minutes) * MINUTE_MS;
+            (desk, interval.widened(buffer_ms), context)
         };
         freed.iter().map(with_buffer).collect()
     }
 
     /// Tries all matching desks for an entry.
-    fn retry(&mut self, id: WaitId, known: &mut Known) {
+    fn retry(&mut self, id: WaitId, layout: &mut LayoutCache) {
         let Some(wait) = keys::wait::get(self.store, id).filter(|wait| wait.held.is_none()) else {
             return;
         };
-        if self.serving.is_exhausted() {
-            return self.owe(&Owed::Retry(id));
+        if self.promotion.is_exhausted() {
+            return self.defer(&PendingWork::Retry(id));
         }
-        let desks = self.desks_for(known, &wait);
+        let desks = self.desks_for(layout, &wait);
         let Some(any) = desks.first() else {
             return;
         };
-        let current = self.ground(known, any).space().schedule_revision;
+        let current = self.context(layout, any).space().schedule_revision;
         if wait.placements.revision() != current {
             // The entry is retried when it is re-resolved.
-            return self.serving.take_looks(1, 0);
+            return self.promotion.spend_checks(1, 0);
         }
-        let memo = ReadCache::default();
-        let look = self.look_through(&memo, wait.user, &wait.placements, &desks, known);
-        self.serving.take_looks(look.looks, memo.keys());
-        if let Some(free) = look.free
+        let reads = ReadCache::default();
+        let search = self.search_cached(&reads, wait.user, &wait.placements, &desks, layout);
+        self.promotion.spend_checks(search.checks, reads.keys());
+        if let Some(free) = search.free
             && let Some(desk) = desks.iter().find(|desk| desk.id == free)
         {
-            let ground = self.ground(known, desk);
-            if self.seat(&wait, desk, &ground, &memo) == Seating::Done {
+            let context = self.context(layout, desk);
+            if self.seat(&wait, desk, &context, &reads) == Offer::Done {
                 return;
             }
         }
-        self.note_whether_passed_over(&wait, look.hindered);
+        self.note_whether_passed_over(&wait, search.passed_over);
     }
 
     fn note_whether_passed_over(&mut self, wait: &Wait, passed_over: bool) {
@@ -413,34 +414,40 @@ impl Entry<'_> {
     }
 
     /// Gives a desk to an entry, if all rules allow it. `reads` must be current, which it no longer is once a desk was given.
-    fn seat(&mut self, wait: &Wait, desk: &Desk, ground: &Ground, memo: &ReadCache) -> Seating {
+    fn seat(
+        &mut self,
+        wait: &Wait,
+        desk: &Desk,
+        context: &ZoneContext,
+        reads: &ReadCache,
+    ) -> Offer {
         let user = keys::user::get(self.store, wait.user);
         if !user.is_some_and(|user| user.is_active()) {
-            return Seating::No;
+            return Offer::Unavailable;
         }
-        let store = memo.reader(self.store);
-        let case = self.case_on(&store, wait.user, &wait.placements, (desk, ground));
+        let store = reads.reader(self.store);
+        let case = self.case_on(&store, wait.user, &wait.placements, (desk, context));
         if let Some(refusal) = case.broken(Rule::ALL) {
-            let could_be_had =
+            let is_available =
                 refusal.is_about_the_user() && case.broken(Rule::WAITED_FOR).is_none();
-            return if could_be_had {
-                Seating::Hindered
+            return if is_available {
+                Offer::PassedOver
             } else {
-                Seating::No
+                Offer::Unavailable
             };
         }
         let place = case.place();
         let placement: Placement = *wait.placements.of(desk.zone);
         let until = self.hold_until(placement.interval);
-        let bonds = Bonds {
+        let links = Links {
             hold: wait.hold.then_some(Hold {
                 wait: wait.id,
                 until,
             }),
-            ..Bonds::default()
+            ..Links::default()
         };
-        let booking = self.book(wait.user, &place, &placement, bonds);
-        self.tell_booked(&booking);
+        let booking = self.book(wait.user, &place, &placement, links);
+        self.record_booked(&booking);
         let (booking, user) = (booking.id, wait.user);
         if wait.hold {
             self.hold_for(wait.clone(), Held { booking, until });
@@ -453,7 +460,7 @@ impl Entry<'_> {
             };
             self.record(desk.space, promoted);
         }
-        Seating::Done
+        Offer::Done
     }
 
     /// When a hold that begins now expires.

@@ -8,7 +8,7 @@ use crate::{
     ledger::EventKind,
     reply::{Invalid, Kind, Outcome, Refusal},
     webhooks::{
-        Failing, Kinds, MAX_AGAIN, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_RETRY_MS, MAX_WEBHOOKS,
+        Failing, Kinds, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_REDELIVERIES, MAX_RETRY_MS, MAX_WEBHOOKS,
         Progress, State, Webhook, WebhookAction, WebhookCommand, WebhookEvent, WebhookUrl,
         key_from,
     },
@@ -131,32 +131,36 @@ impl Entry<'_> {
         if hook.again.contains(&message) {
             return Ok(Outcome::Webhook(hook));
         }
-        if hook.again.len() >= MAX_AGAIN {
-            return Err(full(MAX_AGAIN));
+        if hook.again.len() >= MAX_REDELIVERIES {
+            return Err(full(MAX_REDELIVERIES));
         }
         hook.again.push(message);
         self.changed_webhook(hook, WebhookAction::Replayed)
     }
 
-    fn advance_webhook(&mut self, id: WebhookId, told: &Progress) -> Result<Outcome, Refusal> {
+    fn advance_webhook(&mut self, id: WebhookId, progress: &Progress) -> Result<Outcome, Refusal> {
         self.require_system()?;
         // The cursor may not pass this entry, or later records would be skipped.
         let bound = MessageId::assigned(self.stamp.index, 0).number();
-        if told.to < told.from || told.to > bound || told.again.len() > MAX_AGAIN {
+        if progress.to < progress.from
+            || progress.to > bound
+            || progress.again.len() > MAX_REDELIVERIES
+        {
             return Err(Refusal::BadCommand);
         }
         let mut hook = self.existing_webhook(id)?;
-        if (hook.version, hook.cursor) != (told.version, told.from) {
+        if (hook.version, hook.cursor) != (progress.version, progress.from) {
             return Ok(Outcome::Cursor(hook.cursor));
         }
-        hook.cursor = told.to;
-        hook.again.retain(|message| !told.again.contains(message));
-        hook.delivered += u64::from(told.delivered);
-        if told.delivered > 0 {
+        hook.cursor = progress.to;
+        hook.again
+            .retain(|message| !progress.again.contains(message));
+        hook.delivered += u64::from(progress.delivered);
+        if progress.delivered > 0 {
             hook.delivered_at = Some(self.now());
             hook.failing = None;
         }
-        if let Some((trouble, retry_in_ms)) = told.failed
+        if let Some((trouble, retry_in_ms)) = progress.failed
             && hook.state == State::Active
         {
             let attempts = hook.failing.map_or(0, |failing| failing.attempts) + 1;

@@ -16,7 +16,7 @@ pub const MAX_BULK_CANCEL_DAYS: u64 = 400;
 /// The most bookings that one entry cancels.
 pub const MAX_BULK_CANCEL_BOOKINGS: usize = 100;
 /// After how many sheets of desks an entry stops looking, once the day it is at is through.
-pub const MAX_SHEETS_LOOKED_AT: usize = 2_048;
+pub const MAX_SHEETS_READ: usize = 2_048;
 
 /// Which bookings of a space are to be cancelled, and what their users are told.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,7 +5,7 @@
 
 use super::{
     booking::Booking,
-    judge::{Case, Ground, Moving, Rule, Verdict, Wish, check_coherent, may_change},
+    judge::{Candidate, Case, Moving, Rule, Verdict, ZoneContext, check_coherent, may_change},
 };
 use crate::{
     authorization::{admission, authority, guest, may_move_to, own_booking},
@@ -39,7 +39,7 @@ pub struct Finding {
 }
 
 /// The user who would get the booking, by rule 1.
-struct Sitter {
+struct Occupant {
     user: UserId,
     /// The booking that would move.
     booking: Option<Booking>,
@@ -47,38 +47,38 @@ struct Sitter {
     at_any_time: bool,
 }
 
-impl Sitter {
+impl Occupant {
     /// No user has this id, so none has bookings that would count or be passed over.
-    const NOBODY: Sitter = Sitter {
+    const NOBODY: Occupant = Occupant {
         user: UserId::from_number(0),
         booking: None,
         at_any_time: false,
     };
 
-    fn of(store: &dyn Store, question: &Question, interval: Interval) -> Result<Sitter, Refusal> {
+    fn of(store: &dyn Store, question: &Question, interval: Interval) -> Result<Occupant, Refusal> {
         let Question { actor, desk, .. } = *question;
         let Some(moving) = question.moving else {
             let user = guest(store, actor, question.for_user, desk)?;
-            return Ok(Sitter {
+            return Ok(Occupant {
                 user,
-                ..Sitter::NOBODY
+                ..Occupant::NOBODY
             });
         };
         let booking = own_booking(store, actor, moving)?;
         may_move_to(store, actor, &booking, (desk, interval))?;
-        Ok(Sitter {
+        Ok(Occupant {
             user: booking.user,
             at_any_time: authority(store, actor)?.manages(booking.space),
             booking: Some(booking),
         })
     }
 
-    fn wish<'a>(&'a self, desk: DeskId, placement: &'a Placement) -> Wish<'a> {
+    fn candidate<'a>(&'a self, desk: DeskId, placement: &'a Placement) -> Candidate<'a> {
         let moving = |booking| Moving {
             booking,
             at_any_time: self.at_any_time,
         };
-        Wish {
+        Candidate {
             user: self.user,
             desk,
             placement,
@@ -91,10 +91,10 @@ impl Sitter {
 pub struct Sieve<'a> {
     store: &'a dyn Store,
     now: Instant,
-    sitter: Sitter,
+    occupant: Occupant,
     /// The rules that are not asked.
     waived: &'static [Rule],
-    grounds: BTreeMap<(SpaceId, Option<ZoneId>), Ground>,
+    contexts: BTreeMap<(SpaceId, Option<ZoneId>), ZoneContext>,
 }
 
 impl<'a> Sieve<'a> {
@@ -104,9 +104,9 @@ impl<'a> Sieve<'a> {
         Sieve {
             store,
             now,
-            sitter: Sitter::NOBODY,
+            occupant: Occupant::NOBODY,
             waived: Rule::OF_PEOPLE,
-            grounds: BTreeMap::new(),
+            contexts: BTreeMap::new(),
         }
     }
 
@@ -121,7 +121,7 @@ impl<'a> Sieve<'a> {
         interval: Interval,
     ) -> Result<Self, Refusal> {
         Ok(Sieve {
-            sitter: Sitter::of(store, question, interval)?,
+            occupant: Occupant::of(store, question, interval)?,
             waived: &[],
             ..Sieve::for_anybody(store, now)
         })
@@ -129,10 +129,10 @@ impl<'a> Sieve<'a> {
 
     /// Whether this desk could be booked so.
     pub fn passes(&mut self, desk: &Desk, placement: &Placement) -> bool {
-        let ground = self.grounds.entry((desk.space, desk.zone));
-        let ground = &*ground.or_insert_with(|| Ground::of_desk(self.store, desk));
-        let wish = self.sitter.wish(desk.id, placement);
-        let case = Case::on(self.store, self.now, wish, (desk, ground));
+        let context = self.contexts.entry((desk.space, desk.zone));
+        let context = &*context.or_insert_with(|| ZoneContext::of_desk(self.store, desk));
+        let candidate = self.occupant.candidate(desk.id, placement);
+        let case = Case::on(self.store, self.now, candidate, (desk, context));
         let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Satisfied;
         check_coherent(placement).is_ok() && Rule::ALL.iter().all(is_kept)
     }
@@ -167,9 +167,12 @@ pub fn check(
     placement: &Placement,
 ) -> Result<Vec<Finding>, Refusal> {
     check_coherent(placement)?;
-    let sitter = Sitter::of(store, question, placement.interval)?;
-    let (wish, booking) = (sitter.wish(question.desk, placement), &sitter.booking);
-    let case = match (Case::of(store, now, wish), booking) {
+    let occupant = Occupant::of(store, question, placement.interval)?;
+    let (candidate, booking) = (
+        occupant.candidate(question.desk, placement),
+        &occupant.booking,
+    );
+    let case = match (Case::of(store, now, candidate), booking) {
         (Err(missing), Some(booking)) => {
             may_change(booking, now)?;
             return Err(missing);

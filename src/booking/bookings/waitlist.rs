@@ -20,7 +20,7 @@ pub const MAX_WAITS_PER_USER: usize = 20;
 /// The most entries on the waitlist of a space.
 pub const MAX_WAITS_PER_SPACE: usize = 1_000;
 /// The most entries that one [`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist) re-resolves.
-pub const MAX_REPLACED: usize = 16;
+pub const MAX_RESOLVED: usize = 16;
 /// How long a desk is held for somebody who has to confirm it, in milliseconds; until the interval starts at the most.
 pub const HOLD_MS: u64 = 15 * MINUTE_MS;
 

@@ -37,18 +37,18 @@ pub(crate) fn before(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<Rec
 
 /// As [`from`], for verification: each record comes with the position in its key, and is `None` if it does not decode as a record of
 /// that position.
-pub(crate) fn doubted(
+pub(crate) fn unverified(
     store: &dyn Store,
     at: (u64, u16),
     limit: usize,
 ) -> Vec<((u64, u16), Option<Record>)> {
     let pairs = store.scan(&key(at), &super::after(&[KIND]), Order::Ascending, limit);
-    let row = |(key, value): &(Vec<u8>, Vec<u8>)| read_doubted(key, value);
+    let row = |(key, value): &(Vec<u8>, Vec<u8>)| read_unverified(key, value);
     pairs.iter().map(row).collect()
 }
 
 /// The place that a key says, and the record there if it is one of that place.
-pub(crate) fn read_doubted(key: &[u8], value: &[u8]) -> ((u64, u16), Option<Record>) {
+pub(crate) fn read_unverified(key: &[u8], value: &[u8]) -> ((u64, u16), Option<Record>) {
     let index = key.get(1..).and_then(<[u8]>::first_chunk);
     let ordinal = key.get(9..).and_then(<[u8]>::first_chunk);
     let place = (

@@ -1,6 +1,6 @@
 //! Cancellation notices: an admin's message to the users whose bookings an entry cancelled.
 //!
-//! Key: `0x54`, log index 8. Value: [`Said`].
+//! Key: `0x54`, log index 8. Value: [`StoredNotice`].
 //!
 //! A cancelled booking's last change is its cancellation, so its index leads to the notice: it needs no field for what few
 //! have. An entry may end other bookings as well (a hold that expires, one that nobody came to), and nothing was said of those,
@@ -18,7 +18,7 @@ const KIND: u8 = 0x54;
 
 /// A notice and the bookings that it is about.
 #[derive(Serialize, Deserialize)]
-struct Said {
+struct StoredNotice {
     notice: Notice,
     /// In order.
     bookings: Vec<BookingId>,
@@ -30,9 +30,9 @@ fn key(index: u64) -> Vec<u8> {
 
 /// The notice about a booking in the entry at this index.
 pub(crate) fn get(store: &dyn Store, index: u64, booking: BookingId) -> Option<Notice> {
-    let said: Said = super::get(store, &key(index))?;
-    let is_meant = said.bookings.binary_search(&booking).is_ok();
-    is_meant.then_some(said.notice)
+    let stored: StoredNotice = super::get(store, &key(index))?;
+    let is_meant = stored.bookings.binary_search(&booking).is_ok();
+    is_meant.then_some(stored.notice)
 }
 
 /// Stores the notice of the entry at this index.
@@ -48,5 +48,5 @@ pub(crate) fn put(
     );
     bookings.sort_unstable();
     let notice = notice.clone();
-    super::put(store, &key(index), &Said { notice, bookings });
+    super::put(store, &key(index), &StoredNotice { notice, bookings });
 }

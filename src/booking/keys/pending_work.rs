@@ -12,11 +12,11 @@ use crate::{
 use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x2f;
-const OWED: u8 = 0;
+const PENDING_WORK: u8 = 0;
 const STALE: u8 = 1;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Owed {
+pub(crate) enum PendingWork {
     /// Desks are free, and the list was looked at up to an entry.
     Freed {
         space: SpaceId,
@@ -33,16 +33,16 @@ fn key(kind: u8, id: u64) -> Vec<u8> {
     super::key(KIND, &[&[kind], &id.to_be_bytes()])
 }
 
-pub(crate) fn put(store: &mut dyn StoreMut, id: u64, owed: &Owed) {
-    super::put(store, &key(OWED, id), owed);
+pub(crate) fn put(store: &mut dyn StoreMut, id: u64, pending: &PendingWork) {
+    super::put(store, &key(PENDING_WORK, id), pending);
 }
 
 /// Removes and returns pending work.
-pub(crate) fn take(store: &mut dyn StoreMut, id: u64) -> Option<Owed> {
-    let key = key(OWED, id);
-    let owed = super::get(store, &key);
+pub(crate) fn take(store: &mut dyn StoreMut, id: u64) -> Option<PendingWork> {
+    let key = key(PENDING_WORK, id);
+    let pending = super::get(store, &key);
     store.delete(&key);
-    owed
+    pending
 }
 
 /// Notes that the list of a space is to be placed again.

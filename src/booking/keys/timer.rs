@@ -20,7 +20,7 @@ pub(crate) enum TimerKind {
     /// Ends a waitlist entry whose interval starts. The id is the waitlist entry's.
     WaitEnds = 3,
     /// Resumes waitlist promotion. The id names the pending work.
-    Owed = 4,
+    PendingWork = 4,
     /// Somebody is reminded of a booking. The id is the booking's.
     Reminder = 5,
     /// Somebody was reminded of a booking that starts then; nothing happens any more. The id is the booking's.
@@ -84,7 +84,7 @@ fn read(key: &[u8]) -> Timer {
             1 => TimerKind::NoShow,
             2 => TimerKind::HoldExpires,
             3 => TimerKind::WaitEnds,
-            4 => TimerKind::Owed,
+            4 => TimerKind::PendingWork,
             5 => TimerKind::Reminder,
             6 => TimerKind::Reminded,
             other => panic!("the state holds a timer of unknown kind {other}"),

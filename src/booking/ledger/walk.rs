@@ -123,7 +123,7 @@ impl PairWalk {
             }
             return;
         }
-        let (place, record) = keys::ledger::read_doubted(key, value);
+        let (place, record) = keys::ledger::read_unverified(key, value);
         let step = record.map_or(Err(Break::Misplaced(place.0, place.1)), |record| {
             self.walked.step(&record)
         });

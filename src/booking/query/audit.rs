@@ -108,7 +108,7 @@ pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bo
         0 => (0, 0),
         _ => (walked.place.0, walked.place.1.saturating_add(1)),
     };
-    let records = keys::ledger::doubted(store, next, limit + 1);
+    let records = keys::ledger::unverified(store, next, limit + 1);
     for (place, record) in records.iter().take(limit) {
         let record = record.as_ref().ok_or(Break::Misplaced(place.0, place.1))?;
         walked.step(record)?;

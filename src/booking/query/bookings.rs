@@ -1,6 +1,6 @@
 //! Queries of bookings, groups and series.
 
-use super::{MAX_PAGE_ITEMS, Page, Stay};
+use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, Stay, desk, space};
 use crate::{
     bookings::{
         booking::{Booking, BookingStatus},

@@ -1,7 +1,7 @@
 //! Waitlist queries: entries with their positions, and lists to re-resolve.
 
 use crate::{
-    bookings::waitlist::{MAX_REPLACED, MAX_WAITS_PER_SPACE, Wait},
+    bookings::waitlist::{MAX_RESOLVED, MAX_WAITS_PER_SPACE, Wait},
     ids::{DeskId, SpaceId, UserId, WaitId},
     keys::{self, wait_of_space::Listed},
     spaces::layout::Space,
@@ -68,7 +68,7 @@ pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<W
     let waits = list
         .into_iter()
         .filter(|(_, listed)| is_outdated(listed))
-        .take(MAX_REPLACED)
+        .take(MAX_RESOLVED)
         .filter_map(|(id, _)| keys::wait::get(store, id))
         .collect();
     Some((space, waits))

@@ -77,7 +77,7 @@ impl Destination {
 
     pub(super) fn write(&mut self, piece: &[u8]) -> anyhow::Result<()> {
         if let Kind::Stream(check) = &mut self.kind {
-            check.push(piece).with_context(|| unsound(&self.name))?;
+            check.push(piece).with_context(|| invalid(&self.name))?;
         }
         let written = self.file.write_all(piece);
         written.with_context(|| format!("cannot write the backup to {}", self.name))?;
@@ -114,15 +114,15 @@ impl Destination {
                 Ok(checked)
             }
             Kind::Stream(mut check) => {
-                let summary = check.finish().with_context(|| unsound(&self.name))?;
-                let info = BackupInfo::read(check.head()).with_context(|| unsound(&self.name))?;
+                let summary = check.finish().with_context(|| invalid(&self.name))?;
+                let info = BackupInfo::read(check.head()).with_context(|| invalid(&self.name))?;
                 Ok((info, summary.entries))
             }
         }
     }
 }
 
-fn unsound(name: &str) -> String {
+fn invalid(name: &str) -> String {
     format!("the backup written to {name} is incomplete or damaged; discard it")
 }
 

@@ -13,7 +13,7 @@ use mesto_storage::snapshot;
 
 use self::destination::Destination;
 use super::client::{Failover, LONG_TRY_TIMEOUT, NodeFailure};
-use super::output::complain;
+use super::output::print_error;
 use super::{Client, ClusterArgs, Method, say};
 use crate::config::Address;
 
@@ -51,7 +51,7 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     let mut destination = Destination::open(&args.file)?;
     let node = fetch(&client, &path, &mut destination).await?;
     let print = if destination.is_stream() {
-        complain
+        print_error
     } else {
         say
     };
@@ -60,7 +60,7 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     print(&format!(
         "{name}: {pairs} entries, {bytes} bytes, from {node}"
     ));
-    tell(&info, print);
+    print_summary(&info, print);
     print("it holds password hashes and the keys that sign access tokens: store it securely");
     Ok(ExitCode::SUCCESS)
 }
@@ -69,7 +69,7 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
 pub(super) fn verify(file: &Path) -> anyhow::Result<ExitCode> {
     let (info, pairs) = check(file)?;
     say(&format!("{}: a backup of {pairs} entries", file.display()));
-    tell(&info, say);
+    print_summary(&info, say);
     say("sound");
     Ok(ExitCode::SUCCESS)
 }
@@ -80,7 +80,7 @@ pub(super) fn check(file: &Path) -> anyhow::Result<(BackupInfo, u64)> {
         .with_context(|| format!("{} is not a valid backup", file.display()))
 }
 
-fn tell(info: &BackupInfo, say: fn(&str)) {
+fn print_summary(info: &BackupInfo, say: fn(&str)) {
     say(&format!(
         "cluster   {}",
         info.cluster.as_deref().unwrap_or("(unknown)")

@@ -12,7 +12,7 @@ use serde_json::Value;
 use thiserror::Error;
 
 use super::{Answer, Client, ClientError, Method, root_cause};
-use crate::cli::output::complain;
+use crate::cli::output::print_error;
 use crate::cli::status::VIEW_PATH;
 use crate::config::Address;
 
@@ -197,7 +197,7 @@ impl Client {
     fn warn_once(&self, warning: String) {
         let line = format!("warning: {warning}");
         if self.warnings.lock().insert(warning) {
-            complain(&line);
+            print_error(&line);
         }
     }
 }

@@ -12,7 +12,7 @@ use tokio::sync::Semaphore;
 use tokio::task::{JoinHandle, JoinSet};
 
 use super::{
-    LoadArgs, Pattern, counters::Counters, fixture::Stage, report::Summary, schedule::Schedule,
+    LoadArgs, Pattern, counters::Counters, fixture::Fixture, report::Summary, schedule::Schedule,
     view::View, work::Work,
 };
 use crate::cli::Client;
@@ -23,13 +23,13 @@ const DRAIN: Duration = Duration::from_secs(65);
 const REFRESH_EVERY: Duration = Duration::from_secs(20);
 
 /// Sends for the given time and sums up.
-pub(super) async fn run(args: &LoadArgs, stage: Stage) -> anyhow::Result<Summary> {
+pub(super) async fn run(args: &LoadArgs, fixture: Fixture) -> anyhow::Result<Summary> {
     check(args)?;
     let client = Client::new(
-        stage.nodes.clone(),
+        fixture.nodes.clone(),
         Duration::from_secs(args.cluster.timeout_s),
     )?;
-    let work = Arc::new(Work::new(args, stage, SystemClock.now_ms())?);
+    let work = Arc::new(Work::new(args, fixture, SystemClock.now_ms())?);
     let inflight = Arc::new(AtomicU64::new(0));
     let refresher = refresh_tokens(Arc::clone(&work), client);
     let view = View::start(args, Arc::clone(&work), Arc::clone(&inflight));
@@ -40,7 +40,7 @@ pub(super) async fn run(args: &LoadArgs, stage: Stage) -> anyhow::Result<Summary
         None => open_loop(args, &work, &inflight).await?,
     };
     let elapsed = work.started.elapsed().saturating_sub(args.warmup());
-    let after = Counters::read(&work.stage.nodes).await;
+    let after = Counters::read(&work.fixture.nodes).await;
     let before = before.await?;
     view.stop();
     refresher.abort();
@@ -73,7 +73,7 @@ fn read_counters_when_warm(args: &LoadArgs, work: &Arc<Work>) -> JoinHandle<Coun
     let warm_at = work.started + args.warmup();
     tokio::spawn(async move {
         tokio::time::sleep_until(warm_at.into()).await;
-        Counters::read(&work.stage.nodes).await
+        Counters::read(&work.fixture.nodes).await
     })
 }
 
@@ -116,7 +116,7 @@ fn dispatch(
     runtime: &tokio::runtime::Handle,
 ) -> u64 {
     let until = args.warmup() + args.duration();
-    let users = work.stage.users.len();
+    let users = work.fixture.users.len();
     let mut random = StdRng::seed_from_u64(args.seed);
     let schedule = Schedule::new(args.rate, args.arrivals, args.seed.wrapping_add(1));
     let mut sent = 0;
@@ -132,7 +132,7 @@ fn dispatch(
         inflight.fetch_add(1, Ordering::Relaxed);
         let (work, inflight) = (Arc::clone(work), Arc::clone(inflight));
         runtime.spawn(async move {
-            work.carry_out(plan, intended).await;
+            work.execute(plan, intended).await;
             inflight.fetch_sub(1, Ordering::Relaxed);
             drop(permit);
         });
@@ -167,7 +167,7 @@ async fn closed_loop(
                     (u64::from(client) << 40) | number,
                 );
                 inflight.fetch_add(1, Ordering::Relaxed);
-                work.carry_out(plan, now).await;
+                work.execute(plan, now).await;
                 inflight.fetch_sub(1, Ordering::Relaxed);
                 sent += u64::from(now >= warm);
                 if think > 0 {
@@ -185,7 +185,7 @@ fn refresh_tokens(work: Arc<Work>, client: Client) -> JoinHandle<()> {
     tokio::spawn(async move {
         loop {
             tokio::time::sleep(REFRESH_EVERY).await;
-            for user in &work.stage.users {
+            for user in &work.fixture.users {
                 // A token that could not be refreshed shows as an unexpected 401 when it expires.
                 drop(user.refresh_if_due(&client).await);
             }

@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use super::{
     LoadArgs,
     counters::Counters,
-    fixture::{SLOT_S, SLOTS, Stage, rfc3339},
+    fixture::{Fixture, SLOT_S, SLOTS, rfc3339},
     mix::Kind,
     report::Summary,
     tally::{Outcome, Sample, Tally},
@@ -35,25 +35,25 @@ const VIEW_EVERY: Duration = Duration::from_secs(1);
 pub(super) async fn run(
     args: &LoadArgs,
     operator: &Client,
-    stage: &Stage,
+    fixture: &Fixture,
     bookings: u64,
 ) -> anyhow::Result<Summary> {
-    let users = stage.users.len().min(stage.desks.len());
+    let users = fixture.users.len().min(fixture.desks.len());
     let room = SLOTS.unsigned_abs() * users as u64;
     let all = args.fill_from..args.fill_from.saturating_add(bookings);
     ensure!(
         all.end <= room,
         "{users} users on {} desks have room for {room} bookings; raise --users and --desks",
-        stage.desks.len()
+        fixture.desks.len()
     );
     let (imported, refused) = (Arc::new(AtomicU64::new(0)), AtomicU64::new(0));
     let tally = Tally::new();
     let view = (!args.quiet).then(|| progress(Arc::clone(&imported), bookings));
-    let before = Counters::read(&stage.nodes).await;
+    let before = Counters::read(&fixture.nodes).await;
     let began = Instant::now();
     let pages = all.clone().step_by(MAX_IMPORT_ROWS).map(|first| {
         let last = (first + MAX_IMPORT_ROWS as u64).min(all.end);
-        page(stage, users as u64, first..last)
+        page(fixture, users as u64, first..last)
     });
     futures_util::stream::iter(pages)
         .map(|page| import(operator, page, &tally))
@@ -68,7 +68,7 @@ pub(super) async fn run(
     if let Some(view) = view {
         view.abort();
     }
-    let counters = Counters::read(&stage.nodes).await.since(&before);
+    let counters = Counters::read(&fixture.nodes).await.since(&before);
     let (imported, refused) = (
         imported.load(Ordering::Relaxed),
         refused.load(Ordering::Relaxed),
@@ -88,24 +88,24 @@ fn place(number: u64, users: u64, desks: u64) -> (u64, u64, u64) {
     (user, (user + slot * users) % desks, slot)
 }
 
-fn page(stage: &Stage, users: u64, numbers: std::ops::Range<u64>) -> Value {
+fn page(fixture: &Fixture, users: u64, numbers: std::ops::Range<u64>) -> Value {
     let at = |position: u64| {
         usize::try_from(position).expect("positions are below the number of users and desks")
     };
     let rows: Vec<Value> = numbers
         .map(|number| {
-            let (user, desk, slot) = place(number, users, stage.desks.len() as u64);
+            let (user, desk, slot) = place(number, users, fixture.desks.len() as u64);
             let starts_at_s =
-                stage.starts_at_s(i64::try_from(slot).expect("slots are below SLOTS"));
+                fixture.starts_at_s(i64::try_from(slot).expect("slots are below SLOTS"));
             json!({
-                "user": stage.users[at(user)].id,
-                "desk": stage.desks[at(desk)],
+                "user": fixture.users[at(user)].id,
+                "desk": fixture.desks[at(desk)],
                 "starts_at": rfc3339(starts_at_s),
                 "ends_at": rfc3339(starts_at_s + SLOT_S),
             })
         })
         .collect();
-    json!({ "space": stage.slug, "bookings": rows })
+    json!({ "space": fixture.slug, "bookings": rows })
 }
 
 /// Sends a page; answers how many of its bookings were taken, and how many were not.

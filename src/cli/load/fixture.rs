@@ -34,7 +34,7 @@ const REGISTER_AT_ONCE: usize = 8;
 
 /// What a run works with.
 #[derive(Debug)]
-pub(super) struct Stage {
+pub(super) struct Fixture {
     pub(super) slug: String,
     pub(super) halls: Vec<String>,
     /// The ids of the desks, in the order of their labels.
@@ -118,7 +118,7 @@ impl Tokens {
 }
 
 /// Creates or finds the space and the users.
-pub(super) async fn prepare(args: &LoadArgs, operator: &Client) -> anyhow::Result<Stage> {
+pub(super) async fn prepare(args: &LoadArgs, operator: &Client) -> anyhow::Result<Fixture> {
     let slug = format!("load-{}", args.desks);
     let path = format!("/api/v1/admin/spaces/{slug}");
     operator
@@ -137,7 +137,7 @@ pub(super) async fn prepare(args: &LoadArgs, operator: &Client) -> anyhow::Resul
     );
     let first_slot = first_slot();
     let users = users(args, operator, first_slot).await?;
-    Ok(Stage {
+    Ok(Fixture {
         slug,
         halls,
         desks,
@@ -319,7 +319,7 @@ fn slot_after(booking: &Value, first_slot: i64) -> Option<i64> {
     (0..SLOTS).contains(&slot).then_some(slot)
 }
 
-impl Stage {
+impl Fixture {
     /// When a slot of the run starts, in seconds since the epoch.
     pub(super) fn starts_at_s(&self, slot: i64) -> i64 {
         (self.first_slot + slot) * SLOT_S

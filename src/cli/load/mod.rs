@@ -142,10 +142,10 @@ pub(crate) fn run(args: &LoadArgs) -> anyhow::Result<ExitCode> {
 
 async fn drive(args: &LoadArgs) -> anyhow::Result<ExitCode> {
     let operator = args.cluster.client()?;
-    let stage = fixture::prepare(args, &operator).await?;
+    let fixture = fixture::prepare(args, &operator).await?;
     let summary = match args.fill {
-        Some(bookings) => fill::run(args, &operator, &stage, bookings).await?,
-        None => engine::run(args, stage).await?,
+        Some(bookings) => fill::run(args, &operator, &fixture, bookings).await?,
+        None => engine::run(args, fixture).await?,
     };
     let lines = if args.json {
         vec![summary.to_json().to_string()]

@@ -7,7 +7,7 @@ use rand::rngs::StdRng;
 use serde::Deserialize;
 
 use super::calls::{Call, Nodes};
-use super::fixture::{SLOT_S, SLOTS, Stage, rfc3339};
+use super::fixture::{Fixture, SLOT_S, SLOTS, rfc3339};
 use super::mix::{Kind, Mix};
 use super::tally::{Outcome, Sample, Tally};
 use super::{LoadArgs, Pattern};
@@ -15,13 +15,13 @@ use super::{LoadArgs, Pattern};
 /// How many desks everyone wants in the hot pattern.
 const HOT_DESKS: usize = 20;
 /// The days ahead that people look at.
-const DAYS_LOOKED_AT: i64 = 60;
+const AVAILABILITY_DAYS: i64 = 60;
 const DAY_S: i64 = 24 * 3_600;
 
 /// Everything that the workers share.
 #[derive(Debug)]
 pub(super) struct Work {
-    pub(super) stage: Stage,
+    pub(super) fixture: Fixture,
     pub(super) nodes: Nodes,
     pub(super) tally: Tally,
     mix: Mix,
@@ -44,7 +44,7 @@ pub(super) struct Plan {
 
 #[derive(Clone, Debug)]
 enum Target {
-    Look { hall: usize, day: i64, hour: u8 },
+    Availability { hall: usize, day: i64, hour: u8 },
     Desk { desk: usize, slot: i64 },
     Held { id: String, desk: usize, slot: i64 },
 }
@@ -55,14 +55,14 @@ struct Booked {
 }
 
 impl Work {
-    pub(super) fn new(args: &LoadArgs, stage: Stage, run: u64) -> anyhow::Result<Self> {
-        let nodes = Nodes::new(&stage.nodes)?;
+    pub(super) fn new(args: &LoadArgs, fixture: Fixture, run: u64) -> anyhow::Result<Self> {
+        let nodes = Nodes::new(&fixture.nodes)?;
         let (mix, pattern) = (args.mix.clone(), args.pattern);
         let hot_start = i64::try_from(run % SLOTS.unsigned_abs())?;
         let started = Instant::now();
         let warm_at = started + args.warmup();
         Ok(Self {
-            stage,
+            fixture,
             nodes,
             tally: Tally::new(),
             mix,
@@ -78,14 +78,14 @@ impl Work {
     pub(super) fn plan(&self, random: &mut StdRng, user: usize, number: u64) -> Plan {
         let mut kind = self.mix.pick(random.random_range(0..self.mix.total()));
         let held = if kind == Kind::Cancel {
-            self.stage.users[user].held.lock().pop_front()
+            self.fixture.users[user].held.lock().pop_front()
         } else {
             None
         };
         let target = match (kind, held) {
-            (Kind::Availability, _) => Target::Look {
-                hall: random.random_range(0..self.stage.halls.len()),
-                day: random.random_range(0..DAYS_LOOKED_AT),
+            (Kind::Availability, _) => Target::Availability {
+                hall: random.random_range(0..self.fixture.halls.len()),
+                day: random.random_range(0..AVAILABILITY_DAYS),
                 hour: random.random_range(6..18),
             },
             (Kind::Cancel, Some((id, desk, slot))) => Target::Held { id, desk, slot },
@@ -103,15 +103,15 @@ impl Work {
     }
 
     fn desk_for(&self, random: &mut StdRng, user: usize) -> Target {
-        let desks = self.stage.desks.len();
+        let desks = self.fixture.desks.len();
         match self.pattern {
             Pattern::Spread => Target::Desk {
                 desk: random.random_range(0..desks),
-                slot: self.stage.users[user].take_slot(),
+                slot: self.fixture.users[user].take_slot(),
             },
             Pattern::Distinct => Target::Desk {
                 desk: user % desks,
-                slot: self.stage.users[user].take_slot(),
+                slot: self.fixture.users[user].take_slot(),
             },
             Pattern::Hot => {
                 let seconds = i64::try_from(self.started.elapsed().as_secs()).unwrap_or(0);
@@ -125,9 +125,9 @@ impl Work {
     }
 
     /// Does it, and counts it. `intended` is when it should have started.
-    pub(super) async fn carry_out(&self, plan: Plan, intended: Instant) {
+    pub(super) async fn execute(&self, plan: Plan, intended: Instant) {
         if let Target::Held { desk, slot, .. } = &plan.target {
-            self.tally.release(*desk, self.stage.starts_at_s(*slot));
+            self.tally.release(*desk, self.fixture.starts_at_s(*slot));
         }
         let reply = self.nodes.send(&self.call(&plan)).await;
         let latency = intended.elapsed();
@@ -135,10 +135,11 @@ impl Work {
         if let (Target::Desk { desk, slot }, Outcome::Done) = (&plan.target, &outcome) {
             match serde_json::from_slice::<Booked>(&reply.body) {
                 Ok(booked) => {
-                    self.tally.acknowledge(*desk, self.stage.starts_at_s(*slot));
+                    self.tally
+                        .acknowledge(*desk, self.fixture.starts_at_s(*slot));
                     // Only what will be cancelled has to be remembered.
                     if self.mix.has(Kind::Cancel) {
-                        self.stage.users[plan.user]
+                        self.fixture.users[plan.user]
                             .held
                             .lock()
                             .push_back((booked.id, *desk, *slot));
@@ -158,14 +159,16 @@ impl Work {
     }
 
     fn call(&self, plan: &Plan) -> Call {
-        let token = self.stage.users[plan.user].token();
+        let token = self.fixture.users[plan.user].token();
         let (path, body) = match &plan.target {
-            Target::Look { hall, day, hour } => (self.look_path(*hall, *day, *hour), None),
+            Target::Availability { hall, day, hour } => {
+                (self.availability_path(*hall, *day, *hour), None)
+            }
             Target::Desk { desk, slot } => {
-                let starts_at_s = self.stage.starts_at_s(*slot);
+                let starts_at_s = self.fixture.starts_at_s(*slot);
                 let body = format!(
                     r#"{{"desk":"{}","starts_at":"{}","ends_at":"{}"}}"#,
-                    self.stage.desks[*desk],
+                    self.fixture.desks[*desk],
                     rfc3339(starts_at_s),
                     rfc3339(starts_at_s + SLOT_S)
                 );
@@ -184,14 +187,14 @@ impl Work {
     }
 
     /// Four hours of one hall on one day: what a floor plan asks for.
-    fn look_path(&self, hall: usize, day: i64, hour: u8) -> String {
-        let date = rfc3339(self.stage.starts_at_s(0) + day * DAY_S);
+    fn availability_path(&self, hall: usize, day: i64, hour: u8) -> String {
+        let date = rfc3339(self.fixture.starts_at_s(0) + day * DAY_S);
         format!(
             "/api/v1/spaces/{}/availability?date={}&from={hour:02}:00&to={:02}:00&hall={}",
-            self.stage.slug,
+            self.fixture.slug,
             date.get(..10).unwrap_or_default(),
             hour + 4,
-            self.stage.halls[hall]
+            self.fixture.halls[hall]
         )
     }
 }

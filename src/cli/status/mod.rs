@@ -130,22 +130,22 @@ pub(super) async fn gather(client: &Client, asked: Vec<(Option<u64>, Address)>) 
     for (node, readiness) in nodes.iter_mut().zip(readiness) {
         node.note_readiness(readiness);
     }
-    let mut strangers = strangers(&nodes);
-    let asks = strangers.iter().map(|node| async {
+    let mut unlisted_members = unlisted_members(&nodes);
+    let asks = unlisted_members.iter().map(|node| async {
         match node.http.parse() {
             Ok(address) => ask_ready(client, &address).await,
             Err(_unusable) => Err("its address is not known".to_owned()),
         }
     });
     let readiness = futures_util::future::join_all(asks).await;
-    for (node, readiness) in strangers.iter_mut().zip(readiness) {
+    for (node, readiness) in unlisted_members.iter_mut().zip(readiness) {
         node.up = readiness.is_ok();
         match &readiness {
             Ok(_) => node.note_readiness(readiness),
             Err(trouble) => node.troubles.push(trouble.clone()),
         }
     }
-    nodes.extend(strangers);
+    nodes.extend(unlisted_members);
     assemble(nodes, &digests)
 }
 
@@ -160,14 +160,14 @@ async fn ask_repeatedly(
             tokio::time::sleep(ROUND_PAUSE).await;
         }
         nodes = ask_all(client, asked).await;
-        for node in nodes.iter().filter(|node| node.has_told()) {
+        for node in nodes.iter().filter(|node| node.has_reported()) {
             digests.note(node.id, &node.view);
         }
-        let told = nodes.iter().filter(|node| node.has_told()).count();
+        let reported = nodes.iter().filter(|node| node.has_reported()).count();
         match digests.agreement() {
-            Agreement::Equal { nodes, .. } if nodes >= told => break,
+            Agreement::Equal { nodes, .. } if nodes >= reported => break,
             Agreement::Differ { .. } => break,
-            _ if told < 2 => break,
+            _ if reported < 2 => break,
             _ => {}
         }
     }
@@ -211,10 +211,10 @@ async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus 
     match tokio::time::timeout(ASK_TIMEOUT, call).await {
         Ok(Ok(answer)) if answer.is_success() => blank("unknown", true, Vec::new(), answer.body),
         Ok(Ok(answer)) => {
-            let said = answer.problem();
+            let problem = answer.problem();
             let trouble = match answer.status {
-                401 | 403 => format!("refuses the operator token ({said})"),
-                _ => format!("does not tell its state ({said})"),
+                401 | 403 => format!("refuses the operator token ({problem})"),
+                _ => format!("does not tell its state ({problem})"),
             };
             blank("unknown", true, vec![trouble], Value::Null)
         }
@@ -228,7 +228,7 @@ fn assemble(mut nodes: Vec<NodeStatus>, digests: &Digests) -> Status {
     // for a deposed leader may not have noticed yet.
     let best = nodes
         .iter()
-        .filter(|node| node.has_told())
+        .filter(|node| node.has_reported())
         .max_by_key(|node| {
             let led = node.view["leader"].is_u64();
             let leads = node.state == "leader";
@@ -272,15 +272,15 @@ fn members_of(node: &NodeStatus) -> BTreeSet<u64> {
 }
 
 /// Members that were not asked, and are known only from other nodes' views.
-fn strangers(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
+fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
     let known: BTreeSet<u64> = nodes.iter().map(|node| node.id).collect();
-    let mut strangers = BTreeMap::new();
+    let mut unlisted_members = BTreeMap::new();
     for member in nodes
         .iter()
         .flat_map(|node| node.view["nodes"].as_array().into_iter().flatten())
     {
         if let Some(id) = member["id"].as_u64().filter(|id| !known.contains(id)) {
-            strangers.entry(id).or_insert_with(|| NodeStatus {
+            unlisted_members.entry(id).or_insert_with(|| NodeStatus {
                 id,
                 http: member["http"].as_str().unwrap_or_default().to_owned(),
                 state: member["state"].as_str().unwrap_or("unknown").to_owned(),
@@ -295,7 +295,7 @@ fn strangers(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
             });
         }
     }
-    strangers.into_values().collect()
+    unlisted_members.into_values().collect()
 }
 
 impl Status {
@@ -323,11 +323,11 @@ impl Status {
     }
 
     fn headline(&self) -> String {
-        let told = self.nodes.iter().any(NodeStatus::has_told);
+        let reported = self.nodes.iter().any(NodeStatus::has_reported);
         let name = self.name.as_deref().unwrap_or("at these addresses");
         let cluster = match &self.cluster {
             Some(id) => id,
-            None if told => "not initialized",
+            None if reported => "not initialized",
             None => "unknown: no node reports its state",
         };
         let leader = match (self.leader, self.claimed) {
@@ -338,7 +338,7 @@ impl Status {
             (None, Some(id)) => {
                 format!(", no node can serve; node {id} was the leader, but no quorum confirms it")
             }
-            (None, None) if told => ", no leader".to_owned(),
+            (None, None) if reported => ", no leader".to_owned(),
             (None, None) => String::new(),
         };
         let term = self
@@ -408,7 +408,7 @@ impl Status {
 
 impl NodeStatus {
     /// Whether it reported its state.
-    fn has_told(&self) -> bool {
+    fn has_reported(&self) -> bool {
         !self.view.is_null()
     }
 
@@ -443,7 +443,7 @@ impl NodeStatus {
                 self.troubles
                     .push(format!("belongs to another cluster, {own}"));
             }
-            (None, Some(_)) if self.has_told() && self.member == Some(true) => {
+            (None, Some(_)) if self.has_reported() && self.member == Some(true) => {
                 let trouble = "is a member, but has no data: replace it under a new number";
                 self.troubles.push(trouble.to_owned());
             }

@@ -45,7 +45,7 @@ fn status(nodes: Vec<NodeStatus>) -> Status {
         digests.note(node.id, &node.view);
     }
     let mut nodes = nodes;
-    nodes.extend(strangers(&nodes));
+    nodes.extend(unlisted_members(&nodes));
     assemble(nodes, &digests)
 }
 

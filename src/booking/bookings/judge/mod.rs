@@ -158,7 +158,7 @@ pub enum Verdict {
 
 /// A booking to be judged.
 #[derive(Clone, Copy)]
-pub(crate) struct Wish<'a> {
+pub(crate) struct Candidate<'a> {
     pub(crate) user: UserId,
     pub(crate) desk: DeskId,
     /// The interval, as the proposer placed it.
@@ -184,15 +184,15 @@ pub(crate) struct Place {
 }
 
 /// The space and the rules of one zone. A caller that judges many desks reads them once.
-pub(crate) struct Ground {
+pub(crate) struct ZoneContext {
     space: Space,
     /// The zone's own rules.
     zone: ZoneRules,
 }
 
-impl Ground {
-    pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Ground {
-        Ground {
+impl ZoneContext {
+    pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> ZoneContext {
+        ZoneContext {
             space: keys::space::get(store, desk.space).expect("spaces are never deleted"),
             zone: keys::zone_rules::of_desk(store, desk).unwrap_or_default(),
         }
@@ -211,9 +211,9 @@ impl Ground {
 pub(crate) struct Case<'a> {
     store: &'a dyn Store,
     now: Instant,
-    wish: Wish<'a>,
+    candidate: Candidate<'a>,
     desk: Borrowed<'a, Desk>,
-    ground: Borrowed<'a, Ground>,
+    context: Borrowed<'a, ZoneContext>,
     /// The limits that apply to the desk.
     rules: Rules,
 }
@@ -290,17 +290,17 @@ impl<'a> Case<'a> {
     pub(crate) fn of(
         store: &'a dyn Store,
         now: Instant,
-        wish: Wish<'a>,
+        candidate: Candidate<'a>,
     ) -> Result<Case<'a>, Refusal> {
-        let desk = keys::desk::get(store, wish.desk).ok_or(Refusal::NotFound(Kind::Desk))?;
-        let ground = Ground::of_desk(store, &desk);
-        let rules = ground.limits();
+        let desk = keys::desk::get(store, candidate.desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let context = ZoneContext::of_desk(store, &desk);
+        let rules = context.limits();
         Ok(Case {
             store,
             now,
-            wish,
+            candidate,
             desk: Borrowed::Own(desk),
-            ground: Borrowed::Own(ground),
+            context: Borrowed::Own(context),
             rules,
         })
     }
@@ -309,16 +309,16 @@ impl<'a> Case<'a> {
     pub(crate) fn on(
         store: &'a dyn Store,
         now: Instant,
-        wish: Wish<'a>,
-        (desk, ground): (&'a Desk, &'a Ground),
+        candidate: Candidate<'a>,
+        (desk, context): (&'a Desk, &'a ZoneContext),
     ) -> Case<'a> {
         Case {
             store,
             now,
-            wish,
+            candidate,
             desk: Borrowed::Shared(desk),
-            ground: Borrowed::Shared(ground),
-            rules: ground.limits(),
+            context: Borrowed::Shared(context),
+            rules: context.limits(),
         }
     }
 
@@ -362,13 +362,13 @@ impl<'a> Case<'a> {
         }
         match rule {
             Rule::NotCancelled | Rule::NotBegun | Rule::CancelDeadline => self.leaving(rule),
-            Rule::SpaceOpen => kept(self.ground.space.details.open, || Refusal::SpaceClosed),
+            Rule::SpaceOpen => kept(self.context.space.details.open, || Refusal::SpaceClosed),
             Rule::DeskActive => kept(self.desk.active, || Refusal::DeskInactive),
             Rule::Schedule => self.schedule(),
             Rule::Grid | Rule::OpeningHours | Rule::Closures => self.grid(rule),
             Rule::NotStarted => kept(self.interval().starts() > self.now, || Refusal::InThePast),
             Rule::MinimumNotice => self.minimum_notice(),
-            Rule::DaysAhead => kept(self.now >= self.wish.placement.bookable_from, || {
+            Rule::DaysAhead => kept(self.now >= self.candidate.placement.bookable_from, || {
                 Refusal::TooFarAhead
             }),
             Rule::LongestBooking => self.longest(),
@@ -383,19 +383,19 @@ impl<'a> Case<'a> {
     }
 
     fn interval(&self) -> Interval {
-        self.wish.placement.interval
+        self.candidate.placement.interval
     }
 
     /// Whether another booking than the one that moves.
     fn is_other(&self, booking: BookingId) -> bool {
-        self.wish
+        self.candidate
             .moving
             .is_none_or(|moving| moving.booking.id != booking)
     }
 
     /// Whether the booking that moves is to go where it is: that changes nothing and is always allowed.
     pub(crate) fn stays_put(&self) -> bool {
-        self.wish.moving.is_some_and(|Moving { booking, .. }| {
+        self.candidate.moving.is_some_and(|Moving { booking, .. }| {
             booking.desk == self.desk.id && booking.interval == self.interval()
         })
     }
@@ -404,7 +404,7 @@ impl<'a> Case<'a> {
         let Some(Moving {
             booking,
             at_any_time,
-        }) = self.wish.moving
+        }) = self.candidate.moving
         else {
             return Verdict::Satisfied;
         };
@@ -428,7 +428,7 @@ impl<'a> Case<'a> {
     }
 
     fn schedule(&self) -> Verdict {
-        let (placement, space) = (self.wish.placement, &self.ground.space);
+        let (placement, space) = (self.candidate.placement, &self.context.space);
         let current = space.schedule_revision;
         kept(
             placement.space == space.id && placement.schedule_revision == current,
@@ -438,14 +438,14 @@ impl<'a> Case<'a> {
 
     /// How many slots the interval covers, if it lies on the grid.
     fn slots(&self) -> Option<u16> {
-        let grid = self.wish.placement.grid.ok()?;
+        let grid = self.candidate.placement.grid.ok()?;
         let whole = grid.slots > 0 && self.interval().length_ms() >= MIN_BOOKING_MS;
         whole.then_some(grid.slots)
     }
 
     /// The proposer names the first of the three that is broken, and does not look at those behind it.
     fn grid(&self, rule: Rule) -> Verdict {
-        let (broken, refusal) = match self.wish.placement.grid {
+        let (broken, refusal) = match self.candidate.placement.grid {
             Ok(_) if self.slots().is_some() => return Verdict::Satisfied,
             Ok(_) | Err(GridRefusal::OffGrid) => (Rule::Grid, Refusal::OffGrid),
             Err(GridRefusal::OutsideOpeningHours) => {
@@ -542,14 +542,14 @@ impl<'a> Case<'a> {
 
     fn is_the_users(&self, taken: &Taken) -> bool {
         let day = taken.interval.starts().day();
-        let stays = keys::user_sheet::get(self.store, self.wish.user, day);
+        let stays = keys::user_sheet::get(self.store, self.candidate.user, day);
         stays.lines().any(|stay| stay.booking == taken.booking)
     }
 
     fn user_free(&self) -> Verdict {
         let interval = self.interval();
         for day in self.days_touched() {
-            let sheet = keys::user_sheet::get(self.store, self.wish.user, day);
+            let sheet = keys::user_sheet::get(self.store, self.candidate.user, day);
             let in_the_way = sheet
                 .overlapping(interval)
                 .find(|stay| self.is_other(stay.booking));

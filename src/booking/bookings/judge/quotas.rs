@@ -26,10 +26,10 @@ impl Case<'_> {
         zones.sort_unstable();
         zones.dedup();
         let has_own = |zone: &ZoneId| {
-            keys::zone_rules::get(self.store, self.ground.space.id, *zone)
+            keys::zone_rules::get(self.store, self.context.space.id, *zone)
                 .is_some_and(|own| sets(&own))
         };
-        let own = if sets(&self.ground.zone) {
+        let own = if sets(&self.context.zone) {
             self.desk.zone
         } else {
             None
@@ -40,8 +40,8 @@ impl Case<'_> {
             zones.retain(|zone| Some(*zone) != self.desk.zone && has_own(zone));
         }
         let (space, moving) = (
-            self.ground.space.id,
-            self.wish.moving.map(|moving| moving.booking.id),
+            self.context.space.id,
+            self.candidate.moving.map(|moving| moving.booking.id),
         );
         let is_listed = move |stay: &Stay| {
             stay.zone
@@ -57,7 +57,8 @@ impl Case<'_> {
             return Verdict::Satisfied;
         };
         let today = self.now.day();
-        let stays = keys::user_sheet::from_day(self.store, self.wish.user, today, MAX_OPEN_SHEETS);
+        let stays =
+            keys::user_sheet::from_day(self.store, self.candidate.user, today, MAX_OPEN_SHEETS);
         let counted = self.counted(&stays, |zone| zone.open_bookings_per_user.is_some());
         let open = counted.filter(|stay| stay.interval.ends() > self.now);
         kept(open.count() < usize::from(max), || {
@@ -69,9 +70,9 @@ impl Case<'_> {
         let Some(max) = self.rules.hours_per_week else {
             return Verdict::Satisfied;
         };
-        let week = self.wish.placement.week;
+        let week = self.candidate.placement.week;
         let (first, sheets) = (week.starts().day(), week.days().count());
-        let stays = keys::user_sheet::from_day(self.store, self.wish.user, first, sheets);
+        let stays = keys::user_sheet::from_day(self.store, self.candidate.user, first, sheets);
         let booked_ms: u64 = self
             .counted(&stays, |zone| zone.hours_per_week.is_some())
             .filter(|stay| week.contains(stay.interval.starts()))

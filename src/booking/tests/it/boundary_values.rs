@@ -33,7 +33,7 @@ fn lasting(ms: u64) -> Interval {
 }
 
 #[test]
-fn a_block_and_a_clearing_have_so_many_desks_and_days() {
+fn a_block_and_a_bulk_cancel_have_so_many_desks_and_days() {
     let block = |number, ms| {
         let draft = BlockDraft {
             desks: desks(number),

@@ -10,7 +10,7 @@ use mesto_booking::{
         invite::MAX_INVITES,
     },
     bookings::{
-        bulk_cancel::{BulkCancel, MAX_SHEETS_LOOKED_AT},
+        bulk_cancel::{BulkCancel, MAX_SHEETS_READ},
         waitlist::{MAX_WAITS_PER_USER, Wanted, ZonePlacements},
     },
     command::Command,
@@ -85,7 +85,7 @@ fn fill(world: &mut World, space: SpaceId, desk: DeskId, name: &str, days: Range
 }
 
 /// Clears forty days of a hall in which nobody is, of which one entry can look at so many sheets a day.
-fn clear_in_vain(world: &mut World, space: SpaceId, hall: HallId, sheets_a_day: usize) {
+fn bulk_cancel_empty_hall(world: &mut World, space: SpaceId, hall: HallId, sheets_a_day: usize) {
     let bulk_cancel = BulkCancel {
         interval: Interval::new(moment(2, 0), moment(42, 0)).unwrap(),
         hall: Some(hall),
@@ -97,7 +97,7 @@ fn clear_in_vain(world: &mut World, space: SpaceId, hall: HallId, sheets_a_day: 
         Actor::Operator,
         Command::ClearBookings { space, bulk_cancel },
     );
-    let days = MAX_SHEETS_LOOKED_AT.div_ceil(sheets_a_day) as u64;
+    let days = MAX_SHEETS_READ.div_ceil(sheets_a_day) as u64;
     let expected = Outcome::BulkCancelled {
         cancelled: 0,
         resume_at: Some(moment(2 + days, 0)),
@@ -106,7 +106,7 @@ fn clear_in_vain(world: &mut World, space: SpaceId, hall: HallId, sheets_a_day: 
 }
 
 #[test]
-fn a_clearing_looks_at_so_many_sheets_and_says_where_to_go_on() {
+fn a_bulk_cancel_looks_at_so_many_sheets_and_says_where_to_go_on() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let [main, attic] = ["main", "attic"].map(|name| world.make_hall(space, name));
@@ -114,11 +114,11 @@ fn a_clearing_looks_at_so_many_sheets_and_says_where_to_go_on() {
     let labels: Vec<String> = (0..60).map(|n| format!("B-{n}")).collect();
     world.make_desks(attic, &labels);
     fill(&mut world, space, desk, "anna", 2..42);
-    clear_in_vain(&mut world, space, attic, 60);
+    bulk_cancel_empty_hall(&mut world, space, attic, 60);
 }
 
 #[test]
-fn a_clearing_of_an_empty_hall_counts_what_it_reads_of_others() {
+fn a_bulk_cancel_of_an_empty_hall_counts_what_it_reads_of_others() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let [full, empty] = ["full", "empty"].map(|name| world.make_hall(space, name));
@@ -131,11 +131,11 @@ fn a_clearing_of_an_empty_hall_counts_what_it_reads_of_others() {
     for (number, desk) in desks.into_iter().enumerate() {
         fill(&mut world, space, desk, &format!("user-{number}"), 2..32);
     }
-    clear_in_vain(&mut world, space, empty, 100);
+    bulk_cancel_empty_hall(&mut world, space, empty, 100);
 }
 
 #[test]
-fn of_letters_that_were_given_up_the_newest_are_kept() {
+fn of_emails_that_were_given_up_the_newest_are_kept() {
     let mut world = World::new();
     let mut report = |number: usize| {
         // The cursor is where the report before has put it; the emails are those of the entry before.
@@ -166,7 +166,7 @@ fn of_letters_that_were_given_up_the_newest_are_kept() {
 }
 
 #[test]
-fn a_letter_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
+fn an_email_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
     let mut world = World::new();
     let tried = |index, n: usize| Tried {
         letter: EmailId::assigned(index, u16::try_from(n).unwrap()),
@@ -269,7 +269,7 @@ fn one_waits_for_so_much_at_a_time() {
 
 /// Lists are read a hundred or two at a time; what a filter lets through may stand behind the first of them.
 #[test]
-fn a_filter_finds_what_stands_behind_the_first_look() {
+fn a_filter_finds_what_stands_behind_the_first_read() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");

@@ -234,12 +234,12 @@ fn the_ledger_is_one_chain_over_all_spaces() {
     world.now = world.now.plus_ms(73 * HOUR_MS);
     world.make_hall(spaces[1], "main");
     let records = query::ledger(&world.store, (0, 0), 10);
-    let told: Vec<_> = records
+    let recorded: Vec<_> = records
         .iter()
         .map(|record| (record.event.space, record.event.actor))
         .collect();
     let by_operator = |space| (Some(space), Actor::Operator);
-    assert_eq!(told, [spaces[0], spaces[1], spaces[1]].map(by_operator));
+    assert_eq!(recorded, [spaces[0], spaces[1], spaces[1]].map(by_operator));
     let chain = records.iter().fold(ChainHash::START, |before, record| {
         assert_eq!(record.chain, record.event.chained(before));
         record.chain

@@ -347,7 +347,7 @@ fn waiting_in_many_zones() -> (World, UserId, BookingId) {
 }
 
 #[test]
-fn a_look_reads_what_its_user_has_booked_once_and_not_for_each_zone() {
+fn a_search_reads_what_its_user_has_booked_once_and_not_for_each_zone() {
     let (world, user, booking) = waiting_in_many_zones();
     let (keys, world) = keys_read_to_cancel(world, user, booking);
     // Half of them are the days on which she has booked.

@@ -63,12 +63,12 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         ("create_and_wait", Actor::Operator, create(9)),
     ]
     .into_iter()
-    .chain(waiting_commands(first + 6))
+    .chain(waitlist_commands(first + 6))
     .collect()
 }
 
 /// Somebody waits and is served, somebody goes on waiting, and somebody leaves.
-fn waiting_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
+fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
     let space = SpaceId::from_number(0x3_0000);
     let block = |first: u64, last: u64| Command::CreateBlock {

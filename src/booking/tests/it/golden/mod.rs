@@ -312,7 +312,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
 }
 
 /// Commands about groups and series, the first of them at this index.
-fn bundle_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
+fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
     let at = |day: u64| Placement {
         interval: Interval::new(moment(day, 720), moment(day, 780)).unwrap(),
@@ -488,7 +488,7 @@ pub(crate) fn envelopes() -> Vec<(&'static str, Envelope)> {
     let first = all.len() as u64 + 1;
     all.extend(access::commands(first));
     let first = all.len() as u64 + 1;
-    all.extend(bundle_commands(first));
+    all.extend(group_and_series_commands(first));
     let first = all.len() as u64 + 1;
     all.extend(webhooks::commands(first));
     let open_feed = Command::OpenFeed {

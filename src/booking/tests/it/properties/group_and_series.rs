@@ -27,7 +27,7 @@ type Part = (Result<UserId, Refusal>, DeskId, Placement);
 
 impl Model {
     /// Books all parts, or none; the id of what they belong to is the entry's first thing.
-    fn together(
+    fn book_all(
         &mut self,
         index: u64,
         space: SpaceId,
@@ -78,17 +78,19 @@ impl Model {
         Ok(self.bookings[before..].to_vec())
     }
 
-    fn cancel_together(
+    fn cancel_parts(
         &mut self,
         index: u64,
         actor: Actor,
-        bundle: Option<usize>,
+        group_or_series: Option<usize>,
         from: Instant,
         kind: Kind,
     ) -> Result<Vec<Booking>, Refusal> {
         self.role(actor).ok_or(Refusal::Forbidden)?;
         let mine = |owner| actor == Actor::Member(owner);
-        let (owner, ids) = match bundle.map(|bundle| self.bundles[bundle].clone()) {
+        let (owner, ids) = match group_or_series
+            .map(|group_or_series| self.groups_and_series[group_or_series].clone())
+        {
             Some((owner, space, ids)) if mine(owner) || self.manages(actor, Some(space)) => {
                 (owner, ids)
             }
@@ -128,7 +130,7 @@ impl Model {
 }
 
 impl Pair {
-    pub(crate) fn step_together(&mut self, step: &Step) {
+    pub(crate) fn step_group_or_series(&mut self, step: &Step) {
         match step {
             Step::Group { actor, seats, time } => self.group(*actor, seats, *time),
             Step::Series {
@@ -138,11 +140,11 @@ impl Pair {
                 time,
                 days,
             } => self.series(*actor, *for_user, *desk, *time, days),
-            Step::CancelTogether {
+            Step::CancelGroupOrSeries {
                 actor,
-                bundle,
+                group_or_series,
                 from_hour,
-            } => self.cancel_bundle(*actor, *bundle, *from_hour),
+            } => self.cancel_group_or_series(*actor, *group_or_series, *from_hour),
             _ => unreachable!("other steps are taken elsewhere"),
         }
     }
@@ -194,7 +196,7 @@ impl Pair {
             None => Err(Refusal::Invalid(Invalid::Seats)),
             Some((Err(refusal), _)) => Err(refusal),
             Some((Ok(organiser), space)) => {
-                let made = self.model.together(index, space, &parts);
+                let made = self.model.book_all(index, space, &parts);
                 self.enter(made, organiser, |booking| {
                     booking.group = Some(GroupId::assigned(index, 0));
                 })
@@ -236,7 +238,7 @@ impl Pair {
                     .iter()
                     .map(|placement| (Ok(user), desk, *placement));
                 let parts: Vec<Part> = parts.collect();
-                let made = self.model.together(index, first.space, &parts);
+                let made = self.model.book_all(index, first.space, &parts);
                 self.enter(made, user, |booking| {
                     booking.series = Some(SeriesId::assigned(index, 0));
                 })
@@ -272,15 +274,24 @@ impl Pair {
             .iter_mut()
             .filter(|b| ids.contains(&b.id));
         own.for_each(belongs);
-        self.model.bundles.push((owner, made[0].space, ids.clone()));
+        self.model
+            .groups_and_series
+            .push((owner, made[0].space, ids.clone()));
         let own = self.model.bookings.iter().filter(|b| ids.contains(&b.id));
         Ok(own.cloned().collect())
     }
 
-    fn cancel_bundle(&mut self, actor: usize, bundle: usize, from_hour: Option<u64>) {
+    fn cancel_group_or_series(
+        &mut self,
+        actor: usize,
+        group_or_series: usize,
+        from_hour: Option<u64>,
+    ) {
         let (index, actor) = (self.world.index + 1, self.actor(actor));
-        let bundle = Some(bundle).filter(|bundle| *bundle < self.model.bundles.len());
-        let first = bundle.map(|bundle| self.model.bundles[bundle].2[0]);
+        let group_or_series = Some(group_or_series)
+            .filter(|group_or_series| *group_or_series < self.model.groups_and_series.len());
+        let first = group_or_series
+            .map(|group_or_series| self.model.groups_and_series[group_or_series].2[0]);
         let first = self.model.bookings.iter().find(|b| Some(b.id) == first);
         let nobody = GroupId::from_number(7);
         let (group, series) = first.map_or((Some(nobody), None), |b| (b.group, b.series));
@@ -289,32 +300,37 @@ impl Pair {
             let all = Instant::EPOCH;
             let expected = self
                 .model
-                .cancel_together(index, actor, bundle, all, Kind::Group);
+                .cancel_parts(index, actor, group_or_series, all, Kind::Group);
             self.compare_all(actor, Command::CancelGroup { group }, expected);
         } else {
             let series = series.unwrap();
             let since = from.unwrap_or(Instant::EPOCH);
             let model = &mut self.model;
-            let expected = model.cancel_together(index, actor, bundle, since, Kind::Series);
+            let expected = model.cancel_parts(index, actor, group_or_series, since, Kind::Series);
             self.compare_all(actor, Command::CancelSeries { series, from }, expected);
         }
     }
 
     /// What was made together was made whole.
-    pub(crate) fn check_together(&self) {
-        for (_, _, ids) in &self.model.bundles {
+    pub(crate) fn check_groups_and_series(&self) {
+        for (_, _, ids) in &self.model.groups_and_series {
             let first = query::booking(&self.world.store, ids[0]).unwrap();
             let listed = match (first.group, first.series) {
                 (Some(group), None) => query::group(&self.world.store, group).unwrap().1,
                 (None, Some(series)) => query::series(&self.world.store, series).unwrap().1,
-                bonds => panic!("{bonds:?}"),
+                links => panic!("{links:?}"),
             };
             assert_eq!(&listed.iter().map(|b| b.id).collect::<Vec<_>>(), ids);
-            let bonds = |b: &Booking| (b.group, b.series, b.created_at);
-            assert!(listed.iter().all(|b| bonds(b) == bonds(&first)));
+            let links = |b: &Booking| (b.group, b.series, b.created_at);
+            assert!(listed.iter().all(|b| links(b) == links(&first)));
         }
         let bound = |b: &&Booking| b.group.is_some() || b.series.is_some();
-        let told: usize = self.model.bundles.iter().map(|(_, _, ids)| ids.len()).sum();
-        assert_eq!(self.model.bookings.iter().filter(bound).count(), told);
+        let listed: usize = self
+            .model
+            .groups_and_series
+            .iter()
+            .map(|(_, _, ids)| ids.len())
+            .sum();
+        assert_eq!(self.model.bookings.iter().filter(bound).count(), listed);
     }
 }

@@ -92,7 +92,7 @@ impl Pair {
             zones: BTreeMap::new(),
             blocks: Vec::new(),
             spared: Vec::new(),
-            bundles: Vec::new(),
+            groups_and_series: Vec::new(),
             desks,
         };
         let replica = world.store.clone();
@@ -220,7 +220,7 @@ impl Pair {
         if let (Ok(findings), None) = (&findings, question.moving) {
             self.compare_with_anybody(question.desk, placement, findings);
         }
-        self.compare_with_sieve(question, placement, expected.is_ok());
+        self.compare_with_filter(question, placement, expected.is_ok());
         let first = findings.map(|findings| {
             let broken = findings
                 .into_iter()
@@ -257,7 +257,7 @@ impl Pair {
     }
 
     /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.
-    fn compare_with_sieve(&self, question: &Question, placement: &Placement, is_had: bool) {
+    fn compare_with_filter(&self, question: &Question, placement: &Placement, is_had: bool) {
         let (store, now) = (&self.world.store, self.world.now);
         let sieve = Sieve::for_question(store, now, question, placement.interval);
         let passes = sieve.is_ok_and(|mut sieve| {
@@ -394,8 +394,8 @@ impl Pair {
                 let expected = self.model.check_in(index, actor, booking);
                 self.compare(actor, Command::CheckIn { booking }, expected);
             }
-            Step::Group { .. } | Step::Series { .. } | Step::CancelTogether { .. } => {
-                self.step_together(step);
+            Step::Group { .. } | Step::Series { .. } | Step::CancelGroupOrSeries { .. } => {
+                self.step_group_or_series(step);
             }
             Step::Repeat { step } => self.repeat(step),
             _ => self.administer(step),
@@ -557,7 +557,7 @@ impl Pair {
         self.check_sheets(&active);
         self.check_lists();
         statistics::check(&self.world.store, &self.model.bookings);
-        self.check_together();
+        self.check_groups_and_series();
         let totals = query::totals(&self.world.store);
         let cancelled = |b: &&Booking| b.cancelled_at.is_some();
         let cancelled = self.model.bookings.iter().filter(cancelled).count();

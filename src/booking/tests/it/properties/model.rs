@@ -36,7 +36,7 @@ pub(crate) struct Model {
     /// Bookings whose time to check in ran out while nobody had to check in.
     pub(crate) spared: Vec<BookingId>,
     /// Groups and series: whose each is, where it was made, and its bookings.
-    pub(crate) bundles: Vec<(UserId, SpaceId, Vec<BookingId>)>,
+    pub(crate) groups_and_series: Vec<(UserId, SpaceId, Vec<BookingId>)>,
 }
 
 /// A booking that is to leave its place.

@@ -81,9 +81,9 @@ pub(crate) enum Step {
         time: Time,
         days: Vec<u64>,
     },
-    CancelTogether {
+    CancelGroupOrSeries {
         actor: usize,
-        bundle: usize,
+        group_or_series: usize,
         from_hour: Option<u64>,
     },
     Wait {
@@ -225,7 +225,7 @@ pub(crate) fn a_step() -> impl Strategy<Value = Step> {
                 Step::Series { actor, for_user, desk, time, days }
             }),
         1 => (actor(), 0usize..5, prop::option::of(0u64..120))
-            .prop_map(|(actor, bundle, from_hour)| Step::CancelTogether { actor, bundle, from_hour }),
+            .prop_map(|(actor, group_or_series, from_hour)| Step::CancelGroupOrSeries { actor, group_or_series, from_hour }),
         2 => (1u64..600, prop::bool::weighted(0.1))
             .prop_map(|(minutes, away)| Step::Wait { minutes, away }),
         2 => (0usize..40).prop_map(|step| Step::Repeat { step }),

@@ -92,7 +92,7 @@ struct Model {
     bookings: Vec<Sits>,
     waits: Vec<Waits>,
     /// How many were served.
-    served: usize,
+    promoted: usize,
 }
 
 impl Model {
@@ -147,7 +147,7 @@ impl Model {
             return false;
         }
         self.end(booking);
-        self.serve(&[booking]);
+        self.promote(&[booking]);
         true
     }
 
@@ -186,7 +186,7 @@ impl Model {
                 until: None,
                 ..booking
             });
-            self.serve(&[booking]);
+            self.promote(&[booking]);
         }
         may
     }
@@ -196,7 +196,7 @@ impl Model {
         self.waits.retain(|it| it.id != wait.id);
         if let Some(held) = held {
             self.bookings.retain(|it| *it != held);
-            self.serve(&[held]);
+            self.promote(&[held]);
         }
     }
 
@@ -233,7 +233,7 @@ impl Model {
             self.waits.retain(|it| it.id != id);
             self.bookings.retain(|it| freed.last() != Some(it));
         }
-        self.serve(&freed);
+        self.promote(&freed);
     }
 
     /// After an outage; what has begun is taken for confirmed.
@@ -251,7 +251,7 @@ impl Model {
     }
 
     /// What has become free goes to the first who may have it; whoever gave it up may have something else now.
-    fn serve(&mut self, freed: &[Sits]) {
+    fn promote(&mut self, freed: &[Sits]) {
         for wait in self.waits.clone() {
             let fits = |it: &&Sits| takes(&wait, it.desk) && it.interval.overlaps(wait.interval);
             let desks = freed.iter().filter(fits).map(|it| it.desk);
@@ -290,7 +290,7 @@ impl Model {
         } else {
             self.waits.remove(at);
         }
-        self.served += 1;
+        self.promoted += 1;
     }
 }
 
@@ -326,7 +326,7 @@ impl Pair {
             desks,
             bookings: Vec::new(),
             waits: Vec::new(),
-            served: 0,
+            promoted: 0,
         };
         Pair {
             world,
@@ -554,17 +554,17 @@ proptest! {
 
 /// So that the property above cannot pass by never getting anywhere.
 #[test]
-fn random_histories_of_waiting_lists_get_everywhere() {
+fn random_histories_of_waitlists_get_everywhere() {
     use proptest::strategy::ValueTree;
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let mut done: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut served = 0;
+    let mut promoted = 0;
     for _ in 0..100 {
         let steps = prop::collection::vec(a_step(), 60..90);
         let steps = steps.new_tree(&mut runner).unwrap().current();
         let mut pair = Pair::new();
         steps.iter().for_each(|step| pair.step(*step));
-        served += pair.model.served;
+        promoted += pair.model.promoted;
         for (name, times) in pair.done {
             *done.entry(name).or_default() += times;
         }
@@ -583,5 +583,5 @@ fn random_histories_of_waiting_lists_get_everywhere() {
             "{name} is rare: {done:?}"
         );
     }
-    assert!(served >= 100, "{served} were served");
+    assert!(promoted >= 100, "{promoted} were served");
 }

@@ -48,7 +48,7 @@ fn scenarios() -> Vec<(String, World)> {
         let mut story = Story::new();
         let script = fs::read_to_string(file).unwrap();
         for line in script.lines().filter(|line| is_command(line)) {
-            story.tell(line);
+            story.run_line(line);
         }
         let name = format!("scenario {}", file.file_stem().unwrap().display());
         (name, story.world)

@@ -26,7 +26,7 @@ use crate::{
 };
 
 impl Story {
-    pub(crate) fn bundle_command(
+    pub(crate) fn group_or_series_command(
         &self,
         words: &[&str],
         line: &Line<'_>,

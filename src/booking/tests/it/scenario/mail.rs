@@ -18,11 +18,7 @@ use std::fmt::Write as _;
 
 impl Story {
     /// The command that these words mean, and who asks.
-    pub(crate) fn messages_command(
-        &self,
-        words: &[&str],
-        line: &Line<'_>,
-    ) -> Option<(Actor, Command)> {
+    pub(crate) fn mail_command(&self, words: &[&str], line: &Line<'_>) -> Option<(Actor, Command)> {
         let system = self.actor_option(line, Actor::System);
         let (actor, command) = match *words {
             ["work", "off"] => {

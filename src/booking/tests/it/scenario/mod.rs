@@ -67,7 +67,7 @@ fn run_script(name: &str, script: &str) -> String {
         .enumerate()
         .filter(|(_, line)| is_command(line))
     {
-        let answer = story.tell(line);
+        let answer = story.run_line(line);
         let expected: Vec<&str> = lines[at + 1..]
             .iter()
             .take_while(|l| l.starts_with("  "))

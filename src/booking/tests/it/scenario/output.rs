@@ -391,7 +391,7 @@ impl Story {
             Ok(findings) => findings,
             Err(refusal) => return format!("refused {}", self.refusal(&refusal)),
         };
-        let told = findings
+        let shown = findings
             .iter()
             .filter_map(|finding| match &finding.verdict {
                 Verdict::Satisfied => None,
@@ -402,11 +402,11 @@ impl Story {
                     self.refusal(refusal)
                 )),
             });
-        let told: Vec<String> = told.collect();
-        if told.is_empty() {
+        let shown: Vec<String> = shown.collect();
+        if shown.is_empty() {
             format!("all {} kept", findings.len())
         } else {
-            told.join("\n")
+            shown.join("\n")
         }
     }
 
@@ -462,12 +462,12 @@ impl Story {
             BookingStatus::Cancelled => "cancelled",
         };
         let details = query::booking_details(&self.world.store, booking.clone());
-        let told = |what: &str, at: Option<Instant>| {
+        let shown = |what: &str, at: Option<Instant>| {
             at.map_or(String::new(), |at| format!(" {what} {}", show_time(at)))
         };
-        let came = told("came", booking.checked_in_at);
-        let missed = told("released", booking.released_at);
-        let held = told("held until", booking.hold.map(|hold| hold.until));
+        let came = shown("came", booking.checked_in_at);
+        let missed = shown("released", booking.released_at);
+        let held = shown("held until", booking.hold.map(|hold| hold.until));
         format!(
             "{} {} {} {} {status} v{}{came}{missed}{held}",
             self.name_of(booking.id),

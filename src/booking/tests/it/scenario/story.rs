@@ -94,7 +94,7 @@ impl Story {
         }
     }
 
-    pub(crate) fn tell(&mut self, text: &str) -> String {
+    pub(crate) fn run_line(&mut self, text: &str) -> String {
         let line = Line::parse(text);
         match line.words.as_slice() {
             ["now", time] => {
@@ -184,12 +184,12 @@ impl Story {
             .or_else(|| self.session_command(words, line))
             .or_else(|| self.access_command(words, line))
             .or_else(|| self.layout_command(words, line))
-            .or_else(|| self.messages_command(words, line))
+            .or_else(|| self.mail_command(words, line))
             .or_else(|| self.webhook_command(words, line))
             .or_else(|| self.booking_command(words, line))
-            .or_else(|| self.waiting_command(words, line))
+            .or_else(|| self.waitlist_command(words, line))
             .or_else(|| self.admin_command(words, line))
-            .or_else(|| self.bundle_command(words, line))
+            .or_else(|| self.group_or_series_command(words, line))
     }
 
     fn account_command(&self, words: &[&str], line: &Line<'_>) -> Option<(Actor, Command)> {
@@ -432,7 +432,7 @@ impl Story {
 
     /// Remembers what the answer made under the name that the command gave it.
     fn name_new_things(&mut self, line: &Line<'_>, reply: &Reply) {
-        self.name_served();
+        self.name_promoted();
         let Ok(outcome) = &reply.result else { return };
         match (outcome, line.words.as_slice()) {
             (Outcome::User(user), ["register", name]) => {

@@ -18,7 +18,7 @@ use crate::{
 use std::fmt::Write as _;
 
 impl Story {
-    pub(crate) fn waiting_command(
+    pub(crate) fn waitlist_command(
         &self,
         words: &[&str],
         line: &Line<'_>,
@@ -49,13 +49,13 @@ impl Story {
                     wait: self.wait(wait),
                 },
             ),
-            ["lists", "are", "placed", "anew"] => self.replacing(line),
+            ["lists", "are", "placed", "anew"] => self.resolve_command(line),
             _ => return None,
         })
     }
 
     /// What the leader proposes when a schedule has changed.
-    fn replacing(&self, line: &Line<'_>) -> (Actor, Command) {
+    fn resolve_command(&self, line: &Line<'_>) -> (Actor, Command) {
         let store = &self.world.store;
         let outdated = query::outdated_lists(store);
         let space = *outdated.first().expect("a list is outdated");
@@ -145,7 +145,7 @@ impl Story {
     }
 
     /// Names the bookings that the last entry made for those who waited.
-    pub(crate) fn name_served(&mut self) {
+    pub(crate) fn name_promoted(&mut self) {
         for record in query::ledger(&self.world.store, (self.world.index, 0), 1_000) {
             if let EventKind::Promoted { booking, .. } | EventKind::HeldFor { booking, .. } =
                 record.event.kind
