@@ -1,7 +1,5 @@
 //! The ledger's hash chain: it verifies in pieces, and breaks wherever a record was altered, removed, added or moved.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Instant, Interval, MemoryStore, Outcome, StoreMut,
     bookings::waitlist::{HOLD_MS, Wanted, ZonePlacements},

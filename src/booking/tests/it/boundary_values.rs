@@ -1,7 +1,5 @@
 //! Boundary values: the last one that passes, and the first one that does not.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Interval, Outcome, Refusal,
     bookings::{

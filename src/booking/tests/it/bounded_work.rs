@@ -1,7 +1,5 @@
 //! Bounded work: one entry and one query do a limited amount, and the rest follows without gaps.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Interval, Outcome, Refusal,
     accounts::{

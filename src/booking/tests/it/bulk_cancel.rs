@@ -1,7 +1,5 @@
 //! A bulk cancel that takes several entries: each is bounded, and no booking is skipped or cancelled twice.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Instant, Interval, Outcome,
     bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS},

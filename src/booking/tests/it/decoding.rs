@@ -1,7 +1,5 @@
 //! Decoding arbitrary bytes: valid values round-trip, invalid ones are refused, and apply never panics.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, Outcome, Placement, Reply, Stamp,
     apply,

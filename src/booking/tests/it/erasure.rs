@@ -1,7 +1,5 @@
 //! Erasure: nothing is left of an erased user's data. Also retired signing keys.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Interval, Outcome,
     accounts::{

@@ -1,7 +1,5 @@
 //! What format 7 changes, and that a cluster of format 6 does not notice.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, Refusal, codec, query,
     reply::Invalid,

@@ -1,7 +1,5 @@
 //! Limits: they are enforced, and the largest allowed values fit the store.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Order, Outcome, Pair, Refusal,
     Stamp, Store, StoreMut, apply,

@@ -1,5 +1,7 @@
 //! Integration tests of the domain: golden bytes, limits, scenarios, and properties against a naive model.
 
+#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+
 mod audit_log;
 mod boundary_values;
 mod bounded_work;

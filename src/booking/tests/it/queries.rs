@@ -1,7 +1,5 @@
 //! Queries: paging, look-ups by id and name, and stored replies.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, DedupKey, Fingerprint, Interval, Outcome, Refusal, Stamp,
     accounts::{access::AccessCommand, account::Role},

@@ -1,7 +1,5 @@
 //! Read costs of the rules, which do not grow with history, and the size limits of blocks.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Order, Outcome, Pair, Refusal,
     Stamp, Store, StoreMut, apply,

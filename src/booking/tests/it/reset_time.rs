@@ -1,7 +1,5 @@
 //! A state that was written a year in the future, after its time is set back.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Command, DedupKey, Outcome,
     accounts::{access::AccessCommand, account::Role},

@@ -1,7 +1,5 @@
 //! Waitlist order: first come, first served, even when promotion takes several entries.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Interval, Outcome,
     bookings::{

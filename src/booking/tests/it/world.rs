@@ -1,7 +1,5 @@
 //! The test fixture: an in-memory store, a log index, a manual clock, and a proposer for spaces in UTC.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
     Reply, Stamp, apply,

@@ -1,7 +1,5 @@
 //! The commands and refusals of administrators, for the golden bytes: see [`crate::golden`].
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Interval, Refusal,
     accounts::account::Role,

@@ -1,7 +1,5 @@
 //! The golden commands and refusals of check-in and waitlists.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Interval, Placement, Refusal,
     bookings::{

@@ -5,8 +5,6 @@
 //! of format (with a new version byte) run the tests with `MESTO_WRITE_GOLDEN=1` and look at the
 //! difference.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 mod access;
 mod admin;
 mod check_in_and_waitlist;

@@ -1,7 +1,5 @@
 //! Groups and series in random histories: the model books the parts one by one, and undoes all if one is refused.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Instant, Placement, Refusal,
     bookings::{

@@ -5,8 +5,6 @@
 //! same bookings on its sheets; and a second replica that applies the same bytes must end up with
 //! the same bytes.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 mod group_and_series;
 mod model;
 mod statistics;

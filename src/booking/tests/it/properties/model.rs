@@ -2,8 +2,6 @@
 //!
 //! It is slow, and plain enough to be compared with the specification by eye.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Instant, Interval, Placement, Refusal,
     accounts::account::Role,

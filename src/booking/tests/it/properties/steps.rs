@@ -1,7 +1,5 @@
 //! The steps of random histories, and their generators.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Interval,
     command::GridRefusal,

@@ -4,8 +4,6 @@
 //! The model remembers nothing of whom it passed over: whoever gives something up is looked at again with all that they wait
 //! for. That the domain looks at fewer, and is right, is the point.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Instant, Interval, Outcome, Refusal,
     bookings::{

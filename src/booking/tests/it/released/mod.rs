@@ -6,8 +6,6 @@
 //! `tests/released/format-N.trace.gz` was recorded by the code of the release (see [`record`]) and is never updated. If a test
 //! here fails, make the changed decision depend on the format.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 mod edge_cases;
 mod record;
 mod trace;

@@ -1,7 +1,5 @@
 //! Scenario commands and output for settings, invitations, tokens and second factors.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor,
     accounts::{

@@ -1,7 +1,5 @@
 //! Scenario commands and output for admins.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor,
     accounts::account::{Role, UserStatus},
@@ -34,7 +32,7 @@ impl Story {
                     role: line.options.get("role").map(|role| role_named(role)),
                     disabled: line
                         .options
-                        .get("barred")
+                        .get("suspended")
                         .map(|suspended| *suspended == "yes"),
                     expected_version,
                 },

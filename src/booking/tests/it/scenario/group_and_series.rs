@@ -1,7 +1,5 @@
 //! Scenario commands for groups and series, and tests of the largest of each.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, Outcome, Placement, Refusal,
     bookings::{

@@ -1,7 +1,5 @@
 //! Scenario commands for spaces, halls, desks and blocks.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor,
     command::Command,

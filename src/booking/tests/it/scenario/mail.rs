@@ -1,7 +1,5 @@
 //! Scenario commands for the mail outbox: pending and failed emails.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Command,
     ids::EmailId,
@@ -104,7 +102,7 @@ impl Story {
             let next = stuck.retry_at.map_or("given up".to_owned(), |at| {
                 format!("next at {}", show_time(at))
             });
-            writeln!(text, "stuck: {about}, {tries} tries, {next}").unwrap();
+            writeln!(text, "failed: {about}, {tries} tries, {next}").unwrap();
         }
         let outbox = query::mail_outbox(&self.world.store);
         let waiting = self

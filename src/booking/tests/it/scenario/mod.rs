@@ -4,8 +4,6 @@
 //! the answer that it must get, word for word. Times are `HH:MM` on day 1, a Monday, or `3T09:00`
 //! on day 3, in UTC; the clock stands still unless `now` turns it. Options are `name=value`.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 mod access;
 mod admin;
 pub(crate) mod group_and_series;

@@ -1,7 +1,5 @@
 //! Scenario output: replies and query results as text.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Instant, Interval, Outcome, Placement, Refusal, Reply,
     bookings::{
@@ -288,7 +286,7 @@ impl Story {
                     .display_name
                     .as_ref()
                     .map_or(String::new(), |name| format!(" {name:?}"));
-                let suspended = if user.is_active() { "" } else { " barred" };
+                let suspended = if user.is_active() { "" } else { " suspended" };
                 let verified = user.email_verified_at.map_or("", |_| " verified");
                 format!(
                     "user {}{name} {role}{suspended}{verified} v{}",
@@ -347,7 +345,7 @@ impl Story {
             Outcome::Invite(invite) => self.show_invite(invite),
             Outcome::ApiToken(token) => self.show_api_token(token),
             Outcome::OneTimeToken { user, expires_at } => format!(
-                "letter to {} until {}",
+                "email to {} until {}",
                 self.name_of_user(*user),
                 show_time(*expires_at)
             ),

@@ -1,7 +1,5 @@
 //! The scenario interpreter: turns the lines of a script into commands.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, DedupKey, Instant, Interval, Outcome, Placement, Reply,
     bookings::dry_run::Question,
@@ -133,7 +131,7 @@ impl Story {
             ["invites"] => self.list_invites(),
             ["noted"] => self.noted(line.number("after").unwrap_or(0)),
             ["codes", user] => self.second_factor(user),
-            ["letters"] => self.letters(),
+            ["emails"] => self.letters(),
             ["hooks"] => self.hooks(),
             ["secrets", hook] => self.secrets(hook),
             ["totals"] => self.totals(),

@@ -1,7 +1,5 @@
 //! Scenario commands and output for waitlists.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Interval, Placement,
     bookings::waitlist::{Wait, Wanted, ZonePlacements},

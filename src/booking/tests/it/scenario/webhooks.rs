@@ -1,7 +1,5 @@
 //! Webhooks in scenarios, and their golden commands and refusals.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
-
 use mesto_booking::{
     Actor, Command, Refusal,
     ids::{MessageId, SpaceId, WebhookId},
