@@ -10,6 +10,8 @@ use std::collections::BTreeMap;
 
 use parking_lot::Mutex;
 
+use crate::Failure;
+
 /// A bounded table of counters, each within a window of its own.
 #[derive(Debug)]
 pub struct RateLimiter {
@@ -109,6 +111,10 @@ impl RateLimiter {
     fn is_open(&self, counter: Counter, now_ms: u64) -> bool {
         now_ms >= counter.since_ms && now_ms - counter.since_ms < self.window_ms
     }
+}
+
+pub(crate) fn too_many(retry_after_s: u64) -> Failure {
+    Failure::TooManyAttempts { retry_after_s }
 }
 
 fn digest(key: &str) -> [u8; 16] {

@@ -15,10 +15,7 @@ use mesto_api::{
 use mesto_booking::text::Email;
 use mesto_service::{
     Context, Failure,
-    accounts::{
-        passwords::Password,
-        sessions::{SignedIn, SigningIn},
-    },
+    accounts::{passwords::Password, sessions::SignedIn, sign_in::SigningIn},
     limits::{PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN},
     mail::postman::PASSWORD_RESET_PATH,
 };

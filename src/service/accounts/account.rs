@@ -21,17 +21,14 @@ use mesto_booking::{
     text::{DisplayName, Email},
 };
 
-use super::{
-    passwords::Password,
-    sessions::{open_sessions, too_many},
-    tokens::SecretToken,
-};
+use super::{passwords::Password, sessions::open_sessions, tokens::SecretToken};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     bookings::booking::{Listing, Shown, page},
     entropy::random,
     failure::unexpected,
     limits::{EXPORT_BOOKINGS_MAX, PAGE_ITEMS_MAX},
+    rate_limiter::too_many,
     write::IdempotencyKey,
 };
 

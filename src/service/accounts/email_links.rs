@@ -14,15 +14,12 @@ use mesto_booking::{
     text::Email,
 };
 
-use super::{
-    passwords::Password,
-    sessions::{Secret, too_many},
-    tokens::SecretToken,
-};
+use super::{passwords::Password, sessions::Secret, tokens::SecretToken};
 use crate::{
     Caller, Consistency, Context, Failure, Proposed, Service, Write,
     failure::unexpected,
     mail::postman::{Letter, Message},
+    rate_limiter::too_many,
     secrets::{Asked, Told},
     write::IdempotencyKey,
 };

@@ -25,10 +25,10 @@ use sha1::Sha1;
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
-use super::sessions::{Secret, too_many};
+use super::sessions::Secret;
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected,
-    limits::RECOVERY_CODES, secrets::Told,
+    limits::RECOVERY_CODES, rate_limiter::too_many, secrets::Told,
 };
 
 const SECRET_LABEL: &str = "second factor";

@@ -10,7 +10,8 @@ use mesto_service::{
         account::{Export, NewAccount},
         invites::RoleWish,
         passwords::{Password, PasswordShape},
-        sessions::{SignedIn, SigningIn},
+        sessions::SignedIn,
+        sign_in::SigningIn,
     },
 };
 use serde::{Deserialize, Deserializer, Serialize};

@@ -1,0 +1,133 @@
+//! Refresh token rotation: exchanges a refresh token for a new pair of tokens.
+//!
+//! A retry gets the session that the first try continued, since the new refresh token is derived from the old one and the
+//! idempotency key.
+
+use hmac::{Hmac, KeyInit, Mac};
+use mesto_booking::{
+    Actor, Command, DedupKey, Fingerprint, Outcome, Refusal, query, secret::TokenHash,
+};
+use sha2::{Digest, Sha256};
+
+use super::{sessions::SignedIn, tokens::SecretToken};
+use crate::{
+    Consistency, Context, Failure, Indexed, ReadView, Service,
+    entropy::random,
+    failure::unexpected,
+    write::{IdempotencyKey, concluded},
+};
+
+impl Service {
+    /// Exchanges a refresh token for a new pair of tokens.
+    ///
+    /// # Errors
+    /// Where the token opens nothing, or was exchanged before: its session is closed then.
+    pub async fn refresh(
+        &self,
+        context: &Context,
+        key: Option<&IdempotencyKey>,
+        token: &str,
+    ) -> Result<Indexed<SignedIn>, Failure> {
+        let unknown = || Failure::refused(Refusal::SessionUnknown, 0);
+        let old = SecretToken::parse(token).ok_or_else(unknown)?;
+        let new = match key {
+            None => old.renewed(random(self.entropy())),
+            Some(key) => old.successor(key.as_str()),
+        };
+        let scope = old
+            .hash()
+            .iter()
+            .fold(String::from("refresh "), |text, byte| {
+                format!("{text}{byte:02x}")
+            });
+        let dedup = key.map_or_else(
+            || self.node_key(),
+            |key| DedupKey::for_stranger(&scope, key.as_str()),
+        );
+        let ttl_ms = self.limits.refresh_token_s.saturating_mul(1_000);
+        let command = Command::RotateRefreshToken {
+            old: old.refresh_hash(),
+            new: new.refresh_hash(),
+            ttl_ms,
+        };
+        let fingerprint = Fingerprint::of(&[b"POST /sessions/refresh", &old.hash()]);
+        // Anybody can make tokens up: what no session knows must not get into the log.
+        let first = match (self.knows_refresh_token(old.refresh_hash()).await?, key) {
+            (true, _) => None,
+            (false, None) => return Err(unknown()),
+            (false, Some(_)) => {
+                let given = self.remembered(dedup, fingerprint).await?;
+                Some(concluded(given.ok_or_else(unknown)?)?)
+            }
+        };
+        let signing_key = self.newest_key(context).await?;
+        let proposed = match first {
+            Some(first) => first,
+            None => {
+                self.propose_as(context, Actor::System, dedup, fingerprint, command)
+                    .await?
+            }
+        };
+        let Outcome::Session { id, user, .. } = proposed.outcome else {
+            return Err(unexpected());
+        };
+        // The old token is worth nothing from here on.
+        let user = self
+            .find(proposed.index, |view| query::user(view.store, user))
+            .await
+            .map_err(Failure::after)?;
+        let access_token = self.access_token(&signing_key, user.id, id)?;
+        Ok(Indexed {
+            value: self.signed_in(access_token, new, user),
+            index: proposed.index,
+        })
+    }
+
+    /// Whether a refresh token is, or was, that of an open session.
+    async fn knows_refresh_token(&self, hash: TokenHash) -> Result<bool, Failure> {
+        let look = |view: &ReadView<'_>| query::session_by_token(view.store, hash).is_some();
+        if self.look(look)?.value {
+            return Ok(true);
+        }
+        // This node may be behind.
+        let seen = self.read(None, Consistency::Linearizable, look);
+        Ok(seen.await?.value)
+    }
+}
+
+/// Refresh tokens. The first half is the same for all tokens of a session, and so is the first half of their hashes: one that was
+/// exchanged is known by it, however long ago that was. The second half is each token's own.
+impl SecretToken {
+    /// The token that takes this one's place, with this half of its own.
+    fn renewed(&self, own: [u8; 16]) -> Self {
+        let mut bytes = *self.expose();
+        bytes[16..].copy_from_slice(&own);
+        Self::from_bytes(bytes)
+    }
+
+    /// The token that takes this one's place when a client asks under a key: only who has this token can compute it.
+    fn successor(&self, key: &str) -> Self {
+        let mut mac: Hmac<Sha256> =
+            Hmac::new_from_slice(self.expose()).expect("HMAC takes a key of any length");
+        mac.update(b"mesto refresh token\0");
+        mac.update(key.as_bytes());
+        self.renewed(first_half(&mac.finalize().into_bytes()))
+    }
+
+    /// What the state keeps of a refresh token.
+    pub(super) fn refresh_hash(&self) -> TokenHash {
+        let lineage = Sha256::new()
+            .chain_update(b"mesto refresh token's lineage\0")
+            .chain_update(&self.expose()[..16]);
+        let mut hash = [0; 32];
+        hash[..16].copy_from_slice(&first_half(&lineage.finalize()));
+        hash[16..].copy_from_slice(&first_half(&self.hash()));
+        TokenHash::new(hash)
+    }
+}
+
+/// Half of a hash: as hard to find something for as half of a token is to guess.
+fn first_half(hash: &[u8]) -> [u8; 16] {
+    let half = hash.first_chunk();
+    *half.expect("SHA-256 gives thirty-two bytes")
+}

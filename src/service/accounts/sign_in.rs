@@ -1,0 +1,289 @@
+//! Sign-in: checks the password and the two-factor code, within rate limits, and opens a session.
+//!
+//! A sign-in counts as failed until both the password and the code are right, so that knowing the password gives no extra
+//! guesses at the code. A sign-in that is retried without an idempotency key may open a second session; the first one expires.
+
+use std::net::IpAddr;
+
+use mesto_booking::{
+    Actor, Command, DedupKey, Fingerprint, Outcome, Refusal,
+    accounts::{
+        account::{Credential, User},
+        second_factor::{FactorProof, SecondFactor},
+    },
+    ids::SessionId,
+    query,
+    text::{ClientLabel, Email},
+};
+
+use super::{passwords::Password, second_factor::prove, sessions::SignedIn, tokens::SecretToken};
+use crate::{
+    Consistency, Context, Failure, Indexed, ReadView, Service, failure::unexpected,
+    rate_limiter::too_many, secrets::Asked, write::IdempotencyKey,
+};
+
+/// What keeps the refresh tokens of sign-ins apart from other secrets that follow from a key.
+const LABEL: &str = "refresh token";
+
+/// Who signs in, and how they show it.
+#[derive(Debug, Clone)]
+pub struct SigningIn {
+    /// The account's e-mail address.
+    pub email: Email,
+    /// Its password.
+    pub password: Password,
+    /// A code of the second factor, of either kind.
+    pub code: Option<String>,
+    /// What the client calls itself.
+    pub label: Option<ClientLabel>,
+}
+
+/// What is known of who wants to sign in.
+struct Known {
+    user: User,
+    credential: Credential,
+    factor: Option<SecondFactor>,
+    now_ms: u64,
+}
+
+/// A session that a try has opened, this one or an earlier one.
+struct Opened {
+    session: SessionId,
+    token: SecretToken,
+    /// The log index at which it was opened.
+    index: u64,
+    /// Whether an earlier try has.
+    again: bool,
+}
+
+impl SigningIn {
+    /// The request as a retry has it too. The password is no part of it: it is checked each time, and a fast hash of it would
+    /// be worth stealing.
+    fn asked<'a>(
+        &self,
+        service: &Service,
+        context: &'a Context,
+        key: Option<&'a IdempotencyKey>,
+    ) -> Asked<'a> {
+        let email = &self.email;
+        let dedup = key.map_or_else(
+            || service.node_key(),
+            |key| DedupKey::for_stranger(&format!("sign-in {email}"), key.as_str()),
+        );
+        let parts: [&[u8]; 3] = [
+            b"POST /sessions",
+            email.as_str().as_bytes(),
+            self.code.as_deref().unwrap_or_default().as_bytes(),
+        ];
+        Asked {
+            context,
+            actor: Actor::System,
+            dedup,
+            fingerprint: Fingerprint::of(&parts),
+            key,
+        }
+    }
+}
+
+impl Service {
+    /// Opens a session for whoever knows the password, and the second factor where there is one. Again under the same key it
+    /// answers with that session, as long as it stands as it was opened: a code is good once, but an answer may be lost.
+    ///
+    /// # Errors
+    /// [`Failure::BadCredentials`] whether e-mail or password is wrong; the second factor is missing or wrong; too many failed
+    /// tries; too many passwords wait.
+    pub async fn sign_in(
+        &self,
+        context: &Context,
+        key: Option<&IdempotencyKey>,
+        address: IpAddr,
+        wanted: SigningIn,
+    ) -> Result<Indexed<SignedIn>, Failure> {
+        let asked = wanted.asked(self, context, key);
+        let SigningIn {
+            email,
+            password,
+            code,
+            label,
+        } = wanted;
+        let guess = Guess::new(&email, address);
+        self.check_attempts(&guess)?;
+        // Whoever knows a password, or guesses, has some places in the queue and not all.
+        let one_of_few = self.passwords_asked.take(&guess.account);
+        let _one_of_few = one_of_few.ok_or(Failure::Busy)?;
+        let found = self
+            .read(None, Consistency::Linearizable, |view| known(view, &email))
+            .await?
+            .value;
+        let turn = self.passwords.turn().await?;
+        // Guesses that waited together are counted one by one, now that this one has its turn.
+        self.check_attempts(&guess)?;
+        let stored = found
+            .as_ref()
+            .map(|known| known.credential.password_hash.expose().to_owned());
+        let matches = self.passwords.verify(turn, password, stored).await;
+        let failed = || {
+            self.by_account.failed(&guess.here, self.now_ms());
+            self.by_account_anywhere
+                .failed(&guess.account, self.now_ms());
+            self.by_address.failed(&guess.address, self.now_ms());
+        };
+        let Some(known) = found.filter(|known| matches && known.user.is_active()) else {
+            failed();
+            return Err(Failure::BadCredentials);
+        };
+        let code = code.as_deref();
+        let opened = self.open_session(&known, label, code, asked).await;
+        match &opened {
+            Ok(_) => self.by_account.succeeded(&guess.here),
+            Err(Failure::BadCode) => failed(),
+            Err(_) => {}
+        }
+        opened
+    }
+
+    /// Opens a session for whom the password was checked of, or tells of the one that an earlier try has opened.
+    async fn open_session(
+        &self,
+        known: &Known,
+        label: Option<ClientLabel>,
+        code: Option<&str>,
+        asked: Asked<'_>,
+    ) -> Result<Indexed<SignedIn>, Failure> {
+        let signing_key = self.newest_key(asked.context).await?;
+        let opened = self.try_to_open(known, label.clone(), code, asked);
+        let mut opened = opened.await?;
+        if opened.again && asked.key.is_some() && !self.stands(&opened).await? {
+            // It was continued or closed since, so this is somebody who signs in anew. Nobody has used the key that this node
+            // draws now, so a third try is never needed.
+            let anew = Asked {
+                dedup: self.node_key(),
+                key: None,
+                ..asked
+            };
+            opened = self.try_to_open(known, label, code, anew).await?;
+        }
+        let Opened {
+            session,
+            token,
+            index,
+            ..
+        } = opened;
+        let user = known.user.clone();
+        let access_token = self.access_token(&signing_key, user.id, session)?;
+        Ok(Indexed {
+            value: self.signed_in(access_token, token, user),
+            index,
+        })
+    }
+
+    async fn try_to_open(
+        &self,
+        known: &Known,
+        label: Option<ClientLabel>,
+        code: Option<&str>,
+        asked: Asked<'_>,
+    ) -> Result<Opened, Failure> {
+        let told = self.propose_drawn(asked, LABEL, |drawn| {
+            Ok(Command::OpenSession {
+                user: known.user.id,
+                credential_version: known.credential.version,
+                refresh_token_hash: SecretToken::from_bytes(*drawn).refresh_hash(),
+                ttl_ms: self.limits.refresh_token_s.saturating_mul(1_000),
+                label,
+                factor: known.prove(code)?,
+            })
+        });
+        let told = told.await.map_err(|failure| match failure {
+            // The password was changed, or the account barred, while it was being checked.
+            Failure::Refused(refused) if is_overtaken(&refused.refusal) => Failure::BadCredentials,
+            // The code was right, and was used before.
+            Failure::Refused(refused) if refused.refusal == Refusal::CodeRejected => {
+                Failure::BadCode
+            }
+            other => other,
+        })?;
+        let Outcome::Session { id, .. } = told.proposed.outcome else {
+            return Err(unexpected());
+        };
+        Ok(Opened {
+            session: id,
+            token: SecretToken::from_bytes(told.secret),
+            index: told.proposed.index,
+            again: told.again,
+        })
+    }
+
+    /// Whether a session is as it was opened: neither continued nor closed, and not over.
+    async fn stands(&self, opened: &Opened) -> Result<bool, Failure> {
+        let hash = opened.token.refresh_hash();
+        let seen = self.read(None, Consistency::Linearizable, |view| {
+            let session = query::session(view.store, opened.session);
+            session.is_some_and(|session| {
+                session.refresh_token_hash == hash && session.expires_at > view.now
+            })
+        });
+        Ok(seen.await.map_err(Failure::after)?.value)
+    }
+
+    fn check_attempts(&self, guess: &Guess) -> Result<(), Failure> {
+        let now_ms = self.now_ms();
+        let counted = [
+            (&self.by_account, &guess.here),
+            (&self.by_account_anywhere, &guess.account),
+            (&self.by_address, &guess.address),
+        ];
+        let mut checked = counted
+            .into_iter()
+            .map(|(table, key)| table.check(key, now_ms));
+        checked.try_for_each(|outcome| outcome.map_err(too_many))
+    }
+}
+
+/// Under what a wrong password counts. An account's failures count for each client address, so that a stranger cannot keep its
+/// owner out, and once more for all addresses together, with a higher limit.
+struct Guess {
+    here: String,
+    account: String,
+    address: String,
+}
+
+impl Guess {
+    fn new(email: &Email, address: IpAddr) -> Self {
+        Self {
+            here: format!("account {email} from {address}"),
+            account: format!("account {email}"),
+            address: format!("address {address}"),
+        }
+    }
+}
+
+impl Known {
+    /// What the code of the second factor proves; nothing where none is asked for.
+    fn prove(&self, code: Option<&str>) -> Result<Option<FactorProof>, Failure> {
+        let Some(factor) = &self.factor else {
+            return Ok(None);
+        };
+        let code = code.ok_or_else(|| Failure::refused(Refusal::SecondFactorRequired, 0))?;
+        let proof = prove(factor, code, self.now_ms).ok_or(Failure::BadCode)?;
+        Ok(Some(proof))
+    }
+}
+
+fn known(view: &ReadView<'_>, email: &Email) -> Option<Known> {
+    let user = query::user_by_email(view.store, email)?;
+    let factor = query::second_factor(view.store, user.id);
+    Some(Known {
+        credential: query::credential(view.store, user.id)?,
+        factor: factor.filter(|factor| factor.confirmed_at.is_some()),
+        user,
+        now_ms: view.now.as_ms(),
+    })
+}
+
+fn is_overtaken(refusal: &Refusal) -> bool {
+    matches!(
+        refusal,
+        Refusal::VersionMismatch { .. } | Refusal::Forbidden | Refusal::NotFound(_)
+    )
+}
