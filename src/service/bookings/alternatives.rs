@@ -12,7 +12,7 @@ use mesto_booking::{
     spaces::layout::Desk,
 };
 
-use super::booking::place_on;
+use super::placement::place_on;
 use crate::{
     ReadView, Service,
     limits::{ALTERNATIVES_LOOKED_AT, ALTERNATIVES_MAX},

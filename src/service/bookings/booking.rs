@@ -8,7 +8,7 @@
 //! A retry under a key may come when the interval cannot be placed any more, because the booking has moved or the
 //! schedule has changed. It still gets the first answer: see `Service::original`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use mesto_booking::{
     Command, Instant, Interval, Outcome, Placement, Refusal,
@@ -17,19 +17,15 @@ use mesto_booking::{
         booking::{Booking, BookingStatus},
         dry_run::Question,
     },
-    command::{GridRefusal, ImportRow},
-    ids::{BookingId, DeskId, UserId, ZoneId},
+    ids::{BookingId, DeskId, UserId},
     query::{self, BookingDetails},
-    spaces::{calendar::LocalStart, layout::Space},
     text::Email,
 };
 
+use super::placement::{Placed, place_on};
 use crate::{
-    Admin, Caller, Consistency, Failure, Indexed, Proposed, ReadView, Refused, Service, Write,
-    accounts::user_list::user_named,
-    failure::{FieldError, unexpected},
-    spaces::schedule::Schedule,
-    write::Scheduled,
+    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Refused, Service, Write,
+    failure::unexpected, write::Scheduled,
 };
 
 /// A booking to be made.
@@ -80,42 +76,12 @@ pub struct Shown {
     pub status: BookingStatus,
 }
 
-/// A booking to bring in.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ImportLine {
-    /// For whom: an id or an e-mail.
-    pub user: String,
-    /// Which desk.
-    pub desk: DeskId,
-    /// From when.
-    pub starts_at: Instant,
-    /// Until when; one slot if left out.
-    pub ends_at: Option<Instant>,
-}
-
-/// What became of an import.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Imported {
-    /// How many were booked.
-    pub accepted: u32,
-    /// How many were not.
-    pub refused: u32,
-    /// The first that were not, by number from 0, and why.
-    pub first_refusals: Vec<(u16, Refusal)>,
-}
-
 /// What is asked for, and whose it would be.
 #[derive(Debug, Clone, Copy)]
 struct Asked {
     user: UserId,
     question: Question,
 }
-
-/// An interval on the grid, how many slots it covers and when it starts by the local clock, or what is wrong with it.
-type OnGrid = Result<(Interval, u16, LocalStart), Failure>;
-
-/// One try to place an interval: either what to propose, or what is wrong already.
-pub(crate) type Placed = Result<Placement, Failure>;
 
 impl Service {
     /// Books a desk.
@@ -262,25 +228,6 @@ impl Service {
             page(view, caller.user, listing)
         })
         .await
-    }
-
-    /// Brings in many bookings of one space; rows that the state machine refuses are left out.
-    ///
-    /// # Errors
-    /// Where the space or a user is not known, a row does not lie on the grid, or it could not be decided.
-    pub async fn import(
-        &self,
-        admin: &Admin,
-        write: &Write,
-        space: &str,
-        lines: &[ImportLine],
-    ) -> Result<Indexed<Imported>, Failure> {
-        let lay_out = || async {
-            let rows = self.read_as_admin(admin, |view| import_rows(view, space, lines));
-            Ok((rows.await?.value?, ()))
-        };
-        let proposed = self.propose_by_schedule(admin.actor(), write, lay_out);
-        imported(proposed.await.decided?)
     }
 
     /// Places an interval, proposes the command, and shows the booking that came of it.
@@ -520,144 +467,4 @@ fn place_moved(view: &ReadView<'_>, wanted: &Move) -> Result<(Placement, u32), F
         (starts_at, wanted.ends_at.unwrap_or(kept))
     })?;
     Ok((placement, now.version))
-}
-
-pub(crate) fn place_on(
-    view: &ReadView<'_>,
-    desk: DeskId,
-    span: impl FnOnce(&Schedule<'_>) -> (Instant, Instant),
-) -> Placed {
-    let desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
-    let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
-    let space = space.for_zone(query::zone_rules(view.store, &desk).as_ref());
-    let schedule = Schedule::of(&space)?;
-    let (starts_at, ends_at) = span(&schedule);
-    let interval = interval(starts_at, ends_at, "/ends_at")?;
-    schedule.place(interval).ok_or_else(beyond_the_calendar)
-}
-
-pub(crate) fn interval(
-    starts_at: Instant,
-    ends_at: Instant,
-    pointer: &str,
-) -> Result<Interval, Failure> {
-    Interval::new(starts_at, ends_at)
-        .map_err(|error| Failure::field(pointer, "out_of_range", error.to_string()))
-}
-
-pub(crate) fn beyond_the_calendar() -> Failure {
-    Failure::field("/starts_at", "out_of_range", "that is beyond the calendar")
-}
-
-fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result<Command, Failure> {
-    let space = query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
-    let zones = query::zone_rules_of_space(view.store, space.id);
-    // The space as desks have it that are under no zone's rules, and as those of each zone with rules have it.
-    let mut variants: BTreeMap<Option<ZoneId>, Space> = zones
-        .iter()
-        .map(|(zone, own)| (Some(*zone), space.clone().for_zone(Some(own))))
-        .collect();
-    variants.insert(None, space.clone());
-    let schedules = variants
-        .iter()
-        .map(|(zone, space)| Ok((*zone, Schedule::of(space)?)))
-        .collect::<Result<BTreeMap<Option<ZoneId>, Schedule<'_>>, Failure>>()?;
-    let mut under: BTreeMap<DeskId, Option<ZoneId>> = BTreeMap::new();
-    let mut users: BTreeMap<&str, Option<UserId>> = BTreeMap::new();
-    let mut grid: BTreeMap<(Option<ZoneId>, Instant, Option<Instant>), OnGrid> = BTreeMap::new();
-    let mut rows = Vec::with_capacity(lines.len());
-    for (number, line) in lines.iter().enumerate() {
-        let user = *users
-            .entry(line.user.as_str())
-            .or_insert_with(|| user_named(view, &line.user).map(|user| user.id));
-        let user = user.ok_or_else(|| {
-            Failure::field(
-                &format!("/bookings/{number}/user"),
-                "not_found",
-                "there is no such user",
-            )
-        })?;
-        let zone = *under.entry(line.desk).or_insert_with(|| {
-            let desk = query::desk(view.store, line.desk)?;
-            desk.zone.filter(|zone| zones.contains_key(zone))
-        });
-        let span = grid
-            .entry((zone, line.starts_at, line.ends_at))
-            .or_insert_with(|| on_grid(&schedules[&zone], line));
-        let (interval, slots, local) = span
-            .clone()
-            .map_err(|failure| in_list(failure, "/bookings", number))?;
-        rows.push(ImportRow {
-            user,
-            desk: line.desk,
-            interval,
-            slots,
-            local,
-        });
-    }
-    Ok(Command::ImportBookings {
-        space: space.id,
-        schedule_revision: space.schedule_revision,
-        rows,
-    })
-}
-
-fn imported(proposed: Proposed) -> Result<Indexed<Imported>, Failure> {
-    let Proposed { index, outcome } = proposed;
-    let Outcome::Imported {
-        accepted,
-        refused,
-        first_refusals,
-    } = outcome
-    else {
-        return Err(unexpected());
-    };
-    let value = Imported {
-        accepted,
-        refused,
-        first_refusals,
-    };
-    Ok(Indexed { value, index })
-}
-
-fn on_grid(schedule: &Schedule<'_>, line: &ImportLine) -> OnGrid {
-    let ends_at = line
-        .ends_at
-        .unwrap_or_else(|| schedule.slot_end(line.starts_at));
-    let interval = interval(line.starts_at, ends_at, "/ends_at")?;
-    let placement = schedule.place(interval).ok_or_else(beyond_the_calendar)?;
-    match placement.grid {
-        Ok(grid) => Ok((interval, grid.slots, placement.local)),
-        Err(GridRefusal::OffGrid) => Err(Failure::field(
-            "/starts_at",
-            "off_grid",
-            "it is not made of whole slots",
-        )),
-        Err(GridRefusal::OutsideOpeningHours) => Err(Failure::field(
-            "/starts_at",
-            "outside_opening_hours",
-            "the space is not open then",
-        )),
-        Err(GridRefusal::Closed) => Err(Failure::field(
-            "/starts_at",
-            "closed",
-            "the space is closed on that date",
-        )),
-    }
-}
-
-/// The failure of one item of a list in the body.
-pub(crate) fn in_list(failure: Failure, list: &str, number: usize) -> Failure {
-    match failure {
-        Failure::Fields(errors) => Failure::Fields(
-            errors
-                .into_iter()
-                .map(|error| FieldError {
-                    pointer: format!("{list}/{number}{}", error.pointer),
-                    ..error
-                })
-                .collect(),
-        ),
-        other => other,
-    }
 }

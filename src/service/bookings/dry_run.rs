@@ -15,7 +15,10 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-use super::booking::{beyond_the_calendar, in_list, interval, rights_first};
+use super::{
+    booking::rights_first,
+    placement::{beyond_the_calendar, in_list, interval},
+};
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::schedule::Schedule};
 
 /// What is asked about.

@@ -16,8 +16,9 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Shown, place_on},
+    booking::Shown,
     group_and_series::{Laid, Wanted, may_see, show_all},
+    placement::place_on,
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,

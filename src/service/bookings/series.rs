@@ -20,8 +20,9 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Shown, beyond_the_calendar, interval, rights_first},
+    booking::{Shown, rights_first},
     group_and_series::{Laid, Wanted, may_see, show_all},
+    placement::{beyond_the_calendar, interval},
     recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
 };
 use crate::{

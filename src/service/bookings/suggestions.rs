@@ -15,7 +15,7 @@ use mesto_booking::{
     text::{Name, Slug},
 };
 
-use super::booking::{beyond_the_calendar, interval};
+use super::placement::{beyond_the_calendar, interval};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service,
     limits::SUGGESTIONS_MAX,

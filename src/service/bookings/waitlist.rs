@@ -12,7 +12,10 @@ use mesto_booking::{
     text::Slug,
 };
 
-use super::booking::{Shown, beyond_the_calendar, interval, rights_first};
+use super::{
+    booking::{Shown, rights_first},
+    placement::{beyond_the_calendar, interval},
+};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected, limits::CATCH_UP_TRIES, spaces::schedule::Schedule,

@@ -8,8 +8,8 @@ use mesto_booking::{
 use mesto_service::{
     Failure,
     bookings::{
-        booking::{ImportLine, Imported},
         booking_list::{BulkCancelled, Listed, NewBulkCancel},
+        import::{ImportLine, Imported},
     },
 };
 use serde::{Deserialize, Serialize};
