@@ -12,9 +12,9 @@ use mesto_service::{
 use crate::{
     Shown, bookings, read,
     shared::{
+        context::{Member, PageContext},
         layout::{Page, Place, icon},
         links,
-        session::{Member, PageContext},
     },
     spaces::{Ask, Chosen, DeskState, View, draw},
 };

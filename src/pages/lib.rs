@@ -11,7 +11,7 @@
 //!     └── errors ◀── problem ◀───────┴──▶ frame (Page)
 //! ```
 //!
-//! - [`session`]: cookies, transparent refresh; [`shared::session::PageContext`] is what handlers know of who looks.
+//! - [`session`]: cookies, transparent refresh; [`shared::context::PageContext`] is what handlers know of who looks.
 //! - [`form`]: forms, the defence against foreign ones, keys so that each counts once.
 //! - [`frame`]: what is around each page; [`errors`]: failures as pages.
 //! - [`locale`], [`words`], [`dates`]: language, messages, dates; [`unknown`]: what an address asks for in vain.
@@ -211,7 +211,7 @@ where
 }
 
 /// All spaces, oldest first, a page of the service at a time.
-async fn all_spaces(ctx: &shared::session::PageContext) -> Result<Read<Vec<Space>>, Failure> {
+async fn all_spaces(ctx: &shared::context::PageContext) -> Result<Read<Vec<Space>>, Failure> {
     let service = ctx.service();
     let (mut all, mut after) = (Vec::new(), None);
     loop {

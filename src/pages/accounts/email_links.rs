@@ -19,9 +19,9 @@ use super::sign_in::{Input, alert};
 use crate::{
     Shown,
     shared::{
+        context::PageContext,
         form::Form,
         layout::{Page, Place},
-        session::PageContext,
     },
     write,
 };

@@ -7,7 +7,7 @@ use mesto_booking::mail::{Preferences, Topic};
 
 use crate::{
     Shown, Stop,
-    shared::{form::Form, layout::go, locale::Language, session::PageContext},
+    shared::{context::PageContext, form::Form, layout::go, locale::Language},
     write,
 };
 

@@ -21,10 +21,10 @@ use super::{
 use crate::{
     Shown, Stop, read,
     shared::{
+        context::PageContext,
         dates,
         form::Form,
         layout::{Page, Place, go},
-        session::PageContext,
     },
     write,
 };

@@ -20,10 +20,10 @@ use super::sign_in::{Input, alert};
 use crate::{
     Shown, Stop, read,
     shared::{
+        context::PageContext,
         dates,
         form::Form,
         layout::{Page, Place, go},
-        session::PageContext,
     },
     write,
 };

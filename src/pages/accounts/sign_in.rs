@@ -23,11 +23,11 @@ use mesto_service::{
 use crate::{
     Shown,
     shared::{
+        context::PageContext,
         errors::{explained, field, title},
         form::Form,
         layout::{Page, Place, go},
         links,
-        session::PageContext,
     },
     write,
 };

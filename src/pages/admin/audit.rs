@@ -19,7 +19,7 @@ use mesto_service::{
 use super::{AdminContext, Section, page};
 use crate::{
     Shown, read,
-    shared::{dates, i18n, ignored_parameters::Unknown, links, session::PageContext},
+    shared::{context::PageContext, dates, i18n, ignored_parameters::Unknown, links},
 };
 
 const PAGE: usize = 50;

@@ -30,11 +30,11 @@ use super::{
 use crate::{
     Shown, read,
     shared::{
+        context::PageContext,
         dates,
         form::Form,
         layout::go,
         links::{encoded, with_query},
-        session::PageContext,
     },
     write,
 };

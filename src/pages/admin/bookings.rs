@@ -41,7 +41,7 @@ use crate::{
     bookings::whose,
     read,
     shared::{
-        dates, form::Form, ignored_parameters::Unknown, layout::go, links, session::PageContext,
+        context::PageContext, dates, form::Form, ignored_parameters::Unknown, layout::go, links,
     },
     write,
 };

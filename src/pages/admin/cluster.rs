@@ -17,7 +17,7 @@ use mesto_service::{
 use super::{AdminContext, Section, done, page, pressed};
 use crate::{
     Shown,
-    shared::{form::Form, session::PageContext},
+    shared::{context::PageContext, form::Form},
 };
 
 /// How many entries a node may be behind before that is worth a word.

@@ -7,7 +7,7 @@ use mesto_booking::spaces::layout::Desk;
 use mesto_service::Consistency;
 
 use super::{AdminContext, Section, page};
-use crate::{Shown, read, shared::session::PageContext};
+use crate::{Shown, read, shared::context::PageContext};
 
 /// The sheet of one hall; of the first, if the address names none.
 pub(crate) async fn show(

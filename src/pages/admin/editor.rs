@@ -29,12 +29,7 @@ use serde_json::json;
 use super::{AdminContext, Section, done, editor_tools, page, pressed};
 use crate::{
     Shown, read,
-    shared::{
-        errors,
-        form::{Form, check_call},
-        links::encoded,
-        session::PageContext,
-    },
+    shared::{context::PageContext, csrf::check_call, errors, form::Form, links::encoded},
     spaces::feature_name,
 };
 

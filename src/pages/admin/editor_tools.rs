@@ -9,7 +9,7 @@ use mesto_booking::text::Slug;
 use mesto_service::spaces::floors::Floor;
 
 use crate::{
-    shared::{layout::icon, locale::Locale, session::PageContext},
+    shared::{context::PageContext, layout::icon, locale::Locale},
     spaces::feature_name,
 };
 

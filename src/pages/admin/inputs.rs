@@ -5,11 +5,11 @@ use mesto_api::problem::{Code, Problem};
 use mesto_service::{Failure, FieldError};
 
 use crate::shared::{
+    context::PageContext,
     errors::{explained, field, title},
     form::Form,
     i18n,
     locale::Locale,
-    session::PageContext,
 };
 
 /// Weekdays, as the fields of opening hours name them.

@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     Shown, all_spaces, read,
-    shared::{dates, form::Form, links, session::PageContext},
+    shared::{context::PageContext, dates, form::Form, links},
     write,
 };
 

@@ -42,9 +42,9 @@ use mesto_service::{Admin, Caller, Failure, Staff};
 use crate::{
     Stop, all_spaces, read,
     shared::{
+        context::PageContext,
         form::Form,
         layout::{Page, Place, go},
-        session::PageContext,
     },
     write,
 };

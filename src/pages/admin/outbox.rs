@@ -15,7 +15,7 @@ use crate::{
     Shown,
     accounts::notifications::word,
     read,
-    shared::{form::Form, links, session::PageContext},
+    shared::{context::PageContext, form::Form, links},
 };
 
 const PAGE: usize = 50;

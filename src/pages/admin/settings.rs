@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     Shown, read,
-    shared::{form::Form, layout::go, locale::Language, session::PageContext},
+    shared::{context::PageContext, form::Form, layout::go, locale::Language},
     write,
 };
 

@@ -29,10 +29,10 @@ use super::{
 use crate::{
     Shown, read,
     shared::{
+        context::PageContext,
         form::Form,
         layout::go,
         links::{encoded, with_query},
-        session::PageContext,
     },
     write,
 };

@@ -22,7 +22,7 @@ use super::{AdminContext, Section, page};
 use crate::{
     Shown, read,
     shared::{
-        dates, i18n, ignored_parameters::Unknown, links, locale::Locale, session::PageContext,
+        context::PageContext, dates, i18n, ignored_parameters::Unknown, links, locale::Locale,
     },
 };
 

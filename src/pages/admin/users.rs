@@ -21,7 +21,7 @@ use mesto_service::{
 use super::{AdminContext, Section, done, inputs::choice, page, pressed};
 use crate::{
     Shown, all_spaces, read,
-    shared::{dates, form::Form, ignored_parameters::Unknown, links, session::PageContext},
+    shared::{context::PageContext, dates, form::Form, ignored_parameters::Unknown, links},
 };
 
 const PAGE: usize = 50;

@@ -28,9 +28,9 @@ use super::{
 use crate::{
     Shown, Stop, all_spaces, read,
     shared::{
+        context::PageContext,
         form::Form,
         layout::{go, icon},
-        session::PageContext,
     },
     write,
 };

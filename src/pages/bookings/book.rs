@@ -31,12 +31,12 @@ use super::waitlist;
 use crate::{
     Shown, Stop, read,
     shared::{
+        context::PageContext,
         dates,
         errors::{explained, title},
         form::Form,
         layout::{Page, Place, go, icon},
         links,
-        session::PageContext,
     },
     spaces::{
         Ask, Chosen, DeskState, Drawing, Shape, Spot, another_desk, booking_id, draw, features,

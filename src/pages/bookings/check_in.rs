@@ -9,9 +9,9 @@ use mesto_service::Failure;
 use crate::{
     Shown, Stop,
     shared::{
+        context::PageContext,
         form::Form,
         layout::{Page, Place, go, icon},
-        session::PageContext,
     },
     spaces::booking_id,
     write,

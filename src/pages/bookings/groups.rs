@@ -32,11 +32,11 @@ use crate::{
     accounts::sign_in::alert,
     read,
     shared::{
+        context::PageContext,
         dates, errors,
         form::Form,
         layout::{Page, Place, go, icon},
         links,
-        session::PageContext,
     },
     spaces::{Ask, DeskState, View, When, when},
     write,

@@ -18,11 +18,11 @@ use super::{actions, status_word, waitlist::held_until};
 use crate::{
     Read, Shown, read,
     shared::{
+        context::PageContext,
         dates,
         ignored_parameters::Unknown,
         layout::{Page, Place, icon},
         links,
-        session::PageContext,
     },
 };
 

@@ -10,10 +10,23 @@ pub(crate) mod waitlist;
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 
-use self::book::done;
 pub(super) use self::{
     book::{change, confirm, create, not_had, picture},
     list::{list, row, tabs, upcoming},
+};
+use crate::{
+    Shown, Stop,
+    bookings::book::done,
+    read,
+    shared::{
+        context::PageContext,
+        dates,
+        form::Form,
+        layout::{Page, Place, go, icon},
+        links,
+    },
+    spaces::{Chosen, another_desk, booking_id, features},
+    write,
 };
 use mesto_booking::{
     Instant, accounts::account::User, bookings::booking::BookingStatus, ids::BookingId,
@@ -22,19 +35,6 @@ use mesto_service::{
     Caller,
     bookings::my_bookings::Placed,
     spaces::day::{Day, Which},
-};
-
-use crate::{
-    Shown, Stop, read,
-    shared::{
-        dates,
-        form::Form,
-        layout::{Page, Place, go, icon},
-        links,
-        session::PageContext,
-    },
-    spaces::{Chosen, another_desk, booking_id, features},
-    write,
 };
 
 /// One booking.

@@ -26,12 +26,12 @@ use crate::{
     accounts::sign_in::{Input, alert},
     read,
     shared::{
+        context::PageContext,
         dates, errors,
         form::Form,
         layout::{Page, Place, go, icon},
         links,
         locale::Locale,
-        session::PageContext,
     },
     spaces::{When, another_desk, when},
     write,

@@ -24,11 +24,11 @@ use super::{is_anothers, not_had, tabs};
 use crate::{
     Shown, Stop, read,
     shared::{
+        context::PageContext,
         dates,
         form::Form,
         layout::{Page, Place, go, icon},
         links,
-        session::PageContext,
     },
     spaces::{When, another_desk, feature_name, features, when},
     write,

@@ -18,12 +18,12 @@ use mesto_booking::{Refusal, reply::Kind};
 use mesto_service::{Failure, FieldError, RefusedPart};
 
 use super::{
+    context::{PageContext, Visitor},
     form::Form,
     i18n,
     layout::{self, Page, Place},
     links,
     locale::Locale,
-    session::{PageContext, Visitor},
 };
 
 /// Why a handler has no page.

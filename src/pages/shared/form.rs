@@ -1,9 +1,5 @@
 //! Forms: what they hold, that they are ours, and that each counts once.
 //!
-//! A form that another site makes a browser send is refused twice over: by what the browser says of its origin
-//! (`Sec-Fetch-Site`, `Origin`), and by the token that only a page of ours, in this browser and session, holds. The
-//! cookie's `SameSite=Lax` is a third wall.
-//!
 //! Each form carries a key that was drawn when it was rendered. What is proposed goes under that key and the values
 //! together: the same form sent twice, or again after a failure, is one and the same request; a form whose values were
 //! changed is another. Passwords are left out of it, since a fast hash of one would be worth stealing; a code is not, since
@@ -13,10 +9,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use axum::{
-    extract::{FromRequest, FromRequestParts, Request},
-    http::HeaderMap,
-};
+use axum::extract::{FromRequest, FromRequestParts, Request};
 use mesto_api::{
     App,
     extract::{is_of_kind, read},
@@ -25,7 +18,8 @@ use mesto_api::{
 use mesto_booking::Fingerprint;
 use mesto_service::{Context, IdempotencyKey, Write};
 
-use super::session::PageContext;
+use super::{context::PageContext, csrf};
+use crate::write;
 
 /// The most fields that a form may have.
 const FIELDS_MAX: usize = 1_024;
@@ -125,8 +119,8 @@ impl FromRequest<Arc<App>> for Form {
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let (mut parts, body) = request.into_parts();
         let ctx = PageContext::from_request_parts(&mut parts, app).await?;
-        if !is_from_here(&parts.headers) {
-            return Err(foreign());
+        if !csrf::is_from_here(&parts.headers) {
+            return Err(csrf::foreign());
         }
         if !is_of_kind(&parts.headers, "application/x-www-form-urlencoded") {
             return Err(Problem::new(
@@ -155,7 +149,7 @@ impl FromRequest<Arc<App>> for Form {
         // Where the session was opened and the rest of the answer was lost, the form is sent again with the new cookies.
         let is_again = is_entrance(&path) && ctx.is_own_form_of_nobody(&token);
         if !ctx.is_own_form(&token) && !is_again {
-            return Err(foreign());
+            return Err(csrf::foreign());
         }
         let key = key.chars().take(KEY_BYTES_MAX).collect();
         Ok(Self {
@@ -166,30 +160,6 @@ impl FromRequest<Arc<App>> for Form {
             fields,
         })
     }
-}
-
-/// That a module of a page of ours sends this, and not another site: it carries the token of this browser's forms in a
-/// header, which no form can, and no script of another origin may.
-///
-/// # Errors
-/// Where it does not.
-pub(crate) fn check_call(ctx: &PageContext, headers: &HeaderMap) -> Result<(), Problem> {
-    let token = headers
-        .get("mesto-form")
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or("");
-    if is_from_here(headers) && ctx.is_own_form(token) {
-        Ok(())
-    } else {
-        Err(foreign())
-    }
-}
-
-fn foreign() -> Problem {
-    Problem::new(
-        Code::FormRefused,
-        "the form was not sent from a page of this browser and session; open the page anew",
-    )
 }
 
 /// Whether forms that go there open a session.
@@ -203,22 +173,6 @@ fn is_password(name: &str) -> bool {
 
 fn is_secret(name: &str) -> bool {
     is_password(name) || name.contains("code")
-}
-
-/// Whether the browser says that a page of this origin sent it. A client that says nothing is no browser of today; the
-/// token stands against it alone.
-fn is_from_here(headers: &HeaderMap) -> bool {
-    let text = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or("?"));
-    if let Some(site) = text("sec-fetch-site") {
-        return matches!(site, "same-origin" | "none");
-    }
-    match (text("origin"), text("host")) {
-        (None, _) => true,
-        (Some(origin), Some(host)) => origin
-            .split_once("://")
-            .is_some_and(|(_, from)| from.eq_ignore_ascii_case(host)),
-        (Some(_), None) => false,
-    }
 }
 
 #[cfg(test)]
@@ -276,34 +230,5 @@ mod tests {
         let harmless = form("k", &[("desk", "A")]);
         let pairs: Vec<_> = harmless.repeatable().expect("no secret").collect();
         assert_eq!(pairs, [("desk", "A"), ("key", "k"), ("page", "/bookings")]);
-    }
-
-    #[test]
-    fn what_the_browser_says_of_its_origin_counts() {
-        let from = |pairs: &[(&'static str, &str)]| {
-            let mut headers = HeaderMap::new();
-            for (name, value) in pairs {
-                headers.insert(*name, value.parse().expect("a header value"));
-            }
-            is_from_here(&headers)
-        };
-        let host = ("host", "desks.example:8101");
-        assert!(from(&[host, ("origin", "http://desks.example:8101")]));
-        assert!(from(&[host, ("sec-fetch-site", "same-origin")]));
-        assert!(from(&[host]));
-        for bad in [
-            ("origin", "http://evil.example"),
-            ("origin", "null"),
-            ("origin", "http://desks.example"),
-            ("sec-fetch-site", "cross-site"),
-            ("sec-fetch-site", "same-site"),
-        ] {
-            assert!(!from(&[host, bad]), "{bad:?}");
-        }
-        assert!(!from(&[
-            host,
-            ("origin", "http://desks.example:8101"),
-            ("sec-fetch-site", "cross-site")
-        ]));
     }
 }

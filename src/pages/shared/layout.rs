@@ -10,8 +10,8 @@ use mesto_api::middleware::{AnswerIndex, Rendered};
 use mesto_booking::accounts::account::Role;
 
 use super::{
+    context::{PageContext, Visitor},
     locale::{Language, Locale, Theme},
-    session::{PageContext, Visitor},
 };
 use crate::assets;
 

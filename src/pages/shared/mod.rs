@@ -1,7 +1,9 @@
 //! Code that all pages use: layout, sessions, forms, i18n and error pages.
 
 pub(crate) mod compression;
+pub mod context;
 pub(crate) mod cookies;
+pub(crate) mod csrf;
 pub mod dates;
 pub mod errors;
 pub mod form;

@@ -3,8 +3,8 @@
 use maud::html;
 
 use super::{
+    context::PageContext,
     layout::{Page, Place},
-    session::PageContext,
 };
 use crate::Shown;
 

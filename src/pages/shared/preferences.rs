@@ -1,11 +1,11 @@
 //! Language and colours, remembered in the browser.
 
 use super::{
+    context::PageContext,
     form::Form,
     layout::go,
     links,
     locale::{LANGUAGE_COOKIE, Language, THEME_COOKIE, Theme},
-    session::PageContext,
 };
 use crate::Shown;
 

@@ -7,241 +7,35 @@
 //!
 //! Where the exchange cannot be decided at present, nobody is signed out: the visitor is unknown until it can.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use axum::{
     body::Body,
-    extract::{FromRequestParts, Request, State},
-    http::{HeaderMap, HeaderValue, Response, header, request::Parts},
+    extract::{Request, State},
+    http::{HeaderMap, HeaderValue, Response, header},
     middleware::Next,
 };
-use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
-use maud::{Markup, html};
 use mesto_api::{
     App,
     extract::context_of,
     middleware::{Principal, is_read},
-    problem::Problem,
 };
-use mesto_booking::{Instant, Interval, Refusal, accounts::account::Role, text::TimeZoneName};
+use mesto_booking::{Instant, Refusal};
 use mesto_service::{
-    By, Caller, Consistency, Context, Failure, IdempotencyKey, accounts::sessions::SignedIn,
-    entropy::random,
+    Caller, Consistency, Context, Failure, IdempotencyKey, accounts::sessions::SignedIn,
 };
-use subtle::ConstantTimeEq;
 
 use super::{
-    cookies, dates, layout, links,
+    context::{Member, PageContext, Visitor},
+    cookies, csrf, dates, layout,
     locale::{Locale, is_for_programs},
 };
-use crate::{Stop, write};
+use crate::write;
 
 const ACCESS_COOKIE: &str = "mesto_access";
 const REFRESH_COOKIE: &str = "mesto_refresh";
-/// Holds the secret that the tokens of this browser's forms are made from.
-const FORM_COOKIE: &str = "mesto_form";
-/// Whose forms those are that are sent before anybody has signed in.
-const NOBODY: &str = "nobody";
-/// The length of a form's token, and of the mask that makes it look different in every page.
-const TOKEN_BYTES: usize = 18;
-/// How long choices and the form secret are remembered: a year.
-pub(crate) const YEAR_S: u64 = 365 * 24 * 60 * 60;
-
-/// Who looks at a page, and what belongs to the request. Handlers take it as an argument.
-#[derive(Clone)]
-pub struct PageContext {
-    /// In which language, with which clock, in which colours.
-    pub locale: Locale,
-    /// Whether signed in.
-    pub visitor: Visitor,
-    /// What belongs to the request, whatever it asks.
-    pub context: Context,
-    app: Arc<App>,
-    /// What this browser continues its session with, if it has one.
-    refresh_token: Option<Arc<str>>,
-    form_secret: [u8; 32],
-    secure: bool,
-    host: String,
-    /// Whether the request only reads, so that its address is one to come back to.
-    is_read: bool,
-    /// Where the form stood that was sent. What is around the answer learns of it too, which knows nothing of forms.
-    form_page: Arc<OnceLock<String>>,
-}
-
-/// Whether whoever looks is signed in.
-#[derive(Debug, Clone)]
-pub enum Visitor {
-    /// Not signed in.
-    Stranger,
-    /// Signed in.
-    Member(Member),
-    /// The session could not be looked up at present.
-    Unknown(Failure),
-}
-
-/// A signed-in user, with what the pages call them.
-#[derive(Debug, Clone)]
-pub struct Member {
-    /// Who, in which session, with which role.
-    pub caller: Caller,
-    /// What to call them: the display name, or the e-mail.
-    pub name: String,
-}
 
 impl PageContext {
-    /// Who is signed in.
-    ///
-    /// # Errors
-    /// Sends whoever is not to the sign-in page, and back afterwards if there is a page to come back to.
-    pub fn member(&self) -> Result<&Member, Stop> {
-        match &self.visitor {
-            Visitor::Member(member) => Ok(member),
-            Visitor::Stranger => Err(Stop::Go(self.sign_in())),
-            Visitor::Unknown(failure) => Err(failure.clone().into()),
-        }
-    }
-
-    /// Who is signed in as an administrator. Whoever is not learns that there is nothing here.
-    ///
-    /// # Errors
-    /// Where nobody is, or not as one.
-    pub fn admin(&self) -> Result<&Member, Stop> {
-        let member = self.member()?;
-        if member.caller.role == Role::Admin {
-            Ok(member)
-        } else {
-            Err(Failure::NotFound("page").into())
-        }
-    }
-
-    /// Who is signed in as an administrator, or for the front desk of a space. Whoever is not learns that there is nothing
-    /// here.
-    ///
-    /// # Errors
-    /// Where nobody is, or not as one of them.
-    pub fn staff(&self) -> Result<&Member, Stop> {
-        let member = self.member()?;
-        match member.caller.role {
-            Role::Admin | Role::FrontDesk(_) => Ok(member),
-            Role::Member => Err(Failure::NotFound("page").into()),
-        }
-    }
-
-    /// The signed-in user, if there is one.
-    #[must_use]
-    pub fn caller(&self) -> Option<&Caller> {
-        match &self.visitor {
-            Visitor::Member(member) => Some(&member.caller),
-            Visitor::Stranger | Visitor::Unknown(_) => None,
-        }
-    }
-
-    /// From when to when by the clock of a place, which is named where not all places keep the same time: "16:00–20:00 (Moscow)".
-    #[must_use]
-    pub fn span(&self, interval: Interval, zone: &TimeZoneName) -> String {
-        let said = self.locale.span(interval, zone);
-        // Where it cannot be told, times are those of the place as ever.
-        if self.service().has_time_zones().unwrap_or(false) {
-            format!("{said} ({})", self.locale.city(zone))
-        } else {
-            said
-        }
-    }
-
-    /// The service layer.
-    #[must_use]
-    pub fn service(&self) -> &Arc<mesto_service::Service> {
-        self.app.service()
-    }
-
-    /// Where this browser found us: scheme and host, as it named them.
-    #[must_use]
-    pub fn origin(&self) -> String {
-        let scheme = if self.secure { "https" } else { "http" };
-        format!("{scheme}://{}", self.host)
-    }
-
-    /// The page to come back to from what is shown: where forms go there need not be one, so theirs is where the form stood.
-    #[must_use]
-    pub fn back(&self) -> &str {
-        match self.form_page.get() {
-            Some(page) => page,
-            None if self.is_read => &self.locale.here,
-            None => "/",
-        }
-    }
-
-    /// Where to sign in so that one comes back to what is shown.
-    #[must_use]
-    pub fn sign_in(&self) -> String {
-        match self.back() {
-            "/" => "/sign-in".to_owned(),
-            page if page.starts_with("/sign-in") => page.to_owned(),
-            page => links::with_query("/sign-in", [("next", page.to_owned())]),
-        }
-    }
-
-    /// Remembers where the form stood that was sent, or what to come back to instead of what is shown.
-    pub(crate) fn came_from(&self, page: &str) {
-        if let Some(page) = links::own(page) {
-            self.form_page.get_or_init(|| page.to_owned());
-        }
-    }
-
-    /// The hidden fields of every form: what proves that it is one of ours, the key under which it counts once, and where it
-    /// stands.
-    #[must_use]
-    pub fn hidden(&self) -> Markup {
-        let key = random::<12>(self.service().entropy());
-        html! {
-            input type="hidden" name="form" value=(self.form_token());
-            input type="hidden" name="key" value=(BASE64_URL_SAFE_NO_PAD.encode(key));
-            input type="hidden" name="page" value=(self.back());
-        }
-    }
-
-    /// The token of this page's forms, under a mask of its own, which goes before it.
-    pub(crate) fn form_token(&self) -> String {
-        let mask = random::<TOKEN_BYTES>(self.service().entropy());
-        let masked = masked(self.token_of(&self.owner_of_forms()), mask);
-        BASE64_URL_SAFE_NO_PAD.encode([mask, masked].concat())
-    }
-
-    fn token_of(&self, session: &str) -> [u8; TOKEN_BYTES] {
-        let hash = blake3::keyed_hash(&self.form_secret, format!("form {session}").as_bytes());
-        std::array::from_fn(|at| hash.as_bytes()[at])
-    }
-
-    fn is_token_of(&self, session: &str, sent: &str) -> bool {
-        let bytes = BASE64_URL_SAFE_NO_PAD.decode(sent).unwrap_or_default();
-        let Some((mask, token)) = bytes.split_first_chunk::<TOKEN_BYTES>() else {
-            return false;
-        };
-        let own = masked(self.token_of(session), *mask);
-        bool::from(own.as_slice().ct_eq(token))
-    }
-
-    /// Whose forms those of this page are.
-    fn owner_of_forms(&self) -> String {
-        match self.caller() {
-            Some(Caller {
-                by: By::Session(session),
-                ..
-            }) => session.to_string(),
-            _ => NOBODY.to_owned(),
-        }
-    }
-
-    /// Whether a form carries the token of this browser and session.
-    pub(crate) fn is_own_form(&self, token: &str) -> bool {
-        self.is_token_of(&self.owner_of_forms(), token)
-    }
-
-    /// Whether a form carries the token that this browser had before anybody signed in.
-    pub(crate) fn is_own_form_of_nobody(&self, token: &str) -> bool {
-        self.is_token_of(NOBODY, token)
-    }
-
     /// Cookies that open the session in this browser.
     #[must_use]
     pub fn open(&self, session: &SignedIn) -> Vec<HeaderValue> {
@@ -269,23 +63,6 @@ impl PageContext {
     pub fn close(&self) -> Vec<HeaderValue> {
         close(self.secure)
     }
-
-    /// A cookie that remembers a choice.
-    pub(crate) fn remember(&self, name: &str, value: &str) -> HeaderValue {
-        cookies::set(name, value, YEAR_S, self.secure)
-    }
-}
-
-impl FromRequestParts<Arc<App>> for PageContext {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, _: &Arc<App>) -> Result<Self, Problem> {
-        parts
-            .extensions
-            .get::<Self>()
-            .cloned()
-            .ok_or_else(|| Failure::Internal("a page is served outside of its layer").into())
-    }
 }
 
 /// The layer around every page: finds out who looks, and dresses the answer.
@@ -301,7 +78,7 @@ pub(crate) async fn middleware(
     let context = context_of(&parts.extensions);
     let secure = cookies::is_secure(&parts.headers, secure_cookies);
     let mut lines = Vec::new();
-    let form_secret = form_secret(&app, &parts.headers, secure, &mut lines);
+    let form_secret = csrf::form_secret(&app, &parts.headers, secure, &mut lines);
     let (visitor, refresh_token) = visit(
         &app,
         &context,
@@ -350,27 +127,6 @@ pub(crate) async fn middleware(
     }
     layout::protect(headers);
     response
-}
-
-fn masked(token: [u8; TOKEN_BYTES], mask: [u8; TOKEN_BYTES]) -> [u8; TOKEN_BYTES] {
-    std::array::from_fn(|at| token[at] ^ mask[at])
-}
-
-fn form_secret(
-    app: &App,
-    headers: &HeaderMap,
-    secure: bool,
-    lines: &mut Vec<HeaderValue>,
-) -> [u8; 32] {
-    let sent = cookies::get(headers, FORM_COOKIE, secure)
-        .and_then(|text| BASE64_URL_SAFE_NO_PAD.decode(text).ok())
-        .and_then(|bytes| bytes.try_into().ok());
-    sent.unwrap_or_else(|| {
-        let secret = random(app.service().entropy());
-        let text = BASE64_URL_SAFE_NO_PAD.encode(secret);
-        lines.push(cookies::set(FORM_COOKIE, &text, YEAR_S, secure));
-        secret
-    })
 }
 
 async fn visit(

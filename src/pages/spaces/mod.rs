@@ -40,10 +40,10 @@ use crate::{
     bookings::is_anothers,
     read,
     shared::{
+        context::PageContext,
         dates, i18n,
         layout::{Page, Place, go, icon},
         links,
-        session::PageContext,
     },
 };
 

@@ -11,7 +11,7 @@ use mesto_service::spaces::day::{Day, Which};
 use super::{Ask, Chosen};
 use crate::{
     Stop, read,
-    shared::{dates, session::PageContext},
+    shared::{context::PageContext, dates},
 };
 
 /// A time, with the day on which it begins.

@@ -1,0 +1,190 @@
+//! The context of a page request: the visitor, their locale, and the page to return to.
+
+use std::sync::{Arc, OnceLock};
+
+use axum::{
+    extract::FromRequestParts,
+    http::{HeaderValue, request::Parts},
+};
+use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
+use maud::{Markup, html};
+use mesto_api::{App, problem::Problem};
+use mesto_booking::{Interval, accounts::account::Role, text::TimeZoneName};
+use mesto_service::{Caller, Context, Failure, entropy::random};
+
+use super::{cookies, links, locale::Locale};
+use crate::Stop;
+
+/// How long choices and the form secret are remembered: a year.
+pub(crate) const YEAR_S: u64 = 365 * 24 * 60 * 60;
+
+/// Who looks at a page, and what belongs to the request. Handlers take it as an argument.
+#[derive(Clone)]
+pub struct PageContext {
+    /// In which language, with which clock, in which colours.
+    pub locale: Locale,
+    /// Whether signed in.
+    pub visitor: Visitor,
+    /// What belongs to the request, whatever it asks.
+    pub context: Context,
+    pub(super) app: Arc<App>,
+    /// What this browser continues its session with, if it has one.
+    pub(super) refresh_token: Option<Arc<str>>,
+    pub(super) form_secret: [u8; 32],
+    pub(super) secure: bool,
+    pub(super) host: String,
+    /// Whether the request only reads, so that its address is one to come back to.
+    pub(super) is_read: bool,
+    /// Where the form stood that was sent. What is around the answer learns of it too, which knows nothing of forms.
+    pub(super) form_page: Arc<OnceLock<String>>,
+}
+
+/// Whether whoever looks is signed in.
+#[derive(Debug, Clone)]
+pub enum Visitor {
+    /// Not signed in.
+    Stranger,
+    /// Signed in.
+    Member(Member),
+    /// The session could not be looked up at present.
+    Unknown(Failure),
+}
+
+/// A signed-in user, with what the pages call them.
+#[derive(Debug, Clone)]
+pub struct Member {
+    /// Who, in which session, with which role.
+    pub caller: Caller,
+    /// What to call them: the display name, or the e-mail.
+    pub name: String,
+}
+
+impl PageContext {
+    /// Who is signed in.
+    ///
+    /// # Errors
+    /// Sends whoever is not to the sign-in page, and back afterwards if there is a page to come back to.
+    pub fn member(&self) -> Result<&Member, Stop> {
+        match &self.visitor {
+            Visitor::Member(member) => Ok(member),
+            Visitor::Stranger => Err(Stop::Go(self.sign_in())),
+            Visitor::Unknown(failure) => Err(failure.clone().into()),
+        }
+    }
+
+    /// Who is signed in as an administrator. Whoever is not learns that there is nothing here.
+    ///
+    /// # Errors
+    /// Where nobody is, or not as one.
+    pub fn admin(&self) -> Result<&Member, Stop> {
+        let member = self.member()?;
+        if member.caller.role == Role::Admin {
+            Ok(member)
+        } else {
+            Err(Failure::NotFound("page").into())
+        }
+    }
+
+    /// Who is signed in as an administrator, or for the front desk of a space. Whoever is not learns that there is nothing
+    /// here.
+    ///
+    /// # Errors
+    /// Where nobody is, or not as one of them.
+    pub fn staff(&self) -> Result<&Member, Stop> {
+        let member = self.member()?;
+        match member.caller.role {
+            Role::Admin | Role::FrontDesk(_) => Ok(member),
+            Role::Member => Err(Failure::NotFound("page").into()),
+        }
+    }
+
+    /// The signed-in user, if there is one.
+    #[must_use]
+    pub fn caller(&self) -> Option<&Caller> {
+        match &self.visitor {
+            Visitor::Member(member) => Some(&member.caller),
+            Visitor::Stranger | Visitor::Unknown(_) => None,
+        }
+    }
+
+    /// From when to when by the clock of a place, which is named where not all places keep the same time: "16:00–20:00 (Moscow)".
+    #[must_use]
+    pub fn span(&self, interval: Interval, zone: &TimeZoneName) -> String {
+        let said = self.locale.span(interval, zone);
+        // Where it cannot be told, times are those of the place as ever.
+        if self.service().has_time_zones().unwrap_or(false) {
+            format!("{said} ({})", self.locale.city(zone))
+        } else {
+            said
+        }
+    }
+
+    /// The service layer.
+    #[must_use]
+    pub fn service(&self) -> &Arc<mesto_service::Service> {
+        self.app.service()
+    }
+
+    /// Where this browser found us: scheme and host, as it named them.
+    #[must_use]
+    pub fn origin(&self) -> String {
+        let scheme = if self.secure { "https" } else { "http" };
+        format!("{scheme}://{}", self.host)
+    }
+
+    /// The page to come back to from what is shown: where forms go there need not be one, so theirs is where the form stood.
+    #[must_use]
+    pub fn back(&self) -> &str {
+        match self.form_page.get() {
+            Some(page) => page,
+            None if self.is_read => &self.locale.here,
+            None => "/",
+        }
+    }
+
+    /// Where to sign in so that one comes back to what is shown.
+    #[must_use]
+    pub fn sign_in(&self) -> String {
+        match self.back() {
+            "/" => "/sign-in".to_owned(),
+            page if page.starts_with("/sign-in") => page.to_owned(),
+            page => links::with_query("/sign-in", [("next", page.to_owned())]),
+        }
+    }
+
+    /// Remembers where the form stood that was sent, or what to come back to instead of what is shown.
+    pub(crate) fn came_from(&self, page: &str) {
+        if let Some(page) = links::own(page) {
+            self.form_page.get_or_init(|| page.to_owned());
+        }
+    }
+
+    /// The hidden fields of every form: what proves that it is one of ours, the key under which it counts once, and where it
+    /// stands.
+    #[must_use]
+    pub fn hidden(&self) -> Markup {
+        let key = random::<12>(self.service().entropy());
+        html! {
+            input type="hidden" name="form" value=(self.form_token());
+            input type="hidden" name="key" value=(BASE64_URL_SAFE_NO_PAD.encode(key));
+            input type="hidden" name="page" value=(self.back());
+        }
+    }
+
+    /// A cookie that remembers a choice.
+    pub(crate) fn remember(&self, name: &str, value: &str) -> HeaderValue {
+        cookies::set(name, value, YEAR_S, self.secure)
+    }
+}
+
+impl FromRequestParts<Arc<App>> for PageContext {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &Arc<App>) -> Result<Self, Problem> {
+        parts
+            .extensions
+            .get::<Self>()
+            .cloned()
+            .ok_or_else(|| Failure::Internal("a page is served outside of its layer").into())
+    }
+}

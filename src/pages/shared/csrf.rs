@@ -1,0 +1,167 @@
+//! CSRF protection: the origin check, and the token in every form.
+//!
+//! A form that another site makes a browser send is refused twice: by what the browser says of its origin
+//! (`Sec-Fetch-Site`, `Origin`), and by a token that only our pages hold, for this browser and session. The cookies'
+//! `SameSite=Lax` is a third defence.
+
+use axum::http::{HeaderMap, HeaderValue};
+use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
+use mesto_api::{
+    App,
+    problem::{Code, Problem},
+};
+use mesto_service::{By, Caller, entropy::random};
+use subtle::ConstantTimeEq;
+
+use super::{
+    context::{PageContext, YEAR_S},
+    cookies,
+};
+
+/// Holds the secret that the tokens of this browser's forms are made from.
+const FORM_COOKIE: &str = "mesto_form";
+
+/// Whose forms those are that are sent before anybody has signed in.
+const NOBODY: &str = "nobody";
+
+/// The length of a form's token, and of the mask that makes it look different in every page.
+const TOKEN_BYTES: usize = 18;
+
+impl PageContext {
+    /// The token of this page's forms, under a mask of its own, which goes before it.
+    pub(crate) fn form_token(&self) -> String {
+        let mask = random::<TOKEN_BYTES>(self.service().entropy());
+        let masked = masked(self.token_of(&self.owner_of_forms()), mask);
+        BASE64_URL_SAFE_NO_PAD.encode([mask, masked].concat())
+    }
+
+    fn token_of(&self, session: &str) -> [u8; TOKEN_BYTES] {
+        let hash = blake3::keyed_hash(&self.form_secret, format!("form {session}").as_bytes());
+        std::array::from_fn(|at| hash.as_bytes()[at])
+    }
+
+    fn is_token_of(&self, session: &str, sent: &str) -> bool {
+        let bytes = BASE64_URL_SAFE_NO_PAD.decode(sent).unwrap_or_default();
+        let Some((mask, token)) = bytes.split_first_chunk::<TOKEN_BYTES>() else {
+            return false;
+        };
+        let own = masked(self.token_of(session), *mask);
+        bool::from(own.as_slice().ct_eq(token))
+    }
+
+    /// Whose forms those of this page are.
+    fn owner_of_forms(&self) -> String {
+        match self.caller() {
+            Some(Caller {
+                by: By::Session(session),
+                ..
+            }) => session.to_string(),
+            _ => NOBODY.to_owned(),
+        }
+    }
+
+    /// Whether a form carries the token of this browser and session.
+    pub(crate) fn is_own_form(&self, token: &str) -> bool {
+        self.is_token_of(&self.owner_of_forms(), token)
+    }
+
+    /// Whether a form carries the token that this browser had before anybody signed in.
+    pub(crate) fn is_own_form_of_nobody(&self, token: &str) -> bool {
+        self.is_token_of(NOBODY, token)
+    }
+}
+
+fn masked(token: [u8; TOKEN_BYTES], mask: [u8; TOKEN_BYTES]) -> [u8; TOKEN_BYTES] {
+    std::array::from_fn(|at| token[at] ^ mask[at])
+}
+
+pub(super) fn form_secret(
+    app: &App,
+    headers: &HeaderMap,
+    secure: bool,
+    lines: &mut Vec<HeaderValue>,
+) -> [u8; 32] {
+    let sent = cookies::get(headers, FORM_COOKIE, secure)
+        .and_then(|text| BASE64_URL_SAFE_NO_PAD.decode(text).ok())
+        .and_then(|bytes| bytes.try_into().ok());
+    sent.unwrap_or_else(|| {
+        let secret = random(app.service().entropy());
+        let text = BASE64_URL_SAFE_NO_PAD.encode(secret);
+        lines.push(cookies::set(FORM_COOKIE, &text, YEAR_S, secure));
+        secret
+    })
+}
+
+/// That a module of a page of ours sends this, and not another site: it carries the token of this browser's forms in a
+/// header, which no form can, and no script of another origin may.
+///
+/// # Errors
+/// Where it does not.
+pub(crate) fn check_call(ctx: &PageContext, headers: &HeaderMap) -> Result<(), Problem> {
+    let token = headers
+        .get("mesto-form")
+        .and_then(|value| value.to_str().ok())
+        .unwrap_or("");
+    if is_from_here(headers) && ctx.is_own_form(token) {
+        Ok(())
+    } else {
+        Err(foreign())
+    }
+}
+
+pub(super) fn foreign() -> Problem {
+    Problem::new(
+        Code::FormRefused,
+        "the form was not sent from a page of this browser and session; open the page anew",
+    )
+}
+
+/// Whether the browser says that a page of this origin sent it. A client that says nothing is no browser of today; the
+/// token stands against it alone.
+pub(super) fn is_from_here(headers: &HeaderMap) -> bool {
+    let text = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or("?"));
+    if let Some(site) = text("sec-fetch-site") {
+        return matches!(site, "same-origin" | "none");
+    }
+    match (text("origin"), text("host")) {
+        (None, _) => true,
+        (Some(origin), Some(host)) => origin
+            .split_once("://")
+            .is_some_and(|(_, from)| from.eq_ignore_ascii_case(host)),
+        (Some(_), None) => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_the_browser_says_of_its_origin_counts() {
+        let from = |pairs: &[(&'static str, &str)]| {
+            let mut headers = HeaderMap::new();
+            for (name, value) in pairs {
+                headers.insert(*name, value.parse().expect("a header value"));
+            }
+            is_from_here(&headers)
+        };
+        let host = ("host", "desks.example:8101");
+        assert!(from(&[host, ("origin", "http://desks.example:8101")]));
+        assert!(from(&[host, ("sec-fetch-site", "same-origin")]));
+        assert!(from(&[host]));
+        for bad in [
+            ("origin", "http://evil.example"),
+            ("origin", "null"),
+            ("origin", "http://desks.example"),
+            ("sec-fetch-site", "cross-site"),
+            ("sec-fetch-site", "same-site"),
+        ] {
+            assert!(!from(&[host, bad]), "{bad:?}");
+        }
+        assert!(!from(&[
+            host,
+            ("origin", "http://desks.example:8101"),
+            ("sec-fetch-site", "cross-site")
+        ]));
+    }
+}
