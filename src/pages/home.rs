@@ -10,8 +10,9 @@ use mesto_service::{
 };
 
 use crate::{
-    Shown, bookings, read,
+    Shown, bookings,
     shared::{
+        calls::read,
         context::{Member, PageContext},
         layout::{Page, Place, icon},
         links,

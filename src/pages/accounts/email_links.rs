@@ -15,15 +15,15 @@ use mesto_service::{
     mail::postman::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH},
 };
 
-use super::sign_in::{Input, alert};
 use crate::{
     Shown,
     shared::{
+        calls::write,
         context::PageContext,
         form::Form,
+        input::{Input, alert},
         layout::{Page, Place},
     },
-    write,
 };
 
 /// The token of a letter's link.

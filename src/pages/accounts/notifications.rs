@@ -7,8 +7,7 @@ use mesto_booking::mail::{Preferences, Topic};
 
 use crate::{
     Shown, Stop,
-    shared::{context::PageContext, form::Form, layout::go, locale::Language},
-    write,
+    shared::{calls::write, context::PageContext, form::Form, layout::go, locale::Language},
 };
 
 /// The form, as a card of the profile.

@@ -14,19 +14,17 @@ use mesto_api::{
 use mesto_booking::{Refusal, accounts::account::User, text::TimeZoneName};
 use mesto_service::{Failure, accounts::sessions::Sessions, limits::PASSWORD_CHARS_MIN};
 
-use super::{
-    notifications,
-    sign_in::{Input, alert},
-};
+use super::notifications;
 use crate::{
-    Shown, Stop, read,
+    Shown, Stop,
     shared::{
+        calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
+        input::{Input, alert},
         layout::{Page, Place, go},
     },
-    write,
 };
 
 /// What of the page is about a form that was just sent.

@@ -16,16 +16,16 @@ use mesto_service::{
     accounts::{second_factor::NewFactor, sessions::Secret},
 };
 
-use super::sign_in::{Input, alert};
 use crate::{
-    Shown, Stop, read,
+    Shown, Stop,
     shared::{
+        calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
+        input::{Input, alert},
         layout::{Page, Place, go},
     },
-    write,
 };
 
 /// The scopes that a member's token may have, by their names in forms and messages.

@@ -6,7 +6,7 @@ use axum::{
     extract::RawQuery,
     http::{HeaderValue, StatusCode},
 };
-use maud::{Markup, html};
+use maud::html;
 use mesto_api::{
     accounts::wire::account::{Credentials, NewUser},
     extract::{ClientAddress, ClientName},
@@ -16,20 +16,20 @@ use mesto_booking::text::Email;
 use mesto_service::{
     Context, Failure,
     accounts::{passwords::Password, sessions::SignedIn, sign_in::SigningIn},
-    limits::{PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN},
+    limits::PASSWORD_CHARS_MIN,
     mail::postman::PASSWORD_RESET_PATH,
 };
 
 use crate::{
     Shown,
     shared::{
+        calls::write,
         context::PageContext,
-        errors::{explained, field, title},
         form::Form,
+        input::{Input, alert},
         layout::{Page, Place, go},
         links,
     },
-    write,
 };
 
 /// Where to go on afterwards.
@@ -41,68 +41,6 @@ fn next_of(query: Option<&str>) -> String {
         .and_then(links::own)
         .unwrap_or("/")
         .to_owned()
-}
-
-/// One input of a form, with what was wrong with it.
-pub(crate) struct Input<'a> {
-    pub(crate) name: &'a str,
-    pub(crate) label: String,
-    pub(crate) kind: &'a str,
-    pub(crate) complete: &'a str,
-    pub(crate) value: String,
-    pub(crate) hint: Option<String>,
-    pub(crate) required: bool,
-}
-
-impl Input<'_> {
-    pub(crate) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
-        self.show_at(ctx, problem, false)
-    }
-
-    /// The same; `first` where typing begins here.
-    fn show_at(&self, ctx: &PageContext, problem: Option<&Problem>, first: bool) -> Markup {
-        let pointer = format!("/{}", self.name);
-        let wrong = problem
-            .and_then(|problem| {
-                problem
-                    .errors()
-                    .iter()
-                    .find(|error| error.pointer == pointer)
-            })
-            .map(|error| field(&ctx.locale, error));
-        let is_password = self.kind == "password";
-        let [wrong_id, hint_id] = ["wrong", "hint"].map(|what| format!("{}-{what}", self.name));
-        let described = [
-            (wrong.is_some(), &wrong_id),
-            (self.hint.is_some(), &hint_id),
-        ];
-        let described = described.into_iter().filter(|(is_there, _)| *is_there);
-        let described: Vec<&str> = described.map(|(_, id)| id.as_str()).collect();
-        html! {
-            label.field { span { (self.label) }
-                input type=(self.kind) name=(self.name) value=[(!is_password).then_some(&self.value)]
-                    autocomplete=(self.complete) required[self.required] autofocus[first]
-                    aria-invalid=[wrong.is_some().then_some("true")] aria-describedby=[(!described.is_empty()).then(|| described.join(" "))]
-                    maxlength=[is_password.then_some(PASSWORD_CHARS_MAX)];
-            }
-            @if let Some(wrong) = wrong { p.wrong id=(wrong_id) { (wrong) } }
-            // The hint stays: where something is wrong, it is needed most.
-            @if let Some(hint) = &self.hint { p.hint id=(hint_id) { (hint) } }
-        }
-    }
-}
-
-/// What went wrong with a form as a whole, above it.
-pub(crate) fn alert(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
-    let Some(problem) = problem else {
-        return html! {};
-    };
-    html! {
-        div.alert role="alert" {
-            strong { (title(&ctx.locale, problem)) }
-            p { (explained(&ctx.locale, problem)) }
-        }
-    }
 }
 
 /// The page to sign in.

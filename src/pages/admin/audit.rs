@@ -16,10 +16,13 @@ use mesto_service::{
     reports::audit::{AuditWanted, Proof, ShownRecord, WantedActor},
 };
 
-use super::{AdminContext, Section, page};
+use super::{
+    context::AdminContext,
+    layout::{Section, page},
+};
 use crate::{
-    Shown, read,
-    shared::{context::PageContext, dates, i18n, ignored_parameters::Unknown, links},
+    Shown,
+    shared::{calls::read, context::PageContext, dates, i18n, ignored_parameters::Unknown, links},
 };
 
 const PAGE: usize = 50;

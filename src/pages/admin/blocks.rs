@@ -23,20 +23,21 @@ use mesto_service::{
 use serde_json::Value;
 
 use super::{
-    Section, StaffContext, done,
+    context::StaffContext,
     inputs::{Line, trouble_with},
-    mendable, page, pressed,
+    layout::{Section, done, page},
+    mendable, pressed,
 };
 use crate::{
-    Shown, read,
+    Shown,
     shared::{
+        calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
         layout::go,
         links::{encoded, with_query},
     },
-    write,
 };
 
 const PAGE: usize = 100;

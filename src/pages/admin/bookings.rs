@@ -1,49 +1,35 @@
-//! Everyone's bookings: the list, booking for somebody, cancelling one, cancelling many with a word to those who lose them.
+//! The booking list for staff: filters, and cancelling one booking.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::{
-    bookings::wire::{admin::ClearingRequest, booking::parse_status},
-    problem::Problem,
-    wire::{Cursor, parse_instant},
-};
+use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::{
     Instant,
     accounts::account::Role,
     bookings::booking::BookingStatus,
     ids::BookingId,
-    instant::DAY_MS,
     query::StartCursor,
     spaces::{calendar::LocalDate, layout::Space},
     text::TimeZoneName,
 };
 use mesto_service::{
-    Consistency, Failure,
-    bookings::{
-        booking::NewBooking,
-        booking_list::{BookingList, BulkCancelled, Listed, Next, Order},
-    },
-    spaces::{
-        day::{Cell, Day, Which},
-        schedule::at_clock,
-    },
+    Failure,
+    bookings::booking_list::{BookingList, Listed, Next, Order},
+    spaces::schedule::at_clock,
 };
 
 use super::{
-    Section, StaffContext,
-    blocks::{moment, moment_of, period, place},
-    done,
-    inputs::{Line, choice, trouble},
-    mendable, page, pressed,
+    context::StaffContext,
+    inputs::choice,
+    layout::{Section, done, page},
+    pressed,
 };
 use crate::{
     Shown,
     bookings::whose,
-    read,
     shared::{
-        context::PageContext, dates, form::Form, ignored_parameters::Unknown, layout::go, links,
+        calls::read, context::PageContext, dates, form::Form, ignored_parameters::Unknown, links,
     },
-    write,
 };
 
 const PAGE: usize = 50;
@@ -311,307 +297,4 @@ fn and_done(here: &str, word: &str) -> String {
     let mut to = form_urlencoded::Serializer::new(String::new());
     to.extend_pairs(pairs).append_pair("done", word);
     format!("{path}?{}", to.finish())
-}
-
-/// What is asked of the form that books for somebody.
-#[derive(Default)]
-struct Wish {
-    user: String,
-    date: Option<LocalDate>,
-    desk: String,
-    starts_at: String,
-    ends_at: String,
-}
-
-impl Wish {
-    fn of_query(query: &str) -> Self {
-        let mut wish = Self::default();
-        for (name, value) in form_urlencoded::parse(query.as_bytes()) {
-            match &*name {
-                "user" => wish.user = value.into_owned(),
-                "date" => wish.date = value.parse().ok(),
-                _ => {}
-            }
-        }
-        wish
-    }
-
-    fn of_form(form: &Form) -> Self {
-        Self {
-            user: form.text("user").trim().to_owned(),
-            date: form.text("date").parse().ok(),
-            desk: form.text("desk"),
-            starts_at: form.text("starts_at"),
-            ends_at: form.text("ends_at"),
-        }
-    }
-}
-
-/// The form that books for somebody.
-pub(crate) async fn new(
-    staff_ctx: StaffContext,
-    Path(space): Path<String>,
-    RawQuery(query): RawQuery,
-) -> Shown {
-    let wish = Wish::of_query(query.as_deref().unwrap_or(""));
-    on_behalf(&staff_ctx, &space, &wish, None).await
-}
-
-async fn on_behalf(
-    staff_ctx: &StaffContext,
-    space: &str,
-    wish: &Wish,
-    problem: Option<&Problem>,
-) -> Shown {
-    let StaffContext { ctx, caller, .. } = staff_ctx;
-    let service = ctx.service();
-    let which = wish.date.map_or(Which::Next, Which::On);
-    let read =
-        read(|consistency| service.day(Some(caller), consistency, space, which, None)).await?;
-    let day = &read.seen.value;
-    if !staff_ctx.manages(&day.space) {
-        return Err(Failure::Forbidden.into());
-    }
-    let locale = &ctx.locale;
-    let title = locale.say("book-for");
-    let details = &day.space.details;
-    let path = format!("/admin/spaces/{}/book", details.slug);
-    let main = html! {
-        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        form.filter method="get" action=(path) {
-            input type="hidden" name="user" value=(wish.user);
-            label.field { span { (locale.say("date")) } input type="date" name="date" value=(day.date) min=(day.today); }
-            button { (locale.say("show")) }
-        }
-        @if day.slots.is_empty() { p.lead { (locale.say("shut-why")) } }
-        @else { (booking_form(ctx, day, &path, wish, problem)) }
-    };
-    let status = problem.map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Bookings, title, &main)
-        .seen(read.seen.index, read.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
-}
-
-fn booking_form(
-    ctx: &PageContext,
-    day: &Day,
-    path: &str,
-    wish: &Wish,
-    problem: Option<&Problem>,
-) -> Markup {
-    let locale = &ctx.locale;
-    let free = |cells: &[Cell]| cells.iter().filter(|cell| **cell == Cell::Free).count();
-    let desks = day.desks.iter().filter(|(_, cells)| free(cells) > 0);
-    let desks = desks.map(|(desk, cells)| {
-        let with = [("free", free(cells).into()), ("all", cells.len().into())];
-        let free = locale.say_with("desk-free-slots", &with);
-        (desk.id.to_string(), format!("{} · {free}", desk.label))
-    });
-    let coming = day
-        .slots
-        .iter()
-        .filter(|slot| slot.interval.starts() > day.now);
-    let starts = coming.clone().map(|slot| {
-        (
-            links::instant(slot.interval.starts()),
-            locale.minute(slot.local_minute),
-        )
-    });
-    let zone = &day.space.details.time_zone;
-    let ends = coming.map(|slot| {
-        let minute = dates::end_minute(slot.interval.ends(), zone);
-        (links::instant(slot.interval.ends()), locale.minute(minute))
-    });
-    html! {
-        form.card.stack method="post" action=(path) data-send {
-            (ctx.hidden())
-            (trouble(ctx, problem))
-            input type="hidden" name="date" value=(day.date);
-            (Line { name: "user", label: locale.say("who-email"), kind: "email", value: wish.user.clone(), hint: Some(locale.say("book-for-hint")), required: true }.show(ctx, problem))
-            div.columns {
-                (choice("desk", &locale.say("desk"), desks, &wish.desk))
-                (choice("starts_at", &locale.say("from"), starts, &wish.starts_at))
-                (choice("ends_at", &locale.say("to"), ends, &wish.ends_at))
-            }
-            button.main { (locale.say("book-for-do")) }
-        }
-    }
-}
-
-/// Books for somebody.
-pub(crate) async fn create(
-    staff_ctx: StaffContext,
-    Path(space): Path<String>,
-    form: Form,
-) -> Shown {
-    let StaffContext { ctx, caller, staff } = &staff_ctx;
-    let wish = Wish::of_form(&form);
-    let booked = async {
-        let service = ctx.service();
-        let user = match service.booked_for(staff, &space, &wish.user).await {
-            Err(Failure::NotFound("user")) => {
-                let why = "nobody has this address";
-                return Err(Failure::field("/user", "unknown_user", why));
-            }
-            user => user?,
-        };
-        let moment = |name: &str, text: &str| {
-            parse_instant(text).map_err(|why| Failure::field(&format!("/{name}"), "malformed", why))
-        };
-        let wanted = NewBooking {
-            user: Some(user),
-            desk: wish
-                .desk
-                .parse()
-                .map_err(|_| Failure::field("/desk", "missing_field", "name a desk"))?,
-            starts_at: moment("starts_at", &wish.starts_at)?,
-            ends_at: Some(moment("ends_at", &wish.ends_at)?),
-        };
-        if wanted
-            .ends_at
-            .is_some_and(|ends_at| ends_at <= wanted.starts_at)
-        {
-            return Err(Failure::field(
-                "/ends_at",
-                "out_of_range",
-                "it ends after it starts",
-            ));
-        }
-        let keyed = form.write();
-        let ask = || {
-            let service = ctx.service();
-            service.book(caller, &keyed, wanted)
-        };
-        write(ask).await.0
-    };
-    match booked.await {
-        Ok(_) => {
-            let pairs = [("space", space), ("done", "booked".to_owned())];
-            Ok(go(&links::with_query("/admin/bookings", pairs), Vec::new()))
-        }
-        Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
-            on_behalf(&staff_ctx, &space, &wish, Some(&problem)).await
-        }
-    }
-}
-
-/// The form that cancels many.
-pub(crate) async fn bulk_cancel(
-    staff_ctx: StaffContext,
-    Path(space): Path<String>,
-    RawQuery(query): RawQuery,
-) -> Shown {
-    let query = query.unwrap_or_default();
-    let mut days = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "date");
-    let day = days.next().and_then(|(_, day)| day.parse().ok());
-    bulk_cancel_page(&staff_ctx, &space, day, None, None).await
-}
-
-async fn bulk_cancel_page(
-    staff_ctx: &StaffContext,
-    space: &str,
-    day: Option<LocalDate>,
-    sent: Option<(&Form, &Problem)>,
-    cleared: Option<(&Form, &BulkCancelled)>,
-) -> Shown {
-    let ctx = &staff_ctx.ctx;
-    let service = ctx.service();
-    let read = read(|consistency| service.space(consistency, space)).await?;
-    let whole = &read.seen.value;
-    if !staff_ctx.manages(&whole.space) {
-        return Err(Failure::Forbidden.into());
-    }
-    let details = &whole.space.details;
-    let locale = &ctx.locale;
-    let title = locale.say("clear");
-    let problem = sent.map(|(_, problem)| problem);
-    let now = Instant::from_ms(service.now_ms());
-    let tomorrow = dates::local_date(Instant::from_ms(now.as_ms() + DAY_MS), &details.time_zone);
-    let path = format!("/admin/spaces/{}/clear", details.slug);
-    let halls = whole
-        .halls
-        .iter()
-        .map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
-    let halls = std::iter::once((String::new(), locale.say("hall-any"))).chain(halls);
-    let hall = sent.map(|(form, _)| form.text("hall")).unwrap_or_default();
-    let main = html! {
-        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        @if let Some((form, cleared)) = cleared { (outcome(ctx, &path, form, cleared)) }
-        form.card.stack method="post" action=(path) data-send {
-            (ctx.hidden())
-            (trouble(ctx, problem))
-            p { (locale.say("clear-why")) }
-            (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent))
-            (choice("hall", &locale.say("clear-hall"), halls, &hall))
-            (Line { name: "notice", label: locale.say("clear-notice"), kind: "text", value: sent.map(|(form, _)| form.text("notice")).unwrap_or_default(), hint: Some(locale.say("clear-notice-hint")), required: false }.show(ctx, problem))
-            label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.say("clear-sure")) } }
-            button.danger { (locale.say("clear-do")) }
-        }
-    };
-    let status = problem.map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Bookings, title, &main)
-        .seen(read.seen.index, read.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
-}
-
-/// What became of it. One entry of the log cancels a bounded number; where there are more, a button goes on from there.
-fn outcome(ctx: &PageContext, path: &str, form: &Form, cleared: &BulkCancelled) -> Markup {
-    let locale = &ctx.locale;
-    html! {
-        div.banner.done role="status" {
-            strong { (locale.say_with("cleared", &[("count", cleared.cancelled.into())])) }
-            @if let Some(at) = cleared.resume_at {
-                form method="post" action=(path) data-send {
-                    (ctx.hidden())
-                    @for name in ["ends_at", "ends_time", "hall", "notice"] { input type="hidden" name=(name) value=(form.text(name)); }
-                    input type="hidden" name="sure" value="yes";
-                    input type="hidden" name="resume_at" value=(links::instant(at));
-                    button.main { (locale.say_with("clear-on", &[("at", moment(ctx, at, &cleared.time_zone).into())])) }
-                }
-            }
-        }
-    }
-}
-
-/// Cancels bookings, as many as one entry of the log may.
-pub(crate) async fn clear(staff_ctx: StaffContext, Path(space): Path<String>, form: Form) -> Shown {
-    let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let cleared = async {
-        if form.optional("sure").is_none() {
-            return Err(Failure::field("/sure", "missing_field", "it is needed"));
-        }
-        let service = ctx.service();
-        let whole = service.space(Consistency::Linearizable, &space).await?;
-        let zone = &whole.value.space.details.time_zone;
-        let request = ClearingRequest {
-            space: space.clone(),
-            starts_at: form
-                .optional("resume_at")
-                .unwrap_or_else(|| moment_of(&form, "starts", zone)),
-            ends_at: moment_of(&form, "ends", zone),
-            hall: form.optional("hall"),
-            zone: None,
-            desks: Vec::new(),
-            notice: form.optional("notice"),
-        };
-        let wanted = request.parse()?;
-        let keyed = form.write();
-        let ask = || {
-            let service = ctx.service();
-            service.clear(staff, &keyed, wanted.clone())
-        };
-        write(ask).await.0
-    };
-    match cleared.await {
-        Ok(seen) => {
-            bulk_cancel_page(&staff_ctx, &space, None, None, Some((&form, &seen.value))).await
-        }
-        Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
-            bulk_cancel_page(&staff_ctx, &space, None, Some((&form, &problem)), None).await
-        }
-    }
 }

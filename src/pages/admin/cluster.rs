@@ -14,7 +14,11 @@ use mesto_service::{
     replica::{ClusterView, NodeView, Upgrade},
 };
 
-use super::{AdminContext, Section, done, page, pressed};
+use super::{
+    context::AdminContext,
+    layout::{Section, done, page},
+    pressed,
+};
 use crate::{
     Shown,
     shared::{context::PageContext, form::Form},

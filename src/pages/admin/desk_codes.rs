@@ -6,8 +6,14 @@ use mesto_api::bookings::wire::check_in::{DeskCodeBody, qr_svg};
 use mesto_booking::spaces::layout::Desk;
 use mesto_service::Consistency;
 
-use super::{AdminContext, Section, page};
-use crate::{Shown, read, shared::context::PageContext};
+use super::{
+    context::AdminContext,
+    layout::{Section, page},
+};
+use crate::{
+    Shown,
+    shared::{calls::read, context::PageContext},
+};
 
 /// The sheet of one hall; of the first, if the address names none.
 pub(crate) async fn show(

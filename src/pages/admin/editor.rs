@@ -26,10 +26,17 @@ use mesto_service::{
 };
 use serde_json::json;
 
-use super::{AdminContext, Section, done, editor_tools, page, pressed};
+use super::{
+    context::AdminContext,
+    editor_tools,
+    layout::{Section, done, page},
+    pressed,
+};
 use crate::{
-    Shown, read,
-    shared::{context::PageContext, csrf::check_call, errors, form::Form, links::encoded},
+    Shown,
+    shared::{
+        calls::read, context::PageContext, csrf::check_call, errors, form::Form, links::encoded,
+    },
     spaces::feature_name,
 };
 

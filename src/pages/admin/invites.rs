@@ -14,15 +14,21 @@ use mesto_booking::{
 use mesto_service::{Failure, accounts::sessions::Secret, limits::INVITE_DAYS_DEFAULT};
 
 use super::{
-    AdminContext, Section, done,
+    context::AdminContext,
     inputs::{Line, all_good, choice, number, trouble},
-    mendable, page, pressed,
+    layout::{Section, done, page},
+    mendable, pressed,
     users::role,
 };
 use crate::{
-    Shown, all_spaces, read,
-    shared::{context::PageContext, dates, form::Form, links},
-    write,
+    Shown,
+    shared::{
+        calls::{all_spaces, read, write},
+        context::PageContext,
+        dates,
+        form::Form,
+        links,
+    },
 };
 
 const PAGE: usize = 50;

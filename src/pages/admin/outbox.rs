@@ -10,12 +10,16 @@ use mesto_booking::{
 };
 use mesto_service::{Failure, mail::outbox::ShownEmail};
 
-use super::{AdminContext, Section, blocks::moment, done, page, pressed};
+use super::{
+    blocks::moment,
+    context::AdminContext,
+    layout::{Section, done, page},
+    pressed,
+};
 use crate::{
     Shown,
     accounts::notifications::word,
-    read,
-    shared::{context::PageContext, form::Form, links},
+    shared::{calls::read, context::PageContext, form::Form, links},
 };
 
 const PAGE: usize = 50;

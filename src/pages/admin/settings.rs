@@ -11,14 +11,20 @@ use mesto_api::{
 use mesto_booking::settings::Settings;
 
 use super::{
-    AdminContext, Section, done,
+    context::AdminContext,
     inputs::{Draft, Line, trouble},
-    mendable, page,
+    layout::{Section, done, page},
+    mendable,
 };
 use crate::{
-    Shown, read,
-    shared::{context::PageContext, form::Form, layout::go, locale::Language},
-    write,
+    Shown,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        layout::go,
+        locale::Language,
+    },
 };
 
 /// Who may register, by the names in forms and messages.

@@ -22,19 +22,20 @@ use mesto_service::{
 };
 
 use super::{
-    AdminContext, Section, done,
+    context::AdminContext,
     inputs::{DAYS, Draft, Line, all_good, number, trouble},
-    mendable, page,
+    layout::{Section, done, page},
+    mendable,
 };
 use crate::{
-    Shown, read,
+    Shown,
     shared::{
+        calls::{read, write},
         context::PageContext,
         form::Form,
         layout::go,
         links::{encoded, with_query},
     },
-    write,
 };
 
 const PAGE: usize = 100;

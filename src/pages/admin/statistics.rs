@@ -18,11 +18,15 @@ use mesto_service::{
     reports::analytics::{Analytics, Use, Wanted, permille},
 };
 
-use super::{AdminContext, Section, page};
+use super::{
+    context::AdminContext,
+    layout::{Section, page},
+};
 use crate::{
-    Shown, read,
+    Shown,
     shared::{
-        context::PageContext, dates, i18n, ignored_parameters::Unknown, links, locale::Locale,
+        calls::read, context::PageContext, dates, i18n, ignored_parameters::Unknown, links,
+        locale::Locale,
     },
 };
 

@@ -18,10 +18,22 @@ use mesto_service::{
     accounts::{invites::RoleWish, user_list::UserChange},
 };
 
-use super::{AdminContext, Section, done, inputs::choice, page, pressed};
+use super::{
+    context::AdminContext,
+    inputs::choice,
+    layout::{Section, done, page},
+    pressed,
+};
 use crate::{
-    Shown, all_spaces, read,
-    shared::{context::PageContext, dates, form::Form, ignored_parameters::Unknown, links},
+    Shown,
+    shared::{
+        calls::{all_spaces, read},
+        context::PageContext,
+        dates,
+        form::Form,
+        ignored_parameters::Unknown,
+        links,
+    },
 };
 
 const PAGE: usize = 50;

@@ -19,20 +19,20 @@ use mesto_service::{
 };
 
 use super::{
-    AdminContext, Section,
     blocks::moment,
-    done,
+    context::AdminContext,
     inputs::{Draft, Line, all_good, choice, number, trouble},
-    mendable, page, pressed,
+    layout::{Section, done, page},
+    mendable, pressed,
 };
 use crate::{
-    Shown, Stop, all_spaces, read,
+    Shown, Stop,
     shared::{
+        calls::{all_spaces, read, write},
         context::PageContext,
         form::Form,
         layout::{go, icon},
     },
-    write,
 };
 
 /// More than a cluster can have.

@@ -29,8 +29,9 @@ use mesto_service::{
 
 use super::waitlist;
 use crate::{
-    Shown, Stop, read,
+    Shown, Stop,
     shared::{
+        calls::{read, write},
         context::PageContext,
         dates,
         errors::{explained, title},
@@ -41,7 +42,6 @@ use crate::{
     spaces::{
         Ask, Chosen, DeskState, Drawing, Shape, Spot, another_desk, booking_id, draw, features,
     },
-    write,
 };
 
 /// A desk and a time that somebody is about to take.

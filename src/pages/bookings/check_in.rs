@@ -9,12 +9,12 @@ use mesto_service::Failure;
 use crate::{
     Shown, Stop,
     shared::{
+        calls::write,
         context::PageContext,
         form::Form,
         layout::{Page, Place, go, icon},
     },
     spaces::booking_id,
-    write,
 };
 
 /// Checks in to a booking.

@@ -29,17 +29,16 @@ use mesto_service::{
 use super::{picture, status_word};
 use crate::{
     Shown, Stop,
-    accounts::sign_in::alert,
-    read,
     shared::{
+        calls::{read, write},
         context::PageContext,
         dates, errors,
         form::Form,
+        input::alert,
         layout::{Page, Place, go, icon},
         links,
     },
     spaces::{Ask, DeskState, View, When, when},
-    write,
 };
 
 /// How many seats are looked for if nobody says.

@@ -16,8 +16,9 @@ use mesto_service::{
 
 use super::{actions, status_word, waitlist::held_until};
 use crate::{
-    Read, Shown, read,
+    Shown,
     shared::{
+        calls::{Read, read},
         context::PageContext,
         dates,
         ignored_parameters::Unknown,

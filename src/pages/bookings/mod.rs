@@ -17,8 +17,8 @@ pub(super) use self::{
 use crate::{
     Shown, Stop,
     bookings::book::done,
-    read,
     shared::{
+        calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
@@ -26,7 +26,6 @@ use crate::{
         links,
     },
     spaces::{Chosen, another_desk, booking_id, features},
-    write,
 };
 use mesto_booking::{
     Instant, accounts::account::User, bookings::booking::BookingStatus, ids::BookingId,

@@ -23,18 +23,17 @@ use mesto_service::{Failure, RefusedPart, bookings::series::ShownSeries};
 use super::{groups::is_open, row};
 use crate::{
     Shown, Stop,
-    accounts::sign_in::{Input, alert},
-    read,
     shared::{
+        calls::{read, write},
         context::PageContext,
         dates, errors,
         form::Form,
+        input::{Input, alert},
         layout::{Page, Place, go, icon},
         links,
         locale::Locale,
     },
     spaces::{When, another_desk, when},
-    write,
 };
 
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];

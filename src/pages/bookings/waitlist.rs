@@ -22,8 +22,9 @@ use mesto_service::{
 
 use super::{is_anothers, not_had, tabs};
 use crate::{
-    Shown, Stop, read,
+    Shown, Stop,
     shared::{
+        calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
@@ -31,7 +32,6 @@ use crate::{
         links,
     },
     spaces::{When, another_desk, feature_name, features, when},
-    write,
 };
 
 /// The address of the page that joins the list, for one desk and a time.

@@ -19,7 +19,6 @@ use mesto_booking::Fingerprint;
 use mesto_service::{Context, IdempotencyKey, Write};
 
 use super::{context::PageContext, csrf};
-use crate::write;
 
 /// The most fields that a form may have.
 const FIELDS_MAX: usize = 1_024;

@@ -1,5 +1,6 @@
 //! Code that all pages use: layout, sessions, forms, i18n and error pages.
 
+pub mod calls;
 pub(crate) mod compression;
 pub mod context;
 pub(crate) mod cookies;
@@ -9,6 +10,7 @@ pub mod errors;
 pub mod form;
 pub mod i18n;
 pub mod ignored_parameters;
+pub(crate) mod input;
 pub mod layout;
 pub mod links;
 pub mod locale;

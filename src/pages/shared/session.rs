@@ -26,11 +26,11 @@ use mesto_service::{
 };
 
 use super::{
+    calls::write,
     context::{Member, PageContext, Visitor},
     cookies, csrf, dates, layout,
     locale::{Locale, is_for_programs},
 };
-use crate::write;
 
 const ACCESS_COOKIE: &str = "mesto_access";
 const REFRESH_COOKIE: &str = "mesto_refresh";

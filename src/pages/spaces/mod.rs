@@ -36,10 +36,10 @@ use mesto_service::{
 };
 
 use crate::{
-    Read, Shown, Stop, all_spaces,
+    Shown, Stop,
     bookings::is_anothers,
-    read,
     shared::{
+        calls::{Read, all_spaces, read},
         context::PageContext,
         dates, i18n,
         layout::{Page, Place, go, icon},

@@ -10,8 +10,8 @@ use mesto_service::spaces::day::{Day, Which};
 
 use super::{Ask, Chosen};
 use crate::{
-    Stop, read,
-    shared::{context::PageContext, dates},
+    Stop,
+    shared::{calls::read, context::PageContext, dates},
 };
 
 /// A time, with the day on which it begins.

@@ -1,0 +1,148 @@
+//! The bulk cancel form: cancels all bookings of a period, with a notice to their users.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_api::{bookings::wire::admin::ClearingRequest, problem::Problem};
+use mesto_booking::{Instant, instant::DAY_MS, spaces::calendar::LocalDate};
+use mesto_service::{Consistency, Failure, bookings::booking_list::BulkCancelled};
+
+use super::{
+    blocks::{moment, moment_of, period, place},
+    context::StaffContext,
+    inputs::{Line, choice, trouble},
+    layout::{Section, page},
+    mendable,
+};
+use crate::{
+    Shown,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        dates,
+        form::Form,
+        links,
+    },
+};
+
+/// The form that cancels many.
+pub(crate) async fn form(
+    staff_ctx: StaffContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Shown {
+    let query = query.unwrap_or_default();
+    let mut days = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "date");
+    let day = days.next().and_then(|(_, day)| day.parse().ok());
+    bulk_cancel_page(&staff_ctx, &space, day, None, None).await
+}
+
+async fn bulk_cancel_page(
+    staff_ctx: &StaffContext,
+    space: &str,
+    day: Option<LocalDate>,
+    sent: Option<(&Form, &Problem)>,
+    cleared: Option<(&Form, &BulkCancelled)>,
+) -> Shown {
+    let ctx = &staff_ctx.ctx;
+    let service = ctx.service();
+    let read = read(|consistency| service.space(consistency, space)).await?;
+    let whole = &read.seen.value;
+    if !staff_ctx.manages(&whole.space) {
+        return Err(Failure::Forbidden.into());
+    }
+    let details = &whole.space.details;
+    let locale = &ctx.locale;
+    let title = locale.say("clear");
+    let problem = sent.map(|(_, problem)| problem);
+    let now = Instant::from_ms(service.now_ms());
+    let tomorrow = dates::local_date(Instant::from_ms(now.as_ms() + DAY_MS), &details.time_zone);
+    let path = format!("/admin/spaces/{}/clear", details.slug);
+    let halls = whole
+        .halls
+        .iter()
+        .map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
+    let halls = std::iter::once((String::new(), locale.say("hall-any"))).chain(halls);
+    let hall = sent.map(|(form, _)| form.text("hall")).unwrap_or_default();
+    let main = html! {
+        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
+        @if let Some((form, cleared)) = cleared { (outcome(ctx, &path, form, cleared)) }
+        form.card.stack method="post" action=(path) data-send {
+            (ctx.hidden())
+            (trouble(ctx, problem))
+            p { (locale.say("clear-why")) }
+            (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent))
+            (choice("hall", &locale.say("clear-hall"), halls, &hall))
+            (Line { name: "notice", label: locale.say("clear-notice"), kind: "text", value: sent.map(|(form, _)| form.text("notice")).unwrap_or_default(), hint: Some(locale.say("clear-notice-hint")), required: false }.show(ctx, problem))
+            label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.say("clear-sure")) } }
+            button.danger { (locale.say("clear-do")) }
+        }
+    };
+    let status = problem.map(|problem| problem.code().status());
+    Ok(page(ctx, Section::Bookings, title, &main)
+        .seen(read.seen.index, read.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+/// What became of it. One entry of the log cancels a bounded number; where there are more, a button goes on from there.
+fn outcome(ctx: &PageContext, path: &str, form: &Form, cleared: &BulkCancelled) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        div.banner.done role="status" {
+            strong { (locale.say_with("cleared", &[("count", cleared.cancelled.into())])) }
+            @if let Some(at) = cleared.resume_at {
+                form method="post" action=(path) data-send {
+                    (ctx.hidden())
+                    @for name in ["ends_at", "ends_time", "hall", "notice"] { input type="hidden" name=(name) value=(form.text(name)); }
+                    input type="hidden" name="sure" value="yes";
+                    input type="hidden" name="resume_at" value=(links::instant(at));
+                    button.main { (locale.say_with("clear-on", &[("at", moment(ctx, at, &cleared.time_zone).into())])) }
+                }
+            }
+        }
+    }
+}
+
+/// Cancels bookings, as many as one entry of the log may.
+pub(crate) async fn submit(
+    staff_ctx: StaffContext,
+    Path(space): Path<String>,
+    form: Form,
+) -> Shown {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let cleared = async {
+        if form.optional("sure").is_none() {
+            return Err(Failure::field("/sure", "missing_field", "it is needed"));
+        }
+        let service = ctx.service();
+        let whole = service.space(Consistency::Linearizable, &space).await?;
+        let zone = &whole.value.space.details.time_zone;
+        let request = ClearingRequest {
+            space: space.clone(),
+            starts_at: form
+                .optional("resume_at")
+                .unwrap_or_else(|| moment_of(&form, "starts", zone)),
+            ends_at: moment_of(&form, "ends", zone),
+            hall: form.optional("hall"),
+            zone: None,
+            desks: Vec::new(),
+            notice: form.optional("notice"),
+        };
+        let wanted = request.parse()?;
+        let keyed = form.write();
+        let ask = || {
+            let service = ctx.service();
+            service.clear(staff, &keyed, wanted.clone())
+        };
+        write(ask).await.0
+    };
+    match cleared.await {
+        Ok(seen) => {
+            bulk_cancel_page(&staff_ctx, &space, None, None, Some((&form, &seen.value))).await
+        }
+        Err(failure) => {
+            let problem = mendable(failure, ctx, &form)?;
+            bulk_cancel_page(&staff_ctx, &space, None, Some((&form, &problem)), None).await
+        }
+    }
+}

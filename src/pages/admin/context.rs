@@ -1,0 +1,81 @@
+//! Extractors that require the admin or the staff role.
+
+use std::sync::Arc;
+
+use axum::{extract::FromRequestParts, http::request::Parts};
+use mesto_api::App;
+use mesto_booking::{accounts::account::Role, spaces::layout::Space};
+use mesto_service::{Admin, Caller, Failure, Staff};
+
+use crate::{
+    Stop,
+    shared::{
+        calls::{all_spaces, read},
+        context::PageContext,
+    },
+};
+
+/// Somebody who is signed in as an administrator.
+pub(crate) struct AdminContext {
+    /// Who looks, in which language.
+    pub(super) ctx: PageContext,
+    /// As which session.
+    pub(super) caller: Caller,
+    /// As what the service takes them.
+    pub(super) admin: Admin,
+}
+
+/// Somebody who is signed in as an administrator, or for the front desk of a space.
+pub(crate) struct StaffContext {
+    /// Who looks, in which language.
+    pub(super) ctx: PageContext,
+    /// As which session.
+    pub(super) caller: Caller,
+    /// As what the service takes them.
+    pub(super) staff: Staff,
+}
+
+impl StaffContext {
+    /// Whether a space is one that they manage.
+    pub(super) fn manages(&self, space: &Space) -> bool {
+        self.caller.manages(space.id)
+    }
+
+    /// The spaces that they manage.
+    pub(super) async fn spaces(&self) -> Result<Vec<Space>, Failure> {
+        let Role::FrontDesk(space) = self.caller.role else {
+            return Ok(all_spaces(&self.ctx).await?.seen.value);
+        };
+        let (service, space) = (self.ctx.service(), space.to_string());
+        let whole = read(|consistency| service.space(consistency, &space)).await?;
+        Ok(vec![whole.seen.value.space])
+    }
+}
+
+impl FromRequestParts<Arc<App>> for StaffContext {
+    type Rejection = Stop;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Stop> {
+        let ctx = PageContext::from_request_parts(parts, app).await?;
+        let caller = ctx.staff()?.caller;
+        Ok(Self {
+            ctx,
+            caller,
+            staff: Staff::User(caller),
+        })
+    }
+}
+
+impl FromRequestParts<Arc<App>> for AdminContext {
+    type Rejection = Stop;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Stop> {
+        let ctx = PageContext::from_request_parts(parts, app).await?;
+        let caller = ctx.admin()?.caller;
+        Ok(Self {
+            ctx,
+            caller,
+            admin: Admin::User(caller),
+        })
+    }
+}

@@ -1,0 +1,123 @@
+//! The layout of the admin pages: the section tabs and the success banner.
+
+use maud::{Markup, html};
+use mesto_booking::accounts::account::Role;
+
+use crate::shared::{
+    context::PageContext,
+    layout::{Page, Place},
+};
+
+/// A part of these pages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Section {
+    Spaces,
+    Bookings,
+    Users,
+    Letters,
+    Webhooks,
+    Audit,
+    Cluster,
+    Settings,
+}
+
+impl Section {
+    const ALL: [Self; 8] = [
+        Self::Spaces,
+        Self::Bookings,
+        Self::Users,
+        Self::Letters,
+        Self::Webhooks,
+        Self::Audit,
+        Self::Cluster,
+        Self::Settings,
+    ];
+
+    /// Those that somebody with this role finds something in.
+    pub(super) const fn of(role: Role) -> &'static [Self] {
+        match role {
+            Role::Admin => &Self::ALL,
+            Role::FrontDesk(_) => &[Self::Bookings],
+            Role::Member => &[],
+        }
+    }
+
+    pub(super) const fn path(self) -> &'static str {
+        match self {
+            Self::Spaces => "/admin/spaces",
+            Self::Bookings => "/admin/bookings",
+            Self::Users => "/admin/users",
+            Self::Letters => "/admin/letters",
+            Self::Webhooks => "/admin/webhooks",
+            Self::Settings => "/admin/settings",
+            Self::Audit => "/admin/audit",
+            Self::Cluster => "/admin/cluster",
+        }
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Spaces => "admin-spaces",
+            Self::Bookings => "admin-bookings",
+            Self::Users => "admin-users",
+            Self::Letters => "letters",
+            Self::Webhooks => "webhooks",
+            Self::Settings => "admin-settings",
+            Self::Audit => "admin-audit",
+            Self::Cluster => "admin-cluster",
+        }
+    }
+}
+
+/// A page of a section, with the way to the others above it.
+pub(super) fn page(
+    ctx: &PageContext,
+    section: Section,
+    title: impl Into<String>,
+    main: &Markup,
+) -> Page {
+    let locale = &ctx.locale;
+    let sections = Section::of(ctx.caller().map_or(Role::Member, |caller| caller.role));
+    let main = html! {
+        @if sections.len() > 1 {
+            nav.tabs.sections aria-label=(locale.say("nav-admin")) {
+                @for other in sections {
+                    a href=(other.path()) aria-current=[(*other == section).then_some("page")] { (locale.say(other.name())) }
+                }
+            }
+        }
+        (main)
+    };
+    Page::new(title, Place::Admin, main).wide()
+}
+
+/// That something was done, by the word in the address; a word that is none of ours says nothing.
+pub(super) fn done(ctx: &PageContext, query: Option<&str>) -> Markup {
+    const DONE: [&str; 16] = [
+        "saved",
+        "cancelled",
+        "removed",
+        "blocked",
+        "booked",
+        "role",
+        "barred",
+        "admitted",
+        "factor",
+        "handed",
+        "retried",
+        "dropped",
+        "on",
+        "off",
+        "pinged",
+        "replayed",
+    ];
+    let pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
+    let mut words = pairs.filter(|(name, _)| name == "done");
+    let word = words.next().map(|(_, word)| word.into_owned());
+    let word = word.filter(|word| DONE.contains(&word.as_str()));
+    html! {
+        @if let Some(word) = word {
+            div.banner.done role="status" { strong { (ctx.locale.say(&format!("admin-done-{word}"))) } }
+        }
+    }
+}

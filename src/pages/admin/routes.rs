@@ -1,0 +1,104 @@
+//! The route table of the admin pages.
+
+use std::sync::Arc;
+
+use axum::{
+    Router,
+    body::Body,
+    http::Response,
+    routing::{get, post, put},
+};
+use mesto_api::App;
+
+use super::{
+    audit, blocks, book_for, bookings, bulk_cancel, cluster, context::StaffContext, desk_codes,
+    editor, invites, layout::Section, outbox, settings, spaces, statistics, users, webhooks,
+};
+use crate::shared::layout::go;
+
+/// The route table of these pages.
+pub(crate) fn routes() -> Router<Arc<App>> {
+    Router::new()
+        .route("/admin", get(home))
+        // Spaces, and what is in them.
+        .route("/admin/spaces", get(spaces::list).post(spaces::create))
+        .route(
+            "/admin/spaces/{space}",
+            get(spaces::show).post(spaces::change),
+        )
+        .route("/admin/spaces/{space}/new-hall", get(editor::blank))
+        .route("/admin/spaces/{space}/halls/{hall}", get(editor::show))
+        .route(
+            "/admin/spaces/{space}/halls/{hall}/floor.json",
+            get(editor::floor).put(editor::save),
+        )
+        .route("/admin/spaces/{space}/floor.json", put(editor::create))
+        .route(
+            "/admin/spaces/{space}/halls/{hall}/desks/{desk}",
+            post(editor::switch),
+        )
+        .route(
+            "/admin/spaces/{space}/blocks",
+            get(blocks::list).post(blocks::create),
+        )
+        .route(
+            "/admin/spaces/{space}/blocks/{block}/remove",
+            post(blocks::remove),
+        )
+        .route("/admin/spaces/{space}/codes", get(desk_codes::show))
+        .route("/admin/spaces/{space}/statistics", get(statistics::show))
+        .route(
+            "/admin/spaces/{space}/statistics.csv",
+            get(statistics::file),
+        )
+        // Everyone's bookings.
+        .route("/admin/bookings", get(bookings::list))
+        .route("/admin/bookings/{id}/cancel", post(bookings::cancel))
+        .route(
+            "/admin/spaces/{space}/book",
+            get(book_for::form).post(book_for::create),
+        )
+        .route(
+            "/admin/spaces/{space}/clear",
+            get(bulk_cancel::form).post(bulk_cancel::submit),
+        )
+        // People.
+        .route("/admin/users", get(users::list))
+        .route("/admin/users/{user}", post(users::change))
+        .route(
+            "/admin/users/{user}/second-factor",
+            post(users::remove_factor),
+        )
+        .route("/admin/invites", get(invites::list).post(invites::create))
+        .route("/admin/invites/{id}/remove", post(invites::remove))
+        // What is set, and what is written to people.
+        .route(
+            "/admin/settings",
+            get(settings::show).post(settings::change),
+        )
+        .route("/admin/letters", get(outbox::list))
+        .route("/admin/letters/{id}/{action}", post(outbox::decide))
+        // Programs that are told what happens.
+        .route(
+            "/admin/webhooks",
+            get(webhooks::list).post(webhooks::create),
+        )
+        .route(
+            "/admin/webhooks/{id}",
+            get(webhooks::show).post(webhooks::change),
+        )
+        .route("/admin/webhooks/{id}/rotate", post(webhooks::rotate))
+        .route("/admin/webhooks/{id}/replay", post(webhooks::replay))
+        .route("/admin/webhooks/{id}/{action}", post(webhooks::decide))
+        // What was done.
+        .route("/admin/audit", get(audit::list))
+        // The cluster.
+        .route("/admin/cluster", get(cluster::show))
+        .route("/admin/cluster/transfer", post(cluster::transfer))
+        .route("/admin/cluster/snapshot", post(cluster::snapshot))
+}
+
+async fn home(staff_ctx: StaffContext) -> Response<Body> {
+    let first = Section::of(staff_ctx.caller.role).first();
+    go(first.map_or("/", |section| section.path()), Vec::new())
+}

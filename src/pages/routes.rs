@@ -1,0 +1,128 @@
+//! The route table of the pages, and the middleware around it.
+
+use std::sync::Arc;
+
+use axum::{
+    Router,
+    body::Body,
+    http::{Response, StatusCode},
+    middleware,
+    response::IntoResponse,
+    routing::{get, post},
+};
+use mesto_api::{App, problem::Problem};
+use mesto_service::mail::postman::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH};
+
+use crate::{SecureCookies, accounts, admin, assets, bookings, home, shared, spaces};
+
+/// The route table of the pages.
+pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Arc<App>> {
+    Router::new()
+        .route("/", get(home::show))
+        // Registering, signing in and out.
+        .route(
+            "/register",
+            get(accounts::sign_in::register_form).post(accounts::sign_in::register),
+        )
+        .route(
+            "/sign-in",
+            get(accounts::sign_in::sign_in_form).post(accounts::sign_in::sign_in),
+        )
+        .route("/sign-out", post(accounts::sign_in::sign_out))
+        .route(
+            PASSWORD_RESET_PATH,
+            get(accounts::email_links::password_form).post(accounts::email_links::password),
+        )
+        .route(
+            EMAIL_VERIFICATION_PATH,
+            get(accounts::email_links::address_form).post(accounts::email_links::address),
+        )
+        // Finding a desk, and taking it.
+        .route("/find", get(spaces::anywhere))
+        .route("/spaces/{space}", get(spaces::show))
+        .route("/spaces/{space}/day.json", get(spaces::day))
+        .route("/spaces/{space}/book", get(bookings::confirm))
+        // Several desks at once, one again and again, and waiting for one.
+        .route("/spaces/{space}/together", get(bookings::groups::show))
+        .route("/groups", post(bookings::groups::create))
+        .route("/groups/{id}", get(bookings::groups::group))
+        .route("/groups/{id}/cancel", post(bookings::groups::cancel))
+        .route("/spaces/{space}/again", get(bookings::series::form))
+        .route("/series", post(bookings::series::create))
+        .route("/series/{id}", get(bookings::series::show))
+        .route("/series/{id}/cancel", post(bookings::series::cancel))
+        .route("/spaces/{space}/wait", get(bookings::waitlist::join_form))
+        .route(
+            "/waitlist",
+            get(bookings::waitlist::list).post(bookings::waitlist::join),
+        )
+        .route("/waitlist/{id}/leave", post(bookings::waitlist::leave))
+        .route("/waitlist/{id}/confirm", post(bookings::waitlist::confirm))
+        // My bookings.
+        .route("/bookings", get(bookings::list).post(bookings::create))
+        .route("/bookings/{id}", get(bookings::show))
+        .route("/bookings/{id}/cancel", post(bookings::cancel))
+        .route(
+            "/bookings/{id}/move",
+            get(bookings::find_new_place).post(bookings::change),
+        )
+        .route("/bookings/{id}/undo", post(bookings::undo))
+        // Having come.
+        .route(
+            "/bookings/{id}/check-in",
+            post(bookings::check_in::to_booking),
+        )
+        .route(
+            "/desks/{desk}/check-in",
+            get(bookings::check_in::at_desk).post(bookings::check_in::by_code),
+        )
+        // Oneself.
+        .route("/profile", get(accounts::profile::show))
+        .route("/profile/name", post(accounts::profile::rename))
+        .route(
+            "/profile/password",
+            post(accounts::profile::change_password),
+        )
+        .route(
+            "/profile/sign-out-everywhere",
+            post(accounts::profile::sign_out_everywhere),
+        )
+        .route("/profile/letters", post(accounts::notifications::save))
+        .route("/profile/calendar", post(accounts::profile::open_calendar))
+        .route(
+            "/profile/calendar/close",
+            post(accounts::profile::close_calendar),
+        )
+        .route("/profile/security", get(accounts::security::show))
+        .route("/profile/factor", post(accounts::security::set_up))
+        .route("/profile/factor/confirm", post(accounts::security::confirm))
+        .route("/profile/factor/remove", post(accounts::security::remove))
+        .route("/profile/tokens", post(accounts::security::make_token))
+        .route(
+            "/profile/tokens/{id}/revoke",
+            post(accounts::security::revoke_token),
+        )
+        .route("/profile/export", get(accounts::profile::export))
+        .route("/profile/erase", post(accounts::profile::erase))
+        .route(
+            "/profile/verify-email",
+            post(accounts::email_links::ask_for_verification),
+        )
+        .route("/preferences", post(shared::preferences::choose))
+        // Those who run a space.
+        .merge(admin::routes::routes())
+        // Where there is no network, and where there is nothing.
+        .route("/offline", get(shared::offline::show))
+        .fallback(nothing_here)
+        .layer(middleware::from_fn_with_state(
+            (Arc::clone(app), secure_cookies),
+            shared::session::middleware,
+        ))
+        .layer(middleware::from_fn(shared::compression::pack))
+        .merge(assets::routes())
+}
+
+/// There is nothing at this path.
+async fn nothing_here() -> Response<Body> {
+    Problem::of_status(StatusCode::NOT_FOUND).into_response()
+}

@@ -1,0 +1,87 @@
+//! Calls to the service that survive a lost leader: reads fall back to local state, and writes are retried.
+
+use mesto_booking::{query::MAX_PAGE_ITEMS, spaces::layout::Space};
+use mesto_service::{
+    Consistency, Failure, Indexed,
+    replica::{ProposeError, ReadError},
+};
+
+use super::context::PageContext;
+
+/// What was read, and whether it may be old.
+pub struct Read<T> {
+    /// What was read, and its index.
+    pub seen: Indexed<T>,
+    /// Whether nobody vouches for its freshness, because nobody leads at present.
+    pub stale: bool,
+}
+
+/// Reads linearizably; where nobody leads, what this node has is better than nothing, if the page says so.
+///
+/// # Errors
+/// What else is wrong.
+pub async fn read<T, F>(look: impl Fn(Consistency) -> F) -> Result<Read<T>, Failure>
+where
+    F: Future<Output = Result<Indexed<T>, Failure>>,
+{
+    match look(Consistency::Linearizable).await {
+        Err(Failure::Read(ReadError::NoLeader)) => {
+            let local = Consistency::LOCAL;
+            let seen = look(local).await?;
+            Ok(Read { seen, stale: true })
+        }
+        seen => Ok(Read {
+            seen: seen?,
+            stale: false,
+        }),
+    }
+}
+
+/// All spaces, oldest first, a page of the service at a time.
+pub(crate) async fn all_spaces(ctx: &PageContext) -> Result<Read<Vec<Space>>, Failure> {
+    let service = ctx.service();
+    let (mut all, mut after) = (Vec::new(), None);
+    loop {
+        let look = |consistency| service.spaces(consistency, after, MAX_PAGE_ITEMS);
+        let Read { seen, stale } = read(look).await?;
+        all.extend(seen.value.items);
+        after = seen.value.next;
+        if after.is_none() {
+            let index = seen.index;
+            let seen = Indexed { value: all, index };
+            return Ok(Read { seen, stale });
+        }
+    }
+}
+
+/// How long a form that was sent is tried before its sender is asked to.
+const PATIENCE: std::time::Duration = std::time::Duration::from_secs(12);
+
+/// What of a wait is worth a word.
+const NOTICEABLE: std::time::Duration = std::time::Duration::from_millis(350);
+
+/// Writes; where the leader is gone, or its answer was lost on the way, asks again under the same key. Says beside the
+/// outcome whether that took so long that the page should say why.
+///
+/// # Errors
+/// What the last try came to.
+pub async fn write<T, F>(ask: impl Fn() -> F) -> (Result<T, Failure>, bool)
+where
+    F: Future<Output = Result<T, Failure>>,
+{
+    let began = tokio::time::Instant::now();
+    loop {
+        let outcome = ask().await;
+        let lost = matches!(
+            outcome,
+            Err(
+                Failure::Propose(ProposeError::NoLeader | ProposeError::Unknown)
+                    | Failure::Read(ReadError::NoLeader)
+            )
+        ) || matches!(&outcome, Err(Failure::After(cause)) if matches!(**cause, Failure::Propose(_) | Failure::Read(_)));
+        if !lost || began.elapsed() > PATIENCE {
+            return (outcome, began.elapsed() > NOTICEABLE);
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+    }
+}
