@@ -32,6 +32,7 @@ mod harness;
 mod judge;
 mod load;
 mod nodes;
+mod origin;
 mod plant;
 mod probe;
 mod proxy;
@@ -44,7 +45,6 @@ mod stats;
 mod svg;
 mod timeline;
 mod tools;
-mod who;
 
 use std::path::PathBuf;
 use std::process::ExitCode;

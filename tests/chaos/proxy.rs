@@ -1,7 +1,7 @@
 //! The network between the nodes: a proxy in front of each node's peer port, and a rule for each directed link.
 //!
 //! All nodes reach node *j* at one address, the proxy's, since that is what the cluster's membership says. Which node
-//! a connection comes from is asked of the kernel ([`crate::who`]). So each link from one node to another has a rule of its
+//! a connection comes from is asked of the kernel ([`crate::origin`]). So each link from one node to another has a rule of its
 //! own, without any help of the nodes.
 //!
 //! A link carries what its first node asks and what the second answers. Either direction can be blocked, delayed or
@@ -23,7 +23,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
-use crate::who::{Asker, Who};
+use crate::origin::{Asker, Who};
 
 /// What happens to what goes over a link in one direction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

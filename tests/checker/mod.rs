@@ -9,7 +9,7 @@
 //! # How
 //!
 //! 1. Tries under one idempotency key become one operation, and each booking that clients met without ever having been
-//!    told of its making is ascribed to an unknown create, or nobody asked for it ([`merge`], [`ascribe`]).
+//!    told of its making is ascribed to an unknown create, or nobody asked for it ([`merge`], [`attribute`]).
 //! 2. Indexes keep to real time ([`order`]): who asks after an answer with index *i* is answered with *i* at least, a
 //!    write with more than *i*; `Mesto-Min-Index` is kept.
 //! 3. The history falls apart into objects ([`object`]): each slot of a desk (who holds it), each slot of a user (which
@@ -54,7 +54,7 @@
 //!
 //! `tests/it/history_checker/` checks the checker: against brute force, against planted violations, against itself.
 
-pub(crate) mod ascribe;
+pub(crate) mod attribute;
 pub(crate) mod history;
 pub(crate) mod merge;
 pub(crate) mod object;
@@ -82,7 +82,7 @@ pub(crate) fn check(history: &History, budget: u64) -> Verdict {
 
 fn judge(history: &History, budget: u64) -> Result<Verdict, Violation> {
     let mut operations = merge::merged(history)?;
-    ascribe::ascribe(&mut operations)?;
+    attribute::attribute(&mut operations)?;
     order::check(history, &operations)?;
     let mut left = budget;
     let mut objects = 0;

@@ -19,8 +19,8 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail, ensure};
 
 use crate::dice::Dice;
-use crate::ledger::WrongAnswer;
 use crate::load::People;
+use crate::model::WrongAnswer;
 use crate::nodes::Nodes;
 
 const PEOPLE: usize = 6;

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
 use crate::dice::Dice;
-use crate::ledger::{Account, Asked, Booking, Bookings, Cell, Status, Wish, WrongAnswer, doubles};
+use crate::model::{Account, Asked, Booking, Bookings, Cell, Status, Wish, WrongAnswer, doubles};
 use crate::nodes::{Nodes, OPERATOR};
 
 const PASSWORD: &str = "a-password-of-a-test";

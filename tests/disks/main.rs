@@ -15,8 +15,8 @@ mod cuts;
 mod damage;
 mod dice;
 mod disk;
-mod ledger;
 mod load;
+mod model;
 mod nodes;
 
 use std::process::ExitCode;
@@ -57,7 +57,7 @@ fn main() -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    ledger::check_yourself();
+    model::check_yourself();
     println!("the ledger finds each contradiction that was planted in it");
     if options.cuts == 0 && options.damages == 0 {
         println!("scripts/power-cuts makes power cuts and damages files");

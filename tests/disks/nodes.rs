@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail, ensure};
 use serde_json::Value;
 
-use crate::ledger::WrongAnswer;
+use crate::model::WrongAnswer;
 
 const SECRET: &str = "the-cluster-secret-of-a-test-0123456789";
 pub(crate) const OPERATOR: &str = "the-operator-token-of-a-test-0123456789";

@@ -2,6 +2,14 @@
 //!
 //! Nothing here uses the sheets and indexes by which the domain decides; they are what is audited.
 
+mod groups;
+mod ledger;
+mod reminders;
+mod rules;
+mod statistics;
+mod timers;
+mod waitlist;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
@@ -25,16 +33,16 @@ use mesto_booking::{
 use mesto_raft::NodeId;
 use mesto_storage::{Order, StorageError};
 
-use crate::audit_counts::{self, Place};
-use crate::audit_ledger::Ledger;
-use crate::audit_reminders::Reminders;
-use crate::audit_rules::{Blocks, check_zone};
-use crate::audit_timers::Timers;
-use crate::audit_together::Bundles;
-use crate::audit_waiting::{Served, Waits};
+use self::groups::Bundles;
+use self::ledger::Ledger;
+use self::reminders::Reminders;
+use self::rules::{Blocks, check_zone};
+use self::statistics::Place;
+use self::timers::Timers;
+use self::waitlist::{Served, Waits};
 use crate::checker::history::{Action, History, Outcome, Record, Refusal};
 use crate::clients::FIRST_SLOT;
-use crate::clients::ruled::RULED_ZONE;
+use crate::clients::rules::RULED_ZONE;
 use crate::coverage::Event;
 use crate::machine::Running;
 use crate::shared::Shared;
@@ -99,7 +107,7 @@ pub(crate) fn audit(world: &World) {
         books.check_sheets()?;
         books.check_rules()?;
         books.ledger.check(&books.bookings)?;
-        audit_counts::check(&books.counts, books.bookings.values())?;
+        statistics::check(&books.counts, books.bookings.values())?;
         books.check_timers(*now_ms)?;
         let released = |booking: &&Booking| booking.released_at.is_some();
         for _ in books.bookings.values().filter(released) {
@@ -135,7 +143,7 @@ pub(crate) fn look_at(shared: &Shared, id: NodeId, running: &Running) {
         books.check_overlaps()?;
         books.check_sheets()?;
         books.check_rules()?;
-        audit_counts::check(&books.counts, books.bookings.values())?;
+        statistics::check(&books.counts, books.bookings.values())?;
         books.check_timers(now_ms)?;
         books.check_waits(now_ms)?;
         books.check_reminders(now_ms)?;

@@ -21,7 +21,7 @@ use mesto_service::replica::{ClusterView, Decided, ProposeError, ReadError, Repl
 use mesto_storage::{Engine, EngineLayer, MemoryDisk, StorageError, Transaction, Tree, Value};
 
 use crate::clock::WallClock;
-use crate::front::Request;
+use crate::http::Request;
 use crate::plan::Fault;
 
 macro_rules! bugs {

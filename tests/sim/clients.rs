@@ -3,16 +3,17 @@
 //! All clients share a few users, desks and slots, so that nearly every write competes with another.
 
 mod accounts;
-mod answers;
-mod asking;
+mod admin;
 mod bookings;
+mod check_in;
+mod groups;
 mod identity;
-mod managing;
-pub(crate) mod ruled;
-mod together;
-mod upkeep;
-mod waiters;
-mod watched;
+mod maintenance;
+mod requests;
+mod responses;
+pub(crate) mod rules;
+pub(crate) mod state;
+mod waitlist;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,11 +23,11 @@ use std::time::Duration;
 use mesto_raft::NodeId;
 use serde_json::{Value, json};
 
-use self::answers::{instant, instant_ms, view};
+use self::responses::{instant, instant_ms, view};
 use crate::checker::history::Id;
+use crate::clients::state::Town;
 use crate::dice::Dice;
-use crate::front::Response;
-use crate::town::Town;
+use crate::http::Response;
 
 /// The slug of the one space.
 pub(crate) const SPACE: &str = "nevsky";
@@ -203,6 +204,6 @@ pub(crate) fn space_document(desks: u64, days_ahead: u64) -> Value {
         "slug": SPACE, "name": "Nevsky", "time_zone": "UTC", "slot_minutes": 60,
         "opening_hours": {"mon": day, "tue": day, "wed": day, "thu": day, "fri": day},
         "rules": {"days_ahead": days_ahead, "open_bookings_per_user": null},
-        "halls": [{"name": "Main", "plan": {"width": 400, "height": 200}, "zones": [], "desks": desks}, ruled::hall(), watched::hall()]
+        "halls": [{"name": "Main", "plan": {"width": 400, "height": 200}, "zones": [], "desks": desks}, rules::hall(), check_in::hall()]
     })
 }

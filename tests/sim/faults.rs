@@ -16,13 +16,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_raft::NodeId;
 use mesto_storage::MemoryDisk;
 
+use crate::clients::state::Job;
 use crate::coverage::Event;
 use crate::dice::Dice;
 use crate::machine::{Build, Machine};
 use crate::net::{CLIENTS, Host, name};
 use crate::plan::{Fault, Plan};
 use crate::shared::Shared;
-use crate::town::Job;
 use crate::world::World;
 
 /// How many nodes beside the founders a run may have.

@@ -36,13 +36,13 @@ use tokio::runtime::{Builder, RngSeed, Runtime, UnhandledPanic};
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::sync::{oneshot, watch};
 
+use crate::applied::{Entered, Ledger};
 use crate::bugs::Bug;
 use crate::clock::WallClock;
 use crate::coverage::Event;
 use crate::dice::Dice;
 use crate::disk::Sickness;
-use crate::front;
-use crate::ledger::{Entered, Ledger};
+use crate::http;
 use crate::net::{Host, Net, Parcel, Payload, name};
 use crate::plan::TuningPlan;
 use crate::shared::{Shared, note};
@@ -528,7 +528,7 @@ impl Life {
                     None => request,
                 };
                 tokio::spawn(async move {
-                    let response = Arc::new(front::answer(router, request).await);
+                    let response = Arc::new(http::answer(router, request).await);
                     net.send(us, from, Payload::Response { call, response });
                 });
             }

@@ -12,9 +12,9 @@
 //! | [`machine`], [`disk`], [`clock`] | a node's machine: process, disk, clocks |
 //! | [`net`] | the network, over turmoil |
 //! | [`faults`] | what goes wrong, and how it is mended |
-//! | [`town`], [`clients`], [`operator`], [`front`] | who uses the cluster, and how |
-//! | [`watch`], [`ledger`] | what must hold at every moment |
-//! | [`finish`], [`audit`], [`checker`], [`disaster`] | what must hold at the end |
+//! | [`clients`], [`operator`], [`http`] | who uses the cluster, and how |
+//! | [`invariants`], [`applied`] | what must hold at every moment |
+//! | [`final_checks`], [`audit`], [`checker`], [`recovery`] | what must hold at the end |
 //! | [`coverage`] | whether it all really happened |
 //! | [`bugs`] | planted bugs, each of which must be caught |
 //!
@@ -25,14 +25,8 @@
 //!
 //! `cargo test --test sim` runs a quick set; `scripts/simulate --help` tells the rest.
 
+mod applied;
 mod audit;
-mod audit_counts;
-mod audit_ledger;
-mod audit_reminders;
-mod audit_rules;
-mod audit_timers;
-mod audit_together;
-mod audit_waiting;
 mod bugs;
 #[path = "../checker/mod.rs"]
 #[expect(dead_code, reason = "other tests use the rest of it")]
@@ -42,26 +36,24 @@ mod clock;
 mod commands;
 mod coverage;
 mod dice;
-mod disaster;
 mod disk;
 mod faults;
-mod finish;
-mod front;
+mod final_checks;
 #[path = "../harness/mod.rs"]
 mod harness;
-mod hooks;
-mod ledger;
+mod http;
+mod invariants;
 mod machine;
 mod mail;
 mod net;
 mod operator;
 mod panics;
 mod plan;
+mod recovery;
 mod runs;
 mod shared;
-mod town;
 mod trace;
-mod watch;
+mod webhooks;
 mod world;
 
 use std::path::PathBuf;

@@ -26,7 +26,7 @@ use turmoil::net::UdpSocket;
 
 use crate::coverage::Event;
 use crate::dice::Dice;
-use crate::front::{Request, Response};
+use crate::http::{Request, Response};
 use crate::plan::NetworkPlan;
 use crate::shared::Shared;
 

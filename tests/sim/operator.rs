@@ -10,13 +10,13 @@ use mesto_raft::NodeId;
 use serde_json::json;
 
 use crate::checker::history::Id;
+use crate::clients::state::{Job, Told, Town};
 use crate::clients::{SPACE, space_document};
 use crate::coverage::Event;
 use crate::dice::Dice;
-use crate::front::{Request, Response};
+use crate::http::{Request, Response};
 use crate::machine::{OPERATOR, place};
 use crate::shared::note;
-use crate::town::{Job, Told, Town};
 
 /// How long the operator waits for an answer, in milliseconds.
 const PATIENCE_MS: u64 = 8_000;

@@ -7,9 +7,9 @@ use mesto_service::mail::postman::Pigeonhole;
 use parking_lot::Mutex;
 
 use crate::coverage::{Coverage, Event};
-use crate::hooks::Receiver;
 use crate::mail::PostOffice;
 use crate::trace::Trace;
+use crate::webhooks::Receiver;
 
 /// Letters that wait at once for those who asked for them.
 const LETTERS: usize = 100_000;

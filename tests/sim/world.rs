@@ -18,21 +18,21 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use mesto_raft::NodeId;
 
+use crate::applied::Ledger;
 use crate::audit;
 use crate::bugs::Bug;
 use crate::clients::Client;
+use crate::clients::state::{Crowd, Job, Town};
 use crate::coverage::Coverage;
 use crate::dice::Dice;
 use crate::faults::Director;
-use crate::ledger::Ledger;
+use crate::invariants::Watch;
 use crate::machine::{Build, Machine, Site};
 use crate::net::{CLIENTS, Net};
 use crate::operator::Operator;
 use crate::plan::{Fault, Plan};
 use crate::shared::{Failure, Shared, note};
-use crate::town::{Crowd, Job, Town};
 use crate::trace::{Trace, TraceId};
-use crate::watch::Watch;
 
 /// How much simulated time passes at once.
 const TICK_US: u64 = 1_000;

@@ -3,9 +3,9 @@
 use serde_json::json;
 
 use super::{Client, PATIENCE_MS, SPACE, Session, email, password, space_document};
+use crate::clients::state::Told;
 use crate::coverage::Event;
-use crate::front::{Request, Response};
-use crate::town::Told;
+use crate::http::{Request, Response};
 
 impl Client {
     /// Whether the token is to blame; then the next try comes with a new one.

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::{Client, DAY, Ended, FIRST_SLOT, SPACE, instant, user_name, view};
 use crate::checker::history::{Action, Id};
 use crate::coverage::Event;
-use crate::front::Request;
+use crate::http::Request;
 
 impl Client {
     pub(super) async fn create(&mut self) {

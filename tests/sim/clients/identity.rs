@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 use sha1::Sha1;
 
 use super::{Client, PATIENCE_MS};
+use crate::clients::state::Told;
 use crate::clock::START_MS;
 use crate::coverage::Event;
-use crate::front::Request;
-use crate::town::Told;
+use crate::http::Request;
 
 const STEP_MS: u64 = 30_000;
 

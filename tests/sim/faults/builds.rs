@@ -3,10 +3,10 @@
 use mesto_raft::NodeId;
 
 use super::Later;
+use crate::clients::state::Job;
 use crate::coverage::Event;
 use crate::machine::{Build, End};
 use crate::shared::note;
-use crate::town::Job;
 use crate::world::World;
 
 /// The part of restarts that go to the old build, whether or not the disk still allows it.

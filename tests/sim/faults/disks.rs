@@ -4,9 +4,9 @@ use mesto_raft::NodeId;
 use mesto_storage::{Order, Tree};
 
 use super::{Excuse, Later};
+use crate::clients::state::Job;
 use crate::coverage::Event;
 use crate::shared::note;
-use crate::town::Job;
 use crate::world::World;
 
 impl World {

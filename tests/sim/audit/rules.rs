@@ -11,7 +11,7 @@ use mesto_booking::{
     spaces::block::Block,
 };
 
-use crate::clients::ruled::{BUFFER_MINUTES, HOURS_PER_WEEK, OPEN_BOOKINGS};
+use crate::clients::rules::{BUFFER_MINUTES, HOURS_PER_WEEK, OPEN_BOOKINGS};
 
 const MINUTE_MS: u64 = 60_000;
 

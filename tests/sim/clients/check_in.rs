@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 
 use super::{Client, email, instant_ms, view};
 use crate::checker::history::Id;
+use crate::clients::state::Told;
 use crate::clock::START_MS;
 use crate::coverage::Event;
-use crate::front::Request;
+use crate::http::Request;
 use crate::machine::OPERATOR;
-use crate::town::Told;
 
 const MINUTE_MS: u64 = 60_000;
 /// How long one may be late.

@@ -7,9 +7,9 @@ use serde_json::{Value, json};
 
 use super::{Client, PATIENCE_MS, instant_ms};
 use crate::checker::history::Id;
+use crate::clients::state::Told;
 use crate::coverage::Event;
-use crate::front::Request;
-use crate::town::Told;
+use crate::http::Request;
 
 impl Client {
     /// One thing about the waiting list.

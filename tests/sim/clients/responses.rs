@@ -5,9 +5,9 @@ use serde_json::Value;
 
 use super::Client;
 use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
+use crate::clients::state::Town;
 use crate::coverage::Event;
-use crate::front::Response;
-use crate::town::Town;
+use crate::http::Response;
 
 impl Client {
     /// What an answer says about an action; nothing where it says nothing.

@@ -10,7 +10,7 @@ use mesto_booking::{
     ids::{BookingId, GroupId, SeriesId},
 };
 
-use crate::town::Bundle;
+use crate::clients::state::Bundle;
 
 /// The groups and series that are stored.
 #[derive(Default)]

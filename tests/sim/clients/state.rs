@@ -14,7 +14,7 @@ use tokio::sync::oneshot;
 
 use crate::checker::history::{Answer, History, Id, Record};
 use crate::coverage::Event;
-use crate::front::{Request, Response};
+use crate::http::{Request, Response};
 use crate::net::{CLIENTS, Net, Parcel, Payload};
 use crate::plan::Plan;
 use crate::shared::Shared;

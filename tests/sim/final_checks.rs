@@ -11,15 +11,15 @@ use serde_json::json;
 
 use crate::audit;
 use crate::checker::{self, Verdict};
+use crate::clients::state::{Told, Town};
 use crate::coverage::Event;
 use crate::dice::Dice;
-use crate::front::Request;
+use crate::http::Request;
 use crate::net::name;
 use crate::plan::Fault;
 use crate::shared::note;
-use crate::town::{Told, Town};
 use crate::world::World;
-use crate::{hooks, mail};
+use crate::{mail, webhooks};
 
 /// How long a mended quorum may take to elect, serve and converge, in simulated milliseconds.
 const LIVENESS_MS: u64 = 20_000;
@@ -368,7 +368,7 @@ impl World {
             let leader = self.leader_of(&all);
             let running = leader.and_then(|leader| self.machines[&leader].running());
             let state = running.and_then(|running| audit::everything(&running).ok());
-            let found = state.map(|(pairs, _)| hooks::check(&pairs, &receiver));
+            let found = state.map(|(pairs, _)| webhooks::check(&pairs, &receiver));
             let late = self.shared.now_ms() >= end_ms;
             match found {
                 Some(Ok(told)) => {
@@ -378,8 +378,10 @@ impl World {
                     coverage.add(Event::ToldTwice, told.doubled as u64);
                     return;
                 }
-                Some(Err(hooks::Wrong::Never(what))) => return self.shared.fail("webhooks", what),
-                Some(Err(hooks::Wrong::NotYet(what))) if late => {
+                Some(Err(webhooks::Wrong::Never(what))) => {
+                    return self.shared.fail("webhooks", what);
+                }
+                Some(Err(webhooks::Wrong::NotYet(what))) if late => {
                     return self.shared.fail("webhooks", what);
                 }
                 None if late => return self.shared.fail("webhooks", "nobody leads".to_owned()),

@@ -9,10 +9,10 @@ use serde_json::{Value, json};
 
 use super::identity::text;
 use super::{Client, PATIENCE_MS};
-use crate::front::{Request, Response};
-use crate::hooks::TENDED_URL;
+use crate::clients::state::Told;
+use crate::http::{Request, Response};
 use crate::machine::OPERATOR;
-use crate::town::Told;
+use crate::webhooks::TENDED_URL;
 
 impl Client {
     pub(super) async fn upkeep(&mut self) {

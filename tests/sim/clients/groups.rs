@@ -2,7 +2,7 @@
 //!
 //! In histories each of them is a create, or a cancel, of its own, all of one client at one moment and with one index. So
 //! the checker sees what single bookings are judged by, and the audit that they were made all or none
-//! ([`crate::audit_together`]).
+//! ([`crate::audit::groups`]).
 
 use std::time::Duration;
 
@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 
 use super::{Client, FIRST_SLOT, PATIENCE_MS, email, instant, user_name, view};
 use crate::checker::history::{Action, Answer, Id, Outcome, Record, Refusal};
+use crate::clients::state::{Bundle, Told};
 use crate::coverage::Event;
-use crate::front::{Request, Response};
-use crate::town::{Bundle, Told};
+use crate::http::{Request, Response};
 
 /// How often a client tries again at the most.
 const TRIES: u64 = 5;

@@ -8,12 +8,12 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use super::ruled::{FIRST, SLOTS};
+use super::rules::{FIRST, SLOTS};
 use super::{Client, PATIENCE_MS, SPACE, instant};
+use crate::clients::state::Told;
 use crate::coverage::Event;
-use crate::front::Request;
+use crate::http::Request;
 use crate::machine::OPERATOR;
-use crate::town::Told;
 
 /// How long somebody redraws a hall at the most, in milliseconds.
 const DRAWING_MS: u64 = 2_000;

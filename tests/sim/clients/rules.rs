@@ -8,10 +8,10 @@ use serde_json::{Value, json};
 
 use super::{Client, PATIENCE_MS, SPACE, instant, view};
 use crate::checker::history::Id;
+use crate::clients::state::Told;
 use crate::coverage::Event;
-use crate::front::{Request, Response};
+use crate::http::{Request, Response};
 use crate::machine::OPERATOR;
-use crate::town::Told;
 
 /// Between two people's bookings of a desk.
 pub(crate) const BUFFER_MINUTES: u64 = 60;

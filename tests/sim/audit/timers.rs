@@ -11,7 +11,7 @@ use mesto_booking::{
     ledger::{EventKind, Head, Record},
 };
 
-use crate::audit_reminders::Reminders;
+use crate::audit::reminders::Reminders;
 
 /// The kinds of timers, as their keys say.
 const NO_SHOW: u8 = 1;

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use super::{Client, Ended, PATIENCE_MS, TRIES};
 use crate::checker::history::{Action, Answer, Outcome, Record, Refusal};
+use crate::clients::state::Told;
 use crate::coverage::Event;
-use crate::front::{Request, Response};
-use crate::town::Told;
+use crate::http::{Request, Response};
 
 impl Client {
     /// A read, with what it may be answered checked by the clock too. Whether it got an answer that says something.
