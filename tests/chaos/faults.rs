@@ -14,7 +14,7 @@ use clap::ValueEnum;
 use crate::load::Shared;
 use crate::nodes::Cluster;
 use crate::probe::Probe;
-use crate::random::Random;
+use crate::rng::Rng;
 use crate::tools::Tools;
 
 /// What can go wrong.
@@ -155,7 +155,7 @@ pub(crate) struct Schedule {
     round: Vec<Fault>,
     /// How many there were.
     rounds: u64,
-    random: Random,
+    rng: Rng,
 }
 
 impl Schedule {
@@ -164,7 +164,7 @@ impl Schedule {
             chosen,
             round: Vec::new(),
             rounds: 0,
-            random: Random::new(seed, 1),
+            rng: Rng::new(seed, "schedule"),
         }
     }
 
@@ -174,7 +174,7 @@ impl Schedule {
             let weight = |fault: &Fault| if self.rounds == 0 { 1 } else { fault.weight() };
             let heavy = |fault: &Fault| vec![*fault; weight(fault)];
             self.round = self.chosen.iter().flat_map(heavy).collect();
-            self.random.shuffle(&mut self.round);
+            self.rng.shuffle(&mut self.round);
             self.rounds += 1;
         }
         self.round.pop().expect("some fault was chosen")
@@ -202,7 +202,7 @@ pub(crate) struct Chaos<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) shared: &'a Shared,
     pub(crate) probe: &'a Probe,
-    pub(crate) random: Random,
+    pub(crate) rng: Rng,
 }
 
 /// What a fault came to, before it is known how long the recovery takes.
@@ -284,11 +284,11 @@ impl Chaos<'_> {
             .into_iter()
             .filter(|id| *id != now)
             .collect();
-        Ok(*self.random.of(&others))
+        Ok(*self.rng.pick(&others))
     }
 
     async fn pass(&mut self, least_ms: u64, most_ms: u64) {
-        let time = self.random.between_ms(least_ms, most_ms);
+        let time = self.rng.between_ms(least_ms, most_ms);
         tokio::time::sleep(time).await;
     }
 

@@ -15,8 +15,8 @@ use parking_lot::Mutex;
 use crate::api::{Grid, Person, Request, Try};
 use crate::checker::history::{Action, Answer, Id, Outcome, Refusal};
 use crate::plant::Plant;
-use crate::random::Random;
 use crate::recorder::{End, Kind, Recorder, Sample};
+use crate::rng::Rng;
 
 /// How long one try may take. Longer than a node waits for a leader.
 const TRY_TIMEOUT: Duration = Duration::from_millis(2_500);
@@ -61,7 +61,7 @@ pub(crate) struct Client {
     pub(crate) person: Person,
     pub(crate) grid: Grid,
     pub(crate) known: Known,
-    pub(crate) random: Random,
+    pub(crate) rng: Rng,
     /// The last index that it was answered with.
     pub(crate) seen: u64,
     /// Which node it asks first.
@@ -76,7 +76,7 @@ impl Client {
             let action = self.choose();
             self.carry_out(&action, gives_up).await;
             let most = u64::try_from(think.as_millis()).expect("short") * 2;
-            let pause = self.random.between_ms(0, most);
+            let pause = self.rng.between_ms(0, most);
             tokio::time::sleep(pause).await;
         }
     }
@@ -88,8 +88,8 @@ impl Client {
     fn choose(&mut self) -> Action {
         let user = self.person.name.clone();
         let known: Vec<Id> = self.known.lock().keys().cloned().collect();
-        let local = self.random.one_in(4);
-        match self.random.below(100) {
+        let local = self.rng.one_in(4);
+        match self.rng.below(100) {
             0..14 => Action::Availability {
                 local,
                 desks: self.grid.desks.clone(),
@@ -99,15 +99,15 @@ impl Client {
             26..36 if !known.is_empty() => Action::Get {
                 local,
                 user,
-                booking: self.random.of(&known).clone(),
+                booking: self.rng.pick(&known).clone(),
             },
             36..62 if !known.is_empty() => Action::Cancel {
                 user,
-                booking: self.random.of(&known).clone(),
+                booking: self.rng.pick(&known).clone(),
                 key: self.key(),
             },
             62..72 if !known.is_empty() => {
-                let booking = self.random.of(&known).clone();
+                let booking = self.rng.pick(&known).clone();
                 let (desk, slots) = self.place();
                 Action::Move {
                     user,
@@ -131,15 +131,15 @@ impl Client {
 
     /// A desk and slots. Half of all want the same few.
     fn place(&mut self) -> (Id, Vec<u64>) {
-        let hot = self.random.one_in(2);
+        let hot = self.rng.one_in(2);
         let (desks, hours) = if hot {
             (2, 3)
         } else {
             (self.grid.desks.len() as u64, 24)
         };
-        let desk = usize::try_from(self.random.below(desks)).expect("small");
-        let from = usize::try_from(self.random.below(hours)).expect("small");
-        let count = 1 + usize::from(self.random.one_in(3)) + usize::from(self.random.one_in(6));
+        let desk = usize::try_from(self.rng.below(desks)).expect("small");
+        let from = usize::try_from(self.rng.below(hours)).expect("small");
+        let count = 1 + usize::from(self.rng.one_in(3)) + usize::from(self.rng.one_in(6));
         let slots = self
             .grid
             .slots
@@ -157,7 +157,7 @@ impl Client {
         let recorder = &shared.recorder;
         let from = recorder.now();
         let limit = from + u64::try_from(OPERATION_LIMIT.as_nanos()).expect("short");
-        let min_index = (action.is_local() && self.random.one_in(2)).then_some(self.seen);
+        let min_index = (action.is_local() && self.rng.one_in(2)).then_some(self.seen);
         let mut tries = 0;
         let mut done = None;
         let mut end = End::Unanswered;
@@ -194,7 +194,7 @@ impl Client {
                     break;
                 }
                 Try::Unknown | Try::NotApplied => {
-                    let pause = self.random.between_ms(5, 10 + 20 * u64::from(tries.min(5)));
+                    let pause = self.rng.between_ms(5, 10 + 20 * u64::from(tries.min(5)));
                     tokio::time::sleep(pause).await;
                     self.node = self.node.wrapping_add(1);
                 }
@@ -275,7 +275,7 @@ impl Client {
                     view.booking.clone(),
                     (view.desk.clone(), view.slots.clone()),
                 );
-            } else if !self.random.one_in(8) {
+            } else if !self.rng.one_in(8) {
                 // Some go on asking for what they have cancelled.
                 known.remove(&view.booking);
             }

@@ -36,9 +36,10 @@ mod origin;
 mod plant;
 mod probe;
 mod proxy;
-mod random;
 mod recorder;
 mod report;
+#[path = "../harness/rng.rs"]
+mod rng;
 mod run;
 mod stalls;
 mod stats;

@@ -24,6 +24,7 @@ use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
 use crate::origin::{Asker, Who};
+use crate::rng::Rng;
 
 /// What happens to what goes over a link in one direction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -235,13 +236,13 @@ impl Net {
             let mut piece = vec![0; PIECE_BYTES];
             while let Ok(count @ 1..) = from.read(&mut piece).await {
                 let number = self.inner.pieces.fetch_add(1, Ordering::Relaxed);
+                let mut rng = Rng::new(number, "proxy");
                 let now = *reader_rule.borrow();
-                if now.lossy > 0 && mixed(number).is_multiple_of(now.lossy) {
+                if now.lossy > 0 && rng.one_in(now.lossy) {
                     break;
                 }
                 let (least, most) = flow(&now).delay_ms;
-                let delay = least + mixed(number ^ 0x5555) % (most - least + 1);
-                let due = Instant::now() + Duration::from_millis(delay);
+                let due = Instant::now() + rng.between_ms(least, most);
                 if sender.send((due, piece[..count].to_vec())).await.is_err() {
                     break;
                 }
@@ -310,9 +311,4 @@ async fn wait_for_way(stream: &mut TcpStream, rule: &mut watch::Receiver<Rule>) 
             },
         }
     }
-}
-
-fn mixed(number: u64) -> u64 {
-    let z = number.wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    (z ^ (z >> 32)).wrapping_mul(0xbf58_476d_1ce4_e5b9) >> 16
 }

@@ -20,9 +20,9 @@ use crate::judge::{self, Judgement};
 use crate::load::{Client, Shared};
 use crate::nodes::{Cluster, SmallDisk};
 use crate::probe::Probe;
-use crate::random::Random;
 use crate::recorder::{End, Kind};
 use crate::report::{self, Run};
+use crate::rng::Rng;
 use crate::stalls;
 use crate::stats;
 use crate::timeline;
@@ -306,7 +306,7 @@ impl World {
     async fn make(options: &Options, nodes: &Path, tools: Tools) -> anyhow::Result<Self> {
         // One node has a disk that can be filled. It must hold what a whole run leaves on it.
         let small_disk = SmallDisk {
-            node: 1 + Random::new(options.seed, 2).below(options.nodes),
+            node: 1 + Rng::new(options.seed, "small disk").below(options.nodes),
             megabytes: 400 + 25 * options.minutes.map_or(0, whole_minutes),
         };
         let cluster = Cluster::start(nodes, options.nodes, small_disk, tools)
@@ -365,14 +365,13 @@ impl World {
             .into_iter()
             .map(|client| tokio::spawn(client.run(Arc::clone(&stop), think)))
             .collect();
-        let mut random = Random::new(options.seed, 1_000 + number);
+        let mut rng = Rng::new(options.seed, &format!("faults {number}"));
         let mut failed = Ok(());
         while Instant::now() < end && failed.is_ok() {
-            tokio::time::sleep(random.between_ms(600, 1_600)).await;
+            tokio::time::sleep(rng.between_ms(600, 1_600)).await;
             let fault = schedule.next();
             let began = self.shared.recorder.now();
-            let had = self.chaos(&random).have(fault).await;
-            random.one_in(2);
+            let had = self.chaos(rng.fork()).have(fault).await;
             match had {
                 Ok(event) => {
                     println!(
@@ -400,12 +399,12 @@ impl World {
         self.last_look(&grid, options, number).await
     }
 
-    fn chaos(&mut self, random: &Random) -> Chaos<'_> {
+    fn chaos(&mut self, rng: Rng) -> Chaos<'_> {
         Chaos {
             cluster: &mut self.cluster,
             shared: &self.shared,
             probe: &self.probe,
-            random: random.clone(),
+            rng,
         }
     }
 
@@ -424,7 +423,7 @@ impl World {
                     person: self.people[person].clone(),
                     grid: grid.clone(),
                     known: Arc::clone(&known[person]),
-                    random: Random::new(options.seed, 1_000_000 + epoch * 1_000 + number),
+                    rng: Rng::new(options.seed, &format!("client {epoch} {number}")),
                     seen: 0,
                     node: usize::try_from(number).expect("few"),
                 }

@@ -17,6 +17,8 @@
 use std::collections::HashSet;
 use std::hash::Hash;
 
+use crate::rng::Rng;
+
 /// What operations do to an object of one kind.
 pub(crate) trait Step {
     /// The state of an object.
@@ -81,6 +83,8 @@ pub(crate) fn search<S: Step>(items: &[Item<S>], budget: &mut u64) -> Found<S::S
 struct Run<'a, S: Step> {
     items: &'a [Item<S>],
     list: List,
+    /// A random number for each item.
+    marks: Vec<u128>,
     /// Configurations that were tried.
     seen: HashSet<(u128, S::State)>,
     /// What was taken, in order.
@@ -115,8 +119,11 @@ enum Turn {
 impl<'a, S: Step> Run<'a, S> {
     fn new(items: &'a [Item<S>]) -> Self {
         let list = List::of(items);
+        let mut rng = Rng::new(0, "marks");
+        let mark = |_| u128::from(rng.next()) << 64 | u128::from(rng.next());
         Self {
             items,
+            marks: items.iter().map(mark).collect(),
             seen: HashSet::new(),
             taken: Vec::new(),
             must_left: items.iter().filter(|item| item.answer.is_some()).count(),
@@ -173,7 +180,7 @@ impl<'a, S: Step> Run<'a, S> {
             Turn::Reads => Some(after),
             Turn::May if after == self.state => None,
             Turn::Must | Turn::May => {
-                let reached = self.configuration.wrapping_add(mark(item));
+                let reached = self.configuration.wrapping_add(self.marks[item]);
                 self.seen.insert((reached, after)).then_some(after)
             }
         }
@@ -189,7 +196,7 @@ impl<'a, S: Step> Run<'a, S> {
         });
         self.list.lift(item);
         self.must_left -= usize::from(self.items[item].answer.is_some());
-        self.configuration = self.configuration.wrapping_add(mark(item));
+        self.configuration = self.configuration.wrapping_add(self.marks[item]);
         self.state = after;
         match self.turn {
             Turn::Reads => self.at = self.list.nodes[previous].next,
@@ -218,7 +225,7 @@ impl<'a, S: Step> Run<'a, S> {
             };
             self.list.put_back(last.item);
             self.must_left += usize::from(self.items[last.item].answer.is_some());
-            self.configuration = self.configuration.wrapping_sub(mark(last.item));
+            self.configuration = self.configuration.wrapping_sub(self.marks[last.item]);
             self.state = last.before;
             if last.turn != Turn::Reads {
                 (self.turn, self.first_return) = (last.turn, last.first_return);
@@ -317,17 +324,4 @@ impl List {
         self.nodes[previous].next = node;
         self.nodes[next].previous = node;
     }
-}
-
-/// A fixed random number for each item (two rounds of SplitMix64).
-fn mark(item: usize) -> u128 {
-    let seed = item as u64 * 2;
-    u128::from(mixed(seed)) << 64 | u128::from(mixed(seed + 1))
-}
-
-fn mixed(number: u64) -> u64 {
-    let mut z = number.wrapping_add(1).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    z ^ (z >> 31)
 }

@@ -12,10 +12,10 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 
-use crate::dice::Dice;
 use crate::disk::Disk;
 use crate::load::People;
 use crate::nodes::Nodes;
+use crate::rng::Rng;
 
 const NODES: [u64; 3] = [1, 2, 3];
 const PEOPLE: usize = 12;
@@ -74,7 +74,7 @@ struct Field<'a> {
     disks: Vec<Disk>,
     people: People,
     coverage: Coverage,
-    dice: &'a mut Dice,
+    rng: &'a mut Rng,
 }
 
 /// Makes `count` cuts on a new cluster in `folder`. `preload` is loaded into each node.
@@ -84,7 +84,7 @@ struct Field<'a> {
 pub(crate) async fn run(
     folder: &Path,
     count: usize,
-    dice: &mut Dice,
+    rng: &mut Rng,
     preload: Option<PathBuf>,
 ) -> anyhow::Result<()> {
     let mut nodes = Nodes::new(folder, preload)?;
@@ -95,22 +95,22 @@ pub(crate) async fn run(
         disks.push(disk);
     }
     nodes.found(&NODES).await?;
-    let people = People::prepare(&nodes, PEOPLE, dice).await?;
+    let people = People::prepare(&nodes, PEOPLE, rng).await?;
     let mut field = Field {
         nodes,
         disks,
         people,
         coverage: Coverage::default(),
-        dice,
+        rng,
     };
     let mut kinds = Vec::new();
     while kinds.len() < count {
         let mut round = [Kind::All, Kind::One, Kind::Witness, Kind::CatchingUp];
-        field.dice.shuffle(&mut round);
+        field.rng.shuffle(&mut round);
         kinds.extend(round);
     }
     for (number, kind) in kinds.into_iter().take(count).enumerate() {
-        let moment = if field.dice.percent(50) {
+        let moment = if field.rng.chance(0.5) {
             Moment::Snapshot
         } else {
             Moment::AnyTime
@@ -141,7 +141,7 @@ impl Field<'_> {
                 self.power_on(&NODES).await.context(Finding)?;
             }
             Kind::One => {
-                let victim = *self.dice.pick(&NODES);
+                let victim = *self.rng.pick(&NODES);
                 let load = self.people.begin(&self.nodes);
                 self.wait_for(moment, victim).await;
                 self.cut(&[victim]).await?;
@@ -152,7 +152,7 @@ impl Field<'_> {
             }
             Kind::Witness => {
                 let mut roles = NODES;
-                self.dice.shuffle(&mut roles);
+                self.rng.shuffle(&mut roles);
                 let [witness, silent, behind] = roles;
                 self.nodes.kill(behind)?;
                 self.nodes.ready().await?;
@@ -172,7 +172,7 @@ impl Field<'_> {
                 self.nodes.start(silent)?;
             }
             Kind::CatchingUp => {
-                let victim = *self.dice.pick(&NODES);
+                let victim = *self.rng.pick(&NODES);
                 self.nodes.kill(victim)?;
                 self.nodes.ready().await?;
                 let load = self.people.begin(&self.nodes);
@@ -196,7 +196,7 @@ impl Field<'_> {
     }
 
     async fn pause(&mut self, least_ms: u64, most_ms: u64) {
-        let pause_ms = least_ms + self.dice.below(most_ms - least_ms);
+        let pause_ms = least_ms + self.rng.below(most_ms - least_ms);
         tokio::time::sleep(Duration::from_millis(pause_ms)).await;
     }
 

@@ -18,16 +18,16 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
 
-use crate::dice::Dice;
 use crate::load::People;
 use crate::model::WrongAnswer;
 use crate::nodes::Nodes;
+use crate::rng::Rng;
 
 const PEOPLE: usize = 6;
 /// A cluster remembers every node that it ever had, so after some replacements another one is made.
 const TRIALS_PER_CLUSTER: usize = 12;
 /// How often a node is killed and not stopped, so that it has not sealed its data last of all.
-const KILLED_SHARE_PERCENT: u64 = 30;
+const KILLED_SHARE: f64 = 0.3;
 /// How long a node may take to refuse or to serve.
 const PATIENCE: Duration = Duration::from_secs(20);
 const BLOCK_BYTES: usize = 4096;
@@ -84,7 +84,7 @@ pub(crate) async fn run(
     folder: &Path,
     count: usize,
     only: Option<&str>,
-    dice: &mut Dice,
+    rng: &mut Rng,
 ) -> anyhow::Result<()> {
     let mut coverage = Coverage::default();
     let mut done = 0;
@@ -92,7 +92,7 @@ pub(crate) async fn run(
         let cluster = folder.join(format!("cluster-{done}"));
         fs::create_dir_all(&cluster)?;
         let trials = TRIALS_PER_CLUSTER.min(count - done);
-        let mut field = Field::prepare(&cluster, dice).await?;
+        let mut field = Field::prepare(&cluster, rng).await?;
         for number in done..done + trials {
             field.trial(number, only, &mut coverage).await?;
         }
@@ -124,18 +124,18 @@ struct Field<'a> {
     killed: bool,
     /// Whether it has run on damaged files of sled.
     is_sled_harmed: bool,
-    dice: &'a mut Dice,
+    rng: &'a mut Rng,
 }
 
 impl<'a> Field<'a> {
     /// A cluster with some history, one node of which is stopped.
-    async fn prepare(folder: &Path, dice: &'a mut Dice) -> anyhow::Result<Field<'a>> {
+    async fn prepare(folder: &Path, rng: &'a mut Rng) -> anyhow::Result<Field<'a>> {
         let mut nodes = Nodes::new(folder, None)?;
         for id in 1..=3 {
             nodes.add(id, folder.join(format!("node-{id}")))?;
         }
         nodes.found(&[1, 2, 3]).await?;
-        let people = People::prepare(&nodes, PEOPLE, dice).await?;
+        let people = People::prepare(&nodes, PEOPLE, rng).await?;
         let mut field = Field {
             folder: folder.to_owned(),
             nodes,
@@ -143,7 +143,7 @@ impl<'a> Field<'a> {
             patient: 3,
             killed: false,
             is_sled_harmed: false,
-            dice,
+            rng,
         };
         field.load(1_500).await?;
         field.nodes.converge().await?;
@@ -220,7 +220,7 @@ impl<'a> Field<'a> {
     fn any_file(&mut self, data: &Path) -> anyhow::Result<PathBuf> {
         let files = files(data)?;
         // State and log are nearly all there is; the other files get their share.
-        let part = match self.dice.below(10) {
+        let part = match self.rng.below(10) {
             0..4 => Some("state"),
             4..8 => Some("journal"),
             _ => None,
@@ -228,15 +228,15 @@ impl<'a> Field<'a> {
         let inside =
             |path: &&PathBuf| part.is_none_or(|part| path.starts_with(data.join("db").join(part)));
         let candidates: Vec<&PathBuf> = files.iter().filter(inside).collect();
-        Ok((*self.dice.pick(&candidates)).clone())
+        Ok((*self.rng.pick(&candidates)).clone())
     }
 
     /// Damages a file; gives how, and how long it was.
     fn harm(&mut self, file: &Path) -> anyhow::Result<(Harm, u64)> {
-        let harm = *self.dice.pick(&HARMS);
+        let harm = *self.rng.pick(&HARMS);
         let mut bytes = fs::read(file).with_context(|| format!("read {}", file.display()))?;
         let size = bytes.len();
-        apply(harm, &mut bytes, self.dice);
+        apply(harm, &mut bytes, self.rng);
         if harm == Harm::Delete {
             fs::remove_file(file)?;
         } else {
@@ -330,7 +330,7 @@ impl<'a> Field<'a> {
 
     /// Ends the patient, in one way or the other.
     fn leave(&mut self) -> anyhow::Result<()> {
-        self.killed = self.dice.percent(KILLED_SHARE_PERCENT);
+        self.killed = self.rng.chance(KILLED_SHARE);
         if self.killed {
             self.nodes.kill(self.patient)
         } else {
@@ -394,22 +394,22 @@ fn no_panic(said: &str) -> anyhow::Result<()> {
 
 /// Damages a file. A harm that changes nothing, like a block of zeros that is zeroed, is none, so it is done again
 /// elsewhere; where it never can be, as in a file of one block, a bit is flipped.
-fn apply(harm: Harm, bytes: &mut Vec<u8>, dice: &mut Dice) {
+fn apply(harm: Harm, bytes: &mut Vec<u8>, rng: &mut Rng) {
     if harm == Harm::Delete {
         return;
     }
     let whole = bytes.clone();
     for _ in 0..100 {
-        apply_once(harm, bytes, dice);
+        apply_once(harm, bytes, rng);
         if *bytes != whole {
             return;
         }
     }
-    apply_once(Harm::FlipBits(1), bytes, dice);
+    apply_once(Harm::FlipBits(1), bytes, rng);
     assert_ne!(*bytes, whole, "one bit is another");
 }
 
-fn apply_once(harm: Harm, bytes: &mut Vec<u8>, dice: &mut Dice) {
+fn apply_once(harm: Harm, bytes: &mut Vec<u8>, rng: &mut Rng) {
     let length = bytes.len();
     if length == 0 {
         // Nothing but growing can happen to an empty file.
@@ -419,26 +419,26 @@ fn apply_once(harm: Harm, bytes: &mut Vec<u8>, dice: &mut Dice) {
     match harm {
         Harm::FlipBits(count) => {
             for _ in 0..count {
-                let block = block(bytes, dice);
-                block[dice.index(block.len())] ^= 1 << dice.below(8);
+                let block = block(bytes, rng);
+                block[rng.index(block.len())] ^= 1 << rng.below(8);
             }
         }
-        Harm::ZeroBlock => block(bytes, dice).fill(0),
+        Harm::ZeroBlock => block(bytes, rng).fill(0),
         Harm::NoiseBlock => {
-            let mut noise = dice.fork();
-            for byte in block(bytes, dice) {
+            let mut noise = rng.fork();
+            for byte in block(bytes, rng) {
                 *byte = u8::try_from(noise.below(256)).expect("it is below 256");
             }
         }
         Harm::WrongBlock => {
-            let other = block(bytes, dice).to_vec();
-            for (byte, other) in block(bytes, dice).iter_mut().zip(other) {
+            let other = block(bytes, rng).to_vec();
+            for (byte, other) in block(bytes, rng).iter_mut().zip(other) {
                 *byte = other;
             }
         }
-        Harm::Truncate => bytes.truncate(dice.index(length)),
+        Harm::Truncate => bytes.truncate(rng.index(length)),
         Harm::Append => {
-            let count = 1 + dice.index(10_000);
+            let count = 1 + rng.index(10_000);
             bytes.resize(length + count, 0xa5);
         }
         Harm::Delete => {}
@@ -446,7 +446,7 @@ fn apply_once(harm: Harm, bytes: &mut Vec<u8>, dice: &mut Dice) {
 }
 
 /// One block of a file that is not empty; mostly one that holds something, since files are filled with zeros ahead.
-fn block<'b>(bytes: &'b mut [u8], dice: &mut Dice) -> &'b mut [u8] {
+fn block<'b>(bytes: &'b mut [u8], rng: &mut Rng) -> &'b mut [u8] {
     let used = |(_, block): &(usize, &[u8])| block.iter().any(|byte| *byte != 0);
     let mut blocks: Vec<usize> = (0..bytes.len().div_ceil(BLOCK_BYTES)).collect();
     let filled: Vec<usize> = bytes
@@ -455,10 +455,10 @@ fn block<'b>(bytes: &'b mut [u8], dice: &mut Dice) -> &'b mut [u8] {
         .filter(used)
         .map(|(at, _)| at)
         .collect();
-    if !filled.is_empty() && dice.percent(90) {
+    if !filled.is_empty() && rng.chance(0.9) {
         blocks = filled;
     }
-    let from = *dice.pick(&blocks) * BLOCK_BYTES;
+    let from = *rng.pick(&blocks) * BLOCK_BYTES;
     let to = (from + BLOCK_BYTES).min(bytes.len());
     &mut bytes[from..to]
 }

@@ -9,16 +9,16 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
-use crate::dice::Dice;
 use crate::model::{Account, Asked, Booking, Bookings, Cell, Status, Wish, WrongAnswer, doubles};
 use crate::nodes::{Nodes, OPERATOR};
+use crate::rng::Rng;
 
 const PASSWORD: &str = "a-password-of-a-test";
 const DESKS: usize = 40;
 /// A few cells that everybody wants.
 const HOT_DESKS: usize = 3;
-const HOT_SHARE_PERCENT: u64 = 20;
-const CANCEL_SHARE_PERCENT: u64 = 25;
+const HOT_SHARE: f64 = 0.2;
+const CANCEL_SHARE: f64 = 0.25;
 const DAYS: u64 = 300;
 const DAY_S: i64 = 24 * 60 * 60;
 /// How many answered requests each person repeats after a fault.
@@ -40,7 +40,7 @@ struct Person {
     token: String,
     account: Account,
     asked: u64,
-    dice: Dice,
+    rng: Rng,
 }
 
 /// Everybody, between two loads.
@@ -61,7 +61,7 @@ impl People {
     pub(crate) async fn prepare(
         nodes: &Nodes,
         count: usize,
-        dice: &mut Dice,
+        rng: &mut Rng,
     ) -> anyhow::Result<People> {
         let url = nodes.url(nodes.running()[0]);
         let (slug, space) = new_space();
@@ -113,7 +113,7 @@ impl People {
                             .to_owned(),
                         account: Account::default(),
                         asked: 0,
-                        dice: dice.fork(),
+                        rng: rng.fork(),
                     });
                 }
             }
@@ -252,7 +252,7 @@ impl Person {
             };
             let mut settled = false;
             for _ in 0..ATTEMPTS {
-                let url = self.dice.pick(&urls).clone();
+                let url = self.rng.pick(&urls).clone();
                 settled = self.attempt(&http, &url, &mut asked).await?;
                 if settled || stop.load(Ordering::SeqCst) {
                     break;
@@ -268,21 +268,21 @@ impl Person {
 
     fn wish(&mut self, desks: &[String], first_s: i64) -> Wish {
         let free = |(_, booking): &(&String, &Booking)| booking.status == Status::Active;
-        if self.dice.percent(CANCEL_SHARE_PERCENT) && !self.account.acknowledged.is_empty() {
-            let at = self.dice.index(self.account.acknowledged.len());
+        if self.rng.chance(CANCEL_SHARE) && !self.account.acknowledged.is_empty() {
+            let at = self.rng.index(self.account.acknowledged.len());
             let mut from = self.account.acknowledged.iter().skip(at);
             if let Some((id, _)) = from.find(free) {
                 return Wish::Cancel(id.clone());
             }
         }
-        let (desks, hours) = if self.dice.percent(HOT_SHARE_PERCENT) {
+        let (desks, hours) = if self.rng.chance(HOT_SHARE) {
             (&desks[..HOT_DESKS], 24)
         } else {
             (desks, DAYS * 24)
         };
-        let hour = i64::try_from(self.dice.below(hours)).expect("a few thousand hours");
+        let hour = i64::try_from(self.rng.below(hours)).expect("a few thousand hours");
         Wish::Book(Cell {
-            desk: self.dice.pick(desks).clone(),
+            desk: self.rng.pick(desks).clone(),
             starts_s: first_s + hour * 60 * 60,
         })
     }
@@ -298,7 +298,7 @@ impl Person {
             Outcome::Done(id) => {
                 self.account.done(asked, &id);
                 if self.account.answered.len() >= REPEATED {
-                    let at = self.dice.index(REPEATED);
+                    let at = self.rng.index(REPEATED);
                     self.account.answered.remove(at);
                 }
                 self.account.answered.push((asked.clone(), id));
@@ -385,7 +385,7 @@ impl Person {
         for (asked, id) in self.account.answered.clone() {
             let deadline = Instant::now() + SETTLE_PATIENCE;
             loop {
-                let url = self.dice.pick(urls).clone();
+                let url = self.rng.pick(urls).clone();
                 match self.ask(http, &url, &asked).await? {
                     Outcome::Done(again) if again == id => break,
                     Outcome::Open(_) if Instant::now() < deadline => {
@@ -417,7 +417,7 @@ impl Person {
         for mut asked in std::mem::take(&mut self.account.open) {
             let deadline = Instant::now() + SETTLE_PATIENCE;
             loop {
-                let url = self.dice.pick(urls).clone();
+                let url = self.rng.pick(urls).clone();
                 if self.attempt(http, &url, &mut asked).await? {
                     break;
                 }

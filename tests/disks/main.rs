@@ -13,11 +13,12 @@
 
 mod cuts;
 mod damage;
-mod dice;
 mod disk;
 mod load;
 mod model;
 mod nodes;
+#[path = "../harness/rng.rs"]
+mod rng;
 
 use std::process::ExitCode;
 use std::str::FromStr;
@@ -25,8 +26,8 @@ use std::str::FromStr;
 use anyhow::{Context as _, bail};
 use tempfile::TempDir;
 
-use dice::Dice;
 use disk::Disk;
+use rng::Rng;
 
 /// The exit code of what could not run here.
 const SKIPPED: u8 = 77;
@@ -90,7 +91,13 @@ fn run(options: &Options) -> anyhow::Result<ExitCode> {
         }
         if options.damages > 0 {
             let file = options.file.as_deref();
-            damage::run(folder.path(), options.damages, file, &mut Dice::new(seed)).await?;
+            damage::run(
+                folder.path(),
+                options.damages,
+                file,
+                &mut Rng::new(seed, "damage"),
+            )
+            .await?;
         }
         anyhow::Ok(())
     });
@@ -108,12 +115,12 @@ fn run(options: &Options) -> anyhow::Result<ExitCode> {
 }
 
 async fn cuts(options: &Options, seed: u64, folder: &TempDir) -> anyhow::Result<()> {
-    let mut dice = Dice::new(seed);
+    let mut rng = Rng::new(seed, "cuts");
     if !options.lie {
-        return cuts::run(folder.path(), options.cuts, &mut dice, None).await;
+        return cuts::run(folder.path(), options.cuts, &mut rng, None).await;
     }
     let library = cuts::build_no_sync(folder.path())?;
-    match cuts::run(folder.path(), options.cuts, &mut dice, Some(library)).await {
+    match cuts::run(folder.path(), options.cuts, &mut rng, Some(library)).await {
         Ok(()) => bail!(
             "every sync was a lie, and {} cuts did not find it",
             options.cuts

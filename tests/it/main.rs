@@ -10,3 +10,5 @@ mod released;
 
 #[path = "../checker/mod.rs"]
 mod checker;
+#[path = "../harness/rng.rs"]
+mod rng;

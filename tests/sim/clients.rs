@@ -26,8 +26,8 @@ use serde_json::{Value, json};
 use self::responses::{instant, instant_ms, view};
 use crate::checker::history::Id;
 use crate::clients::state::Town;
-use crate::dice::Dice;
 use crate::http::Response;
+use crate::rng::Rng;
 
 /// The slug of the one space.
 pub(crate) const SPACE: &str = "nevsky";
@@ -61,7 +61,7 @@ pub(crate) fn user_name(user: u64) -> Id {
 pub(crate) struct Client {
     number: u64,
     town: Arc<Town>,
-    dice: Dice,
+    rng: Rng,
     keys: u64,
     node: NodeId,
     sessions: BTreeMap<u64, Session>,
@@ -86,12 +86,12 @@ enum Ended {
 impl Client {
     /// Client number so-and-so.
     pub(crate) fn new(town: &Arc<Town>, number: u64) -> Self {
-        let mut dice = Dice::new(town.plan.seed, &format!("client {number}"));
-        let node = *dice.pick(&town.nodes.lock());
+        let mut rng = Rng::new(town.plan.seed, &format!("client {number}"));
+        let node = *rng.pick(&town.nodes.lock());
         Self {
             number,
             town: Arc::clone(town),
-            dice,
+            rng,
             keys: 0,
             node,
             sessions: BTreeMap::new(),
@@ -102,20 +102,20 @@ impl Client {
     /// Lives until the town closes.
     pub(crate) async fn live(mut self) {
         while !self.town.is_closing() {
-            let think_ms = self.dice.between(0, 2 * self.town.plan.load.think_ms);
+            let think_ms = self.rng.between(0, 2 * self.town.plan.load.think_ms);
             tokio::time::sleep(Duration::from_millis(think_ms)).await;
-            if self.dice.chance(0.1) {
+            if self.rng.chance(0.1) {
                 self.switch();
             }
-            if self.dice.chance(self.town.plan.load.watched) {
-                if self.dice.chance(0.5) {
+            if self.rng.chance(self.town.plan.load.watched) {
+                if self.rng.chance(0.5) {
                     self.watched().await;
                 } else {
                     self.wait().await;
                 }
                 continue;
             }
-            match self.dice.below(100) {
+            match self.rng.below(100) {
                 0..24 => self.create().await,
                 24..28 => self.together().await,
                 28..39 => self.cancel().await,
@@ -162,7 +162,7 @@ impl Client {
     }
 
     fn switch(&mut self) {
-        self.node = *self.dice.pick(&self.town.nodes.lock());
+        self.node = *self.rng.pick(&self.town.nodes.lock());
     }
 
     fn key(&mut self) -> Id {
@@ -171,22 +171,22 @@ impl Client {
     }
 
     fn user(&mut self) -> u64 {
-        self.dice.below(self.town.plan.load.users)
+        self.rng.below(self.town.plan.load.users)
     }
 
     fn patience_ms(&mut self) -> u64 {
-        if self.dice.chance(self.town.plan.load.impatience) {
-            self.dice.between(5, 400)
+        if self.rng.chance(self.town.plan.load.impatience) {
+            self.rng.between(5, 400)
         } else {
             self.town.plan.load.patience_ms
         }
     }
 
     fn wanted(&mut self) -> (Id, Vec<u64>) {
-        let desk = self.dice.pick(&self.town.desks.lock()).clone();
+        let desk = self.rng.pick(&self.town.desks.lock()).clone();
         let all = self.town.plan.load.slots;
-        let first = self.dice.below(all);
-        let length = self.dice.between(1, 3).min(all - first);
+        let first = self.rng.below(all);
+        let length = self.rng.between(1, 3).min(all - first);
         let slots = (0..length)
             .map(|number| FIRST_SLOT + first + number)
             .collect();

@@ -18,10 +18,10 @@ use mesto_storage::MemoryDisk;
 
 use crate::clients::state::Job;
 use crate::coverage::Event;
-use crate::dice::Dice;
 use crate::machine::{Build, Machine};
 use crate::net::{CLIENTS, Host, name};
 use crate::plan::{Fault, Plan};
+use crate::rng::Rng;
 use crate::shared::Shared;
 use crate::world::World;
 
@@ -73,7 +73,7 @@ struct Excuse {
 
 /// Who makes the trouble.
 pub(crate) struct Director {
-    dice: Dice,
+    rng: Rng,
     next_ms: u64,
     later: BTreeMap<(u64, u64), Later>,
     numbers: u64,
@@ -107,7 +107,7 @@ impl Director {
     /// A director for a plan.
     pub(crate) fn new(plan: &Plan) -> Self {
         Self {
-            dice: Dice::new(plan.seed, "faults"),
+            rng: Rng::new(plan.seed, "faults"),
             next_ms: 0,
             later: BTreeMap::new(),
             numbers: 0,
@@ -131,14 +131,14 @@ impl Director {
     /// How wrong a new machine's clocks are.
     pub(crate) fn set_clock(&mut self, plan: &Plan, machine: &mut Machine, shared: &Shared) {
         if plan.has(Fault::ClockSkew) {
-            let skew_ms = self.dice.between(0, 120_000);
+            let skew_ms = self.rng.between(0, 120_000);
             machine
                 .clock
                 .jump(60_000 - i64::try_from(skew_ms).unwrap_or(0));
             shared.count(Event::ClockSkew);
         }
         if plan.has(Fault::ClockDrift) {
-            machine.drift_ppm = 50_000 - i64::try_from(self.dice.between(0, 100_000)).unwrap_or(0);
+            machine.drift_ppm = 50_000 - i64::try_from(self.rng.between(0, 100_000)).unwrap_or(0);
             shared.count(Event::ClockDrift);
         }
     }
@@ -156,10 +156,10 @@ impl World {
         if now_ms >= self.director.next_ms && !self.plan.events.is_empty() {
             let gap_ms = self.plan.gap_ms;
             if self.director.next_ms > 0 {
-                let fault = *self.director.dice.weighted(&self.plan.events);
+                let fault = *self.director.rng.weighted(&self.plan.events);
                 self.happen(fault);
             }
-            self.director.next_ms = now_ms + self.director.dice.between(1, 2 * gap_ms);
+            self.director.next_ms = now_ms + self.director.rng.between(1, 2 * gap_ms);
         }
     }
 
@@ -211,7 +211,7 @@ impl World {
 
     fn lasting_ms(&mut self) -> u64 {
         let most_ms = self.plan.lasting_ms;
-        self.director.dice.between(20, most_ms)
+        self.director.rng.between(20, most_ms)
     }
 
     fn later(&mut self, in_ms: u64, what: Later) {
@@ -227,7 +227,7 @@ impl World {
             .filter(|(_, machine)| machine.is_up())
             .map(|(id, _)| *id)
             .collect();
-        (!up.is_empty()).then(|| *self.director.dice.pick(&up))
+        (!up.is_empty()).then(|| *self.director.rng.pick(&up))
     }
 
     /// Who takes itself for the leader, the last of them if several do.

@@ -13,10 +13,10 @@ use crate::audit;
 use crate::checker::{self, Verdict};
 use crate::clients::state::{Told, Town};
 use crate::coverage::Event;
-use crate::dice::Dice;
 use crate::http::Request;
 use crate::net::name;
 use crate::plan::Fault;
+use crate::rng::Rng;
 use crate::shared::note;
 use crate::world::World;
 use crate::{mail, webhooks};
@@ -46,14 +46,14 @@ impl World {
     /// As TigerBeetle does it: a quorum is mended, everybody else stays broken for good. A system that only waits for
     /// one more node to come back fails here.
     pub(crate) fn prove_liveness(&mut self) {
-        let mut dice = Dice::new(self.plan.seed, "liveness");
-        let (core, rest) = self.choose_core(&mut dice);
+        let mut rng = Rng::new(self.plan.seed, "liveness");
+        let (core, rest) = self.choose_core(&mut rng);
         note!(
             self.shared,
             "{core:?} are mended, {rest:?} are left for good"
         );
         for id in &rest {
-            self.forsake(*id, &mut dice);
+            self.forsake(*id, &mut rng);
         }
         self.town.jobs.lock().waiting.clear();
         self.mend();
@@ -113,7 +113,7 @@ impl World {
     }
 
     /// A quorum of every membership that may be in force, of whole nodes; and the other members.
-    fn choose_core(&self, dice: &mut Dice) -> (Vec<NodeId>, Vec<NodeId>) {
+    fn choose_core(&self, rng: &mut Rng) -> (Vec<NodeId>, Vec<NodeId>) {
         let jobs = self.town.jobs.lock();
         let changing: BTreeSet<NodeId> =
             [jobs.joining, jobs.leaving].into_iter().flatten().collect();
@@ -141,11 +141,11 @@ impl World {
             .filter(|id| !self.director.lost.contains(id))
             .collect();
         let mut order: Vec<NodeId> = core.iter().copied().collect();
-        dice.shuffle(&mut order);
+        rng.shuffle(&mut order);
         for id in order {
             let mut less = core.clone();
             less.remove(&id);
-            if !changing.contains(&id) && dice.chance(0.8) && is_quorum(&less) {
+            if !changing.contains(&id) && rng.chance(0.8) && is_quorum(&less) {
                 core = less;
             }
         }
@@ -159,10 +159,10 @@ impl World {
     }
 
     /// Leaves a node to its fate: dead, paused, or cut off while it runs.
-    fn forsake(&mut self, id: NodeId, dice: &mut Dice) {
+    fn forsake(&mut self, id: NodeId, rng: &mut Rng) {
         self.director.forsaken.insert(id);
         self.watch.look(&self.machines);
-        match dice.below(3) {
+        match rng.below(3) {
             0 => {
                 if let Some(machine) = self.machines.get_mut(&id) {
                     machine.kill();

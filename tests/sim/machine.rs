@@ -40,11 +40,11 @@ use crate::applied::{Entered, Ledger};
 use crate::bugs::Bug;
 use crate::clock::WallClock;
 use crate::coverage::Event;
-use crate::dice::Dice;
 use crate::disk::Sickness;
 use crate::http;
 use crate::net::{Host, Net, Parcel, Payload, name};
 use crate::plan::TuningPlan;
+use crate::rng::Rng;
 use crate::shared::{Shared, note};
 
 /// The operator's token.
@@ -179,7 +179,7 @@ impl Machine {
     pub(crate) fn start(&mut self) {
         assert!(self.process.is_none(), "one process at a time");
         self.incarnations += 1;
-        let seed = Dice::new(
+        let seed = Rng::new(
             self.site.seed,
             &format!("process {} {}", self.id, self.incarnations),
         )

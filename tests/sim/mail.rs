@@ -40,12 +40,12 @@ impl Carrier for PostOffice {
                 *offered += 1;
                 *offered
             };
-            let dice = blake3::hash(format!("{name} {offered}").as_bytes());
-            let [first, second, ..] = *dice.as_bytes();
+            let rng = blake3::hash(format!("{name} {offered}").as_bytes());
+            let [first, second, ..] = *rng.as_bytes();
             tokio::time::sleep(Duration::from_millis(u64::from(second % 40))).await;
             if !self.calm.load(Ordering::Relaxed) {
                 match first {
-                    0..16 => return Err(Undelivered::Carrier("down, as the dice say")),
+                    0..16 => return Err(Undelivered::Carrier("down, by chance")),
                     16..28 => return Err(Undelivered::Letter(Trouble::Postponed { code: 451 })),
                     28..32 => return Err(Undelivered::Letter(Trouble::Refused { code: 550 })),
                     _ => {}

@@ -35,7 +35,6 @@ mod clients;
 mod clock;
 mod commands;
 mod coverage;
-mod dice;
 mod disk;
 mod faults;
 mod final_checks;
@@ -50,6 +49,8 @@ mod operator;
 mod panics;
 mod plan;
 mod recovery;
+#[path = "../harness/rng.rs"]
+mod rng;
 mod runs;
 mod shared;
 mod trace;

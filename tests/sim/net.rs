@@ -25,9 +25,9 @@ use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use turmoil::net::UdpSocket;
 
 use crate::coverage::Event;
-use crate::dice::Dice;
 use crate::http::{Request, Response};
 use crate::plan::NetworkPlan;
+use crate::rng::Rng;
 use crate::shared::Shared;
 
 /// A machine on the network: a node by its id, or [`CLIENTS`].
@@ -87,7 +87,7 @@ pub(crate) struct Net {
 }
 
 struct Table {
-    dice: Dice,
+    rng: Rng,
     plan: NetworkPlan,
     /// How much longer every message between two nodes takes.
     distance_ms: u64,
@@ -105,7 +105,7 @@ impl Net {
             shared,
             next: AtomicU64::new(1),
             table: Mutex::new(Table {
-                dice: Dice::new(seed, "network"),
+                rng: Rng::new(seed, "network"),
                 plan,
                 distance_ms: 0,
                 ports: BTreeMap::new(),
@@ -188,12 +188,12 @@ impl Net {
         let number = self.number();
         let mut table = self.table.lock();
         let plan = table.plan;
-        if plan.loss > 0.0 && table.dice.chance(plan.loss) {
+        if plan.loss > 0.0 && table.rng.chance(plan.loss) {
             self.shared.count(Event::MessageLost);
             return;
         }
         let mut copies = 1;
-        if payload.may_double() && plan.duplicates > 0.0 && table.dice.chance(plan.duplicates) {
+        if payload.may_double() && plan.duplicates > 0.0 && table.rng.chance(plan.duplicates) {
             self.shared.count(Event::MessageDuplicated);
             copies = 2;
         }
@@ -207,11 +207,11 @@ impl Net {
         for copy in 0..copies {
             let mut delay_ms = 0;
             let (part, most_ms) = plan.delayed;
-            if part > 0.0 && table.dice.chance(part) {
+            if part > 0.0 && table.rng.chance(part) {
                 self.shared.count(Event::MessageDelayed);
-                delay_ms = table.dice.between(1, most_ms);
+                delay_ms = table.rng.between(1, most_ms);
             } else if copy > 0 {
-                delay_ms = table.dice.between(0, 50);
+                delay_ms = table.rng.between(0, 50);
             }
             if from != CLIENTS && to != CLIENTS {
                 delay_ms += table.distance_ms;

@@ -13,9 +13,9 @@ use crate::checker::history::Id;
 use crate::clients::state::{Job, Told, Town};
 use crate::clients::{SPACE, space_document};
 use crate::coverage::Event;
-use crate::dice::Dice;
 use crate::http::{Request, Response};
 use crate::machine::{OPERATOR, place};
+use crate::rng::Rng;
 use crate::shared::note;
 
 /// How long the operator waits for an answer, in milliseconds.
@@ -24,7 +24,7 @@ const PATIENCE_MS: u64 = 8_000;
 /// The operator.
 pub(crate) struct Operator {
     town: Arc<Town>,
-    dice: Dice,
+    rng: Rng,
     /// Whether it was told that the format is raised.
     is_raised: bool,
 }
@@ -34,7 +34,7 @@ impl Operator {
     pub(crate) fn new(town: &Arc<Town>) -> Self {
         Self {
             town: Arc::clone(town),
-            dice: Dice::new(town.plan.seed, "operator"),
+            rng: Rng::new(town.plan.seed, "operator"),
             is_raised: false,
         }
     }
@@ -86,7 +86,7 @@ impl Operator {
     }
 
     async fn ask(&mut self, node: Option<NodeId>, request: Request) -> Told {
-        let node = node.unwrap_or_else(|| *self.dice.pick(&self.town.nodes.lock()));
+        let node = node.unwrap_or_else(|| *self.rng.pick(&self.town.nodes.lock()));
         self.town
             .ask(node, request.token(OPERATOR), PATIENCE_MS)
             .await
@@ -156,7 +156,7 @@ impl Operator {
         let email = format!("wide-{}@example.com", self.town.shared.tick());
         let body = json!({"email": email, "password": "a password of a probe", "display_name": "桌".repeat(100)});
         let register = Request::new("POST", "/api/v1/users").body(body).key(&email);
-        let node = *self.dice.pick(&self.town.nodes.lock());
+        let node = *self.rng.pick(&self.town.nodes.lock());
         match self.town.ask(node, register, PATIENCE_MS).await {
             Told::Answer(response) if response.is_success() => self.town.count(Event::NewCommand),
             Told::Answer(response) if response.code() == "upgrade_pending" && !self.is_raised => {

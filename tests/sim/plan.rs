@@ -3,7 +3,7 @@
 //! A swarm (Groce and others, "Swarm Testing", 2012): each seed enables a random part of the faults only, with random
 //! weights, because some failures hide behind others when everything goes wrong at once.
 
-use crate::dice::Dice;
+use crate::rng::Rng;
 
 macro_rules! faults {
     ($($name:ident = $text:literal;)*) => {
@@ -167,12 +167,12 @@ pub(crate) struct LoadPlan {
 impl Plan {
     /// What `seed` stands for, with all faults or only those of `chosen`.
     pub(crate) fn new(seed: u64, chosen: Option<&[Fault]>) -> Self {
-        let mut dice = Dice::new(seed, "plan");
-        let quiet = dice.chance(0.02);
-        let part = 0.15 + 0.5 * dice.unit();
+        let mut rng = Rng::new(seed, "plan");
+        let quiet = rng.chance(0.02);
+        let part = 0.15 + 0.5 * rng.unit();
         let mut enabled = Vec::new();
         for fault in Fault::ALL {
-            let drawn = dice.chance(part) && !quiet;
+            let drawn = rng.chance(part) && !quiet;
             let wanted = chosen.map_or(drawn, |chosen| chosen.contains(fault));
             if wanted {
                 enabled.push(*fault);
@@ -180,19 +180,19 @@ impl Plan {
         }
         let mut events = Vec::new();
         for fault in Fault::ALL {
-            let weight = fault.weight() * dice.between(1, 4);
+            let weight = fault.weight() * rng.between(1, 4);
             if enabled.contains(fault) && !fault.is_ambient() {
                 events.push((weight, *fault));
             }
         }
-        let founders = *dice.weighted(&[(7, 3), (3, 5)]);
+        let founders = *rng.weighted(&[(7, 3), (3, 5)]);
         // Between nearly always broken and mostly whole: too much trouble hides as much as too little.
-        let lasting_ms = *dice.pick(&[150, 400, 1_000, 2_500]);
-        let gap_ms = lasting_ms * dice.pick(&[2, 4, 8, 16]) / 4;
-        let trouble_ms = dice.between(6_000, 20_000);
-        let network = NetworkPlan::draw(&mut dice, &enabled);
-        let mut tuning = TuningPlan::draw(&mut dice, seed);
-        let load = LoadPlan::draw(&mut dice, seed);
+        let lasting_ms = *rng.pick(&[150, 400, 1_000, 2_500]);
+        let gap_ms = lasting_ms * rng.pick(&[2, 4, 8, 16]) / 4;
+        let trouble_ms = rng.between(6_000, 20_000);
+        let network = NetworkPlan::draw(&mut rng, &enabled);
+        let mut tuning = TuningPlan::draw(&mut rng, seed);
+        let load = LoadPlan::draw(&mut rng, seed);
         if load.watched > 0.0 && chosen.is_none() && !quiet {
             events.push((PASSING_TIME, Fault::ClockJump));
         }
@@ -239,16 +239,16 @@ impl Plan {
 }
 
 impl NetworkPlan {
-    fn draw(dice: &mut Dice, enabled: &[Fault]) -> Self {
-        let least = dice.between(0, 2);
-        let most = least + *dice.pick(&[1, 3, 8, 20]);
+    fn draw(rng: &mut Rng, enabled: &[Fault]) -> Self {
+        let least = rng.between(0, 2);
+        let most = least + *rng.pick(&[1, 3, 8, 20]);
         let (loss, duplicates) = (
-            *dice.pick(&[0.002, 0.01, 0.05]),
-            *dice.pick(&[0.002, 0.02, 0.1]),
+            *rng.pick(&[0.002, 0.01, 0.05]),
+            *rng.pick(&[0.002, 0.02, 0.1]),
         );
         let delayed = (
-            *dice.pick(&[0.002, 0.02, 0.05]),
-            *dice.pick(&[100, 400, 1_500]),
+            *rng.pick(&[0.002, 0.02, 0.05]),
+            *rng.pick(&[100, 400, 1_500]),
         );
         let if_on = |fault, value| {
             if enabled.contains(&fault) { value } else { 0.0 }
@@ -263,37 +263,37 @@ impl NetworkPlan {
 }
 
 impl TuningPlan {
-    fn draw(dice: &mut Dice, seed: u64) -> Self {
+    fn draw(rng: &mut Rng, seed: u64) -> Self {
         Self {
-            snapshot_every_entries: *dice.pick(&[20, 60, 200, 1_000]),
-            keep_log_entries: *dice.pick(&[0, 5, 30, 200]),
+            snapshot_every_entries: *rng.pick(&[20, 60, 200, 1_000]),
+            keep_log_entries: *rng.pick(&[0, 5, 30, 200]),
             // One at a time, a node that is behind could not catch up with busy clients.
-            max_append_entries: *dice.pick(&[2, 4, 32, 300]),
-            max_append_bytes: *dice.pick(&[2_000, 20_000, 1 << 20]),
-            log_cache_bytes: *dice.pick(&[0, 4_000, 1 << 20]),
-            state_cache_bytes: *dice.pick(&[48_000, 1 << 20]),
-            max_memtable_bytes: *dice.pick(&[500, 4_000, 40_000, 8 << 20]),
-            step_entries: *dice.pick(&[3, 16, 256]),
-            write_ms: *dice.pick(&[150, 600, 5_000]),
-            read_ms: *dice.pick(&[150, 600, 3_000]),
-            sync_ms: *Dice::new(seed, "syncs").pick(&[2, 6, 20]),
+            max_append_entries: *rng.pick(&[2, 4, 32, 300]),
+            max_append_bytes: *rng.pick(&[2_000, 20_000, 1 << 20]),
+            log_cache_bytes: *rng.pick(&[0, 4_000, 1 << 20]),
+            state_cache_bytes: *rng.pick(&[48_000, 1 << 20]),
+            max_memtable_bytes: *rng.pick(&[500, 4_000, 40_000, 8 << 20]),
+            step_entries: *rng.pick(&[3, 16, 256]),
+            write_ms: *rng.pick(&[150, 600, 5_000]),
+            read_ms: *rng.pick(&[150, 600, 3_000]),
+            sync_ms: *Rng::new(seed, "syncs").pick(&[2, 6, 20]),
             max_clock_skew_ms: 5_000,
         }
     }
 }
 
 impl LoadPlan {
-    fn draw(dice: &mut Dice, seed: u64) -> Self {
+    fn draw(rng: &mut Rng, seed: u64) -> Self {
         Self {
-            clients: dice.between(3, 10),
-            users: dice.between(2, 8),
-            desks: dice.between(1, 5),
-            slots: dice.between(2, 8),
-            think_ms: *dice.pick(&[5, 20, 60, 200]),
-            patience_ms: *dice.pick(&[500, 1_500, 3_500, 7_000]),
-            impatience: *dice.pick(&[0.0, 0.05, 0.3]),
-            repeats: *dice.pick(&[0.0, 0.02, 0.1]),
-            watched: *Dice::new(seed, "watched").pick(&[0.0, 0.0, 0.0, 0.5]),
+            clients: rng.between(3, 10),
+            users: rng.between(2, 8),
+            desks: rng.between(1, 5),
+            slots: rng.between(2, 8),
+            think_ms: *rng.pick(&[5, 20, 60, 200]),
+            patience_ms: *rng.pick(&[500, 1_500, 3_500, 7_000]),
+            impatience: *rng.pick(&[0.0, 0.05, 0.3]),
+            repeats: *rng.pick(&[0.0, 0.02, 0.1]),
+            watched: *Rng::new(seed, "watched").pick(&[0.0, 0.0, 0.0, 0.5]),
         }
     }
 }

@@ -12,21 +12,21 @@ use mesto_raft::{
 use mesto_storage::{LogOptions, MemoryDisk, Order, State, StateOptions};
 
 use crate::coverage::Event;
-use crate::dice::Dice;
 use crate::machine::place;
+use crate::rng::Rng;
 use crate::shared::note;
 use crate::world::World;
 
 impl World {
     /// Founds a new cluster on the disk of one of the whole voters.
     pub(crate) fn survive(&mut self) {
-        let mut dice = Dice::new(self.plan.seed, "survivor");
+        let mut rng = Rng::new(self.plan.seed, "survivor");
         let survivors = self.whole_voters();
         if !self.goes_on() || survivors.is_empty() {
             return;
         }
-        let id = *dice.pick(&survivors);
-        let size = 1 + dice.below(3);
+        let id = *rng.pick(&survivors);
+        let size = 1 + rng.below(3);
         let Some(running) = self.machines[&id].running() else {
             let what = format!("node {id} converged, and does not run");
             return self.shared.fail("remains are whole", what);

@@ -46,8 +46,8 @@ impl Messenger for Receiver {
                 *tries += 1;
                 *tries
             };
-            let dice = blake3::hash(format!("{url} {} {tries}", post.id).as_bytes());
-            let [first, second, ..] = *dice.as_bytes();
+            let rng = blake3::hash(format!("{url} {} {tries}", post.id).as_bytes());
+            let [first, second, ..] = *rng.as_bytes();
             tokio::time::sleep(Duration::from_millis(u64::from(second % 40))).await;
             let fails = first < 16 && tries <= MOST_FAILURES;
             if fails && !self.calm.load(Ordering::Relaxed) {

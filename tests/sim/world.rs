@@ -24,13 +24,13 @@ use crate::bugs::Bug;
 use crate::clients::Client;
 use crate::clients::state::{Crowd, Job, Town};
 use crate::coverage::Coverage;
-use crate::dice::Dice;
 use crate::faults::Director;
 use crate::invariants::Watch;
 use crate::machine::{Build, Machine, Site};
 use crate::net::{CLIENTS, Net};
 use crate::operator::Operator;
 use crate::plan::{Fault, Plan};
+use crate::rng::Rng;
 use crate::shared::{Failure, Shared, note};
 use crate::trace::{Trace, TraceId};
 
@@ -62,7 +62,7 @@ pub(crate) struct World {
     pub(crate) crowd: Crowd,
     pub(crate) watch: Watch,
     pub(crate) director: Director,
-    order: Dice,
+    order: Rng,
     ticks: u64,
     clients: u64,
 }
@@ -123,10 +123,10 @@ impl std::io::Write for Aside {
 impl World {
     fn new(plan: Plan, bug: Option<Bug>, shared: &Arc<Shared>) -> Self {
         let seed = plan.seed;
-        mesto_raft::seed_this_thread(Dice::new(seed, "consensus").next());
+        mesto_raft::seed_this_thread(Rng::new(seed, "consensus").next());
         let (least_ms, most_ms) = plan.network.latency_ms;
         let mut sim = turmoil::Builder::new()
-            .rng_seed(Dice::new(seed, "links").next())
+            .rng_seed(Rng::new(seed, "links").next())
             .epoch(UNIX_EPOCH)
             .tick_duration(Duration::from_micros(TICK_US))
             .simulation_duration(Duration::from_secs(3_600))
@@ -150,7 +150,7 @@ impl World {
             Arc::clone(&net),
             plan.clone(),
         ));
-        let crowd = Crowd::new(&town, &net, Dice::new(seed, "crowd").next());
+        let crowd = Crowd::new(&town, &net, Rng::new(seed, "crowd").next());
         note!(shared, "seed {seed}: {}", plan.text());
         let mut world = Self {
             sim,
@@ -161,7 +161,7 @@ impl World {
             crowd,
             watch: Watch::new(Arc::clone(shared)),
             director: Director::new(&plan),
-            order: Dice::new(seed, "order"),
+            order: Rng::new(seed, "order"),
             ticks: 0,
             clients: 0,
             site,

@@ -18,7 +18,7 @@ const FAILED: i32 = 1;
 impl Chaos<'_> {
     pub(super) async fn slow_sync(&mut self, leader: bool) -> anyhow::Result<Held> {
         let id = self.target(leader).await?;
-        let delay_ms = 20 + self.random.below(200);
+        let delay_ms = 20 + self.rng.below(200);
         self.cluster
             .trace(id, &format!("delay_enter={}", delay_ms * 1_000))
             .await?;

@@ -9,7 +9,7 @@ const DISTANCE_MS: u64 = 50;
 impl Chaos<'_> {
     /// How a link is dead: without a word, or by refusing.
     fn dead(&mut self) -> Rule {
-        if self.random.one_in(3) {
+        if self.rng.one_in(3) {
             Rule::refusing()
         } else {
             Rule::silent()
@@ -40,7 +40,7 @@ impl Chaos<'_> {
             self.cluster.net.rule((id, other), dead);
             self.cluster.net.rule((other, id), dead);
         }
-        let time = self.random.between_ms(1_500, 4_000);
+        let time = self.rng.between_ms(1_500, 4_000);
         let probes = self.probe.minority(self.cluster, &[id], time).await?;
         self.cluster.net.heal();
         Ok(self.held(
@@ -55,7 +55,7 @@ impl Chaos<'_> {
             self.cluster.net.rule(link, dead);
         }
         let ids = self.cluster.ids();
-        let time = self.random.between_ms(1_500, 3_000);
+        let time = self.rng.between_ms(1_500, 3_000);
         let probes = self.probe.minority(self.cluster, &ids, time).await?;
         self.cluster.net.heal();
         Ok(self.held(
@@ -78,7 +78,7 @@ impl Chaos<'_> {
     }
 
     pub(super) async fn answers_lost(&mut self) -> anyhow::Result<Held> {
-        let leader = self.random.one_in(2);
+        let leader = self.rng.one_in(2);
         let id = self.target(leader).await?;
         let answers = Flow {
             blocked: true,
@@ -100,7 +100,7 @@ impl Chaos<'_> {
 
     pub(super) async fn ring(&mut self) -> anyhow::Result<Held> {
         let mut ids = self.cluster.ids();
-        self.random.shuffle(&mut ids);
+        self.rng.shuffle(&mut ids);
         let dead = self.dead();
         let next = |id: u64| {
             let at = ids.iter().position(|other| *other == id).expect("a member");
@@ -118,7 +118,7 @@ impl Chaos<'_> {
 
     pub(super) async fn bridge(&mut self) -> anyhow::Result<Held> {
         let mut ids = self.cluster.ids();
-        self.random.shuffle(&mut ids);
+        self.rng.shuffle(&mut ids);
         let dead = self.dead();
         let (one, other) = (ids[0], ids[1]);
         self.cluster.net.rule((one, other), dead);
@@ -129,7 +129,7 @@ impl Chaos<'_> {
     }
 
     pub(super) async fn lossy(&mut self) -> anyhow::Result<Held> {
-        let lossy = 10 + self.random.below(40);
+        let lossy = 10 + self.rng.below(40);
         for link in self.links() {
             self.cluster.net.rule(
                 link,
@@ -149,12 +149,12 @@ impl Chaos<'_> {
 
     /// For a storm; whoever asks for it heals.
     pub(super) fn lossy_and_slow(&mut self) {
-        let most = 5 + self.random.below(20);
+        let most = 5 + self.rng.below(20);
         let flow = Flow {
             delay_ms: (0, most),
             ..Flow::default()
         };
-        let lossy = 20 + self.random.below(60);
+        let lossy = 20 + self.rng.below(60);
         for link in self.links() {
             let rule = Rule {
                 asks: flow,
@@ -167,7 +167,7 @@ impl Chaos<'_> {
     }
 
     pub(super) async fn slow(&mut self) -> anyhow::Result<Held> {
-        let most = 10 + self.random.below(40);
+        let most = 10 + self.rng.below(40);
         let flow = Flow {
             delay_ms: (most / 2, most),
             ..Flow::default()
@@ -226,7 +226,7 @@ impl Chaos<'_> {
     pub(super) async fn narrow(&mut self) -> anyhow::Result<Held> {
         let id = self.target(true).await?;
         let flow = Flow {
-            bytes_per_s: Some(100_000 + self.random.below(200_000)),
+            bytes_per_s: Some(100_000 + self.rng.below(200_000)),
             ..Flow::default()
         };
         for other in self.others(id) {

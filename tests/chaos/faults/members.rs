@@ -7,7 +7,7 @@ use super::{Chaos, Held};
 
 impl Chaos<'_> {
     pub(super) async fn replace(&mut self) -> anyhow::Result<Held> {
-        let leader = self.random.one_in(3);
+        let leader = self.rng.one_in(3);
         let old = self.target(leader).await?;
         self.cluster.kill(old)?;
         let new = self.join(old).await?;

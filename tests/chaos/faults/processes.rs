@@ -127,7 +127,7 @@ impl Chaos<'_> {
             }
         }
         self.cluster.spawn(id).await?;
-        let again = self.random.one_in(2);
+        let again = self.rng.one_in(2);
         if again {
             self.pass(50, 700).await;
             self.cluster.kill(id)?;

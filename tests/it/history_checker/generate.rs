@@ -2,8 +2,9 @@
 
 use std::collections::VecDeque;
 
-use super::world::{Random, World};
+use super::world::World;
 use crate::checker::history::{Action, Answer, History, Id, Outcome, ReadView, Record, Refusal};
+use crate::rng::Rng;
 
 /// How a history is made.
 #[derive(Clone, Copy)]
@@ -29,20 +30,20 @@ const STEP: u64 = 10;
 /// A history that a correct system could have produced: everything is carried out at one moment between its call and
 /// its answer. Clients name only bookings that they were shown.
 pub(super) fn fine(shape: Shape, seed: u64) -> History {
-    let mut random = Random(seed);
+    let mut rng = Rng::new(seed, "history");
     // The last few states, for local reads, and the index of the last.
     let (mut worlds, mut last) = (VecDeque::from([World::default()]), 0);
     let mut history = History::default();
     for number in 1..=shape.operations {
         let moment = number * STEP + shape.at_once * STEP;
-        let call = moment - random.below(shape.at_once * STEP);
-        let action = action(shape, &mut random, &history, call);
-        let unknown = shape.unknown > 0 && random.one_in(shape.unknown);
+        let call = moment - rng.below(shape.at_once * STEP);
+        let action = action(shape, &mut rng, &history, call);
+        let unknown = shape.unknown > 0 && rng.one_in(shape.unknown);
         let (index, outcome) = if action.is_local() {
-            let age = random.below(worlds.len() as u64);
+            let age = rng.below(worlds.len() as u64);
             let seen = worlds.len() - 1 - usize::try_from(age).expect("small");
             (last - age, worlds[seen].carry_out(&action, &"none".into()))
-        } else if unknown && random.one_in(2) {
+        } else if unknown && rng.one_in(2) {
             continue_without(&mut history, number, call, action);
             continue;
         } else if action.is_write() {
@@ -68,7 +69,7 @@ pub(super) fn fine(shape: Shape, seed: u64) -> History {
             min_index: None,
             action,
             answer: Some(Answer {
-                at: moment + random.below(shape.at_once * STEP),
+                at: moment + rng.below(shape.at_once * STEP),
                 index: shape.indexed.then_some(index),
                 outcome,
             }),
@@ -87,12 +88,12 @@ fn continue_without(history: &mut History, client: u64, call: u64, action: Actio
     });
 }
 
-fn action(shape: Shape, random: &mut Random, history: &History, call: u64) -> Action {
-    let user: Id = format!("u{}", random.below(shape.users)).into();
-    let desk: Id = format!("d{}", random.below(shape.desks)).into();
-    let from = random.below(shape.slots);
-    let slots: Vec<u64> = (from..shape.slots.min(from + 1 + random.below(shape.longest))).collect();
-    let local = shape.local > 0 && random.one_in(shape.local);
+fn action(shape: Shape, rng: &mut Rng, history: &History, call: u64) -> Action {
+    let user: Id = format!("u{}", rng.below(shape.users)).into();
+    let desk: Id = format!("d{}", rng.below(shape.desks)).into();
+    let from = rng.below(shape.slots);
+    let slots: Vec<u64> = (from..shape.slots.min(from + 1 + rng.below(shape.longest))).collect();
+    let local = shape.local > 0 && rng.one_in(shape.local);
     // Long histories are not searched from their beginning: old bookings are left alone.
     let recent = history.records.len().saturating_sub(200);
     let known: Vec<(Id, Id)> = history.records[recent..]
@@ -111,8 +112,8 @@ fn action(shape: Shape, random: &mut Random, history: &History, call: u64) -> Ac
             ))
         })
         .collect();
-    let named = (!known.is_empty()).then(|| random.of(&known).clone());
-    match (random.below(10), named) {
+    let named = (!known.is_empty()).then(|| rng.pick(&known).clone());
+    match (rng.below(10), named) {
         (0..2, _) => {
             let desks = (0..shape.desks.min(20))
                 .map(|desk| format!("d{desk}").into())
@@ -151,7 +152,7 @@ fn action(shape: Shape, random: &mut Random, history: &History, call: u64) -> Ac
 }
 
 /// Changes one answer into another, which may be wrong or not.
-pub(super) fn spoil(history: &mut History, random: &mut Random) {
+pub(super) fn spoil(history: &mut History, rng: &mut Rng) {
     let answered: Vec<usize> = (0..history.records.len())
         .filter(|number| history.records[*number].answer.is_some())
         .collect();
@@ -164,35 +165,30 @@ pub(super) fn spoil(history: &mut History, random: &mut Random) {
         .filter_map(|record| record.answer.as_ref())
         .flat_map(|answer| answer.outcome.sights().to_vec())
         .collect();
-    let record = &mut history.records[*random.of(&answered)];
+    let record = &mut history.records[*rng.pick(&answered)];
     let answer = record.answer.as_mut().expect("it was answered");
-    match random.below(6) {
+    match rng.below(6) {
         0 => {
             if let Some(index) = &mut answer.index {
-                *index = (*index + random.below(3)).saturating_sub(1);
+                *index = (*index + rng.below(3)).saturating_sub(1);
             }
         }
-        1 => answer.at = record.call + random.below(answer.at - record.call + 1),
-        _ => answer.outcome = other(&record.action, &answer.outcome, &bookings, random),
+        1 => answer.at = record.call + rng.below(answer.at - record.call + 1),
+        _ => answer.outcome = other(&record.action, &answer.outcome, &bookings, rng),
     }
 }
 
-fn other(
-    action: &Action,
-    outcome: &Outcome,
-    bookings: &[ReadView],
-    random: &mut Random,
-) -> Outcome {
+fn other(action: &Action, outcome: &Outcome, bookings: &[ReadView], rng: &mut Rng) -> Outcome {
     let mut outcome = outcome.clone();
     match (&mut outcome, action) {
         (Outcome::Free(free), Action::Availability { desks, slots, .. }) => {
-            let cell = (random.of(desks).clone(), *random.of(slots));
+            let cell = (rng.pick(desks).clone(), *rng.pick(slots));
             match free.iter().position(|other| *other == cell) {
                 Some(place) => drop(free.remove(place)),
                 None => free.push(cell),
             }
         }
-        (Outcome::Bookings { items, .. }, _) if !items.is_empty() && random.one_in(2) => {
+        (Outcome::Bookings { items, .. }, _) if !items.is_empty() && rng.one_in(2) => {
             drop(items.pop());
         }
         (Outcome::Bookings { items, .. }, _) => {
@@ -204,12 +200,12 @@ fn other(
                 ..view
             }));
         }
-        (Outcome::Booking(view), Action::Get { .. }) if random.one_in(2) => {
+        (Outcome::Booking(view), Action::Get { .. }) if rng.one_in(2) => {
             view.active = !view.active;
         }
-        (Outcome::Booking(view), _) if random.one_in(3) => view.version += 1,
+        (Outcome::Booking(view), _) if rng.one_in(3) => view.version += 1,
         (_, Action::Create { desk, slots, .. }) => {
-            outcome = match random.below(3) {
+            outcome = match rng.below(3) {
                 0 => Outcome::Refused(Refusal::SlotTaken(slots[..1].to_vec())),
                 1 => Outcome::Refused(Refusal::UserBooked),
                 _ => Outcome::Booking(ReadView {
@@ -230,7 +226,7 @@ fn other(
                 ..
             },
         ) => {
-            outcome = match random.below(3) {
+            outcome = match rng.below(3) {
                 0 => Outcome::Refused(Refusal::SlotTaken(slots[..1].to_vec())),
                 1 => Outcome::Refused(Refusal::BookingCancelled),
                 _ => Outcome::Booking(ReadView {
@@ -238,7 +234,7 @@ fn other(
                     desk: desk.clone(),
                     slots: slots.clone(),
                     active: true,
-                    version: 1 + random.below(3),
+                    version: 1 + rng.below(3),
                 }),
             };
         }

@@ -9,8 +9,8 @@ use crate::checker::history::History;
 use crate::checker::object::steps::{BookingStep, HolderStep, Standing};
 use crate::checker::search::{Found, Item, Step, search};
 use crate::checker::{self, BUDGET, Verdict, text};
+use crate::rng::Rng;
 use generate::Shape;
-use world::Random;
 
 fn verdict(history: &str) -> checker::Verdict {
     let history = text::read(history).expect("a history");
@@ -269,18 +269,18 @@ fn histories(usual: u64) -> u64 {
     std::env::var("MESTO_CHECKER_HISTORIES").map_or(usual, |count| count.parse().expect("a number"))
 }
 
-fn compare_searches<S: Step>(seed: u64, step: impl Fn(&mut Random) -> S) -> bool {
-    let mut random = Random(seed);
-    let count = 2 + random.below(6);
+fn compare_searches<S: Step>(seed: u64, step: impl Fn(&mut Rng) -> S) -> bool {
+    let mut rng = Rng::new(seed, "history");
+    let count = 2 + rng.below(6);
     let items: Vec<Item<S>> = (0..count)
         .map(|number| {
-            let call = random.below(20);
-            let answer = (!random.one_in(4)).then(|| call + random.below(12));
+            let call = rng.below(20);
+            let answer = (!rng.one_in(4)).then(|| call + rng.below(12));
             Item {
                 operation: usize::try_from(number).expect("small"),
                 call,
                 answer,
-                step: step(&mut random),
+                step: step(&mut rng),
             }
         })
         .collect();
@@ -295,9 +295,9 @@ fn compare_searches<S: Step>(seed: u64, step: impl Fn(&mut Random) -> S) -> bool
 fn the_search_agrees_with_brute_force() {
     let (mut possible, mut impossible) = (0, 0);
     for seed in 0..histories(10_000) {
-        let holder = compare_searches(seed, |random| {
-            let booking = u32::try_from(random.below(3)).expect("small");
-            match random.below(12) {
+        let holder = compare_searches(seed, |rng| {
+            let booking = u32::try_from(rng.below(3)).expect("small");
+            match rng.below(12) {
                 0..3 => HolderStep::Take(booking),
                 3 => HolderStep::Enter(booking),
                 4..7 => HolderStep::Leave(booking),
@@ -308,10 +308,10 @@ fn the_search_agrees_with_brute_force() {
                 _ => HolderStep::FreeBut(booking),
             }
         });
-        let booking = compare_searches(seed, |random| {
-            let place = u32::try_from(random.below(2)).expect("small");
-            let version = 1 + random.below(3);
-            match random.below(10) {
+        let booking = compare_searches(seed, |rng| {
+            let place = u32::try_from(rng.below(2)).expect("small");
+            let version = 1 + rng.below(3);
+            match rng.below(10) {
                 0..2 => BookingStep::Make(place),
                 2..4 => BookingStep::Move(place, None),
                 4 => BookingStep::Move(place, Some(version)),
@@ -346,7 +346,7 @@ fn whatever_brute_force_explains_passes_and_little_else() {
             "seed {seed}\n{}",
             text::write(&history)
         );
-        generate::spoil(&mut history, &mut Random(seed));
+        generate::spoil(&mut history, &mut Rng::new(seed, "spoil"));
         if !brute::is_sensible(&history) {
             continue;
         }
@@ -389,7 +389,7 @@ fn with_indexes_it_agrees_with_brute_force() {
             "seed {seed}\n{}",
             text::write(&history)
         );
-        generate::spoil(&mut history, &mut Random(seed));
+        generate::spoil(&mut history, &mut Rng::new(seed, "spoil"));
         if !brute::is_sensible(&history) {
             continue;
         }
@@ -412,19 +412,19 @@ fn with_indexes_it_agrees_with_brute_force() {
 #[test]
 fn what_a_correct_system_answers_passes() {
     for seed in 0..histories(2_000) {
-        let mut random = Random(seed);
+        let mut rng = Rng::new(seed, "history");
         let shape = Shape {
-            operations: 10 + random.below(60),
-            users: 1 + random.below(4),
-            desks: 1 + random.below(3),
-            slots: 1 + random.below(4),
-            longest: 1 + random.below(3),
-            at_once: 1 + random.below(8),
-            unknown: random.below(8),
-            indexed: random.one_in(2),
+            operations: 10 + rng.below(60),
+            users: 1 + rng.below(4),
+            desks: 1 + rng.below(3),
+            slots: 1 + rng.below(4),
+            longest: 1 + rng.below(3),
+            at_once: 1 + rng.below(8),
+            unknown: rng.below(8),
+            indexed: rng.one_in(2),
             local: 0,
         };
-        let local = if shape.indexed { random.below(4) } else { 0 };
+        let local = if shape.indexed { rng.below(4) } else { 0 };
         let history = generate::fine(Shape { local, ..shape }, seed);
         let verdict = checker::check(&history, BUDGET);
         assert!(

@@ -121,7 +121,7 @@ impl Client {
 
     /// What people do with their accounts. Each client has one that nobody else uses.
     pub(super) async fn account(&mut self) {
-        match self.dice.below(12) {
+        match self.rng.below(12) {
             0 => self.guess_password().await,
             1 => self.sign_out().await,
             2 => self.renew().await,
@@ -188,7 +188,7 @@ impl Client {
         };
         self.refresh(user, &old).await;
         let renewed = self.sessions.contains_key(&user);
-        if !renewed || !self.dice.chance(0.3) {
+        if !renewed || !self.rng.chance(0.3) {
             return;
         }
         let body = json!({"refresh_token": old.refresh});
@@ -333,8 +333,8 @@ impl Client {
         {
             return;
         }
-        let desk = self.dice.pick(&self.town.desks.lock()).clone();
-        let day = self.dice.between(9, 13);
+        let desk = self.rng.pick(&self.town.desks.lock()).clone();
+        let day = self.rng.between(9, 13);
         let row = |hour: u64| json!({"user": email, "desk": &*desk, "starts_at": format!("2026-03-{day:02}T{hour:02}:00:00Z")});
         let rows = json!({"space": SPACE, "bookings": [row(9), row(11)]});
         let key = self.key();
@@ -373,7 +373,7 @@ impl Client {
     pub(super) async fn look_at_oneself(&mut self) {
         let user = self.user();
         if let Some(session) = self.session(user).await {
-            let path = *self.dice.pick(&["/api/v1/me", "/api/v1/me/export"]);
+            let path = *self.rng.pick(&["/api/v1/me", "/api/v1/me/export"]);
             let request = Request::new("GET", path).token(&session.access);
             let told = self.town.ask(self.node, request, PATIENCE_MS).await;
             if let Told::Answer(response) = told {
@@ -395,7 +395,7 @@ impl Client {
 
     /// Changes the schedule's revision, so that placements made before it are stale.
     pub(super) async fn administer(&mut self) {
-        let days_ahead = self.dice.between(20, 60);
+        let days_ahead = self.rng.between(20, 60);
         let request = Request::new("PUT", format!("/api/v1/admin/spaces/{SPACE}"))
             .body(space_document(self.town.plan.load.desks, days_ahead))
             .token(crate::machine::OPERATOR);

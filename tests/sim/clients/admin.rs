@@ -24,8 +24,8 @@ impl Client {
     /// Cancels what there is in a part of the day at the hall's desks, as often as it is told that there may be more.
     pub(super) async fn clear_there(&mut self) {
         let desks = self.town.ruled_desks.lock().clone();
-        let first = FIRST + self.dice.below(SLOTS);
-        let last = (first + self.dice.between(1, 5)).min(FIRST + SLOTS);
+        let first = FIRST + self.rng.below(SLOTS);
+        let last = (first + self.rng.between(1, 5)).min(FIRST + SLOTS);
         if desks.is_empty() {
             return;
         }
@@ -81,7 +81,7 @@ impl Client {
         }
         let mut request = Request::new("PUT", uri).body(floor);
         request.if_match = version;
-        let drawing_ms = self.dice.below(DRAWING_MS);
+        let drawing_ms = self.rng.below(DRAWING_MS);
         tokio::time::sleep(Duration::from_millis(drawing_ms)).await;
         let Some(drawn) = self.write_there(None, request.clone()).await else {
             return;
@@ -96,7 +96,7 @@ impl Client {
                 );
                 self.town.shared.fail("redrawing", what);
             }
-            if self.dice.chance(OPEN_TWICE) {
+            if self.rng.chance(OPEN_TWICE) {
                 self.redraw_the_old(request).await;
             }
         } else if drawn.code() == "version_mismatch" {

@@ -12,7 +12,7 @@ impl Client {
         let user = self.user();
         let (desk, slots) = self.wanted();
         let body = json!({"desk": &*desk, "starts_at": instant(slots[0]), "ends_at": instant(slots[slots.len() - 1] + 1)});
-        let key = self.dice.chance(0.9).then(|| self.key());
+        let key = self.rng.chance(0.9).then(|| self.key());
         let action = Action::Create {
             user: user_name(user),
             desk,
@@ -35,14 +35,14 @@ impl Client {
         }
         // The newest are the most likely to be active.
         let recent = bookings.len().min(12);
-        Some(bookings[bookings.len() - 1 - self.dice.index(recent)].clone())
+        Some(bookings[bookings.len() - 1 - self.rng.index(recent)].clone())
     }
 
     pub(super) async fn cancel(&mut self) {
         let Some((user, booking)) = self.some_booking() else {
             return;
         };
-        let key = self.dice.chance(0.8).then(|| self.key());
+        let key = self.rng.chance(0.8).then(|| self.key());
         let request = Request::new("POST", format!("/api/v1/bookings/{booking}/cancel"));
         let action = Action::Cancel {
             user: user_name(user),
@@ -62,10 +62,10 @@ impl Client {
         };
         let (desk, slots) = self.wanted();
         let body = json!({"desk": &*desk, "starts_at": instant(slots[0]), "ends_at": instant(slots[slots.len() - 1] + 1)});
-        let key = self.dice.chance(0.9).then(|| self.key());
+        let key = self.rng.chance(0.9).then(|| self.key());
         let mut request = Request::new("PATCH", format!("/api/v1/bookings/{booking}")).body(body);
-        if self.dice.chance(0.2) {
-            request.if_match = Some(self.dice.between(1, 3));
+        if self.rng.chance(0.2) {
+            request.if_match = Some(self.rng.between(1, 3));
         }
         let action = Action::Move {
             user: user_name(user),
@@ -82,14 +82,14 @@ impl Client {
     }
 
     pub(super) async fn look_around(&mut self) {
-        let local = self.dice.chance(0.3);
+        let local = self.rng.chance(0.3);
         let min_index = self.min_index();
         self.availability(local, min_index).await;
     }
 
     /// Read your writes: an index that was seen, on whatever node. The one that showed it has it already, so another is asked.
     pub(super) fn min_index(&mut self) -> Option<u64> {
-        if self.seen_index == 0 || !self.dice.chance(0.3) {
+        if self.seen_index == 0 || !self.rng.chance(0.3) {
             return None;
         }
         self.switch();
@@ -112,7 +112,7 @@ impl Client {
     }
 
     pub(super) async fn list(&mut self) {
-        let (user, local) = (self.user(), self.dice.chance(0.3));
+        let (user, local) = (self.user(), self.rng.chance(0.3));
         let min_index = self.min_index();
         self.bookings_of(user, local, min_index).await;
     }
@@ -133,7 +133,7 @@ impl Client {
 
     pub(super) async fn look_at_one(&mut self) {
         if let Some((user, booking)) = self.some_booking() {
-            let local = self.dice.chance(0.3);
+            let local = self.rng.chance(0.3);
             self.booking_of(user, booking, local).await;
         }
     }

@@ -41,7 +41,7 @@ pub(super) fn hall() -> Value {
 impl Client {
     /// One thing in the hall that is watched.
     pub(super) async fn watched(&mut self) {
-        match self.dice.below(100) {
+        match self.rng.below(100) {
             0..8 => self.want_reminders().await,
             8..45 => self.book_watched().await,
             45..68 => self.check_in().await,
@@ -56,23 +56,23 @@ impl Client {
         if desks.is_empty() {
             return None;
         }
-        let first = self.dice.below(SLOTS);
-        let length = self.dice.between(1, 2);
+        let first = self.rng.below(SLOTS);
+        let length = self.rng.between(1, 2);
         let starts = FIRST_MS + first * SLOT_MS;
         Some((
-            self.dice.pick(&desks).clone(),
+            self.rng.pick(&desks).clone(),
             starts,
             starts + length * SLOT_MS,
         ))
     }
 
     pub(super) fn watched_user(&mut self) -> u64 {
-        FIRST_USER + self.dice.below(USERS)
+        FIRST_USER + self.rng.below(USERS)
     }
 
     /// All of them, from anyone on.
     pub(super) fn watched_users(&mut self) -> Vec<u64> {
-        let first = self.dice.below(USERS);
+        let first = self.rng.below(USERS);
         let user = |number| FIRST_USER + (first + number) % USERS;
         (0..USERS).map(user).collect()
     }
@@ -115,7 +115,7 @@ impl Client {
         if bookings.is_empty() {
             return None;
         }
-        Some(bookings[self.dice.index(bookings.len())].clone())
+        Some(bookings[self.rng.index(bookings.len())].clone())
     }
 
     async fn check_in(&mut self) {

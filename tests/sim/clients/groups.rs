@@ -22,7 +22,7 @@ const DAYS_AFTER: [u64; 4] = [0, 1, 4, 5];
 impl Client {
     /// One thing about several bookings.
     pub(super) async fn together(&mut self) {
-        match self.dice.below(10) {
+        match self.rng.below(10) {
             0..4 => self.group().await,
             4..7 => self.series().await,
             _ => self.dissolve().await,
@@ -36,8 +36,8 @@ impl Client {
         let key = self.key();
         let mut seats = Vec::new();
         let mut actions = Vec::new();
-        for number in 0..self.dice.between(1, 3) {
-            let desk = self.dice.pick(&self.town.desks.lock()).clone();
+        for number in 0..self.rng.between(1, 3) {
+            let desk = self.rng.pick(&self.town.desks.lock()).clone();
             let guest = if number == 0 { organiser } else { self.user() };
             let mut seat = json!({"desk": &*desk});
             if guest != organiser {
@@ -65,7 +65,7 @@ impl Client {
         let user = self.user();
         let (desk, slots) = self.wanted();
         let key = self.key();
-        let times = self.dice.index(DAYS_AFTER.len()) + 1;
+        let times = self.rng.index(DAYS_AFTER.len()) + 1;
         let action = |days: &u64| Action::Create {
             user: user_name(user),
             desk: desk.clone(),
@@ -119,7 +119,7 @@ impl Client {
             if bundles.is_empty() {
                 return;
             }
-            bundles[self.dice.index(bundles.len())].clone()
+            bundles[self.rng.index(bundles.len())].clone()
         };
         let key = self.key();
         let action = |(user, booking): &(u64, Id)| {
@@ -151,7 +151,7 @@ impl Client {
     ) -> Option<Response> {
         let mut request = request.key(key);
         let mut answered: Option<Response> = None;
-        for _ in 0..self.dice.between(1, TRIES) {
+        for _ in 0..self.rng.between(1, TRIES) {
             request.token = Some(self.session(user).await?.access);
             let patience_ms = match answered {
                 Some(_) => PATIENCE_MS,
@@ -172,7 +172,7 @@ impl Client {
                     let settled = outcomes[0] != not_applied();
                     // Some ask again though they were answered, and must get the same answer.
                     let again =
-                        response.is_success() && self.dice.chance(self.town.plan.load.repeats);
+                        response.is_success() && self.rng.chance(self.town.plan.load.repeats);
                     if settled && (answered.is_some() || !again) {
                         return Some((**response).clone());
                     }
@@ -187,7 +187,7 @@ impl Client {
                 Told::Nothing => self.note_silence(&told),
             }
             self.switch();
-            let pause_ms = self.dice.between(0, 300);
+            let pause_ms = self.rng.between(0, 300);
             tokio::time::sleep(Duration::from_millis(pause_ms)).await;
         }
         answered

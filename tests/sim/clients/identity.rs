@@ -65,7 +65,7 @@ impl Client {
             Request::new("POST", "/api/v1/users").body(body)
         };
         let (first, second) = (register("a"), register("b"));
-        let there = *self.dice.pick(&self.town.nodes.lock());
+        let there = *self.rng.pick(&self.town.nodes.lock());
         let town = std::sync::Arc::clone(&self.town);
         let (one, other) = tokio::join!(
             town.ask(self.node, first, PATIENCE_MS),
@@ -155,7 +155,7 @@ impl Client {
             let body = json!({"email": email, "password": PASSWORD, "code": recovery});
             Request::new("POST", "/api/v1/sessions").body(body)
         };
-        let there = *self.dice.pick(&self.town.nodes.lock());
+        let there = *self.rng.pick(&self.town.nodes.lock());
         let town = std::sync::Arc::clone(&self.town);
         let (one, other) = tokio::join!(
             town.ask(self.node, sign_in(), PATIENCE_MS),

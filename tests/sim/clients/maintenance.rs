@@ -16,7 +16,7 @@ use crate::webhooks::TENDED_URL;
 
 impl Client {
     pub(super) async fn upkeep(&mut self) {
-        let _ended = match self.dice.below(10) {
+        let _ended = match self.rng.below(10) {
             0 => self.bar().await,
             1 => self.lend_a_role().await,
             2 => self.sign_out_everywhere().await,
@@ -106,7 +106,7 @@ impl Client {
     }
 
     async fn change_settings(&mut self) -> Option<()> {
-        let body = json!({"language": self.dice.pick(&["en", "ru"])});
+        let body = json!({"language": self.rng.pick(&["en", "ru"])});
         let change = Request::new("PATCH", "/api/v1/admin/settings").body(body);
         self.order(change).await.map(drop)
     }
@@ -143,7 +143,7 @@ impl Client {
         let look = Request::new("GET", "/api/v1/admin/outbox").token(OPERATOR);
         let letter = text(self.body_of(look).await?["items"].get(0)?, "id");
         let uri = format!("/api/v1/admin/outbox/{letter}");
-        let request = if self.dice.chance(0.5) {
+        let request = if self.rng.chance(0.5) {
             Request::new("POST", format!("{uri}/retry"))
         } else {
             self.town.shared.post_office.given_up.lock().insert(letter);

@@ -23,8 +23,8 @@ impl Client {
             self.town.count(Event::LocalRead);
             let join = if request.uri.contains('?') { '&' } else { '?' };
             request.uri = format!("{}{join}consistency=local", request.uri);
-            if self.dice.chance(0.7) {
-                let bound = *self.dice.pick(&[200, 600, 3_000]);
+            if self.rng.chance(0.7) {
+                let bound = *self.rng.pick(&[200, 600, 3_000]);
                 request.uri = format!("{}&max_staleness_ms={bound}", request.uri);
                 bound_ms = Some(bound);
             }
@@ -131,7 +131,7 @@ impl Client {
     /// A write, tried until it is answered or the client has had enough.
     pub(super) async fn write(&mut self, user: u64, action: Action, mut request: Request) -> Ended {
         request.key = action.key().map(ToString::to_string);
-        let tries = self.dice.between(1, TRIES);
+        let tries = self.rng.between(1, TRIES);
         let mut tried = 0;
         while tried < tries {
             let Some(session) = self.session(user).await else {
@@ -173,13 +173,13 @@ impl Client {
             if tried < tries {
                 self.town.count(Event::Retried);
                 let before = self.node;
-                if self.dice.chance(0.7) {
+                if self.rng.chance(0.7) {
                     self.switch();
                 }
                 if self.node != before {
                     self.town.count(Event::SwitchedNode);
                 }
-                let pause_ms = self.dice.between(0, 300);
+                let pause_ms = self.rng.between(0, 300);
                 tokio::time::sleep(Duration::from_millis(pause_ms)).await;
             }
         }
@@ -197,7 +197,7 @@ impl Client {
     ) {
         if request.key.is_none()
             || !first.is_success()
-            || !self.dice.chance(self.town.plan.load.repeats)
+            || !self.rng.chance(self.town.plan.load.repeats)
         {
             return;
         }

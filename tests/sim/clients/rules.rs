@@ -48,7 +48,7 @@ pub(super) fn hall() -> Value {
 impl Client {
     /// One thing in the hall with rules.
     pub(super) async fn ruled(&mut self) {
-        match self.dice.below(100) {
+        match self.rng.below(100) {
             0..44 => self.book_there().await,
             44..47 => self.switch_off_there().await,
             47..61 => self.move_there().await,
@@ -66,9 +66,9 @@ impl Client {
         if desks.is_empty() {
             return None;
         }
-        let first = FIRST + self.dice.below(SLOTS);
-        let length = self.dice.between(1, 4).min(FIRST + SLOTS - first);
-        Some((self.dice.pick(&desks).clone(), first, first + length))
+        let first = FIRST + self.rng.below(SLOTS);
+        let length = self.rng.between(1, 4).min(FIRST + SLOTS - first);
+        Some((self.rng.pick(&desks).clone(), first, first + length))
     }
 
     /// A write under a key, sent again once if nobody knows what became of it.
@@ -134,7 +134,7 @@ impl Client {
         let Some(request) = self.booking_request_there() else {
             return;
         };
-        let user = FIRST_USER + self.dice.below(USERS);
+        let user = FIRST_USER + self.rng.below(USERS);
         if let Some(response) = self.write_there(Some(user), request).await
             && let Some(view) = view(&response.body)
         {
@@ -149,7 +149,7 @@ impl Client {
         if bookings.is_empty() {
             return None;
         }
-        Some(bookings[self.dice.index(bookings.len())].clone())
+        Some(bookings[self.rng.index(bookings.len())].clone())
     }
 
     async fn move_there(&mut self) {
@@ -179,7 +179,7 @@ impl Client {
         let Some((desk, from, to)) = self.place_there() else {
             return;
         };
-        let user = FIRST_USER + self.dice.below(USERS);
+        let user = FIRST_USER + self.rng.below(USERS);
         let Some(session) = self.session(user).await else {
             return;
         };
@@ -213,7 +213,7 @@ impl Client {
         };
         let body = json!({
             "desks": [&*desk], "starts_at": instant(from), "ends_at": instant(to),
-            "reason": "simulated", "cancel_bookings": self.dice.chance(0.4)
+            "reason": "simulated", "cancel_bookings": self.rng.chance(0.4)
         });
         let uri = format!("/api/v1/admin/spaces/{SPACE}/blocks");
         let request = Request::new("POST", uri).body(body);
@@ -232,7 +232,7 @@ impl Client {
             if blocks.is_empty() {
                 return;
             }
-            let at = self.dice.index(blocks.len());
+            let at = self.rng.index(blocks.len());
             blocks.remove(at)
         };
         let uri = format!("/api/v1/admin/spaces/{SPACE}/blocks/{block}");

@@ -14,7 +14,7 @@ use crate::http::Request;
 impl Client {
     /// One thing about the waiting list.
     pub(super) async fn wait(&mut self) {
-        match self.dice.below(100) {
+        match self.rng.below(100) {
             0..60 => self.join().await,
             60..72 => self.confirm().await,
             72..88 => self.move_held().await,
@@ -29,10 +29,10 @@ impl Client {
         let user = self.watched_user();
         let mut body = json!({
             "space": super::SPACE, "starts_at": instant_ms(from), "ends_at": instant_ms(to),
-            "hold": self.dice.chance(0.3)
+            "hold": self.rng.chance(0.3)
         });
         let zone = self.town.watched_zone.lock().clone();
-        match zone.filter(|_| self.dice.chance(0.4)) {
+        match zone.filter(|_| self.rng.chance(0.4)) {
             Some(zone) => body["zone"] = Value::from(&*zone),
             None => body["desk"] = Value::from(&*desk),
         }
@@ -56,7 +56,7 @@ impl Client {
         if waits.is_empty() {
             return None;
         }
-        Some(waits[self.dice.index(waits.len())].clone())
+        Some(waits[self.rng.index(waits.len())].clone())
     }
 
     async fn confirm(&mut self) {

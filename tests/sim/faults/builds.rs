@@ -26,18 +26,18 @@ impl World {
 
     /// One step of an operator who upgrades carelessly, and goes on until the trouble is over.
     pub(super) fn upgrade(&mut self) {
-        let in_ms = self.director.dice.between(300, 1_500);
+        let in_ms = self.director.rng.between(300, 1_500);
         self.later(in_ms, Later::Upgrade);
         let old = self.old_builds();
-        let rolls_back = self.director.dice.chance(ROLLBACKS);
-        if old.is_empty() || self.director.dice.chance(0.3) {
+        let rolls_back = self.director.rng.chance(ROLLBACKS);
+        if old.is_empty() || self.director.rng.chance(0.3) {
             self.queue(Job::Upgrade);
         }
         if rolls_back && let Some(id) = self.someone() {
             self.shared.count(Event::RolledBack);
             self.restart_with(id, Build::Old);
         } else if !old.is_empty() {
-            let id = *self.director.dice.pick(&old);
+            let id = *self.director.rng.pick(&old);
             self.restart_with(id, Build::New);
         }
     }
@@ -56,7 +56,7 @@ impl World {
         if let Some(machine) = self.machines.get_mut(&id) {
             machine.build = build;
         }
-        let down_ms = self.director.dice.between(1, 100);
+        let down_ms = self.director.rng.between(1, 100);
         self.later(down_ms, Later::Start(id));
     }
 

@@ -12,7 +12,7 @@ use crate::world::World;
 impl World {
     pub(super) fn fail_flush(&mut self) {
         if let Some(id) = self.someone_without_excuse() {
-            let after = self.director.dice.between(0, 5);
+            let after = self.director.rng.between(0, 5);
             note!(self.shared, "a flush of node {id} will fail");
             self.excuse(id, Event::FlushFailed);
             self.machines[&id].disk.fail_flush_after(after);
@@ -84,7 +84,7 @@ impl World {
     pub(super) fn lose(&mut self, id: NodeId) {
         self.director.lost.insert(id);
         self.watch.lost(id);
-        let in_ms = self.director.dice.between(500, 4_000);
+        let in_ms = self.director.rng.between(500, 4_000);
         self.later(in_ms, Later::Replace(id));
     }
 
@@ -92,7 +92,7 @@ impl World {
         let Some(id) = self.someone_to_lose() else {
             return;
         };
-        let (seed, at_rest) = (self.director.dice.next(), self.director.dice.chance(0.7));
+        let (seed, at_rest) = (self.director.rng.next(), self.director.rng.chance(0.7));
         if at_rest {
             self.kill(id);
         }
@@ -121,7 +121,7 @@ impl World {
         if pairs.is_empty() {
             return;
         }
-        let key = self.director.dice.pick(&pairs).0.clone();
+        let key = self.director.rng.pick(&pairs).0.clone();
         note!(
             self.shared,
             "a place in the state of node {id} cannot be read any more: {key:?}"
@@ -129,7 +129,7 @@ impl World {
         self.shared.count(Event::StateDamaged);
         self.machines[&id].sickness.spoil(key);
         self.lose(id);
-        if self.director.dice.chance(0.5) {
+        if self.director.rng.chance(0.5) {
             self.kill(id);
             self.start(id);
         }
@@ -137,7 +137,7 @@ impl World {
 
     pub(super) fn damage_snapshot(&mut self) {
         let Some(id) = self.someone() else { return };
-        let seed = self.director.dice.next();
+        let seed = self.director.rng.next();
         if let Some(file) = self.machines[&id].disk.corrupt_file(seed) {
             note!(self.shared, "the snapshot {file} of node {id} is damaged");
             self.shared.count(Event::SnapshotDamaged);
@@ -155,7 +155,7 @@ impl World {
         {
             let copy = self.machines[&id].disk.copy();
             self.director.copy = Some((id, copy, (vitals.term, vitals.leader)));
-            let in_ms = self.director.dice.between(50, 500);
+            let in_ms = self.director.rng.between(50, 500);
             self.later(in_ms, Later::StopCopied(id));
         }
     }

@@ -34,8 +34,8 @@ impl World {
             .filter(|id| !self.director.lost.contains(id))
             .collect();
         let lost = members.iter().any(|id| self.director.lost.contains(id));
-        if members.len() > 3 && !lost && self.director.dice.chance(0.5) {
-            let id = *self.director.dice.pick(&removable);
+        if members.len() > 3 && !lost && self.director.rng.chance(0.5) {
+            let id = *self.director.rng.pick(&removable);
             self.queue(Job::Remove(id));
         } else if let Some(id) = self.new_node() {
             self.queue(Job::Add(id));

@@ -18,7 +18,7 @@ const OUTAGE: f64 = 0.4;
 
 impl World {
     pub(super) fn crash_one(&mut self) {
-        let victim = if self.director.dice.chance(0.4) {
+        let victim = if self.director.rng.chance(0.4) {
             self.leader()
         } else {
             self.someone()
@@ -35,7 +35,7 @@ impl World {
         if let Some(id) = self.someone() {
             self.shared.count(Event::LongOutage);
             self.kill(id);
-            let down_ms = self.director.dice.between(3_000, 9_000);
+            let down_ms = self.director.rng.between(3_000, 9_000);
             self.later(down_ms, Later::Start(id));
         }
     }
@@ -43,7 +43,7 @@ impl World {
     /// Mostly a cut waits for a moment at which it hurts: when entries are on their way to the disk, now and then many.
     pub(super) fn cut_one(&mut self) {
         if let Some(id) = self.someone() {
-            let unflushed = *self.director.dice.pick(&[0, 1, 1, 8, 30]);
+            let unflushed = *self.director.rng.pick(&[0, 1, 1, 8, 30]);
             self.cut_when(id, unflushed, CUT_WAITS_MS);
         }
     }
@@ -83,7 +83,7 @@ impl World {
             } else {
                 self.kill(id);
             }
-            let down_ms = self.director.dice.between(1, 500);
+            let down_ms = self.director.rng.between(1, 500);
             self.later(down_ms, Later::Start(id));
         }
     }
@@ -98,7 +98,7 @@ impl World {
     }
 
     pub(super) fn cut_power(&mut self, id: NodeId) {
-        let seed = self.director.dice.next();
+        let seed = self.director.rng.next();
         self.watch.look(&self.machines);
         note!(self.shared, "the power of node {id} is cut");
         if let Some(machine) = self.machines.get_mut(&id) {
@@ -155,15 +155,15 @@ impl World {
     }
 
     pub(super) fn jump(&mut self) {
-        if self.director.dice.chance(ALL_SLEEP) {
+        if self.director.rng.chance(ALL_SLEEP) {
             self.sleep();
             return;
         }
         let Some(id) = self.someone() else { return };
-        let back = self.director.dice.chance(0.4);
+        let back = self.director.rng.chance(0.4);
         let by_ms = *self
             .director
-            .dice
+            .rng
             .pick(&[500, 5_000, 60_000, 1_000_000, 3_600_000]);
         if !back && !self.may_jump(by_ms) {
             return;
@@ -189,8 +189,8 @@ impl World {
     /// that what is due in a quarter of an hour or at the next slot falls due within a run. Mostly they wake when something is
     /// due, as if they had served all the while; else it was due during an outage.
     fn sleep(&mut self) {
-        let outage_ms = *self.director.dice.pick(&[60_000, 1_000_000, 3_600_000]);
-        let is_outage = self.director.dice.chance(OUTAGE);
+        let outage_ms = *self.director.rng.pick(&[60_000, 1_000_000, 3_600_000]);
+        let is_outage = self.director.rng.chance(OUTAGE);
         let until_due_ms = self.until_due_ms().filter(|_| !is_outage);
         let by_ms = until_due_ms.unwrap_or(outage_ms);
         if !self.may_jump(by_ms) {

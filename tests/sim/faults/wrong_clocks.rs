@@ -17,7 +17,7 @@ const SLACK_MS: u64 = 1_000;
 
 impl World {
     pub(super) fn set_clock_wrong(&mut self) {
-        let leads = self.director.dice.chance(0.6);
+        let leads = self.director.rng.chance(0.6);
         let victim = if leads { self.leader() } else { self.someone() };
         let is_due = self.director.wrong_clock.is_none()
             && self.shared.now_ms() >= self.director.next_wrong_clock_ms;
@@ -29,8 +29,8 @@ impl World {
             .into_iter()
             .filter(|ms| *ms > tolerated_ms)
             .collect();
-        let sign = *self.director.dice.pick(&[1, 1, -1]);
-        let by_ms = sign * self.director.dice.pick(&offsets).cast_signed();
+        let sign = *self.director.rng.pick(&[1, 1, -1]);
+        let by_ms = sign * self.director.rng.pick(&offsets).cast_signed();
         note!(self.shared, "the clock of node {id} is {by_ms} ms off");
         self.shared.count(if leads {
             Event::LeaderClockWrong
@@ -39,7 +39,7 @@ impl World {
         });
         self.machines[&id].clock.jump(by_ms);
         self.director.wrong_clock = Some((id, by_ms));
-        let lasting_ms = self.director.dice.between(200, 4_000);
+        let lasting_ms = self.director.rng.between(200, 4_000);
         self.later(lasting_ms, Later::SetClockRight);
     }
 
