@@ -1,5 +1,6 @@
-//! What a year of analytics costs: over a thousand desks, each booked on every working day, from the records that apply has
-//! kept. The store is a map in memory, so this leaves out a node's disk.
+//! Benchmark of analytics: a year of a thousand desks, each booked on every working day.
+//!
+//! The store is a map in memory, so this leaves out a node's disk.
 
 use criterion::{Criterion, criterion_group, criterion_main};
 use mesto_api::reports::wire::analytics::AnalyticsBody;

@@ -1,4 +1,4 @@
-//! What the domain costs without a log, a network or a disk: apply, codec, queries.
+//! Benchmark of the domain without a log, a network or a disk: apply, codec, queries.
 //!
 //! The store is a map in memory with a month of a busy space in it: 200 desks, 300 users,
 //! some fifty thousand bookings.

@@ -1,4 +1,4 @@
-//! Time without service: how long bookings stop when the leader is killed, and when it is asked to stop.
+//! Failover benchmark: how long bookings stop when the leader is killed, and when it is asked to stop.
 //!
 //! Three real nodes; a careful client on each of them books one cell after another, each with its own idempotency key,
 //! and tries again on another node after a failed connection or a retryable answer. The time without service of one

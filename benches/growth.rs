@@ -1,4 +1,4 @@
-//! What it costs to have many bookings: rate, latency, memory, disk, restart, snapshot, bringing up an empty node.
+//! Benchmark of a growing data set: rate, latency, memory, disk, restart, snapshot, and adding an empty node.
 //!
 //! Three real nodes are filled step by step, and at each size the same is done. While a snapshot is built and while an empty
 //! node is brought up, people go on booking on a schedule; a latency counts from when a booking was due.
@@ -44,7 +44,7 @@ const DAYS: usize = 360;
 const CONFIG: &str = "[sign_in]\naccess_token_ttl_s = 86400";
 
 /// Books on a schedule.
-struct Crowd {
+struct Clients {
     people: Vec<Person>,
     desks: Vec<String>,
     /// The first day that is booked.
@@ -52,7 +52,6 @@ struct Crowd {
     booked: usize,
 }
 
-/// Latencies, sorted.
 struct Latencies(Vec<Duration>);
 
 impl Latencies {
@@ -69,8 +68,8 @@ impl Latencies {
     }
 }
 
-impl Crowd {
-    async fn gather(cluster: &Cluster) -> Self {
+impl Clients {
+    async fn prepare(cluster: &Cluster) -> Self {
         cluster.space("house", PEOPLE).await;
         let mut people = Vec::new();
         for group in 0..PEOPLE / 10 {
@@ -204,7 +203,7 @@ async fn restart(cluster: &mut Cluster) -> Duration {
     stopped.elapsed()
 }
 
-async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) {
+async fn measure(cluster: &mut Cluster, clients: &mut Clients, had: u64, size: u64) {
     let began = Instant::now();
     let (missing, from) = ((size - had).to_string(), had.to_string());
     let fill = ["--users", USERS, "--fill", &missing, "--fill-from", &from];
@@ -220,7 +219,7 @@ async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) 
     let looks = load(cluster, &[&looks[..], &["--seconds", "8"]].concat()).await;
     let looks = &looks["kinds"]["availability"]["latency_ms"];
 
-    let ((), calm) = crowd.book_while(cluster, tokio::time::sleep(CALM)).await;
+    let ((), calm) = clients.book_while(cluster, tokio::time::sleep(CALM)).await;
     let snapshot = async {
         let began = Instant::now();
         run(cluster, &["cluster", "snapshot", "--timeout-s", "600"]).await;
@@ -229,7 +228,7 @@ async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) 
         tokio::time::sleep(Duration::from_secs(3)).await;
         took
     };
-    let (snapshot, meanwhile) = crowd.book_while(cluster, snapshot).await;
+    let (snapshot, meanwhile) = clients.book_while(cluster, snapshot).await;
 
     let new = cluster.extend();
     cluster.spawn(new);
@@ -246,7 +245,7 @@ async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) 
         cluster.ready().await;
         began.elapsed()
     };
-    let (joined, joining) = crowd.book_while(cluster, join).await;
+    let (joined, joining) = clients.book_while(cluster, join).await;
     run(cluster, &["cluster", "remove-node", "--id", &id]).await;
     cluster.kill(new);
     fs::remove_dir_all(cluster.data(new)).expect("its folder");
@@ -279,7 +278,7 @@ async fn measure(cluster: &mut Cluster, crowd: &mut Crowd, had: u64, size: u64) 
 
 async fn grow(sizes: &[u64]) {
     let mut cluster = Cluster::start(CONFIG).await;
-    let mut crowd = Crowd::gather(&cluster).await;
+    let mut clients = Clients::prepare(&cluster).await;
     println!(
         "| bookings | imported /s | 64 clients: bookings /s | 200 bookings/s: p50 / p99 ms | 200 looks/s: p50 / p99 ms | memory MiB | \
          disk MiB | restart / another s | snapshot s | p99 ms meanwhile | empty node s | p99 ms meanwhile |"
@@ -287,7 +286,7 @@ async fn grow(sizes: &[u64]) {
     println!("|{}", "---:|".repeat(12));
     let mut had = 0;
     for &size in sizes {
-        measure(&mut cluster, &mut crowd, had, size).await;
+        measure(&mut cluster, &mut clients, had, size).await;
         had = size;
     }
     cluster.converge().await;

@@ -1,4 +1,4 @@
-//! What pieces of work cost, in instructions: a guard against becoming dearer that works on a busy machine.
+//! Instruction counts of common operations: a guard against performance regressions that works on a busy machine.
 //!
 //! `scripts/guard` runs each piece under valgrind, which counts the instructions inside [`measured`] only, and compares them
 //! with `benches/guard.txt`. Run by hand, a piece takes its time and says nothing.
@@ -138,7 +138,7 @@ fn booking_on_disk() -> Work {
     let mut index = space.index;
     commit(&state, transaction, index);
     state.persist(Box::new(|result| {
-        result.expect("the state is carried to the disk");
+        result.expect("the state is flushed to the disk");
     }));
     while writer.step() {}
     let mut n = 0;

@@ -1,4 +1,4 @@
-//! What the benches share: a space with many bookings, without a log, a network or a disk.
+//! The benchmarks' fixture: a space with many bookings, without a log, a network or a disk.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! The HTTP API as the clients of a run use it: one try of one action, and what may be concluded from its answer.
+//! The HTTP client: one attempt of one action, and the outcome that its response proves.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use reqwest::{Method, Response};
 use serde_json::{Value, json};
 
-use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
+use crate::checker::history::{Action, BookingView, Id, Outcome, Refusal};
 use crate::nodes::{Cluster, OPERATOR};
 
 /// Somebody who is signed in.
@@ -24,7 +24,6 @@ pub(crate) struct Grid {
     pub(crate) slots: Vec<u64>,
 }
 
-/// Everybody's password.
 const PASSWORD: &str = "a-password-of-chaos";
 
 /// The slug of the space that everybody books in.
@@ -32,7 +31,7 @@ pub(crate) const SPACE: &str = "chaos";
 
 /// What one try came to.
 #[derive(Debug)]
-pub(crate) enum Try {
+pub(crate) enum Attempt {
     /// An answer that settles it.
     Settled(Option<u64>, Outcome),
     /// A promise that nothing happened; it may be tried again.
@@ -40,7 +39,7 @@ pub(crate) enum Try {
     /// Nobody knows.
     Unknown,
     /// An answer that a correct system never gives.
-    Strange(String),
+    Unexpected(String),
 }
 
 /// One try, all that it needs.
@@ -60,7 +59,7 @@ pub(crate) struct Request<'a> {
 }
 
 impl Request<'_> {
-    pub(crate) async fn send(&self) -> Try {
+    pub(crate) async fn send(&self) -> Attempt {
         let (method, path, body) = self.shape();
         let state = match (self.local, path.contains('?')) {
             (false, _) => "",
@@ -83,8 +82,8 @@ impl Request<'_> {
         }
         match request.timeout(self.timeout).send().await {
             Ok(response) => self.conclude(response).await,
-            Err(error) if error.is_connect() => Try::NotApplied,
-            Err(_) => Try::Unknown,
+            Err(error) if error.is_connect() => Attempt::NotApplied,
+            Err(_) => Attempt::Unknown,
         }
     }
 
@@ -126,38 +125,38 @@ impl Request<'_> {
         }
     }
 
-    async fn conclude(&self, response: Response) -> Try {
+    async fn conclude(&self, response: Response) -> Attempt {
         let status = response.status();
         let index = response.headers().get("mesto-index");
         let index = index
             .and_then(|value| value.to_str().ok())
             .and_then(|text| text.parse().ok());
         let Ok(body) = response.json::<Value>().await else {
-            return Try::Unknown;
+            return Attempt::Unknown;
         };
-        let strange = || Try::Strange(format!("{status} {body} to {:?}", self.action));
+        let unexpected = || Attempt::Unexpected(format!("{status} {body} to {:?}", self.action));
         if status.is_success() {
             return self
                 .outcome(&body)
-                .map_or_else(strange, |outcome| Try::Settled(index, outcome));
+                .map_or_else(unexpected, |outcome| Attempt::Settled(index, outcome));
         }
-        let refused = |refusal| Try::Settled(index, Outcome::Refused(refusal));
+        let refused = |refusal| Attempt::Settled(index, Outcome::Refused(refusal));
         let text = |name: &str| body[name].as_str().unwrap_or_default();
         match (status.as_u16(), text("code")) {
             (409, "slot_taken") => match self.taken(&body) {
                 Some(taken) => refused(Refusal::SlotTaken(taken)),
-                None => strange(),
+                None => unexpected(),
             },
             (409, "user_already_booked") => refused(Refusal::UserBooked),
             (409, "booking_cancelled") => refused(Refusal::BookingCancelled),
             (404, "not_found") => refused(Refusal::NotFound),
-            (409, "stale_schedule") => Try::NotApplied,
+            (409, "stale_schedule") => Attempt::NotApplied,
             (408 | 429 | 503 | 504, _) => match text("outcome") {
-                "not_applied" => Try::NotApplied,
-                "unknown" => Try::Unknown,
-                _ => strange(),
+                "not_applied" => Attempt::NotApplied,
+                "unknown" => Attempt::Unknown,
+                _ => unexpected(),
             },
-            _ => strange(),
+            _ => unexpected(),
         }
     }
 
@@ -165,11 +164,12 @@ impl Request<'_> {
         match self.action {
             Action::Availability { .. } => self.free(body),
             Action::List { .. } => {
-                let all: Option<Vec<ReadView>> =
+                let all: Option<Vec<BookingView>> =
                     body["items"].as_array()?.iter().map(view).collect();
                 // Earlier epochs have been on other days; their slots are in other histories.
-                let here =
-                    |view: &ReadView| view.slots.iter().any(|slot| self.grid.slots.contains(slot));
+                let here = |view: &BookingView| {
+                    view.slots.iter().any(|slot| self.grid.slots.contains(slot))
+                };
                 let items = all?.into_iter().filter(here).collect();
                 Some(Outcome::Bookings {
                     items,
@@ -216,9 +216,9 @@ impl Request<'_> {
     }
 }
 
-fn view(body: &Value) -> Option<ReadView> {
+fn view(body: &Value) -> Option<BookingView> {
     let (from, to) = (hour(&body["starts_at"])?, hour(&body["ends_at"])?);
-    Some(ReadView {
+    Some(BookingView {
         booking: body["id"].as_str()?.into(),
         desk: body["desk"].as_str()?.into(),
         slots: (from..to).collect(),

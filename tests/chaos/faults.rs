@@ -1,4 +1,4 @@
-//! What can go wrong, and how each of it is made to go wrong and put right again.
+//! The faults and their schedule.
 //!
 //! A fault is injected, held for a while that the seed decides, and healed; then the cluster has a bounded time to serve
 //! on all members again. What must hold meanwhile is asserted here: a node without a quorum neither acknowledges writes
@@ -17,7 +17,6 @@ use crate::probe::Probe;
 use crate::rng::Rng;
 use crate::tools::Tools;
 
-/// What can go wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub(crate) enum Fault {
     /// SIGKILL of the leader, started again.
@@ -101,7 +100,6 @@ pub(crate) enum Reach {
 }
 
 impl Fault {
-    /// The name on the command line.
     pub(crate) fn name(self) -> String {
         self.to_possible_value()
             .expect("none is hidden")
@@ -181,15 +179,12 @@ impl Schedule {
     }
 }
 
-/// A fault that was had.
 #[derive(Clone, Debug)]
 pub(crate) struct Event {
     pub(crate) fault: Fault,
-    /// Which nodes.
     pub(crate) nodes: Vec<u64>,
     /// When it began, in nanoseconds of the run.
     pub(crate) from: u64,
-    /// When it was healed.
     pub(crate) healed: u64,
     /// When every member served again.
     pub(crate) recovered: u64,
@@ -197,7 +192,6 @@ pub(crate) struct Event {
     pub(crate) note: String,
 }
 
-/// What faults are made with.
 pub(crate) struct Chaos<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) shared: &'a Shared,

@@ -1,4 +1,4 @@
-//! The end of an epoch: everything is read once more, through every node, and the history is judged.
+//! Checks the history of an epoch, and checks that errors planted in it are found.
 //!
 //! The checker says whether the history is linearizable; since the last reads are part of it, that includes that nothing
 //! acknowledged is lost. A simpler look, which shares no code with the checker, says the same of the plainest case:
@@ -7,11 +7,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use crate::checker::history::{Action, History, Id, Outcome, ReadView, Refusal};
+use crate::checker::history::{Action, BookingView, History, Id, Outcome, Refusal};
 use crate::checker::{self, BUDGET, Verdict, text};
 use crate::plant::CHANGES;
 
-/// What came of judging one epoch.
 #[derive(Clone, Debug)]
 pub(crate) struct Judgement {
     pub(crate) epoch: u64,
@@ -21,7 +20,6 @@ pub(crate) struct Judgement {
     pub(crate) violation: bool,
     /// How many acknowledged bookings that nobody touched again were found at the end.
     pub(crate) kept: usize,
-    /// What is wrong, if anything.
     pub(crate) faults: Vec<String>,
     /// Which planted changes were tried, and whether each was caught; none where the history is at fault itself.
     pub(crate) changes: Vec<(&'static str, Option<bool>)>,
@@ -90,8 +88,8 @@ fn planted(history: &History) -> Vec<(&'static str, Option<bool>)> {
 /// acknowledged. Gives how many.
 fn untouched(history: &History) -> Result<usize, String> {
     let mut touched: BTreeSet<&Id> = BTreeSet::new();
-    let mut made: BTreeMap<&Id, (u64, &Id, &ReadView)> = BTreeMap::new();
-    let mut last: BTreeMap<&Id, (u64, &[ReadView])> = BTreeMap::new();
+    let mut made: BTreeMap<&Id, (u64, &Id, &BookingView)> = BTreeMap::new();
+    let mut last: BTreeMap<&Id, (u64, &[BookingView])> = BTreeMap::new();
     for record in &history.records {
         let outcome = record.answer.as_ref().map(|answer| &answer.outcome);
         match (&record.action, outcome) {

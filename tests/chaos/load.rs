@@ -1,5 +1,4 @@
-//! Many clients, through all nodes: they book hot desks, cancel, move, look, retry with the same key on another node, and
-//! sometimes give up.
+//! The workload: clients that book, cancel, move and read through all nodes, retry with the same key, and sometimes give up.
 //!
 //! A client does one thing after another. What fails is tried again elsewhere; an operation counts as failed for
 //! availability if it is not settled within two seconds, but a client goes on for longer, since knowing how it ended makes
@@ -12,7 +11,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-use crate::api::{Grid, Person, Request, Try};
+use crate::api::{Attempt, Grid, Person, Request};
 use crate::checker::history::{Action, Answer, Id, Outcome, Refusal};
 use crate::plant::Plant;
 use crate::recorder::{End, Kind, Recorder, Sample};
@@ -25,7 +24,6 @@ const PATIENCE: Duration = Duration::from_millis(450);
 /// How long a client goes on with one operation.
 const OPERATION_LIMIT: Duration = Duration::from_secs(12);
 
-/// What all clients share.
 pub(crate) struct Shared {
     pub(crate) http: reqwest::Client,
     pub(crate) recorder: Recorder,
@@ -54,7 +52,6 @@ impl Shared {
 /// A user's bookings, as far as the clients who act for them know.
 type Known = Arc<Mutex<BTreeMap<Id, (Id, Vec<u64>)>>>;
 
-/// One client.
 pub(crate) struct Client {
     pub(crate) number: u64,
     pub(crate) shared: Arc<Shared>,
@@ -74,7 +71,7 @@ impl Client {
         let gives_up = self.number.is_multiple_of(10);
         while !stop.load(Ordering::Relaxed) {
             let action = self.choose();
-            self.carry_out(&action, gives_up).await;
+            self.execute(&action, gives_up).await;
             let most = u64::try_from(think.as_millis()).expect("short") * 2;
             let pause = self.rng.between_ms(0, most);
             tokio::time::sleep(pause).await;
@@ -152,7 +149,7 @@ impl Client {
     }
 
     /// Tries an action until it is settled, or the client has had enough of it.
-    pub(crate) async fn carry_out(&mut self, action: &Action, gives_up: bool) -> Option<Outcome> {
+    pub(crate) async fn execute(&mut self, action: &Action, gives_up: bool) -> Option<Outcome> {
         let (shared, kind) = (Arc::clone(&self.shared), Kind::of(action));
         let recorder = &shared.recorder;
         let from = recorder.now();
@@ -167,15 +164,15 @@ impl Client {
             let (tried, answer) = self.try_once(action, min_index, tries).await;
             // What became of a read that was not answered says nothing.
             let note = match tried {
-                Try::Settled(..) => true,
-                Try::NotApplied | Try::Unknown => action.is_write(),
-                Try::Strange(_) => false,
+                Attempt::Settled(..) => true,
+                Attempt::NotApplied | Attempt::Unknown => action.is_write(),
+                Attempt::Unexpected(_) => false,
             };
             if note {
                 recorder.record(self.number, call, min_index, action.clone(), answer);
             }
             match tried {
-                Try::Settled(index, outcome) => {
+                Attempt::Settled(index, outcome) => {
                     self.learn(action, index, &outcome);
                     end = if matches!(outcome, Outcome::Refused(_)) {
                         End::Refused
@@ -185,15 +182,15 @@ impl Client {
                     done = Some(outcome);
                     break;
                 }
-                Try::Strange(what) => {
-                    recorder.strange(what);
+                Attempt::Unexpected(what) => {
+                    recorder.unexpected(what);
                     break;
                 }
-                Try::Unknown | Try::NotApplied if gives_up => {
+                Attempt::Unknown | Attempt::NotApplied if gives_up => {
                     end = End::GivenUp;
                     break;
                 }
-                Try::Unknown | Try::NotApplied => {
+                Attempt::Unknown | Attempt::NotApplied => {
                     let pause = self.rng.between_ms(5, 10 + 20 * u64::from(tries.min(5)));
                     tokio::time::sleep(pause).await;
                     self.node = self.node.wrapping_add(1);
@@ -215,7 +212,7 @@ impl Client {
         action: &Action,
         min_index: Option<u64>,
         number: u32,
-    ) -> (Try, Option<Answer>) {
+    ) -> (Attempt, Option<Answer>) {
         let node = {
             let nodes = self.shared.nodes.lock();
             nodes[self.node % nodes.len()].1.clone()
@@ -246,22 +243,22 @@ impl Client {
             },
         };
         let mut tried = request.send().await;
-        if stale && let Try::Settled(index, _) = &mut tried {
+        if stale && let Attempt::Settled(index, _) = &mut tried {
             *index = None;
         }
         let at = self.shared.recorder.now();
         let answer = match &tried {
-            Try::Settled(index, outcome) => Some(Answer {
+            Attempt::Settled(index, outcome) => Some(Answer {
                 at,
                 index: *index,
                 outcome: outcome.clone(),
             }),
-            Try::NotApplied => Some(Answer {
+            Attempt::NotApplied => Some(Answer {
                 at,
                 index: None,
                 outcome: Outcome::Refused(Refusal::NotApplied),
             }),
-            Try::Unknown | Try::Strange(_) => None,
+            Attempt::Unknown | Attempt::Unexpected(_) => None,
         };
         (tried, answer)
     }
@@ -269,7 +266,7 @@ impl Client {
     fn learn(&mut self, action: &Action, index: Option<u64>, outcome: &Outcome) {
         self.seen = self.seen.max(index.unwrap_or_default());
         let mut known = self.known.lock();
-        for view in outcome.sights() {
+        for view in outcome.views() {
             if view.active {
                 known.insert(
                     view.booking.clone(),

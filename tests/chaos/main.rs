@@ -1,4 +1,4 @@
-//! Chaos on real processes: real nodes, a real store, real sockets, and whatever can go wrong with them.
+//! Chaos tests: fault injection on real processes, with a real store and real sockets.
 //!
 //! ```text
 //! scripts/chaos --seed S --minutes M [--faults kill-leader,lossy,…] [--plant stale-reads]

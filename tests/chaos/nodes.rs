@@ -13,7 +13,7 @@ use anyhow::{Context as _, bail};
 use serde_json::Value;
 
 use crate::proxy::Net;
-use crate::stalls::Patience;
+use crate::stalls::Deadline;
 use crate::tools::{self, Tools};
 
 /// The token of the operator of these clusters, which live on loopback for minutes.
@@ -173,7 +173,6 @@ impl Cluster {
         all[all.len().saturating_sub(lines)..].join("\n")
     }
 
-    /// The members.
     pub(crate) fn ids(&self) -> Vec<u64> {
         let members = self.nodes.iter().filter(|(_, node)| node.member);
         members.map(|(id, _)| *id).collect()
@@ -209,7 +208,6 @@ impl Cluster {
         }
     }
 
-    /// A node has joined.
     pub(crate) fn joined(&mut self, id: u64) {
         self.node_mut(id).member = true;
     }
@@ -278,7 +276,6 @@ impl Cluster {
         command
     }
 
-    /// Starts node `id` on its data.
     pub(crate) async fn spawn(&mut self, id: u64) -> anyhow::Result<()> {
         anyhow::ensure!(self.node(id).child.is_none(), "node {id} runs already");
         fs::create_dir_all(self.folder.join(format!("node-{id}")))?;
@@ -307,7 +304,6 @@ impl Cluster {
         opened.with_context(|| format!("port {proxy} of node {id}'s proxy is taken"))
     }
 
-    /// Sends a signal to node `id`.
     fn signal(&self, id: u64, name: &str) -> anyhow::Result<()> {
         let child = self
             .node(id)
@@ -344,7 +340,7 @@ impl Cluster {
 
     /// Waits until node `id` has ended by itself.
     pub(crate) async fn ended(&mut self, id: u64, limit: Duration) -> anyhow::Result<ExitStatus> {
-        let mut patience = Patience::of(limit);
+        let mut patience = Deadline::of(limit);
         loop {
             if let Some(status) = self.exited(id) {
                 return Ok(status);
@@ -360,7 +356,7 @@ impl Cluster {
     /// Waits until node `id` has ended, or has applied something that is newer than this call, which a node whose log has failed
     /// never does. Gives the exit status if it has ended.
     pub(crate) async fn ended_or_goes_on(&mut self, id: u64) -> anyhow::Result<Option<ExitStatus>> {
-        let mut patience = Patience::of(RECOVERY_LIMIT);
+        let mut patience = Deadline::of(RECOVERY_LIMIT);
         let mut newest = None;
         loop {
             if let Some(status) = self.exited(id) {
@@ -390,7 +386,6 @@ impl Cluster {
         Some(status)
     }
 
-    /// Whether node `id` has a process.
     pub(crate) fn runs(&self, id: u64) -> bool {
         self.node(id).child.is_some()
     }
@@ -431,7 +426,7 @@ impl Cluster {
             .stderr(log)
             .spawn()?;
         self.node_mut(id).tracer = Some(tracer);
-        let mut patience = Patience::of(Duration::from_secs(5));
+        let mut patience = Deadline::of(Duration::from_secs(5));
         while !is_traced(pid) {
             anyhow::ensure!(!patience.is_over(), "strace could not attach to node {id}");
             tokio::time::sleep(Duration::from_millis(10)).await;
@@ -505,7 +500,7 @@ impl Cluster {
         what: &str,
         condition: impl Fn() -> F,
     ) -> anyhow::Result<()> {
-        let mut patience = Patience::of(RECOVERY_LIMIT);
+        let mut patience = Deadline::of(RECOVERY_LIMIT);
         while !condition().await {
             anyhow::ensure!(
                 !patience.is_over(),
@@ -528,7 +523,7 @@ impl Cluster {
 
     /// The leader, by the word of the members.
     pub(crate) async fn leader(&self) -> anyhow::Result<u64> {
-        let mut patience = Patience::of(RECOVERY_LIMIT);
+        let mut patience = Deadline::of(RECOVERY_LIMIT);
         loop {
             for id in self.ids() {
                 if !self.runs(id) || self.node(id).paused {
@@ -549,7 +544,7 @@ impl Cluster {
 
     /// Waits until all members are at one index, and demands that their digests are equal there.
     pub(crate) async fn converge(&self) -> anyhow::Result<u64> {
-        let mut patience = Patience::of(RECOVERY_LIMIT);
+        let mut patience = Deadline::of(RECOVERY_LIMIT);
         loop {
             let mut seen = Vec::new();
             for id in self.ids() {
@@ -613,7 +608,6 @@ fn signal(pid: u32, name: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Whether every thread of a process is traced.
 fn is_traced(pid: u32) -> bool {
     let Ok(threads) = fs::read_dir(format!("/proc/{pid}/task")) else {
         return false;

@@ -1,4 +1,4 @@
-//! Which node a connection comes from.
+//! Finds the node from which a connection comes.
 //!
 //! Its two addresses lead to its socket in `/proc/net/tcp`, and the socket to the process that has it open, in
 //! `/proc/PID/fd`. (Linux only.) Both are read by one thread, once for all connections that wait to be known: a storm of
@@ -14,8 +14,7 @@ use tokio::sync::oneshot;
 
 /// Who is at the other end of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Asker {
-    /// This node.
+pub(crate) enum Origin {
     Node(u64),
     /// Nobody: it has been closed already.
     Gone,
@@ -24,7 +23,7 @@ pub(crate) enum Asker {
 }
 
 /// Knows the processes of the nodes.
-pub(crate) struct Who {
+pub(crate) struct Origins {
     processes: Arc<Mutex<BTreeMap<u64, u32>>>,
     questions: mpsc::Sender<Question>,
 }
@@ -32,10 +31,10 @@ pub(crate) struct Who {
 struct Question {
     /// The two addresses as the kernel writes them: the other end's, ours.
     ends: (String, String),
-    answer: oneshot::Sender<Asker>,
+    answer: oneshot::Sender<Origin>,
 }
 
-impl Who {
+impl Origins {
     pub(crate) fn new() -> Self {
         let processes: Arc<Mutex<BTreeMap<u64, u32>>> = Arc::default();
         let (questions, asked) = mpsc::channel::<Question>();
@@ -55,21 +54,20 @@ impl Who {
         }
     }
 
-    /// Node `id` is this process from now on.
     pub(crate) fn register(&self, id: u64, pid: u32) {
         self.processes.lock().insert(id, pid);
     }
 
     /// Who made the connection from `from` to `to`.
-    pub(crate) async fn asks(&self, from: SocketAddr, to: SocketAddr) -> Asker {
+    pub(crate) async fn asks(&self, from: SocketAddr, to: SocketAddr) -> Origin {
         let (answer, answered) = oneshot::channel();
         let Some(ends) = hexadecimal(from).zip(hexadecimal(to)) else {
-            return Asker::Stranger;
+            return Origin::Stranger;
         };
         if self.questions.send(Question { ends, answer }).is_err() {
-            return Asker::Gone;
+            return Origin::Gone;
         }
-        answered.await.unwrap_or(Asker::Gone)
+        answered.await.unwrap_or(Origin::Gone)
     }
 }
 
@@ -80,9 +78,9 @@ fn answer(questions: Vec<Question>, processes: &BTreeMap<u64, u32>) {
     for question in questions {
         let socket = sockets.get(&question.ends);
         let asker = match socket.map(|socket| owners.get(socket)) {
-            None => Asker::Gone,
-            Some(Some(node)) => Asker::Node(*node),
-            Some(None) => Asker::Stranger,
+            None => Origin::Gone,
+            Some(Some(node)) => Origin::Node(*node),
+            Some(None) => Origin::Stranger,
         };
         // Whoever asked may be gone as well.
         let _ = question.answer.send(asker);

@@ -6,7 +6,7 @@
 
 use clap::ValueEnum;
 
-use crate::checker::history::{Action, Answer, History, Id, Outcome, ReadView, Record, Refusal};
+use crate::checker::history::{Action, Answer, BookingView, History, Id, Outcome, Record, Refusal};
 
 /// A bug in a whole run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -47,7 +47,7 @@ fn last_list(history: &History) -> Option<usize> {
         .map(|(number, _)| number)
 }
 
-fn items(history: &mut History, number: usize) -> &mut Vec<ReadView> {
+fn items(history: &mut History, number: usize) -> &mut Vec<BookingView> {
     match history.records[number]
         .answer
         .as_mut()
@@ -67,7 +67,7 @@ fn lose(history: &History) -> Option<History> {
 fn twice(history: &History) -> Option<History> {
     let (number, mut history) = (last_list(history)?, history.clone());
     let items = items(&mut history, number);
-    let again = ReadView {
+    let again = BookingView {
         booking: "bkg_twice".into(),
         ..items[0].clone()
     };
@@ -86,7 +86,7 @@ fn double(history: &History) -> Option<History> {
     let Action::Create { desk, slots, .. } = &record.action else {
         return None;
     };
-    let view = ReadView {
+    let view = BookingView {
         booking: "bkg_double".into(),
         desk: desk.clone(),
         slots: slots.clone(),

@@ -1,6 +1,7 @@
-//! What a minority may not do, tried: while nodes are without a quorum, each is asked to book and to answer linearizable
-//! reads, without end. Not one of these requests, all of which begin after the links are dead, may succeed. Most are given
-//! up soon, so that there are many; some wait for as long as a node may take, since it could answer wrongly only then.
+//! Checks that a minority serves no write and no linearizable read.
+//!
+//! Nodes without a quorum get such requests in a loop. All of them begin after the links are dead, so none may succeed. Most are
+//! given up soon, so that there are many; some wait for as long as a node may take, since it could answer wrongly only then.
 
 use std::time::{Duration, Instant};
 

@@ -23,7 +23,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
-use crate::origin::{Asker, Who};
+use crate::origin::{Origin, Origins};
 use crate::rng::Rng;
 
 /// What happens to what goes over a link in one direction.
@@ -78,7 +78,6 @@ impl Rule {
 /// From which node to which.
 pub(crate) type Direction = (u64, u64);
 
-/// All links.
 #[derive(Clone)]
 pub(crate) struct Net {
     inner: Arc<Inner>,
@@ -86,7 +85,7 @@ pub(crate) struct Net {
 
 struct Inner {
     links: Mutex<BTreeMap<Direction, watch::Sender<Rule>>>,
-    who: Who,
+    origins: Origins,
     /// What takes connections to each node.
     open: Mutex<BTreeMap<u64, JoinHandle<()>>>,
     pieces: AtomicU64,
@@ -105,7 +104,7 @@ impl Net {
         Self {
             inner: Arc::new(Inner {
                 links: Mutex::default(),
-                who: Who::new(),
+                origins: Origins::new(),
                 open: Mutex::default(),
                 pieces: AtomicU64::new(0),
                 strangers: AtomicU64::new(0),
@@ -115,7 +114,7 @@ impl Net {
 
     /// Node `id` is this process from now on.
     pub(crate) fn register(&self, id: u64, pid: u32) {
-        self.inner.who.register(id, pid);
+        self.inner.origins.register(id, pid);
     }
 
     /// How many pieces of data were carried.
@@ -162,7 +161,7 @@ impl Net {
         let serving = tokio::spawn(async move {
             while let Ok((stream, from)) = listener.accept().await {
                 let net = net.clone();
-                tokio::spawn(async move { net.carry(to, stream, from, target).await });
+                tokio::spawn(async move { net.forward(to, stream, from, target).await });
             }
         });
         self.inner.open.lock().insert(to, serving);
@@ -176,14 +175,14 @@ impl Net {
         }
     }
 
-    async fn carry(&self, to: u64, mut stream: TcpStream, from: SocketAddr, target: SocketAddr) {
+    async fn forward(&self, to: u64, mut stream: TcpStream, from: SocketAddr, target: SocketAddr) {
         let Ok(proxy) = stream.local_addr() else {
             return;
         };
-        let asker = match self.inner.who.asks(from, proxy).await {
-            Asker::Node(asker) => asker,
-            Asker::Gone => return,
-            Asker::Stranger => {
+        let asker = match self.inner.origins.asks(from, proxy).await {
+            Origin::Node(asker) => asker,
+            Origin::Gone => return,
+            Origin::Stranger => {
                 self.inner.strangers.fetch_add(1, Ordering::Relaxed);
                 return;
             }

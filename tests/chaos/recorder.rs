@@ -1,5 +1,4 @@
-//! What happens in a run, as it is noted down: the history of an epoch for the checker, and for the report a sample of
-//! each operation and everything that looked strange.
+//! Records the history of an epoch for the checker, and a sample of each operation and every unexpected response for the report.
 
 use std::time::Instant;
 
@@ -7,7 +6,6 @@ use parking_lot::Mutex;
 
 use crate::checker::history::{Action, Answer, History, Record};
 
-/// What kind an operation is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
     Create,
@@ -74,7 +72,6 @@ pub(crate) struct Sample {
 /// How an operation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum End {
-    /// It was done.
     Done,
     /// A rule of booking said no.
     Refused,
@@ -89,11 +86,11 @@ pub(crate) struct Recorder {
     began: Instant,
     records: Mutex<Vec<Record>>,
     samples: Mutex<Vec<Sample>>,
-    strange: Mutex<Vec<String>>,
+    unexpected: Mutex<Vec<String>>,
 }
 
 /// How much that is strange is kept word for word.
-const STRANGE_KEPT: usize = 50;
+const UNEXPECTED_KEPT: usize = 50;
 
 impl Recorder {
     pub(crate) fn new() -> Self {
@@ -101,7 +98,7 @@ impl Recorder {
             began: Instant::now(),
             records: Mutex::default(),
             samples: Mutex::default(),
-            strange: Mutex::default(),
+            unexpected: Mutex::default(),
         }
     }
 
@@ -132,10 +129,10 @@ impl Recorder {
     }
 
     /// An answer that no correct system gives.
-    pub(crate) fn strange(&self, what: String) {
-        let mut strange = self.strange.lock();
-        if strange.len() < STRANGE_KEPT {
-            strange.push(what);
+    pub(crate) fn unexpected(&self, what: String) {
+        let mut unexpected = self.unexpected.lock();
+        if unexpected.len() < UNEXPECTED_KEPT {
+            unexpected.push(what);
         }
     }
 
@@ -150,7 +147,7 @@ impl Recorder {
         self.samples.lock().clone()
     }
 
-    pub(crate) fn take_strange(&self) -> Vec<String> {
-        std::mem::take(&mut self.strange.lock())
+    pub(crate) fn take_unexpected(&self) -> Vec<String> {
+        std::mem::take(&mut self.unexpected.lock())
     }
 }

@@ -1,4 +1,4 @@
-//! What a run came to, for people: Markdown, and the same as a page with the timeline.
+//! The report of a run, as Markdown and as an HTML page with the timeline.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -8,11 +8,10 @@ use crate::faults::{Event, Fault, Reach};
 use crate::judge::Judgement;
 use crate::recorder::Sample;
 use crate::stalls::Stall;
-use crate::stats::{self, Availability, Spread};
+use crate::stats::{self, Availability, Percentiles};
 use crate::svg;
-use crate::timeline::Reign;
+use crate::timeline::Leadership;
 
-/// All that is known at the end.
 pub(crate) struct Run {
     pub(crate) command: String,
     pub(crate) seed: u64,
@@ -22,7 +21,7 @@ pub(crate) struct Run {
     pub(crate) calm: Vec<Sample>,
     pub(crate) stalls: Vec<Stall>,
     pub(crate) events: Vec<Event>,
-    pub(crate) reigns: Vec<Reign>,
+    pub(crate) leaders_over_time: Vec<Leadership>,
     pub(crate) judgements: Vec<Judgement>,
     /// What could not be had here, and why.
     pub(crate) skipped: Vec<(Fault, &'static str)>,
@@ -35,7 +34,12 @@ pub(crate) struct Run {
 /// Writes the report into `folder`; gives the page.
 pub(crate) fn write(run: &Run, folder: &Path) -> anyhow::Result<PathBuf> {
     std::fs::create_dir_all(folder)?;
-    let drawing = svg::draw(&run.samples, &run.events, &run.reigns, run.length_ns);
+    let drawing = svg::draw(
+        &run.samples,
+        &run.events,
+        &run.leaders_over_time,
+        run.length_ns,
+    );
     let sections = sections(run)?;
     let mut markdown = format!("# Chaos, seed {}\n\n![timeline](timeline.svg)\n", run.seed);
     let mut page = String::new();
@@ -108,8 +112,11 @@ fn outcome(run: &Run) -> Section {
         "FAILED."
     };
     let kept: usize = run.judgements.iter().map(|judgement| judgement.kept).sum();
-    let terms: std::collections::BTreeSet<u64> =
-        run.reigns.iter().map(|reign| reign.term).collect();
+    let terms: std::collections::BTreeSet<u64> = run
+        .leaders_over_time
+        .iter()
+        .map(|reign| reign.term)
+        .collect();
     let paragraph = format!(
         "{verdict} Seed {}, {:.1} minutes, {} operations of clients, {} faults, {} terms, {} pieces of data between the \
          nodes. {kept} bookings were acknowledged and never touched again, and every one was there at the end. The seed \
@@ -191,7 +198,7 @@ fn faults(run: &Run) -> Section {
             Reach::Network => "network",
             Reach::Majority => "majority",
         };
-        let Spread {
+        let Percentiles {
             count,
             p50,
             p99,

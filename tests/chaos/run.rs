@@ -46,7 +46,6 @@ const QUICK_FAULTS: [Fault; 6] = [
     Fault::Lossy,
 ];
 
-/// Runs, reports, and says whether all went as it must.
 pub(crate) fn run(options: &Options) -> anyhow::Result<bool> {
     let name = if options.minutes.is_some() {
         "seed"
@@ -185,7 +184,7 @@ async fn whole(
     }
     let length_ns = world.shared.recorder.now();
     stop.store(true, Ordering::Relaxed);
-    let reigns = watching.await?;
+    let leaders_over_time = watching.await?;
     let stalls = stalling
         .join()
         .map_err(|_| anyhow::anyhow!("the watch for stalls panicked"))?;
@@ -197,7 +196,7 @@ async fn whole(
         world
             .shared
             .recorder
-            .take_strange()
+            .take_unexpected()
             .into_iter()
             .map(|what| format!("an answer that is none: {what}")),
     );
@@ -229,7 +228,7 @@ async fn whole(
         calm,
         stalls,
         events,
-        reigns,
+        leaders_over_time,
         judgements,
         skipped,
         pieces: world.cluster.net.pieces(),
@@ -348,7 +347,7 @@ impl World {
         })
     }
 
-    /// Load and faults until `end`, then peace, and a last look through every node.
+    /// Load and faults until `end`, then healing, and final reads through every node.
     async fn epoch(
         &mut self,
         options: &Options,
@@ -396,7 +395,7 @@ impl World {
             client.await.context("a client panicked")?;
         }
         failed?;
-        self.last_look(&grid, options, number).await
+        self.final_reads(&grid, options, number).await
     }
 
     fn chaos(&mut self, rng: Rng) -> Chaos<'_> {
@@ -432,7 +431,7 @@ impl World {
     }
 
     /// Everything is read through every node, replicas are compared, and the day is given up.
-    async fn last_look(
+    async fn final_reads(
         &mut self,
         grid: &Grid,
         options: &Options,
@@ -451,7 +450,7 @@ impl World {
                 client.node = node;
                 if number == 0 {
                     client
-                        .carry_out(&look, false)
+                        .execute(&look, false)
                         .await
                         .context("a healed cluster does not answer")?;
                 }
@@ -460,7 +459,7 @@ impl World {
                     user: client.person.name.clone(),
                 };
                 let listed = client
-                    .carry_out(&list, false)
+                    .execute(&list, false)
                     .await
                     .context("a healed cluster does not answer")?;
                 let Outcome::Bookings { items, .. } = listed else {

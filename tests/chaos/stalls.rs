@@ -1,9 +1,9 @@
-//! When this machine stood still: a virtual machine that is paused, or one that has too much else to do.
+//! Detects stalls of the host: a virtual machine that is paused or overloaded.
 //!
 //! A thread of its own wants to run every few milliseconds and notes when it could not. What clients waited for
 //! meanwhile says nothing about the cluster and is left out of its figures; the report tells how long it was. Nothing is
 //! left out of the history, since a pause excuses no wrong answer. Limits of time, too, count only time in which the
-//! machine ran ([`Patience`]).
+//! machine ran ([`Deadline`]).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -37,12 +37,12 @@ pub(crate) fn watch(shared: Arc<Shared>, stop: Arc<AtomicBool>) -> JoinHandle<Ve
 }
 
 /// A limit of time, for something that is looked at again and again.
-pub(crate) struct Patience {
+pub(crate) struct Deadline {
     left: Duration,
     last: Instant,
 }
 
-impl Patience {
+impl Deadline {
     /// The most that counts between two looks. No look takes longer by itself than a request may.
     const STEP: Duration = Duration::from_millis(2_500);
 

@@ -1,4 +1,4 @@
-//! Figures of a run.
+//! Latency and availability statistics of a run.
 
 use std::collections::BTreeMap;
 
@@ -15,14 +15,14 @@ const LONGEST_TRY_NS: u64 = 15_000_000_000;
 
 /// Times in nanoseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Spread {
+pub(crate) struct Percentiles {
     pub(crate) count: usize,
     pub(crate) p50: u64,
     pub(crate) p99: u64,
     pub(crate) max: u64,
 }
 
-impl Spread {
+impl Percentiles {
     pub(crate) fn of(mut times: Vec<u64>) -> Self {
         times.sort_unstable();
         let Some(max) = times.last().copied() else {
@@ -47,7 +47,7 @@ pub(crate) struct Tally {
     pub(crate) unanswered: u64,
     pub(crate) given_up: u64,
     pub(crate) retried: u64,
-    pub(crate) latency: Spread,
+    pub(crate) latency: Percentiles,
 }
 
 pub(crate) fn by_kind(samples: &[Sample]) -> BTreeMap<Kind, Tally> {
@@ -67,7 +67,7 @@ pub(crate) fn by_kind(samples: &[Sample]) -> BTreeMap<Kind, Tally> {
                 times.push(sample.until - sample.from);
             }
         }
-        tally.latency = Spread::of(times);
+        tally.latency = Percentiles::of(times);
         tally
     };
     Kind::ALL
@@ -157,14 +157,14 @@ pub(crate) fn longest_waits(samples: &[Sample], events: &[Event]) -> Vec<u64> {
 pub(crate) fn without_service(
     samples: &[Sample],
     events: &[Event],
-) -> BTreeMap<Fault, (Spread, Spread)> {
+) -> BTreeMap<Fault, (Percentiles, Percentiles)> {
     let mut times: BTreeMap<Fault, (Vec<u64>, Vec<u64>)> = BTreeMap::new();
     for (event, longest) in events.iter().zip(longest_waits(samples, events)) {
         let (waited, recovery) = times.entry(event.fault).or_default();
         waited.push(longest);
         recovery.push(event.recovered - event.healed);
     }
-    let spread = |(waited, recovery)| (Spread::of(waited), Spread::of(recovery));
+    let spread = |(waited, recovery)| (Percentiles::of(waited), Percentiles::of(recovery));
     times
         .into_iter()
         .map(|(fault, times)| (fault, spread(times)))

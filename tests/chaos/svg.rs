@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use crate::faults::{Event, Reach};
 use crate::recorder::{End, Sample};
 use crate::stats::SERVED_NS;
-use crate::timeline::Reign;
+use crate::timeline::Leadership;
 
 const WIDTH: f64 = 1_360.0;
 const LEFT: f64 = 64.0;
@@ -22,7 +22,12 @@ const NODE_COLOURS: [&str; 6] = [
 ];
 
 /// Draws the run from its beginning to `end`, in nanoseconds.
-pub(crate) fn draw(samples: &[Sample], events: &[Event], reigns: &[Reign], end: u64) -> String {
+pub(crate) fn draw(
+    samples: &[Sample],
+    events: &[Event],
+    leaders_over_time: &[Leadership],
+    end: u64,
+) -> String {
     let end = end.max(1_000_000_000);
     let bar_ns = (end / BARS).max(1_000_000_000);
     let mut drawing = Drawing {
@@ -40,7 +45,7 @@ pub(crate) fn draw(samples: &[Sample], events: &[Event], reigns: &[Reign], end: 
     ));
     drawing.bands(events);
     drawing.bars(samples, bar_ns);
-    drawing.leaders(reigns);
+    drawing.leaders(leaders_over_time);
     drawing.axis();
     drawing.legend();
     drawing.text.push_str("</svg>\n");
@@ -145,10 +150,12 @@ impl Drawing {
         }
     }
 
-    fn leaders(&mut self, reigns: &[Reign]) {
+    fn leaders(&mut self, leaders_over_time: &[Leadership]) {
         let top = TOP + CHART + 10.0;
-        for (number, reign) in reigns.iter().enumerate() {
-            let until = reigns.get(number + 1).map_or(self.end, |next| next.from);
+        for (number, reign) in leaders_over_time.iter().enumerate() {
+            let until = leaders_over_time
+                .get(number + 1)
+                .map_or(self.end, |next| next.from);
             let (from, to) = (self.x(reign.from), self.x(until));
             let (colour, name) = match reign.leader {
                 Some(id) => (colour_of(id), format!("node {id} leads")),

@@ -1,4 +1,4 @@
-//! Who leads, looked at a few times a second.
+//! Polls the cluster a few times a second to record changes of the leader.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,7 +12,7 @@ use crate::nodes::OPERATOR;
 
 /// The leader from a moment on, in nanoseconds of the run; none if no node knows of one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Reign {
+pub(crate) struct Leadership {
     pub(crate) from: u64,
     pub(crate) leader: Option<u64>,
     pub(crate) term: u64,
@@ -21,8 +21,8 @@ pub(crate) struct Reign {
 const INTERVAL: Duration = Duration::from_millis(150);
 
 /// Looks until told to stop; gives each change.
-pub(crate) async fn watch(shared: Arc<Shared>, stop: Arc<AtomicBool>) -> Vec<Reign> {
-    let mut reigns: Vec<Reign> = Vec::new();
+pub(crate) async fn watch(shared: Arc<Shared>, stop: Arc<AtomicBool>) -> Vec<Leadership> {
+    let mut leaders_over_time: Vec<Leadership> = Vec::new();
     while !stop.load(Ordering::Relaxed) {
         let from = shared.recorder.now();
         let nodes = shared.nodes.lock().clone();
@@ -30,15 +30,15 @@ pub(crate) async fn watch(shared: Arc<Shared>, stop: Arc<AtomicBool>) -> Vec<Rei
         // A node that was cut off may believe in an old leader; the latest term is right.
         let latest = views.into_iter().flatten().max();
         let (term, leader) = latest.map_or((0, None), |(term, leader)| (term, leader));
-        if reigns
+        if leaders_over_time
             .last()
             .is_none_or(|last| (last.leader, last.term) != (leader, term))
         {
-            reigns.push(Reign { from, leader, term });
+            leaders_over_time.push(Leadership { from, leader, term });
         }
         tokio::time::sleep(INTERVAL).await;
     }
-    reigns
+    leaders_over_time
 }
 
 async fn view(http: &reqwest::Client, address: &str) -> Option<(u64, Option<u64>)> {

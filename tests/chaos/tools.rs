@@ -1,4 +1,4 @@
-//! What this machine offers for faults that a process cannot make by itself.
+//! Finds the external tools that some faults need: libfaketime, strace and mount.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -86,7 +86,6 @@ pub(crate) fn mount(at: &Path, megabytes: u64) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Unmounts it.
 pub(crate) fn unmount(at: &Path) -> bool {
     let output = Command::new("umount").arg(at).output();
     output.is_ok_and(|output| output.status.success())

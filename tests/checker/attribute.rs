@@ -1,4 +1,4 @@
-//! Whose are the bookings that nobody was told of? Each must be the doing of one unknown create.
+//! Attributes each booking that was never acknowledged to one create with an unknown outcome.
 //!
 //! An answered create names its booking. An unanswered one may have made a booking that clients meet later, in a list,
 //! say. Each such booking is matched with an unknown create of the same user that was called before anyone met the
@@ -91,7 +91,7 @@ fn strangers(operations: &[Operation], makers: &BTreeMap<Id, usize>) -> Vec<Stra
         let Some(answer) = &operation.answer else {
             continue;
         };
-        for view in answer.outcome.sights() {
+        for view in answer.outcome.views() {
             if makers.contains_key(&view.booking) {
                 continue;
             }

@@ -1,4 +1,4 @@
-//! What clients saw.
+//! Histories: the requests that clients sent, and the responses that they saw.
 //!
 //! A history is whole for its desks and users: whatever anybody does to their bookings is in it. Clients name only
 //! bookings that they were shown before, by an answer in it.
@@ -29,21 +29,18 @@ pub(crate) struct Record {
     pub(crate) call: u64,
     /// `Mesto-Min-Index`, if it sent one.
     pub(crate) min_index: Option<u64>,
-    /// What it asked.
     pub(crate) action: Action,
     /// What it was told. `None` is unknown: a time-out, a broken connection, a problem with `outcome: unknown`. The
     /// action may take effect at any later time, or never.
     pub(crate) answer: Option<Answer>,
 }
 
-/// An answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Answer {
     /// When it came, in ticks; not before the call.
     pub(crate) at: u64,
     /// `Mesto-Index`, if it carried one.
     pub(crate) index: Option<u64>,
-    /// What it said.
     pub(crate) outcome: Outcome,
 }
 
@@ -52,35 +49,23 @@ pub(crate) struct Answer {
 pub(crate) enum Action {
     /// A booking of consecutive slots. Slots are named by when they start, in any unit.
     Create {
-        /// For whom.
         user: Id,
-        /// Of which desk.
         desk: Id,
         /// Of which slots; at least one.
         slots: Vec<u64>,
-        /// The idempotency key.
         key: Option<Id>,
     },
-    /// The end of a booking.
     Cancel {
-        /// Whose.
         user: Id,
-        /// Which.
         booking: Id,
-        /// The idempotency key.
         key: Option<Id>,
     },
-    /// A booking's move to another place.
     Move {
-        /// Whose.
         user: Id,
-        /// Which.
         booking: Id,
-        /// To which desk.
         desk: Id,
         /// To which slots; at least one.
         slots: Vec<u64>,
-        /// The idempotency key.
         key: Option<Id>,
     },
     /// Which of these desks are free in which of these slots? Slots that had started are left out by who records.
@@ -96,16 +81,12 @@ pub(crate) enum Action {
     List {
         /// Whether any state would do.
         local: bool,
-        /// Whose.
         user: Id,
     },
-    /// One booking.
     Get {
         /// Whether any state would do.
         local: bool,
-        /// Whose.
         user: Id,
-        /// Which.
         booking: Id,
     },
 }
@@ -114,28 +95,23 @@ pub(crate) enum Action {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
     /// The booking that was made, cancelled, moved or asked for, as it is after that.
-    Booking(ReadView),
+    Booking(BookingView),
     /// Each desk and slot that is free, of those asked about.
     Free(Vec<(Id, u64)>),
     /// The user's active bookings: all of them, seen at one moment (one page), if `whole`.
     Bookings {
-        /// What was listed.
-        items: Vec<ReadView>,
+        items: Vec<BookingView>,
         /// Whether there are no others.
         whole: bool,
     },
-    /// A no.
     Refused(Refusal),
 }
 
 /// A booking as somebody saw it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ReadView {
-    /// Which.
+pub(crate) struct BookingView {
     pub(crate) booking: Id,
-    /// Of which desk.
     pub(crate) desk: Id,
-    /// Of which slots.
     pub(crate) slots: Vec<u64>,
     /// Whether it is not cancelled.
     pub(crate) active: bool,
@@ -143,18 +119,15 @@ pub(crate) struct ReadView {
     pub(crate) version: u64,
 }
 
-/// Why not.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Refusal {
     /// `slot_taken`: of the wanted slots, those that the booking in the way covers, as far as the answer tells.
     SlotTaken(Vec<u64>),
     /// `user_already_booked`.
     UserBooked,
-    /// `booking_cancelled`.
     BookingCancelled,
     /// `version_mismatch`, and which version it has.
     Version(u64),
-    /// `not_found`.
     NotFound,
     /// Another decision of the booking rules: nothing happened, and the key, if any, is used up.
     Other,
@@ -173,7 +146,6 @@ impl Action {
         }
     }
 
-    /// Whether it changes anything.
     pub(crate) fn is_write(&self) -> bool {
         match self {
             Self::Availability { .. } | Self::List { .. } | Self::Get { .. } => false,
@@ -193,7 +165,6 @@ impl Action {
         }
     }
 
-    /// The idempotency key.
     pub(crate) fn key(&self) -> Option<&Id> {
         match self {
             Self::Create { key, .. } | Self::Cancel { key, .. } | Self::Move { key, .. } => {
@@ -203,7 +174,6 @@ impl Action {
         }
     }
 
-    /// The booking that it names.
     pub(crate) fn booking(&self) -> Option<&Id> {
         match self {
             Self::Cancel { booking, .. }
@@ -216,7 +186,7 @@ impl Action {
 
 impl Outcome {
     /// The bookings that it shows.
-    pub(crate) fn sights(&self) -> &[ReadView] {
+    pub(crate) fn views(&self) -> &[BookingView] {
         match self {
             Self::Booking(view) => std::slice::from_ref(view),
             Self::Bookings { items, .. } => items,

@@ -1,4 +1,4 @@
-//! Is what the clients saw possible? A checker of linearizability for histories of bookings.
+//! A linearizability checker for histories of bookings.
 //!
 //! A history is what clients saw: who asked what, when, and what the answer was ([`history`]). It is *linearizable* if
 //! every operation can be given one moment between its call and its answer such that, carried out one after another at
@@ -49,8 +49,8 @@
 //!
 //! # Use
 //!
-//! `#[path = "../checker/mod.rs"] mod checker;` at the root of a test binary, with `#[expect(dead_code)]` where a part of
-//! it is not needed; then fill a [`history::History`] and [`check`] it.
+//! `#[path = "../checker/mod.rs"] mod checker;` at the root of a test binary, beside `mod rng` from `tests/harness`, with
+//! `#[expect(dead_code)]` where a part of it is not needed; then fill a [`history::History`] and [`check`] it.
 //!
 //! `tests/it/history_checker/` checks the checker: against brute force, against planted violations, against itself.
 

@@ -34,14 +34,12 @@ pub(crate) struct Object {
     items: Items,
 }
 
-/// Which object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Name {
     /// A slot of a desk.
     Desk(Id, u64),
     /// A slot of a user.
     User(Id, u64),
-    /// A booking.
     Booking(Id),
 }
 
@@ -61,7 +59,6 @@ impl Object {
         }
     }
 
-    /// How many operations concern it.
     pub(crate) fn len(&self) -> usize {
         match &self.items {
             Items::Holder(items) => items.len(),

@@ -1,4 +1,4 @@
-//! Log indexes keep to real time.
+//! Checks that log indexes agree with real time.
 //!
 //! Whoever asks after an answer with index *i* was given must be answered by a state that includes *i*: a linearizable
 //! read with index *i* or more, a write with more than *i*, since it is an entry of its own, decided later. That holds

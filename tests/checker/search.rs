@@ -1,4 +1,4 @@
-//! Is there an order that explains all answers of one object? Wing and Gong's search with Lowe's memory.
+//! The search for a linearization of one object's operations: Wing and Gong's algorithm with Lowe's memoization.
 //!
 //! Calls and returns stand in a linked list by time. The search takes an operation whose call comes before the first
 //! return in the list, if it is possible in the present state, lifts it off the list and goes on from the new state. If
@@ -21,9 +21,7 @@ use crate::rng::Rng;
 
 /// What operations do to an object of one kind.
 pub(crate) trait Step {
-    /// The state of an object.
     type State: Copy + Eq + Hash + std::fmt::Debug;
-    /// The first state.
     const START: Self::State;
     /// The state after it; `None` where it cannot have been answered as it was.
     fn apply(&self, state: Self::State) -> Option<Self::State>;
@@ -34,13 +32,11 @@ pub(crate) trait Step {
 /// One operation's part in an object.
 #[derive(Clone, Debug)]
 pub(crate) struct Item<S> {
-    /// Which operation.
     pub(crate) operation: usize,
     /// From when.
     pub(crate) call: u64,
     /// Until when; `None` if it may also never happen. Equal to another's call, they are concurrent.
     pub(crate) answer: Option<u64>,
-    /// What it does.
     pub(crate) step: S,
 }
 
@@ -79,7 +75,6 @@ pub(crate) fn search<S: Step>(items: &[Item<S>], budget: &mut u64) -> Found<S::S
     Found::Order
 }
 
-/// A search under way.
 struct Run<'a, S: Step> {
     items: &'a [Item<S>],
     list: List,
@@ -100,7 +95,6 @@ struct Run<'a, S: Step> {
     furthest: Option<(u64, Stuck<S::State>)>,
 }
 
-/// An operation that was taken.
 struct Taken<T> {
     item: usize,
     before: T,
@@ -153,7 +147,7 @@ impl<'a, S: Step> Run<'a, S> {
             }
             // Nodes are numbered by time, so what is beyond the first return has a greater number.
             Turn::May if self.at == MAY || self.at > self.first_return => {
-                self.note_failed();
+                self.note_stuck();
                 return self.go_back();
             }
             turn => match self.possible(turn, item) {
@@ -204,7 +198,7 @@ impl<'a, S: Step> Run<'a, S> {
         }
     }
 
-    fn note_failed(&mut self) {
+    fn note_stuck(&mut self) {
         let item = self.list.nodes[self.first_return].item;
         let time = self.items[item].answer.expect("it has a return");
         if self

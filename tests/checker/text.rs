@@ -15,9 +15,8 @@
 use std::fmt::Write as _;
 use std::str::SplitWhitespace;
 
-use super::history::{Action, Answer, History, Id, Outcome, ReadView, Record, Refusal};
+use super::history::{Action, Answer, BookingView, History, Id, Outcome, Record, Refusal};
 
-/// A history as text.
 pub(crate) fn write(history: &History) -> String {
     let mut text = String::new();
     for record in &history.records {
@@ -120,9 +119,9 @@ fn write_answer(text: &mut String, answer: &Answer) -> std::fmt::Result {
             taken.iter().try_for_each(|slot| write!(text, " {slot}"))
         }
         Outcome::Refused(Refusal::Version(version)) => write!(text, " {version}"),
-        other => other.sights().iter().try_for_each(|view| {
+        other => other.views().iter().try_for_each(|view| {
             let end = if view.active { "" } else { "!" };
-            let ReadView {
+            let BookingView {
                 booking,
                 desk,
                 slots,
@@ -302,7 +301,7 @@ fn read_refusal(name: &str, rest: &str) -> Option<Refusal> {
     rest.is_empty().then_some(refusal)
 }
 
-fn read_view(word: &str) -> Option<ReadView> {
+fn read_view(word: &str) -> Option<BookingView> {
     let (word, active) = match word.strip_suffix('!') {
         Some(word) => (word, false),
         None => (word, true),
@@ -310,7 +309,7 @@ fn read_view(word: &str) -> Option<ReadView> {
     let (booking, place) = word.split_once('@')?;
     let (desk, rest) = place.split_once(':')?;
     let (slots, version) = rest.split_once('/')?;
-    Some(ReadView {
+    Some(BookingView {
         booking: booking.into(),
         desk: desk.into(),
         slots: numbers(slots)?,

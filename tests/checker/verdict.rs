@@ -1,4 +1,4 @@
-//! What came of a check.
+//! The result of a check.
 
 use std::fmt;
 
@@ -8,7 +8,6 @@ use super::text;
 /// How many records of a violation are shown: the last ones, which lead up to it.
 const SHOWN: usize = 20;
 
-/// What came of a check.
 #[derive(Debug)]
 pub(crate) enum Verdict {
     /// Everything can be explained.
@@ -31,7 +30,6 @@ pub(crate) enum Verdict {
     },
 }
 
-/// What cannot be explained.
 #[derive(Clone, Debug)]
 pub(crate) struct Violation {
     /// In a sentence.
@@ -41,7 +39,6 @@ pub(crate) struct Violation {
 }
 
 impl Verdict {
-    /// Whether the check passed.
     pub(crate) fn is_linearizable(&self) -> bool {
         matches!(self, Self::Linearizable { .. })
     }

@@ -60,7 +60,7 @@ struct Coverage {
     kinds: [usize; 4],
     at_snapshot: usize,
     /// Nodes whose files were not the same after the cut: it really took something.
-    bitten: usize,
+    lost_data: usize,
     /// Snapshots that were cut off half-written.
     half_snapshots: usize,
     /// Starts that found tables of the state which a cut had left half-written or half-removed.
@@ -69,7 +69,7 @@ struct Coverage {
     purges: usize,
 }
 
-struct Field<'a> {
+struct Fixture<'a> {
     nodes: Nodes,
     disks: Vec<Disk>,
     people: People,
@@ -96,7 +96,7 @@ pub(crate) async fn run(
     }
     nodes.found(&NODES).await?;
     let people = People::prepare(&nodes, PEOPLE, rng).await?;
-    let mut field = Field {
+    let mut fixture = Fixture {
         nodes,
         disks,
         people,
@@ -106,30 +106,30 @@ pub(crate) async fn run(
     let mut kinds = Vec::new();
     while kinds.len() < count {
         let mut round = [Kind::All, Kind::One, Kind::Witness, Kind::CatchingUp];
-        field.rng.shuffle(&mut round);
+        fixture.rng.shuffle(&mut round);
         kinds.extend(round);
     }
     for (number, kind) in kinds.into_iter().take(count).enumerate() {
-        let moment = if field.rng.chance(0.5) {
+        let moment = if fixture.rng.chance(0.5) {
             Moment::Snapshot
         } else {
             Moment::AnyTime
         };
         let began = std::time::Instant::now();
-        let cut = field.make(kind, moment).await;
+        let cut = fixture.make(kind, moment).await;
         cut.with_context(|| format!("cut {number} ({kind:?}, {moment:?}) failed"))?;
         println!(
             "cut {number:3}  {:<10}  {:<8}  {:6} bookings acknowledged, all there  {:.1} s",
             format!("{kind:?}"),
             format!("{moment:?}"),
-            field.people.acknowledged(),
+            fixture.people.acknowledged(),
             began.elapsed().as_secs_f64()
         );
     }
-    field.coverage.report(count)
+    fixture.coverage.report(count)
 }
 
-impl Field<'_> {
+impl Fixture<'_> {
     async fn make(&mut self, kind: Kind, moment: Moment) -> anyhow::Result<()> {
         self.coverage.kinds[kind as usize] += 1;
         match kind {
@@ -237,7 +237,7 @@ impl Field<'_> {
         for (id, before) in victims.iter().zip(before) {
             self.disk(*id).repower()?;
             if contents(self.nodes.data(*id)) != before {
-                self.coverage.bitten += 1;
+                self.coverage.lost_data += 1;
             }
         }
         Ok(())
@@ -285,11 +285,11 @@ impl Coverage {
         println!(
             "{} disks lost something; {} snapshots were cut off half-written; {} starts found tables left over; \
              logs had been purged after {} cuts",
-            self.bitten, self.half_snapshots, self.leftovers, self.purges
+            self.lost_data, self.half_snapshots, self.leftovers, self.purges
         );
         if count >= 8 {
             ensure!(
-                self.bitten > 0,
+                self.lost_data > 0,
                 "no cut ever took anything: this run proves nothing"
             );
             ensure!(

@@ -34,7 +34,7 @@ const BLOCK_BYTES: usize = 4096;
 
 /// What is done to a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Harm {
+enum Damage {
     FlipBits(u64),
     ZeroBlock,
     NoiseBlock,
@@ -45,15 +45,15 @@ enum Harm {
     Delete,
 }
 
-const HARMS: [Harm; 8] = [
-    Harm::FlipBits(1),
-    Harm::FlipBits(16),
-    Harm::ZeroBlock,
-    Harm::NoiseBlock,
-    Harm::WrongBlock,
-    Harm::Truncate,
-    Harm::Append,
-    Harm::Delete,
+const DAMAGES: [Damage; 8] = [
+    Damage::FlipBits(1),
+    Damage::FlipBits(16),
+    Damage::ZeroBlock,
+    Damage::NoiseBlock,
+    Damage::WrongBlock,
+    Damage::Truncate,
+    Damage::Append,
+    Damage::Delete,
 ];
 
 /// What a damaged node did.
@@ -92,11 +92,11 @@ pub(crate) async fn run(
         let cluster = folder.join(format!("cluster-{done}"));
         fs::create_dir_all(&cluster)?;
         let trials = TRIALS_PER_CLUSTER.min(count - done);
-        let mut field = Field::prepare(&cluster, rng).await?;
+        let mut fixture = Fixture::prepare(&cluster, rng).await?;
         for number in done..done + trials {
-            field.trial(number, only, &mut coverage).await?;
+            fixture.trial(number, only, &mut coverage).await?;
         }
-        field.replace(&mut coverage).await?;
+        fixture.replace(&mut coverage).await?;
         done += trials;
     }
     println!(
@@ -114,41 +114,41 @@ pub(crate) async fn run(
     Ok(())
 }
 
-struct Field<'a> {
+struct Fixture<'a> {
     folder: PathBuf,
     nodes: Nodes,
     people: People,
     /// The node whose files are damaged. It is stopped between two trials.
-    patient: u64,
+    victim: u64,
     /// Whether it was killed, and not stopped.
     killed: bool,
     /// Whether it has run on damaged files of sled.
-    is_sled_harmed: bool,
+    is_sled_damaged: bool,
     rng: &'a mut Rng,
 }
 
-impl<'a> Field<'a> {
+impl<'a> Fixture<'a> {
     /// A cluster with some history, one node of which is stopped.
-    async fn prepare(folder: &Path, rng: &'a mut Rng) -> anyhow::Result<Field<'a>> {
+    async fn prepare(folder: &Path, rng: &'a mut Rng) -> anyhow::Result<Fixture<'a>> {
         let mut nodes = Nodes::new(folder, None)?;
         for id in 1..=3 {
             nodes.add(id, folder.join(format!("node-{id}")))?;
         }
         nodes.found(&[1, 2, 3]).await?;
         let people = People::prepare(&nodes, PEOPLE, rng).await?;
-        let mut field = Field {
+        let mut fixture = Fixture {
             folder: folder.to_owned(),
             nodes,
             people,
-            patient: 3,
+            victim: 3,
             killed: false,
-            is_sled_harmed: false,
+            is_sled_damaged: false,
             rng,
         };
-        field.load(1_500).await?;
-        field.nodes.converge().await?;
-        field.leave()?;
-        Ok(field)
+        fixture.load(1_500).await?;
+        fixture.nodes.converge().await?;
+        fixture.leave()?;
+        Ok(fixture)
     }
 
     async fn load(&mut self, for_ms: u64) -> anyhow::Result<()> {
@@ -164,23 +164,23 @@ impl<'a> Field<'a> {
         only: Option<&str>,
         coverage: &mut Coverage,
     ) -> anyhow::Result<()> {
-        let data = self.nodes.data(self.patient).to_owned();
+        let data = self.nodes.data(self.victim).to_owned();
         let pristine = self.folder.join("pristine");
         copy(&data, &pristine)?;
         let file = match only {
             Some(name) => data.join(name),
             None => self.any_file(&data)?,
         };
-        let (harm, size) = self.harm(&file)?;
+        let (damage, size) = self.damage(&file)?;
         let name = file.strip_prefix(&data)?.display().to_string();
         let ended = if self.killed { "killed" } else { "stopped" };
-        let what = format!("damage {number}: {harm:?} of {name} ({size} bytes), {ended}");
-        let (sound, verified) = self.nodes.verify(self.patient)?;
+        let what = format!("damage {number}: {damage:?} of {name} ({size} bytes), {ended}");
+        let (sound, verified) = self.nodes.verify(self.victim)?;
         no_panic(&verified).with_context(|| format!("{what}: mesto verify"))?;
         let began = Instant::now();
         let mut outcome = self.start_damaged().await.with_context(|| what.clone())?;
         if outcome == Outcome::Harmless {
-            self.is_sled_harmed |= file.starts_with(data.join("db/state"));
+            self.is_sled_damaged |= file.starts_with(data.join("db/state"));
             outcome = self.look_again().await.with_context(|| what.clone())?;
         }
         println!(
@@ -232,21 +232,21 @@ impl<'a> Field<'a> {
     }
 
     /// Damages a file; gives how, and how long it was.
-    fn harm(&mut self, file: &Path) -> anyhow::Result<(Harm, u64)> {
-        let harm = *self.rng.pick(&HARMS);
+    fn damage(&mut self, file: &Path) -> anyhow::Result<(Damage, u64)> {
+        let damage = *self.rng.pick(&DAMAGES);
         let mut bytes = fs::read(file).with_context(|| format!("read {}", file.display()))?;
         let size = bytes.len();
-        apply(harm, &mut bytes, self.rng);
-        if harm == Harm::Delete {
+        apply(damage, &mut bytes, self.rng);
+        if damage == Damage::Delete {
             fs::remove_file(file)?;
         } else {
             fs::write(file, &bytes)?;
         }
-        Ok((harm, u64::try_from(size)?))
+        Ok((damage, u64::try_from(size)?))
     }
 
     async fn start_damaged(&mut self) -> anyhow::Result<Outcome> {
-        let id = self.patient;
+        let id = self.victim;
         let logged = self.nodes.logged(id).len();
         self.nodes.start(id)?;
         let deadline = Instant::now() + PATIENCE;
@@ -289,18 +289,18 @@ impl<'a> Field<'a> {
     /// It has served rightly for a second, which may have been less than its scrub takes. If its directory is not sound, it must find
     /// that out by itself, though nobody asks it anything.
     async fn look_again(&mut self) -> anyhow::Result<Outcome> {
-        let (sound, said) = self.nodes.verify(self.patient)?;
+        let (sound, said) = self.nodes.verify(self.victim)?;
         no_panic(&said)?;
         if sound {
             return Ok(Outcome::Harmless);
         }
         // Only sled takes in damage without a word, and may show it some starts later. All else is checked whole at each start.
         ensure!(
-            self.is_sled_harmed,
+            self.is_sled_damaged,
             "it served, and is damaged afterwards:\n{said}"
         );
-        let logged = self.nodes.logged(self.patient).len();
-        self.nodes.start(self.patient)?;
+        let logged = self.nodes.logged(self.victim).len();
+        self.nodes.start(self.victim)?;
         let stopped = self.await_end(logged).await?;
         stopped.with_context(|| format!("it serves on, though it is damaged:\n{said}"))
     }
@@ -318,7 +318,7 @@ impl<'a> Field<'a> {
 
     /// All that a sound node can do.
     async fn serve_and_stop(&mut self) -> anyhow::Result<()> {
-        let id = self.patient;
+        let id = self.victim;
         self.nodes.converge().await?;
         self.people.check_locally(&self.nodes, id).await?;
         self.people.check(&self.nodes).await?;
@@ -332,18 +332,18 @@ impl<'a> Field<'a> {
     fn leave(&mut self) -> anyhow::Result<()> {
         self.killed = self.rng.chance(KILLED_SHARE);
         if self.killed {
-            self.nodes.kill(self.patient)
+            self.nodes.kill(self.victim)
         } else {
-            self.nodes.stop(self.patient)
+            self.nodes.stop(self.victim)
         }
     }
 
     /// The last words of the patient, if it has ended; they must be understandable.
     fn how_it_ended(&mut self, logged: usize) -> anyhow::Result<Option<String>> {
-        let Some(status) = self.nodes.ended(self.patient)? else {
+        let Some(status) = self.nodes.ended(self.victim)? else {
             return Ok(None);
         };
-        let said = self.nodes.logged(self.patient).split_off(logged);
+        let said = self.nodes.logged(self.victim).split_off(logged);
         no_panic(&said)?;
         ensure!(status.code() == Some(1), "it ended with {status}:\n{said}");
         let mut lines = said.lines().rev();
@@ -354,7 +354,7 @@ impl<'a> Field<'a> {
 
     /// What docs/operating/nodes.md tells an operator to do about a dead machine: a new node with a new number takes its place.
     async fn replace(&mut self, coverage: &mut Coverage) -> anyhow::Result<()> {
-        let (old, new) = (self.patient, self.patient + 1);
+        let (old, new) = (self.victim, self.victim + 1);
         self.nodes.kill(old)?;
         self.nodes
             .add(new, self.folder.join(format!("node-{new}")))?;
@@ -368,7 +368,7 @@ impl<'a> Field<'a> {
         self.nodes
             .succeed(&["cluster", "remove-node", "--id", &old.to_string()])?;
         self.nodes.forget(old)?;
-        (self.patient, self.is_sled_harmed) = (new, false);
+        (self.victim, self.is_sled_damaged) = (new, false);
         self.nodes.ready().await?;
         self.nodes.converge().await?;
         self.people.check_locally(&self.nodes, new).await?;
@@ -394,54 +394,54 @@ fn no_panic(said: &str) -> anyhow::Result<()> {
 
 /// Damages a file. A harm that changes nothing, like a block of zeros that is zeroed, is none, so it is done again
 /// elsewhere; where it never can be, as in a file of one block, a bit is flipped.
-fn apply(harm: Harm, bytes: &mut Vec<u8>, rng: &mut Rng) {
-    if harm == Harm::Delete {
+fn apply(damage: Damage, bytes: &mut Vec<u8>, rng: &mut Rng) {
+    if damage == Damage::Delete {
         return;
     }
     let whole = bytes.clone();
     for _ in 0..100 {
-        apply_once(harm, bytes, rng);
+        apply_once(damage, bytes, rng);
         if *bytes != whole {
             return;
         }
     }
-    apply_once(Harm::FlipBits(1), bytes, rng);
+    apply_once(Damage::FlipBits(1), bytes, rng);
     assert_ne!(*bytes, whole, "one bit is another");
 }
 
-fn apply_once(harm: Harm, bytes: &mut Vec<u8>, rng: &mut Rng) {
+fn apply_once(damage: Damage, bytes: &mut Vec<u8>, rng: &mut Rng) {
     let length = bytes.len();
     if length == 0 {
         // Nothing but growing can happen to an empty file.
         bytes.push(0x5a);
         return;
     }
-    match harm {
-        Harm::FlipBits(count) => {
+    match damage {
+        Damage::FlipBits(count) => {
             for _ in 0..count {
                 let block = block(bytes, rng);
                 block[rng.index(block.len())] ^= 1 << rng.below(8);
             }
         }
-        Harm::ZeroBlock => block(bytes, rng).fill(0),
-        Harm::NoiseBlock => {
+        Damage::ZeroBlock => block(bytes, rng).fill(0),
+        Damage::NoiseBlock => {
             let mut noise = rng.fork();
             for byte in block(bytes, rng) {
                 *byte = u8::try_from(noise.below(256)).expect("it is below 256");
             }
         }
-        Harm::WrongBlock => {
+        Damage::WrongBlock => {
             let other = block(bytes, rng).to_vec();
             for (byte, other) in block(bytes, rng).iter_mut().zip(other) {
                 *byte = other;
             }
         }
-        Harm::Truncate => bytes.truncate(rng.index(length)),
-        Harm::Append => {
+        Damage::Truncate => bytes.truncate(rng.index(length)),
+        Damage::Append => {
             let count = 1 + rng.index(10_000);
             bytes.resize(length + count, 0xa5);
         }
-        Harm::Delete => {}
+        Damage::Delete => {}
     }
 }
 

@@ -29,7 +29,6 @@ pub(crate) struct Disk {
 }
 
 impl Disk {
-    /// Makes and mounts a file system under `folder`.
     pub(crate) fn create(folder: &Path, name: &str) -> anyhow::Result<Disk> {
         let disk = Disk {
             image: folder.join(format!("{name}.image")),

@@ -1,4 +1,4 @@
-//! People who book and cancel without a pause, and remember what they were told.
+//! The workload: users who book and cancel without a pause, and record the responses.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -9,7 +9,9 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
-use crate::model::{Account, Asked, Booking, Bookings, Cell, Status, Wish, WrongAnswer, doubles};
+use crate::model::{
+    Account, Booking, Bookings, Cell, Operation, Request, Status, WrongAnswer, doubles,
+};
 use crate::nodes::{Nodes, OPERATOR};
 use crate::rng::Rng;
 
@@ -126,7 +128,6 @@ impl People {
         })
     }
 
-    /// How many bookings were acknowledged so far.
     pub(crate) fn acknowledged(&self) -> usize {
         let accounts = self.people.iter().map(|person| &person.account);
         accounts.map(|account| account.acknowledged.len()).sum()
@@ -243,11 +244,11 @@ impl Person {
         stop: Arc<AtomicBool>,
     ) -> anyhow::Result<Person> {
         while !stop.load(Ordering::SeqCst) {
-            let wish = self.wish(&desks, first_s);
+            let operation = self.operation(&desks, first_s);
             self.asked += 1;
-            let mut asked = Asked {
+            let mut asked = Request {
                 key: format!("{}-{}", self.name, self.asked),
-                wish,
+                operation,
                 may_have_happened: false,
             };
             let mut settled = false;
@@ -266,13 +267,13 @@ impl Person {
         Ok(self)
     }
 
-    fn wish(&mut self, desks: &[String], first_s: i64) -> Wish {
+    fn operation(&mut self, desks: &[String], first_s: i64) -> Operation {
         let free = |(_, booking): &(&String, &Booking)| booking.status == Status::Active;
         if self.rng.chance(CANCEL_SHARE) && !self.account.acknowledged.is_empty() {
             let at = self.rng.index(self.account.acknowledged.len());
             let mut from = self.account.acknowledged.iter().skip(at);
             if let Some((id, _)) = from.find(free) {
-                return Wish::Cancel(id.clone());
+                return Operation::Cancel(id.clone());
             }
         }
         let (desks, hours) = if self.rng.chance(HOT_SHARE) {
@@ -281,7 +282,7 @@ impl Person {
             (desks, DAYS * 24)
         };
         let hour = i64::try_from(self.rng.below(hours)).expect("a few thousand hours");
-        Wish::Book(Cell {
+        Operation::Book(Cell {
             desk: self.rng.pick(desks).clone(),
             starts_s: first_s + hour * 60 * 60,
         })
@@ -292,7 +293,7 @@ impl Person {
         &mut self,
         http: &reqwest::Client,
         url: &str,
-        asked: &mut Asked,
+        asked: &mut Request,
     ) -> anyhow::Result<bool> {
         match self.ask(http, url, asked).await? {
             Outcome::Done(id) => {
@@ -316,17 +317,17 @@ impl Person {
         &self,
         http: &reqwest::Client,
         url: &str,
-        asked: &Asked,
+        asked: &Request,
     ) -> anyhow::Result<Outcome> {
-        let (path, body) = match &asked.wish {
-            Wish::Book(cell) => {
+        let (path, body) = match &asked.operation {
+            Operation::Book(cell) => {
                 let starts_at = jiff::Timestamp::from_second(cell.starts_s)?.to_string();
                 (
                     "/bookings".to_owned(),
                     json!({ "desk": cell.desk, "starts_at": starts_at }),
                 )
             }
-            Wish::Cancel(id) => (format!("/bookings/{id}/cancel"), json!({})),
+            Operation::Cancel(id) => (format!("/bookings/{id}/cancel"), json!({})),
         };
         let answer = call(
             http,

@@ -1,4 +1,4 @@
-//! Real nodes on real disks that lose power or are damaged: `scripts/power-cuts` runs this.
+//! Power cut and file damage tests on real nodes and real disks. `scripts/power-cuts` runs them.
 //!
 //! What the operating system does between two steps is not decided by the seed, so a replay makes the same plan and not
 //! the same microseconds; a plan that failed once is worth some replays.
@@ -58,8 +58,8 @@ fn main() -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    model::check_yourself();
-    println!("the ledger finds each contradiction that was planted in it");
+    model::self_test();
+    println!("the model finds each contradiction that was planted in it");
     if options.cuts == 0 && options.damages == 0 {
         println!("scripts/power-cuts makes power cuts and damages files");
         return ExitCode::SUCCESS;

@@ -1,4 +1,4 @@
-//! What each person was told, and whether the cluster still says the same.
+//! The model of each user's acknowledged bookings, and its comparison with the cluster.
 //!
 //! A person asks for one thing at a time, so what was acknowledged to them is exact: a booking that was answered 201 is
 //! there until a cancel of it is answered 200. What was not answered, or answered with an honest "unknown", may have
@@ -19,16 +19,16 @@ pub(crate) struct Cell {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) enum Wish {
+pub(crate) enum Operation {
     Book(Cell),
     Cancel(String),
 }
 
 /// A request under its idempotency key.
 #[derive(Clone, Debug)]
-pub(crate) struct Asked {
+pub(crate) struct Request {
     pub(crate) key: String,
-    pub(crate) wish: Wish,
+    pub(crate) operation: Operation,
     /// Whether it may have happened: not when every answer so far was that nothing was applied.
     pub(crate) may_have_happened: bool,
 }
@@ -52,17 +52,17 @@ pub(crate) type Bookings = BTreeMap<String, Booking>;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Account {
     pub(crate) acknowledged: Bookings,
-    pub(crate) open: Vec<Asked>,
+    pub(crate) open: Vec<Request>,
     /// Some requests that were answered, with the booking that each gave: asked again they must give the same.
-    pub(crate) answered: Vec<(Asked, String)>,
+    pub(crate) answered: Vec<(Request, String)>,
 }
 
 impl Account {
     /// Notes that a request was carried out; `id` is the booking that was answered.
-    pub(crate) fn done(&mut self, asked: &Asked, id: &str) {
-        let (cell, status) = match &asked.wish {
-            Wish::Book(cell) => (cell.clone(), Status::Active),
-            Wish::Cancel(id) => {
+    pub(crate) fn done(&mut self, asked: &Request, id: &str) {
+        let (cell, status) = match &asked.operation {
+            Operation::Book(cell) => (cell.clone(), Status::Active),
+            Operation::Cancel(id) => {
                 let booking = &self.acknowledged[id];
                 (booking.cell.clone(), Status::Cancelled)
             }
@@ -85,14 +85,14 @@ impl Account {
                 Some(is) => found.push(format!("{id} was acknowledged as {told:?}, but is {is:?}")),
             }
         }
-        let mut unexplained: Vec<&Asked> = self.open.iter().collect();
+        let mut unexplained: Vec<&Request> = self.open.iter().collect();
         for (id, is) in listed {
             if self.acknowledged.contains_key(id) {
                 continue;
             }
-            let explains = |asked: &&Asked| {
+            let explains = |asked: &&Request| {
                 asked.may_have_happened
-                    && matches!(&asked.wish, Wish::Book(cell) if *cell == is.cell)
+                    && matches!(&asked.operation, Operation::Book(cell) if *cell == is.cell)
             };
             match unexplained.iter().position(explains) {
                 Some(at) => drop(unexplained.remove(at)),
@@ -104,7 +104,8 @@ impl Account {
 
     fn may_be_cancelled(&self, booking: &str) -> bool {
         self.open.iter().any(|asked| {
-            asked.may_have_happened && matches!(&asked.wish, Wish::Cancel(id) if id == booking)
+            asked.may_have_happened
+                && matches!(&asked.operation, Operation::Cancel(id) if id == booking)
         })
     }
 }
@@ -133,7 +134,7 @@ pub(crate) fn doubles<'a>(everyone: impl IntoIterator<Item = &'a Bookings>) -> V
 }
 
 /// Plants each contradiction and demands that it is found: a check that cannot fail is none.
-pub(crate) fn check_yourself() {
+pub(crate) fn self_test() {
     let cell = |desk: &str, starts_s| Cell {
         desk: desk.to_owned(),
         starts_s,
@@ -142,16 +143,16 @@ pub(crate) fn check_yourself() {
         cell: cell(desk, starts_s),
         status,
     };
-    let asked = |wish, may_have_happened| Asked {
+    let asked = |operation, may_have_happened| Request {
         key: "key".to_owned(),
-        wish,
+        operation,
         may_have_happened,
     };
     let mut account = Account::default();
     for (id, desk) in [("kept", "a"), ("gone", "b")] {
-        account.done(&asked(Wish::Book(cell(desk, 1)), true), id);
+        account.done(&asked(Operation::Book(cell(desk, 1)), true), id);
     }
-    account.done(&asked(Wish::Cancel("gone".to_owned()), true), "gone");
+    account.done(&asked(Operation::Cancel("gone".to_owned()), true), "gone");
     let sound = account.acknowledged.clone();
     let expect = |account: &Account, listed: &Bookings, part: &str| {
         let found = account.contradictions(listed);
@@ -179,13 +180,13 @@ pub(crate) fn check_yourself() {
     expect(&account, &phantom, "nobody asked for new");
 
     // An unknown request explains one booking, and one that was certainly not applied explains none.
-    account.open = vec![asked(Wish::Book(cell("d", 2)), false)];
+    account.open = vec![asked(Operation::Book(cell("d", 2)), false)];
     expect(&account, &phantom, "nobody asked for new");
-    account.open = vec![asked(Wish::Book(cell("d", 2)), true)];
+    account.open = vec![asked(Operation::Book(cell("d", 2)), true)];
     assert!(account.contradictions(&phantom).is_empty());
     phantom.insert("twice".to_owned(), booking("d", 2, Status::Active));
     expect(&account, &phantom, "nobody asked for twice");
-    account.open = vec![asked(Wish::Cancel("kept".to_owned()), true)];
+    account.open = vec![asked(Operation::Cancel("kept".to_owned()), true)];
     assert!(account.contradictions(&cancelled).is_empty());
 
     let one = Bookings::from([("x".to_owned(), booking("a", 1, Status::Active))]);

@@ -1,4 +1,4 @@
-//! The processes of a cluster, each with a directory of its own, and what operators do with them.
+//! Starts, stops and operates the processes of a cluster, each with a directory of its own.
 
 use std::fs::{self, File};
 use std::net::TcpListener;
@@ -23,7 +23,6 @@ const STOP_PATIENCE: Duration = Duration::from_secs(20);
 const SETTINGS: &str = "[raft]\nsnapshot_every_entries = 300\nkeep_log_entries = 40\n\
                         [sign_in]\naccess_token_ttl_s = 86_400\n[log]\nlevel = \"info\"\n";
 
-/// The nodes of one cluster, running or not.
 pub(crate) struct Nodes {
     folder: PathBuf,
     nodes: Vec<NodeProcess>,

@@ -1,4 +1,4 @@
-//! What `cargo test` passes to every test binary, for those that have no tests by name.
+//! The arguments that `cargo test` passes to every test binary, for those without the standard harness.
 
 /// Flattened into the arguments of such a binary.
 #[derive(Debug, clap::Args)]

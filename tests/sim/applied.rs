@@ -1,4 +1,4 @@
-//! What was applied, by every node, entry by entry: the strongest thing that can be compared.
+//! Checks that every node applies the same command with the same reply at each log index.
 //!
 //! Every node's application is wrapped. For each log index the first node to apply it writes down the command, the
 //! replicated time and the reply; every other node, and the same one after each restart, must come to the same.
@@ -31,20 +31,19 @@ struct Entry {
 }
 
 #[derive(Default)]
-struct Book {
+struct Entries {
     entries: BTreeMap<u64, Entry>,
     /// Where each command's key was met first.
     keys: BTreeMap<DedupKey, u64>,
 }
 
 /// What was applied in a run.
-pub(crate) struct Ledger {
+pub(crate) struct AppliedLog {
     shared: Arc<Shared>,
-    book: Mutex<Book>,
+    book: Mutex<Entries>,
 }
 
-impl Ledger {
-    /// Nothing yet.
+impl AppliedLog {
     pub(crate) fn new(shared: Arc<Shared>) -> Self {
         Self {
             shared,
@@ -108,7 +107,7 @@ impl Ledger {
     }
 
     /// Counts what is worth counting.
-    fn look_at(&self, book: &mut Book, index: u64, command: &[u8], reply: &[u8]) {
+    fn look_at(&self, book: &mut Entries, index: u64, command: &[u8], reply: &[u8]) {
         let Ok(Envelope { dedup, command, .. }) = Envelope::decode(command) else {
             self.shared
                 .fail("nothing unasked", format!("entry {index} is no command"));
@@ -134,13 +133,13 @@ impl Ledger {
 }
 
 /// An application whose every step is entered into the ledger.
-pub(crate) struct Entered {
+pub(crate) struct RecordingApp {
     pub(crate) app: Arc<dyn App>,
     pub(crate) node: NodeId,
-    pub(crate) ledger: Arc<Ledger>,
+    pub(crate) applied_log: Arc<AppliedLog>,
 }
 
-impl App for Entered {
+impl App for RecordingApp {
     fn formats(&self) -> RangeInclusive<u32> {
         self.app.formats()
     }
@@ -149,10 +148,10 @@ impl App for Entered {
         let reply = self.app.apply(transaction, stamp, command);
         // A read that failed is latched: the group will not be committed, and the node stops.
         if transaction.error().is_none() {
-            self.ledger.enter(self.node, stamp, command, &reply);
+            self.applied_log.enter(self.node, stamp, command, &reply);
         } else {
             note!(
-                self.ledger.shared,
+                self.applied_log.shared,
                 "node {} could not read what entry {} needs",
                 self.node,
                 stamp.index

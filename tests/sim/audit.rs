@@ -1,4 +1,4 @@
-//! The bookings that are left at the end, read from the stored bytes alone and judged by the naive rules.
+//! Audits of the stored state: bookings are read from the bytes alone and checked by naive rules.
 //!
 //! Nothing here uses the sheets and indexes by which the domain decides; they are what is audited.
 
@@ -33,16 +33,16 @@ use mesto_booking::{
 use mesto_raft::NodeId;
 use mesto_storage::{Order, StorageError};
 
-use self::groups::Bundles;
+use self::groups::GroupsAndSeries;
 use self::ledger::Ledger;
 use self::reminders::Reminders;
 use self::rules::{Blocks, check_zone};
 use self::statistics::Place;
 use self::timers::Timers;
-use self::waitlist::{Served, Waits};
+use self::waitlist::{Promoted, Waits};
 use crate::checker::history::{Action, History, Outcome, Record, Refusal};
 use crate::clients::FIRST_SLOT;
-use crate::clients::rules::RULED_ZONE;
+use crate::clients::rules::RULES_ZONE;
 use crate::coverage::Event;
 use crate::machine::Running;
 use crate::shared::Shared;
@@ -99,34 +99,38 @@ pub(crate) fn audit(world: &World) {
         }
     }
     let (pairs, now_ms) = state;
-    let books = Books::read(pairs);
-    let history = world.town.history.lock();
-    let found = books.and_then(|mut books| {
-        books.note_who_was_told(&world.town.reminded.lock());
-        books.check_overlaps()?;
-        books.check_sheets()?;
-        books.check_rules()?;
-        books.ledger.check(&books.bookings)?;
-        statistics::check(&books.counts, books.bookings.values())?;
-        books.check_timers(*now_ms)?;
+    let stored_state = Stored::read(pairs);
+    let history = world.clients.history.lock();
+    let found = stored_state.and_then(|mut stored_state| {
+        stored_state.note_who_was_told(&world.clients.reminded.lock());
+        stored_state.check_overlaps()?;
+        stored_state.check_sheets()?;
+        stored_state.check_rules()?;
+        stored_state.ledger.check(&stored_state.bookings)?;
+        statistics::check(&stored_state.counts, stored_state.bookings.values())?;
+        stored_state.check_timers(*now_ms)?;
         let released = |booking: &&Booking| booking.released_at.is_some();
-        for _ in books.bookings.values().filter(released) {
+        for _ in stored_state.bookings.values().filter(released) {
             world.shared.count(Event::NoShow);
         }
-        for _ in 0..books.check_reminders(*now_ms)? {
+        for _ in 0..stored_state.check_reminders(*now_ms)? {
             world.shared.count(Event::Reminded);
         }
-        let told = books.check_waits(*now_ms)?;
+        let told = stored_state.check_waits(*now_ms)?;
         for _ in &told.served {
-            world.shared.count(Event::Served);
+            world.shared.count(Event::Promoted);
         }
         for _ in 0..told.expired {
             world.shared.count(Event::HoldExpired);
         }
-        books.bundles.check(&books.bookings)?;
-        let acknowledged = world.town.bundles.lock();
-        books.bundles.check_acknowledged(&acknowledged)?;
-        books.check_history(&history)
+        stored_state
+            .groups_and_series
+            .check(&stored_state.bookings)?;
+        let acknowledged = world.clients.groups_and_series.lock();
+        stored_state
+            .groups_and_series
+            .check_acknowledged(&acknowledged)?;
+        stored_state.check_history(&history)
     });
     if let Err(what) = found {
         world.shared.fail("audit", what);
@@ -139,16 +143,18 @@ pub(crate) fn look_at(shared: &Shared, id: NodeId, running: &Running) {
     let Ok((pairs, now_ms)) = everything(running) else {
         return;
     };
-    let found = Books::read(&pairs).and_then(|books| {
-        books.check_overlaps()?;
-        books.check_sheets()?;
-        books.check_rules()?;
-        statistics::check(&books.counts, books.bookings.values())?;
-        books.check_timers(now_ms)?;
-        books.check_waits(now_ms)?;
-        books.check_reminders(now_ms)?;
-        books.bundles.check(&books.bookings)?;
-        books.ledger.check(&books.bookings)
+    let found = Stored::read(&pairs).and_then(|stored_state| {
+        stored_state.check_overlaps()?;
+        stored_state.check_sheets()?;
+        stored_state.check_rules()?;
+        statistics::check(&stored_state.counts, stored_state.bookings.values())?;
+        stored_state.check_timers(now_ms)?;
+        stored_state.check_waits(now_ms)?;
+        stored_state.check_reminders(now_ms)?;
+        stored_state
+            .groups_and_series
+            .check(&stored_state.bookings)?;
+        stored_state.ledger.check(&stored_state.bookings)
     });
     if let Err(what) = found {
         shared.fail("audit", format!("on node {id}: {what}"));
@@ -171,7 +177,7 @@ pub(crate) fn next_due(running: &Running) -> Result<Option<Instant>, StorageErro
 }
 
 #[derive(Default)]
-struct Books {
+struct Stored {
     users: BTreeMap<UserId, User>,
     bookings: BTreeMap<BookingId, Booking>,
     of_users: BTreeSet<(UserId, BookingId)>,
@@ -179,7 +185,7 @@ struct Books {
     user_sheets: BTreeSet<(UserId, u32, u64, u64, BookingId)>,
     blocks: Blocks,
     ledger: Ledger,
-    bundles: Bundles,
+    groups_and_series: GroupsAndSeries,
     counts: BTreeMap<Place, Counts>,
     timers: Timers,
     waits: Waits,
@@ -187,15 +193,15 @@ struct Books {
     ruled_zones: BTreeSet<ZoneId>,
 }
 
-impl Books {
+impl Stored {
     fn read(pairs: &Pairs) -> Result<Self, String> {
-        let mut books = Self::default();
+        let mut stored_state = Self::default();
         for (key, value) in pairs {
-            books
+            stored_state
                 .take(key, value)
                 .map_err(|error| format!("a stored value of kind {:#04x}: {error}", key[0]))?;
         }
-        Ok(books)
+        Ok(stored_state)
     }
 
     fn take(&mut self, key: &[u8], value: &[u8]) -> Result<(), codec::DecodeError> {
@@ -242,11 +248,11 @@ impl Books {
             }
             GROUP => {
                 let group: Group = codec::decode(value)?;
-                self.bundles.groups.insert(group.id, group);
+                self.groups_and_series.groups.insert(group.id, group);
             }
             SERIES => {
                 let series: Series = codec::decode(value)?;
-                self.bundles.series.insert(series.id, series);
+                self.groups_and_series.series.insert(series.id, series);
             }
             LEDGER => self.ledger.records.push(codec::decode(value)?),
             DESK_MONTH => {
@@ -284,7 +290,7 @@ impl Books {
             HALL => {
                 let hall: Hall = codec::decode(value)?;
                 let zones = hall.zones.into_iter();
-                let ruled = zones.filter(|zone| zone.name.as_str() == RULED_ZONE);
+                let ruled = zones.filter(|zone| zone.name.as_str() == RULES_ZONE);
                 self.ruled_zones.extend(ruled.map(|zone| zone.id));
             }
             BLOCK => self.blocks.blocks.push(codec::decode(value)?),
@@ -301,7 +307,6 @@ impl Books {
         Ok(())
     }
 
-    /// Buffers, quotas and blocks.
     fn check_rules(&self) -> Result<(), String> {
         let active: Vec<&Booking> = self.active().collect();
         let is_ruled = |booking: &&Booking| {
@@ -340,7 +345,7 @@ impl Books {
     }
 
     /// Those who wait, and those who were served.
-    fn check_waits(&self, now_ms: u64) -> Result<Served, String> {
+    fn check_waits(&self, now_ms: u64) -> Result<Promoted, String> {
         self.waits
             .check(&self.ledger.records, &self.bookings, now_ms)
     }

@@ -1,4 +1,4 @@
-//! Planted bugs: what a check is worth is what it catches.
+//! Planted bugs, which show that the checks can fail.
 //!
 //! Each bug is planted from outside, where the simulation hands a node its disk, its application or its replica; only
 //! two are switches in the product, since nothing outside can make a leader restore itself, or the log's writer do
@@ -26,15 +26,12 @@ use crate::plan::Fault;
 
 macro_rules! bugs {
     ($($name:ident = $text:literal, $check:literal, $seeds:literal, [$($fault:ident),*], $what:literal;)*) => {
-        /// A bug that a run is to catch.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
         pub(crate) enum Bug { $($name,)* }
 
         impl Bug {
-            /// All of them.
             pub(crate) const ALL: &'static [Self] = &[$(Self::$name,)*];
 
-            /// Its name on the command line.
             pub(crate) fn name(self) -> &'static str {
                 match self { $(Self::$name => $text,)* }
             }
@@ -86,7 +83,6 @@ bugs! {
 }
 
 impl Bug {
-    /// The bug of that name.
     pub(crate) fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|bug| bug.name() == name)
     }

@@ -1,4 +1,4 @@
-//! What clients do: book, move, cancel, look, sign in and out; on any node, with retries, giving up and switching.
+//! Simulated clients: they book, move, cancel, read, and sign in and out, on any node and with retries.
 //!
 //! All clients share a few users, desks and slots, so that nearly every write competes with another.
 
@@ -25,18 +25,16 @@ use serde_json::{Value, json};
 
 use self::responses::{instant, instant_ms, view};
 use crate::checker::history::Id;
-use crate::clients::state::Town;
+use crate::clients::state::Clients;
 use crate::http::Response;
 use crate::rng::Rng;
 
-/// The slug of the one space.
 pub(crate) const SPACE: &str = "nevsky";
 /// The day that clients fight for, and its first slot, in hours since the epoch.
 pub(crate) const DAY: &str = "2026-03-05";
 pub(crate) const FIRST_SLOT: u64 = 492_416;
 /// How long a patient client waits for an answer, in milliseconds.
 const PATIENCE_MS: u64 = 7_000;
-/// How often a client tries again at the most.
 const TRIES: u64 = 6;
 
 /// How long the one who looks back waits before it asks again.
@@ -47,7 +45,6 @@ fn password(user: u64) -> String {
     format!("password of user {user}")
 }
 
-/// A user's e-mail address.
 pub(crate) fn email(user: u64) -> String {
     format!("u{user}@example.com")
 }
@@ -57,10 +54,9 @@ pub(crate) fn user_name(user: u64) -> Id {
     Id::from(format!("u{user}"))
 }
 
-/// A client.
 pub(crate) struct Client {
     number: u64,
-    town: Arc<Town>,
+    clients: Arc<Clients>,
     rng: Rng,
     keys: u64,
     node: NodeId,
@@ -84,13 +80,12 @@ enum Ended {
 }
 
 impl Client {
-    /// Client number so-and-so.
-    pub(crate) fn new(town: &Arc<Town>, number: u64) -> Self {
-        let mut rng = Rng::new(town.plan.seed, &format!("client {number}"));
-        let node = *rng.pick(&town.nodes.lock());
+    pub(crate) fn new(clients: &Arc<Clients>, number: u64) -> Self {
+        let mut rng = Rng::new(clients.plan.seed, &format!("client {number}"));
+        let node = *rng.pick(&clients.nodes.lock());
         Self {
             number,
-            town: Arc::clone(town),
+            clients: Arc::clone(clients),
             rng,
             keys: 0,
             node,
@@ -99,60 +94,59 @@ impl Client {
         }
     }
 
-    /// Lives until the town closes.
-    pub(crate) async fn live(mut self) {
-        while !self.town.is_closing() {
-            let think_ms = self.rng.between(0, 2 * self.town.plan.load.think_ms);
+    pub(crate) async fn run(mut self) {
+        while !self.clients.is_closing() {
+            let think_ms = self.rng.between(0, 2 * self.clients.plan.load.think_ms);
             tokio::time::sleep(Duration::from_millis(think_ms)).await;
             if self.rng.chance(0.1) {
                 self.switch();
             }
-            if self.rng.chance(self.town.plan.load.watched) {
+            if self.rng.chance(self.clients.plan.load.check_in) {
                 if self.rng.chance(0.5) {
-                    self.watched().await;
+                    self.use_check_in_hall().await;
                 } else {
-                    self.wait().await;
+                    self.use_waitlist().await;
                 }
                 continue;
             }
             match self.rng.below(100) {
                 0..24 => self.create().await,
-                24..28 => self.together().await,
+                24..28 => self.group_or_series().await,
                 28..39 => self.cancel().await,
-                39..48 => self.relocate().await,
+                39..48 => self.move_booking().await,
                 48..58 => self.look_around().await,
-                58..65 => self.ruled().await,
-                65..69 => self.watched().await,
-                69..73 => self.wait().await,
+                58..65 => self.use_rules_hall().await,
+                65..69 => self.use_check_in_hall().await,
+                69..73 => self.use_waitlist().await,
                 73..78 => self.list().await,
                 78..86 => self.look_at_one().await,
                 86..93 => self.account().await,
-                93..96 => self.upkeep().await,
+                93..96 => self.maintenance().await,
                 _ => self.administer().await,
             }
         }
-        *self.town.left.lock() += 1;
+        *self.clients.left.lock() += 1;
     }
 
-    /// After the trouble is over: asks everything once more until it is answered, so that what was lost shows.
-    pub(crate) async fn look_back(mut self) {
+    /// After the fault phase is over: asks everything once more until it is answered, so that what was lost shows.
+    pub(crate) async fn final_reads(mut self) {
         for _ in 0..3 {
             while !self.availability(false, None).await {
                 self.ask_elsewhere().await;
             }
         }
-        for user in 0..self.town.plan.load.users {
+        for user in 0..self.clients.plan.load.users {
             while !self.bookings_of(user, false, None).await {
                 self.ask_elsewhere().await;
             }
         }
-        let known = self.town.bookings.lock().clone();
+        let known = self.clients.bookings.lock().clone();
         for (user, booking) in known {
             while !self.booking_of(user, booking.clone(), false).await {
                 self.ask_elsewhere().await;
             }
         }
-        self.town.looked_back.store(true, Ordering::Relaxed);
+        self.clients.final_reads_done.store(true, Ordering::Relaxed);
     }
 
     /// A node whose disk is lost may never answer.
@@ -162,7 +156,7 @@ impl Client {
     }
 
     fn switch(&mut self) {
-        self.node = *self.rng.pick(&self.town.nodes.lock());
+        self.node = *self.rng.pick(&self.clients.nodes.lock());
     }
 
     fn key(&mut self) -> Id {
@@ -171,20 +165,20 @@ impl Client {
     }
 
     fn user(&mut self) -> u64 {
-        self.rng.below(self.town.plan.load.users)
+        self.rng.below(self.clients.plan.load.users)
     }
 
     fn patience_ms(&mut self) -> u64 {
-        if self.rng.chance(self.town.plan.load.impatience) {
+        if self.rng.chance(self.clients.plan.load.impatience) {
             self.rng.between(5, 400)
         } else {
-            self.town.plan.load.patience_ms
+            self.clients.plan.load.patience_ms
         }
     }
 
     fn wanted(&mut self) -> (Id, Vec<u64>) {
-        let desk = self.rng.pick(&self.town.desks.lock()).clone();
-        let all = self.town.plan.load.slots;
+        let desk = self.rng.pick(&self.clients.desks.lock()).clone();
+        let all = self.clients.plan.load.slots;
         let first = self.rng.below(all);
         let length = self.rng.between(1, 3).min(all - first);
         let slots = (0..length)

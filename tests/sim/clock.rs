@@ -16,7 +16,6 @@ pub(crate) struct WallClock {
 }
 
 impl WallClock {
-    /// A clock that is right.
     pub(crate) fn new(shared: Arc<Shared>) -> Self {
         Self {
             shared,
@@ -29,7 +28,6 @@ impl WallClock {
         self.off_ms.fetch_add(by_ms, Ordering::Relaxed);
     }
 
-    /// How far it is off.
     pub(crate) fn off_ms(&self) -> i64 {
         self.off_ms.load(Ordering::Relaxed)
     }

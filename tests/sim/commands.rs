@@ -13,7 +13,6 @@ macro_rules! kinds {
             $($(concat!("command: ", stringify!($group), " ", stringify!($name)),)*)*
         ];
 
-        /// Which of [`KINDS`] it is.
         pub(crate) fn kind(command: &Command) -> Option<&'static str> {
             Some(match command {
                 $(Command::$plain { .. } => concat!("command: ", stringify!($plain)),)*

@@ -1,4 +1,4 @@
-//! How often everything that a run is for really happened.
+//! Counts how often each fault and event happened.
 //!
 //! A simulator that injects nothing finds nothing. Each fault and each event has a name here, and over a run of a
 //! hundred seeds or more each name must have fired: see [`Event::all`].
@@ -9,7 +9,6 @@ use crate::commands::KINDS;
 
 macro_rules! events {
     ($($name:ident = $text:literal;)*) => {
-        /// Something that a run counts.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
         pub(crate) enum Event {
             $($name,)*
@@ -109,17 +108,17 @@ events! {
     Cancelled = "booking: cancelled";
     SlotTaken = "booking: refused, slot taken";
     UserBooked = "booking: refused, user is elsewhere";
-    RuledBooked = "rules: booked under them";
-    RuledMoved = "rules: moved under them";
+    BookedWithRules = "rules: booked under them";
+    MovedWithRules = "rules: moved under them";
     BufferRequired = "rules: refused, buffer";
     QuotaExceeded = "rules: refused, quota";
     DeskBlocked = "rules: refused, desk blocked";
     DeskInactive = "rules: refused, desk switched off";
     Asked = "rules: asked beforehand";
-    GroupBooked = "together: group booked";
-    SeriesBooked = "together: series booked";
-    Conflicts = "together: refused, conflicts";
-    CancelledTogether = "together: cancelled";
+    GroupBooked = "groups, series: group booked";
+    SeriesBooked = "groups, series: series booked";
+    Conflicts = "groups, series: refused, conflicts";
+    GroupOrSeriesCancelled = "groups, series: cancelled";
     Blocked = "block: made";
     BlockInTheWay = "block: refused, bookings in the way";
     Unblocked = "block: removed";
@@ -127,26 +126,26 @@ events! {
     Redrawn = "admin: redrew a hall";
     RedrawnElsewhere = "admin: redrawing refused, changed meanwhile";
     RedrawnOld = "admin: redrawing refused, from a second window";
-    WatchedBooked = "check-in: booked where it is asked";
-    WatchedMoved = "check-in: moved where it is asked";
+    BookedWithCheckIn = "check-in: booked where it is asked";
+    MovedWithCheckIn = "check-in: moved where it is asked";
     CheckedIn = "check-in: somebody came";
     CheckedInAtDesk = "check-in: somebody came, by the desk's code";
     CheckInTooLate = "check-in: refused, too late";
     NoShow = "check-in: nobody came, desk released";
     Reminded = "reminders: somebody was reminded";
-    WaitJoined = "waiting list: joined";
-    WaitLeft = "waiting list: left";
-    SlotFree = "waiting list: refused, a desk is free";
-    AlreadyWaiting = "waiting list: refused, waits for that already";
-    Served = "waiting list: served";
-    HoldConfirmed = "waiting list: hold confirmed";
-    HeldMoved = "waiting list: what was held was moved";
-    HoldExpired = "waiting list: hold expired";
-    Letter = "mail: letters";
-    LetterTwice = "mail: letters twice";
-    LetterStuck = "mail: letters stuck";
-    Told = "webhooks: messages";
-    ToldTwice = "webhooks: messages twice";
+    WaitJoined = "waitlist: joined";
+    WaitLeft = "waitlist: left";
+    SlotFree = "waitlist: refused, a desk is free";
+    AlreadyWaiting = "waitlist: refused, waits for that already";
+    Promoted = "waitlist: promoted";
+    HoldConfirmed = "waitlist: hold confirmed";
+    HeldMoved = "waitlist: what was held was moved";
+    HoldExpired = "waitlist: hold expired";
+    Email = "mail: emails";
+    EmailTwice = "mail: emails twice";
+    EmailFailed = "mail: emails failed";
+    Webhook = "webhooks: messages";
+    WebhookTwice = "webhooks: messages twice";
     ScheduleChanged = "layout: schedule changed";
     Registered = "account: registered";
     SignedIn = "account: signed in";
@@ -161,14 +160,14 @@ events! {
     Invited = "account: one of two used an invitation";
     PasswordReset = "account: forgotten password set anew";
     SecondFactorOn = "account: second factor turned on";
-    BroughtIn = "booking: brought in by an import";
+    Imported = "booking: imported";
     LocalRead = "read: local";
     LocalReadRefused = "read: local, too stale";
     MinIndexRead = "read: after an index";
     // The second half of a run.
     Liveness = "liveness: a quorum elected, served, converged";
     LivenessWithout = "liveness: with others gone for good";
-    Refounded = "disaster: a new cluster founded on one disk";
+    Restored = "disaster: a new cluster restored from one disk";
 }
 
 /// From so many seeds on what is rare must have happened, too.
@@ -181,29 +180,24 @@ impl Event {
     }
 }
 
-/// Counts by event.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Coverage(BTreeMap<Event, u64>);
 
 impl Coverage {
-    /// It happened.
     pub(crate) fn count(&mut self, event: Event) {
         self.add(event, 1);
     }
 
-    /// It happened so many times.
     pub(crate) fn add(&mut self, event: Event, times: u64) {
         *self.0.entry(event).or_default() += times;
     }
 
-    /// Adds another run's counts.
     pub(crate) fn merge(&mut self, other: &Self) {
         for (event, times) in &other.0 {
             self.add(*event, *times);
         }
     }
 
-    /// How often it happened.
     pub(crate) fn of(&self, event: Event) -> u64 {
         self.0.get(&event).copied().unwrap_or(0)
     }

@@ -1,4 +1,4 @@
-//! Damage to a disk that its twin in memory does not know: places that cannot be read any more.
+//! Read faults: parts of the in-memory disk that cannot be read any more.
 //!
 //! The log checks itself what it reads, so there a flipped bit will do ([`MemoryDisk::corrupt_value`]). Pages of the state
 //! are checked by the store under it, which answers a damaged one with an error; that is what happens here.
@@ -13,12 +13,12 @@ use parking_lot::Mutex;
 
 /// What cannot be read on a disk. Stays with the disk, whatever process runs.
 #[derive(Clone, Default)]
-pub(crate) struct Sickness {
+pub(crate) struct ReadFaults {
     unreadable: Arc<Mutex<Option<Vec<u8>>>>,
     met: Arc<AtomicBool>,
 }
 
-impl Sickness {
+impl ReadFaults {
     /// From now on the piece under this key of the state cannot be read.
     pub(crate) fn spoil(&self, key: Vec<u8>) {
         *self.unreadable.lock() = Some(key);
@@ -30,10 +30,10 @@ impl Sickness {
     }
 
     /// The engine as it is on a sick disk.
-    pub(crate) fn infect(&self, engine: Arc<dyn Engine>) -> Arc<dyn Engine> {
-        Arc::new(Sick {
+    pub(crate) fn wrap(&self, engine: Arc<dyn Engine>) -> Arc<dyn Engine> {
+        Arc::new(FaultyEngine {
             engine,
-            sickness: self.clone(),
+            read_faults: self.clone(),
         })
     }
 
@@ -51,18 +51,18 @@ impl Sickness {
     }
 }
 
-struct Sick {
+struct FaultyEngine {
     engine: Arc<dyn Engine>,
-    sickness: Sickness,
+    read_faults: ReadFaults,
 }
 
-impl EngineLayer for Sick {
+impl EngineLayer for FaultyEngine {
     fn below(&self) -> &dyn Engine {
         self.engine.as_ref()
     }
 
     fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
-        self.sickness.check(tree, |bad| bad == key)?;
+        self.read_faults.check(tree, |bad| bad == key)?;
         self.engine.get(tree, key)
     }
 
@@ -75,7 +75,7 @@ impl EngineLayer for Sick {
         limit: usize,
     ) -> Result<Vec<Entry>, StorageError> {
         let pairs = self.engine.scan(tree, from, to, order, limit)?;
-        self.sickness
+        self.read_faults
             .check(tree, |bad| pairs.iter().any(|(key, _)| key == bad))?;
         Ok(pairs)
     }

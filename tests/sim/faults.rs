@@ -1,6 +1,6 @@
-//! What goes wrong, when, and how it is mended.
+//! The fault injector: it schedules faults and heals them.
 //!
-//! A director draws events by the plan: an interval, a fault, its victims, how long it lasts. The one rule that it keeps
+//! A fault injector draws events by the plan: an interval, a fault, its victims, how long it lasts. The one rule that it keeps
 //! is that a quorum's data is never destroyed for good: disks are damaged, wiped or replaced only while the healthy
 //! voters are a majority of every membership that may be in force. Everything else may happen to everyone at once.
 
@@ -25,7 +25,7 @@ use crate::rng::Rng;
 use crate::shared::Shared;
 use crate::world::World;
 
-/// How many nodes beside the founders a run may have.
+/// How many nodes beside the initial nodes a run may have.
 const MORE_NODES: u64 = 4;
 /// The most that all jumps of the clocks forward may come to, in milliseconds: the slots that clients fight for must
 /// not start meanwhile.
@@ -34,17 +34,15 @@ const JUMPS_MS: u64 = 40 * 3_600_000;
 /// What is to be done later.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Later {
-    /// Mend these links.
+    /// Heal these links.
     Repair(Vec<(Host, Host)>),
     /// Deliver what was held on this link.
     Release(Host, Host),
     /// Make this link as fast as the others again.
     SpeedUp(Host, Host),
-    /// Start the process, if none runs.
     Start(NodeId),
     /// Cut its power when so many entries are not flushed, or when so many milliseconds have passed.
     Cut(NodeId, u64, u64),
-    /// Let it go on.
     Resume(NodeId),
     /// Make room on the disk, and start the process again.
     FreeDisk(NodeId),
@@ -52,7 +50,6 @@ enum Later {
     Replace(NodeId),
     /// Bring the peers close to each other again.
     Approach,
-    /// Set the wrong clock right.
     SetClockRight,
     /// Take the next step of the upgrade.
     Upgrade,
@@ -64,15 +61,14 @@ enum Later {
 
 /// What a node may stop of.
 #[derive(Debug, Clone, Copy)]
-struct Excuse {
+struct AllowedStop {
     /// What it counts as.
     event: Event,
     /// How many faults of the disk had fired when this one was set up.
     fired: u64,
 }
 
-/// Who makes the trouble.
-pub(crate) struct Director {
+pub(crate) struct FaultInjector {
     rng: Rng,
     next_ms: u64,
     later: BTreeMap<(u64, u64), Later>,
@@ -80,7 +76,7 @@ pub(crate) struct Director {
     /// Nodes whose disk is damaged, wiped or gone.
     pub(crate) lost: BTreeSet<NodeId>,
     /// Nodes that may stop by themselves once a fault of their disk has fired.
-    excused: BTreeMap<NodeId, Excuse>,
+    allowed_stops: BTreeMap<NodeId, AllowedStop>,
     /// Nodes whose disk was damaged, by what it counts as when they find it.
     hurt: BTreeMap<NodeId, Event>,
     /// Nodes whose disk is full.
@@ -93,7 +89,7 @@ pub(crate) struct Director {
     /// Nodes whose disk was replaced by an empty one under their old id, and whether they have run since.
     wiped: BTreeMap<NodeId, bool>,
     /// Nodes that stay as they are until the end of the run.
-    pub(crate) forsaken: BTreeSet<NodeId>,
+    pub(crate) abandoned: BTreeSet<NodeId>,
     /// The node whose clock is beyond the tolerance, and by how much.
     wrong_clock: Option<(NodeId, i64)>,
     next_wrong_clock_ms: u64,
@@ -103,8 +99,7 @@ pub(crate) struct Director {
     copy: Option<(NodeId, MemoryDisk, (u64, Option<NodeId>))>,
 }
 
-impl Director {
-    /// A director for a plan.
+impl FaultInjector {
     pub(crate) fn new(plan: &Plan) -> Self {
         Self {
             rng: Rng::new(plan.seed, "faults"),
@@ -112,15 +107,15 @@ impl Director {
             later: BTreeMap::new(),
             numbers: 0,
             lost: BTreeSet::new(),
-            excused: BTreeMap::new(),
+            allowed_stops: BTreeMap::new(),
             hurt: BTreeMap::new(),
             full: BTreeSet::new(),
             replacing: BTreeMap::new(),
-            next_node: plan.founders + 1,
-            last_node: plan.founders + MORE_NODES,
+            next_node: plan.initial_nodes + 1,
+            last_node: plan.initial_nodes + MORE_NODES,
             jumped_ms: 0,
             wiped: BTreeMap::new(),
-            forsaken: BTreeSet::new(),
+            abandoned: BTreeSet::new(),
             wrong_clock: None,
             next_wrong_clock_ms: 0,
             latest_right_ms: 0,
@@ -150,23 +145,21 @@ impl Director {
 }
 
 impl World {
-    /// Lets the trouble of this moment happen.
-    pub(crate) fn make_trouble(&mut self) {
+    pub(crate) fn inject_faults(&mut self) {
         let now_ms = self.shared.now_ms();
-        if now_ms >= self.director.next_ms && !self.plan.events.is_empty() {
+        if now_ms >= self.injector.next_ms && !self.plan.events.is_empty() {
             let gap_ms = self.plan.gap_ms;
-            if self.director.next_ms > 0 {
-                let fault = *self.director.rng.weighted(&self.plan.events);
+            if self.injector.next_ms > 0 {
+                let fault = *self.injector.rng.weighted(&self.plan.events);
                 self.happen(fault);
             }
-            self.director.next_ms = now_ms + self.director.rng.between(1, 2 * gap_ms);
+            self.injector.next_ms = now_ms + self.injector.rng.between(1, 2 * gap_ms);
         }
     }
 
-    /// Does what was to be done by now.
     pub(crate) fn do_what_is_due(&mut self) {
         let now_ms = self.shared.now_ms();
-        while let Some(entry) = self.director.later.first_entry() {
+        while let Some(entry) = self.injector.later.first_entry() {
             if entry.key().0 > now_ms {
                 break;
             }
@@ -191,9 +184,9 @@ impl World {
                 if let Some(machine) = self.machines.get_mut(&id) {
                     machine.disk.fail_writes(false);
                 }
-                self.director.full.remove(&id);
+                self.injector.full.remove(&id);
                 if !self.has_fired(id) {
-                    self.director.excused.remove(&id);
+                    self.injector.allowed_stops.remove(&id);
                 }
                 self.start(id);
             }
@@ -211,12 +204,12 @@ impl World {
 
     fn lasting_ms(&mut self) -> u64 {
         let most_ms = self.plan.lasting_ms;
-        self.director.rng.between(20, most_ms)
+        self.injector.rng.between(20, most_ms)
     }
 
     fn later(&mut self, in_ms: u64, what: Later) {
         let now_ms = self.shared.now_ms();
-        self.director.after(now_ms, in_ms, what);
+        self.injector.after(now_ms, in_ms, what);
     }
 
     /// One of the nodes whose process runs.
@@ -227,7 +220,7 @@ impl World {
             .filter(|(_, machine)| machine.is_up())
             .map(|(id, _)| *id)
             .collect();
-        (!up.is_empty()).then(|| *self.director.rng.pick(&up))
+        (!up.is_empty()).then(|| *self.injector.rng.pick(&up))
     }
 
     /// Who takes itself for the leader, the last of them if several do.
@@ -288,26 +281,26 @@ impl World {
     }
 
     fn queue(&mut self, job: Job) {
-        let mut jobs = self.town.jobs.lock();
+        let mut jobs = self.clients.jobs.lock();
         if jobs.waiting.len() < 2 {
             jobs.waiting.push_back(job);
         }
     }
 
-    /// Ends every fault but those of forsaken nodes, whose links are left as they are.
-    pub(crate) fn mend(&mut self) {
+    /// Ends every fault but those of abandoned nodes, whose links are left as they are.
+    pub(crate) fn heal(&mut self) {
         // An old build may have been shut out.
         for id in self.old_builds() {
             self.restart_with(id, Build::New);
         }
-        self.director.later.clear();
+        self.injector.later.clear();
         self.set_clock_right();
         self.net.calm();
         let ids: Vec<_> = self.machines.keys().copied().collect();
-        let forsaken = self.director.forsaken.clone();
-        for id in ids.iter().filter(|id| !forsaken.contains(id)) {
+        let abandoned = self.injector.abandoned.clone();
+        for id in ids.iter().filter(|id| !abandoned.contains(id)) {
             for other in ids.iter().chain([&CLIENTS]).filter(|other| *other != id) {
-                if !forsaken.contains(other) {
+                if !abandoned.contains(other) {
                     self.sim.release(name(*id), name(*other));
                     self.set_speed(*id, *other, self.plan.network.latency_ms.1);
                 }
@@ -315,10 +308,10 @@ impl World {
             self.machines[id].disk.fail_writes(false);
             // A flush that was to fail does not fail any more in all the time that is left.
             self.machines[id].disk.fail_flush_after(u64::MAX);
-            self.director.full.remove(id);
+            self.injector.full.remove(id);
             // One that has failed may not have been noticed yet.
             if !self.has_fired(*id) {
-                self.director.excused.remove(id);
+                self.injector.allowed_stops.remove(id);
             }
             self.resume(*id);
             self.start(*id);

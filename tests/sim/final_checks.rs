@@ -1,4 +1,4 @@
-//! The second half of a run: a quorum must do without the rest; then everything is mended, and judged.
+//! The checks after the fault phase: liveness of a quorum, then convergence and linearizability once all is healed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use serde_json::json;
 
 use crate::audit;
 use crate::checker::{self, Verdict};
-use crate::clients::state::{Told, Town};
+use crate::clients::state::{Clients, Received};
 use crate::coverage::Event;
 use crate::http::Request;
 use crate::net::name;
@@ -21,10 +21,10 @@ use crate::shared::note;
 use crate::world::World;
 use crate::{mail, webhooks};
 
-/// How long a mended quorum may take to elect, serve and converge, in simulated milliseconds.
+/// How long a healed quorum may take to elect, serve and converge, in simulated milliseconds.
 const LIVENESS_MS: u64 = 20_000;
 
-/// How long it may take until all letters have gone, in simulated milliseconds: a mailer that found the carrier down a few
+/// How long it may take until all emails have gone, in simulated milliseconds: a mailer that found the transport down a few
 /// times waits for minutes.
 const MAIL_MS: u64 = 400_000;
 /// How long what is due may wait while all is well, in simulated milliseconds.
@@ -43,20 +43,20 @@ const DUE_IN_TURN: usize = 8;
 const OUT_OF_BUDGET: &str = "the checker's budget";
 
 impl World {
-    /// As TigerBeetle does it: a quorum is mended, everybody else stays broken for good. A system that only waits for
+    /// As TigerBeetle does it: a quorum is healed, everybody else stays broken for good. A system that only waits for
     /// one more node to come back fails here.
     pub(crate) fn prove_liveness(&mut self) {
         let mut rng = Rng::new(self.plan.seed, "liveness");
         let (core, rest) = self.choose_core(&mut rng);
         note!(
             self.shared,
-            "{core:?} are mended, {rest:?} are left for good"
+            "{core:?} are healed, {rest:?} are left for good"
         );
         for id in &rest {
-            self.forsake(*id, &mut rng);
+            self.abandon(*id, &mut rng);
         }
-        self.town.jobs.lock().waiting.clear();
-        self.mend();
+        self.clients.jobs.lock().waiting.clear();
+        self.heal();
         for id in &core {
             for other in &rest {
                 self.sim.partition(name(*id), name(*other));
@@ -71,22 +71,22 @@ impl World {
             .filter(|id| self.is_voter(*id, &core))
             .collect();
         for id in &proven {
-            let probe = probe(Arc::clone(&self.town), *id, began_ms);
-            self.crowd.spawn(probe);
+            let probe = probe(Arc::clone(&self.clients), *id, began_ms);
+            self.client_runtime.spawn(probe);
         }
         let left_ms = (began_ms + LIVENESS_MS).saturating_sub(self.shared.now_ms());
         // A removal that was under way may still be decided, whether or not its operator hears of it.
         let gone = |world: &Self, id: &NodeId| {
-            world.town.jobs.lock().gone.contains(id)
+            world.clients.jobs.lock().gone.contains(id)
                 || (world.leader_of(&core).is_some() && !world.is_voter(*id, &core))
         };
         let has_served =
-            |world: &Self, id: &NodeId| world.town.proven.lock().contains(id) || gone(world, id);
+            |world: &Self, id: &NodeId| world.clients.proven.lock().contains(id) || gone(world, id);
         let served = self.run_until(left_ms, |world| {
             proven.iter().all(|id| has_served(world, id))
         });
         self.demand(served, "did not serve on every node", &core);
-        let target = self.watch.committed();
+        let target = self.invariants.committed();
         let left_ms = (began_ms + LIVENESS_MS).saturating_sub(self.shared.now_ms());
         let reached = |world: &Self, id: &NodeId| {
             let running = world.machines[id].running();
@@ -107,14 +107,14 @@ impl World {
         if !done {
             self.shared.fail(
                 "liveness",
-                format!("the mended quorum {core:?} {what} within {LIVENESS_MS} ms"),
+                format!("the healed quorum {core:?} {what} within {LIVENESS_MS} ms"),
             );
         }
     }
 
     /// A quorum of every membership that may be in force, of whole nodes; and the other members.
     fn choose_core(&self, rng: &mut Rng) -> (Vec<NodeId>, Vec<NodeId>) {
-        let jobs = self.town.jobs.lock();
+        let jobs = self.clients.jobs.lock();
         let changing: BTreeSet<NodeId> =
             [jobs.joining, jobs.leaving].into_iter().flatten().collect();
         let with = jobs.members.clone();
@@ -138,7 +138,7 @@ impl World {
         let mut core: BTreeSet<NodeId> = with
             .iter()
             .copied()
-            .filter(|id| !self.director.lost.contains(id))
+            .filter(|id| !self.injector.lost.contains(id))
             .collect();
         let mut order: Vec<NodeId> = core.iter().copied().collect();
         rng.shuffle(&mut order);
@@ -159,15 +159,15 @@ impl World {
     }
 
     /// Leaves a node to its fate: dead, paused, or cut off while it runs.
-    fn forsake(&mut self, id: NodeId, rng: &mut Rng) {
-        self.director.forsaken.insert(id);
-        self.watch.look(&self.machines);
+    fn abandon(&mut self, id: NodeId, rng: &mut Rng) {
+        self.injector.abandoned.insert(id);
+        self.invariants.look(&self.machines);
         match rng.below(3) {
             0 => {
                 if let Some(machine) = self.machines.get_mut(&id) {
                     machine.kill();
                 }
-                self.watch.ended(id);
+                self.invariants.ended(id);
             }
             1 => {
                 if let Some(machine) = self.machines.get_mut(&id) {
@@ -217,11 +217,11 @@ impl World {
         })
     }
 
-    /// Everybody whose disk is whole is mended.
-    pub(crate) fn mend_everything(&mut self) {
-        let lost = self.director.lost.clone();
-        self.director.forsaken.retain(|id| lost.contains(id));
-        self.mend();
+    /// Everybody whose disk is whole is healed.
+    pub(crate) fn heal_everything(&mut self) {
+        let lost = self.injector.lost.clone();
+        self.injector.abandoned.retain(|id| lost.contains(id));
+        self.heal();
     }
 
     /// All whole voters come to the same index and state, with no time limit but this.
@@ -279,7 +279,7 @@ impl World {
         let voters: BTreeSet<_> = leader.node.voters().into_iter().flatten().collect();
         let whole = voters
             .into_iter()
-            .filter(|id| !self.director.lost.contains(id));
+            .filter(|id| !self.injector.lost.contains(id));
         whole.collect()
     }
 
@@ -322,8 +322,8 @@ impl World {
 
     /// The mail is worked off, and is what the ledger demands.
     pub(crate) fn expect_mail(&mut self) {
-        let office = Arc::clone(&self.shared.post_office);
-        office.calm.store(true, Ordering::Relaxed);
+        let server = Arc::clone(&self.shared.mail_server);
+        server.calm.store(true, Ordering::Relaxed);
         let end_ms = self.shared.now_ms() + MAIL_MS;
         let mut rounds = 0;
         while self.goes_on() {
@@ -331,19 +331,19 @@ impl World {
             let leader = self.leader_of(&all);
             let running = leader.and_then(|leader| self.machines[&leader].running());
             let state = running.and_then(|running| audit::everything(&running).ok());
-            let found = state.map(|(pairs, now_ms)| mail::check(&pairs, now_ms, &office));
+            let found = state.map(|(pairs, now_ms)| mail::check(&pairs, now_ms, &server));
             let late = self.shared.now_ms() >= end_ms;
             match found {
-                Some(Ok(carried)) => {
-                    note!(self.shared, "mail: {carried:?}");
-                    for _ in 0..carried.letters {
-                        self.shared.count(Event::Letter);
+                Some(Ok(counts)) => {
+                    note!(self.shared, "mail: {counts:?}");
+                    for _ in 0..counts.emails {
+                        self.shared.count(Event::Email);
                     }
-                    for _ in 0..carried.doubled {
-                        self.shared.count(Event::LetterTwice);
+                    for _ in 0..counts.doubled {
+                        self.shared.count(Event::EmailTwice);
                     }
-                    for _ in 0..carried.stuck {
-                        self.shared.count(Event::LetterStuck);
+                    for _ in 0..counts.stuck {
+                        self.shared.count(Event::EmailFailed);
                     }
                     return;
                 }
@@ -374,8 +374,8 @@ impl World {
                 Some(Ok(told)) => {
                     note!(self.shared, "webhooks: {told:?}");
                     let mut coverage = self.shared.coverage.lock();
-                    coverage.add(Event::Told, told.messages as u64);
-                    coverage.add(Event::ToldTwice, told.doubled as u64);
+                    coverage.add(Event::Webhook, told.messages as u64);
+                    coverage.add(Event::WebhookTwice, told.doubled as u64);
                     return;
                 }
                 Some(Err(webhooks::Wrong::Never(what))) => {
@@ -396,7 +396,7 @@ impl World {
             return;
         }
         crate::audit::audit(self);
-        let history = self.town.history.lock();
+        let history = self.clients.history.lock();
         let verdict = checker::check(&history, checker::BUDGET);
         note!(
             self.shared,
@@ -409,7 +409,7 @@ impl World {
             Verdict::Violation(_) => self.shared.fail("linearizability", verdict.to_string()),
             Verdict::OutOfBudget { .. } => self.shared.fail(OUT_OF_BUDGET, verdict.to_string()),
         }
-        if self.plan.has(Fault::Crash) && self.watch.elections() == 0 {
+        if self.plan.has(Fault::Crash) && self.invariants.elections() == 0 {
             self.shared.fail("liveness", "nobody was ever seen to lead");
         }
     }
@@ -420,7 +420,7 @@ fn first_line(text: &str) -> &str {
 }
 
 /// Writes and reads through one node until both succeed.
-async fn probe(town: Arc<Town>, node: NodeId, number: u64) {
+async fn probe(clients: Arc<Clients>, node: NodeId, number: u64) {
     let email = format!("probe-{node}-{number}@example.com");
     let body = json!({"email": email, "password": "a password of a probe"});
     let key = format!("probe-{node}-{number}");
@@ -429,15 +429,15 @@ async fn probe(town: Arc<Town>, node: NodeId, number: u64) {
             .body(body.clone())
             .key(&key);
         let read = Request::new("GET", "/api/v1/spaces");
-        let wrote = succeeded(&town.ask(node, write, 3_000).await);
-        if wrote && succeeded(&town.ask(node, read, 3_000).await) {
-            town.proven.lock().insert(node);
+        let wrote = succeeded(&clients.ask(node, write, 3_000).await);
+        if wrote && succeeded(&clients.ask(node, read, 3_000).await) {
+            clients.proven.lock().insert(node);
             return;
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
 }
 
-fn succeeded(told: &Told) -> bool {
-    matches!(told, Told::Answer(response) if response.is_success())
+fn succeeded(told: &Received) -> bool {
+    matches!(told, Received::Answer(response) if response.is_success())
 }

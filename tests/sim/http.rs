@@ -1,4 +1,4 @@
-//! A client's request and its answer, and how a node answers: through the very router that serves real clients.
+//! Simulated HTTP: requests and responses, served by the same router as real clients.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -13,7 +13,6 @@ use tower::{Layer, ServiceExt};
 /// The longest answer that a client reads, in bytes.
 const MAX_ANSWER_BYTES: usize = 4 << 20;
 
-/// What a client asks.
 #[derive(Debug, Clone)]
 pub(crate) struct Request {
     pub(crate) method: &'static str,
@@ -25,7 +24,6 @@ pub(crate) struct Request {
     pub(crate) body: Option<Value>,
 }
 
-/// What it is told.
 #[derive(Debug, Clone)]
 pub(crate) struct Response {
     pub(crate) status: u16,
@@ -36,7 +34,6 @@ pub(crate) struct Response {
 }
 
 impl Request {
-    /// A request without anything beside.
     pub(crate) fn new(method: &'static str, uri: impl Into<String>) -> Self {
         Self {
             method,
@@ -49,19 +46,16 @@ impl Request {
         }
     }
 
-    /// With this body.
     pub(crate) fn body(mut self, body: Value) -> Self {
         self.body = Some(body);
         self
     }
 
-    /// With this token.
     pub(crate) fn token(mut self, token: &str) -> Self {
         self.token = Some(token.to_owned());
         self
     }
 
-    /// With this idempotency key.
     pub(crate) fn key(mut self, key: &str) -> Self {
         self.key = Some(key.to_owned());
         self
@@ -121,7 +115,6 @@ impl Response {
         self.body["code"].as_str().unwrap_or("")
     }
 
-    /// Whether it did what was asked.
     pub(crate) fn is_success(&self) -> bool {
         self.status < 300
     }

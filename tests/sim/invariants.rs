@@ -1,4 +1,4 @@
-//! What must hold at every moment, looked at from outside, for all nodes at once.
+//! Checks Raft's invariants across all nodes, throughout the run.
 //!
 //! | check | says |
 //! |---|---|
@@ -48,8 +48,7 @@ struct Copy {
     lost_at: Option<u64>,
 }
 
-/// The watch over a run.
-pub(crate) struct Watch {
+pub(crate) struct Invariants {
     shared: Arc<Shared>,
     copies: BTreeMap<NodeId, Copy>,
     leaders: BTreeMap<u64, NodeId>,
@@ -68,8 +67,7 @@ const GROUPS_MS: u64 = 2_000;
 /// Consensus shows a term only after it has done what that term's leader asked for, which may take so many looks.
 const ALIBI_LOOKS: u32 = 100;
 
-impl Watch {
-    /// Nothing was seen yet.
+impl Invariants {
     pub(crate) fn new(shared: Arc<Shared>) -> Self {
         Self {
             shared,
@@ -122,7 +120,6 @@ impl Watch {
         self.copies.remove(&id);
     }
 
-    /// Looks at every node.
     pub(crate) fn look(&mut self, machines: &BTreeMap<NodeId, Machine>) {
         let mut leaders = Vec::new();
         // Who has just started comes last: the others' logs may explain what its own lacks.

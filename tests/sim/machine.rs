@@ -36,18 +36,17 @@ use tokio::runtime::{Builder, RngSeed, Runtime, UnhandledPanic};
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::sync::{oneshot, watch};
 
-use crate::applied::{Entered, Ledger};
+use crate::applied::{AppliedLog, RecordingApp};
 use crate::bugs::Bug;
 use crate::clock::WallClock;
 use crate::coverage::Event;
-use crate::disk::Sickness;
+use crate::disk::ReadFaults;
 use crate::http;
-use crate::net::{Host, Net, Parcel, Payload, name};
+use crate::net::{Host, Net, Packet, Payload, name};
 use crate::plan::TuningPlan;
 use crate::rng::Rng;
 use crate::shared::{Shared, note};
 
-/// The operator's token.
 pub(crate) const OPERATOR: &str = "operator-token-of-the-simulation";
 
 /// What all machines of a run share.
@@ -55,10 +54,10 @@ pub(crate) const OPERATOR: &str = "operator-token-of-the-simulation";
 pub(crate) struct Site {
     pub(crate) shared: Arc<Shared>,
     pub(crate) net: Arc<Net>,
-    pub(crate) ledger: Arc<Ledger>,
+    pub(crate) applied_log: Arc<AppliedLog>,
     pub(crate) seed: u64,
     pub(crate) tuning: TuningPlan,
-    pub(crate) founders: u64,
+    pub(crate) initial_nodes: u64,
     pub(crate) bug: Option<Bug>,
 }
 
@@ -90,12 +89,11 @@ impl App for OldApp {
     }
 }
 
-/// A machine.
 pub(crate) struct Machine {
     pub(crate) id: NodeId,
     pub(crate) build: Build,
     pub(crate) disk: MemoryDisk,
-    pub(crate) sickness: Sickness,
+    pub(crate) read_faults: ReadFaults,
     pub(crate) clock: WallClock,
     /// How much faster its monotonic clock runs, in millionths; negative for slower.
     pub(crate) drift_ppm: i64,
@@ -129,14 +127,13 @@ struct Slot {
 pub(crate) struct Running {
     pub(crate) node: Node,
     router: Router,
-    /// The mailer and the courier go on for as long as this is there.
+    /// The mailer and the webhook dispatcher go on for as long as this is there.
     _mail: watch::Sender<bool>,
 }
 
 /// Why a process is of no use any more.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum End {
-    /// It did not start.
     NotStarted(String),
     /// Consensus ended.
     Stopped(String),
@@ -151,13 +148,12 @@ pub(crate) fn place(id: NodeId) -> Address {
 }
 
 impl Machine {
-    /// A machine with an empty disk, switched off.
     pub(crate) fn new(site: &Site, id: NodeId) -> Self {
         Self {
             id,
             build: Build::New,
             disk: MemoryDisk::new(),
-            sickness: Sickness::default(),
+            read_faults: ReadFaults::default(),
             clock: WallClock::new(Arc::clone(&site.shared)),
             drift_ppm: 0,
             storage: StorageId(random_u128()),
@@ -171,11 +167,10 @@ impl Machine {
     /// A new disk in the place of the old one, which is gone.
     pub(crate) fn replace_disk(&mut self) {
         self.disk = MemoryDisk::new();
-        self.sickness = Sickness::default();
+        self.read_faults = ReadFaults::default();
         self.storage = StorageId(random_u128());
     }
 
-    /// Starts the process.
     pub(crate) fn start(&mut self) {
         assert!(self.process.is_none(), "one process at a time");
         self.incarnations += 1;
@@ -197,7 +192,7 @@ impl Machine {
         let runtime = runtime(seed);
         let slot = Arc::new(Mutex::new(Slot::default()));
         let arriving = self.site.net.listen(self.id);
-        let life = Life {
+        let life = ProcessContext {
             site: self.site.clone(),
             id: self.id,
             seed,
@@ -221,14 +216,14 @@ impl Machine {
         });
     }
 
-    fn parts(&self, life: &Life) -> NodeParts {
+    fn parts(&self, life: &ProcessContext) -> NodeParts {
         let Site {
             tuning,
             bug,
-            ledger,
+            applied_log,
             ..
         } = &self.site;
-        let engine = self.sickness.infect(self.disk.engine());
+        let engine = self.read_faults.wrap(self.disk.engine());
         let app: Arc<dyn App> = match self.build {
             Build::Old => Arc::new(OldApp),
             Build::New => Arc::new(BookingApp),
@@ -255,25 +250,25 @@ impl Machine {
                 planted_bug_snapshot_without: bug.and_then(Bug::left_out),
                 ..StateOptions::default()
             },
-            transport: Arc::new(Wire {
+            transport: Arc::new(SimTransport {
                 from: self.id,
                 net: Arc::clone(&self.site.net),
                 calls: Arc::clone(&life.calls),
                 shared: Arc::clone(&self.site.shared),
             }),
             key: ClusterKey::from_secret(b"the secret of the simulation"),
-            configured: (1..=self.site.founders)
+            configured: (1..=self.site.initial_nodes)
                 .chain([self.id])
                 .map(|id| (id, place(id)))
                 .collect(),
             clock: Arc::new(self.clock.clone()),
-            app: Arc::new(Entered {
+            app: Arc::new(RecordingApp {
                 app: match bug {
                     Some(bug) => bug.app(app, self.id, self.clock.clone()),
                     None => app,
                 },
                 node: self.id,
-                ledger: Arc::clone(ledger),
+                applied_log: Arc::clone(applied_log),
             }),
             tuning: Tuning {
                 snapshot_every_entries: tuning.snapshot_every_entries,
@@ -408,7 +403,7 @@ pub(crate) fn runtime(seed: u64) -> Runtime {
 type Calls = Arc<Mutex<BTreeMap<u64, oneshot::Sender<Result<Bytes, TransportError>>>>>;
 
 /// One life of a process.
-struct Life {
+struct ProcessContext {
     site: Site,
     id: NodeId,
     seed: u64,
@@ -417,8 +412,8 @@ struct Life {
     calls: Calls,
 }
 
-impl Life {
-    async fn run(self, parts: NodeParts, mut arriving: UnboundedReceiver<Parcel>) {
+impl ProcessContext {
+    async fn run(self, parts: NodeParts, mut arriving: UnboundedReceiver<Packet>) {
         let node = match Node::start(parts).await {
             Ok(node) => node,
             Err(error) => {
@@ -435,8 +430,8 @@ impl Life {
         loop {
             tokio::select! {
                 biased;
-                parcel = arriving.recv() => match parcel {
-                    Some(parcel) => self.take(parcel, &receiver, &running.router),
+                packet = arriving.recv() => match packet {
+                    Some(packet) => self.take(packet, &receiver, &running.router),
                     None => return,
                 },
                 why = &mut failed => break self.slot.lock().ended = Some(End::Stopped(why)),
@@ -453,8 +448,10 @@ impl Life {
     }
 
     fn serve(&self, node: Node) -> Running {
-        let founders = (1..=self.site.founders).map(|id| (id, place(id))).collect();
-        let cluster = Arc::new(ClusterReplica::new(node.clone(), founders));
+        let initial_nodes = (1..=self.site.initial_nodes)
+            .map(|id| (id, place(id)))
+            .collect();
+        let cluster = Arc::new(ClusterReplica::new(node.clone(), initial_nodes));
         let replica: Arc<dyn Replica> = match self.site.bug {
             Some(bug) => bug.replica(Arc::clone(&cluster) as _),
             None => Arc::clone(&cluster) as _,
@@ -486,7 +483,7 @@ impl Life {
         let (stop_mail, mail_stopped) = watch::channel(false);
         let mailer = Mailer {
             service: Arc::clone(&service),
-            carrier: Arc::clone(&self.site.shared.post_office) as _,
+            carrier: Arc::clone(&self.site.shared.mail_server) as _,
             sender: "mesto@example.com".to_owned(),
             emails_per_second: 1_000,
         };
@@ -510,8 +507,8 @@ impl Life {
         }
     }
 
-    fn take(&self, parcel: Parcel, receiver: &Arc<dyn Receive>, router: &Router) {
-        let Parcel { from, payload, .. } = parcel;
+    fn take(&self, packet: Packet, receiver: &Arc<dyn Receive>, router: &Router) {
+        let Packet { from, payload, .. } = packet;
         let (us, net) = (self.id, Arc::clone(&self.site.net));
         match payload {
             Payload::Call { call, frame, .. } => {
@@ -552,7 +549,7 @@ impl Life {
 }
 
 /// A node's way to its peers.
-struct Wire {
+struct SimTransport {
     from: Host,
     net: Arc<Net>,
     calls: Calls,
@@ -571,7 +568,7 @@ impl Drop for Waiting<'_> {
     }
 }
 
-impl Transport for Wire {
+impl Transport for SimTransport {
     fn call<'a>(
         &'a self,
         lane: Lane,

@@ -1,8 +1,8 @@
-//! Mail in the simulation: who carries it, and whether what was carried is what the ledger demands.
+//! A simulated mail server, and the check that it got the emails that the ledger demands.
 //!
-//! One carrier serves all nodes, as one mail server would. It is down at times, and at times will not take a letter, as its
-//! letters' names and the count of its tries decide. At the end every record that demands a letter must have had one, or be
-//! written down as stuck, and there must be no letter that no record speaks of.
+//! One transport serves all nodes, as one mail server would. It is down at times, and at times will not take an email, as its
+//! emails' names and the count of its tries decide. At the end every record that demands an email must have had one, or be
+//! written down as stuck, and there must be no email that no record speaks of.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,24 +19,24 @@ use mesto_booking::{
 use mesto_service::mail::{Carrier, Mail, Undelivered};
 use parking_lot::Mutex;
 
-/// The carrier of all nodes.
+/// The transport of all nodes.
 #[derive(Debug, Default)]
-pub(crate) struct PostOffice {
-    /// How often each letter was offered, and how often it was taken, by its name.
-    letters: Mutex<BTreeMap<String, (u64, u64)>>,
-    /// The stuck letters that an administrator has asked to give up.
+pub(crate) struct MailServer {
+    /// How often each email was offered, and how often it was taken, by its name.
+    emails: Mutex<BTreeMap<String, (u64, u64)>>,
+    /// The stuck emails that an administrator has asked to give up.
     pub(crate) given_up: Mutex<BTreeSet<String>>,
     /// Nothing goes wrong any more.
     pub(crate) calm: AtomicBool,
 }
 
-impl Carrier for PostOffice {
+impl Carrier for MailServer {
     fn carry<'a>(&'a self, mail: &'a Mail) -> BoxFuture<'a, Result<(), Undelivered>> {
         async move {
             let name = mail.id.split('.').next().unwrap_or_default().to_owned();
             let offered = {
-                let mut letters = self.letters.lock();
-                let (offered, _) = letters.entry(name.clone()).or_default();
+                let mut emails = self.emails.lock();
+                let (offered, _) = emails.entry(name.clone()).or_default();
                 *offered += 1;
                 *offered
             };
@@ -51,7 +51,7 @@ impl Carrier for PostOffice {
                     _ => {}
                 }
             }
-            if let Some((_, taken)) = self.letters.lock().get_mut(&name) {
+            if let Some((_, taken)) = self.emails.lock().get_mut(&name) {
                 *taken += 1;
             }
             Ok(())
@@ -60,19 +60,16 @@ impl Carrier for PostOffice {
     }
 }
 
-/// What is wrong with the mail.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Wrong {
-    /// Something is to be carried yet.
     NotYet(String),
-    /// This must never be.
     Never(String),
 }
 
-/// How many letters went, and how many of them twice.
+/// How many emails went, and how many of them twice.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Carried {
-    pub(crate) letters: usize,
+pub(crate) struct MailCounts {
+    pub(crate) emails: usize,
     pub(crate) doubled: usize,
     pub(crate) stuck: usize,
 }
@@ -81,21 +78,21 @@ pub(crate) struct Carried {
 pub(crate) fn check(
     pairs: &[(Vec<u8>, Vec<u8>)],
     now_ms: u64,
-    office: &PostOffice,
-) -> Result<Carried, Wrong> {
+    server: &MailServer,
+) -> Result<MailCounts, Wrong> {
     let mut store = MemoryStore::new();
     for (key, value) in pairs {
         store.put(key, value.clone());
     }
     let now = Instant::from_ms(now_ms);
-    let letters = office.letters.lock();
+    let emails = server.emails.lock();
     let cursor = query::mail_outbox(&store).cursor;
     let mut stuck = 0;
     for record in query::ledger(&store, (0, 0), usize::MAX) {
         let Some(demand) = mail::demand(&store, &record.event, now) else {
             continue;
         };
-        let taken = letters
+        let taken = emails
             .get(&demand.letter.to_string())
             .is_some_and(|(_, taken)| *taken > 0);
         let is_stuck = query::failed_email(&store, demand.letter).is_some();
@@ -103,13 +100,13 @@ pub(crate) fn check(
         if demand.letter.number() >= cursor {
             return Err(Wrong::NotYet(format!("{demand:?} is ahead of the cursor")));
         }
-        let is_given_up = office.given_up.lock().contains(&demand.letter.to_string());
+        let is_given_up = server.given_up.lock().contains(&demand.letter.to_string());
         if !taken && !is_stuck && !is_given_up {
             let what = format!("{demand:?} was passed over by the cursor at {cursor}");
             return Err(Wrong::Never(what));
         }
     }
-    for (name, (_, taken)) in letters.iter().filter(|(_, (_, taken))| *taken > 0) {
+    for (name, (_, taken)) in emails.iter().filter(|(_, (_, taken))| *taken > 0) {
         let id: Option<EmailId> = name.parse().ok();
         let event = id.and_then(|id| query::event_of_email(&store, id));
         if event.is_none_or(|event| mail::subject(&event.kind).is_none()) {
@@ -117,14 +114,9 @@ pub(crate) fn check(
             return Err(Wrong::Never(what));
         }
     }
-    let count = |least: u64| {
-        letters
-            .values()
-            .filter(|(_, taken)| *taken >= least)
-            .count()
-    };
-    Ok(Carried {
-        letters: count(1),
+    let count = |least: u64| emails.values().filter(|(_, taken)| *taken >= least).count();
+    Ok(MailCounts {
+        emails: count(1),
         doubled: count(2),
         stuck,
     })

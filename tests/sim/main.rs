@@ -1,17 +1,16 @@
-//! The simulator: whole clusters in one process, on simulated time, network, disks and randomness, and everything that
-//! can go wrong with them.
+//! The deterministic simulator: whole clusters in one process, with simulated time, network, disks and randomness.
 //!
 //! A seed stands for one run: a cluster of real nodes (consensus, log, state, domain, service layer and HTTP handlers,
-//! all as in production), clients that compete for a few desks, an operator, and a director who breaks things. What a
+//! all as in production), clients that compete for a few desks, an operator, and a fault injector. What a
 //! run does follows from its seed alone, to the byte; a seed that fails is replayed with one command.
 //!
 //! | module | what |
 //! |---|---|
 //! | [`plan`] | what a seed stands for: sizes, tunings, faults |
-//! | [`world`] | one run, from founding to judgement |
+//! | [`world`] | one run, from bootstrap to the final checks |
 //! | [`machine`], [`disk`], [`clock`] | a node's machine: process, disk, clocks |
 //! | [`net`] | the network, over turmoil |
-//! | [`faults`] | what goes wrong, and how it is mended |
+//! | [`faults`] | what goes wrong, and how it is healed |
 //! | [`clients`], [`operator`], [`http`] | who uses the cluster, and how |
 //! | [`invariants`], [`applied`] | what must hold at every moment |
 //! | [`final_checks`], [`audit`], [`checker`], [`recovery`] | what must hold at the end |
@@ -138,7 +137,7 @@ fn main() -> ExitCode {
     if arguments.harness.means_others("sim") {
         return ExitCode::SUCCESS;
     }
-    match carry_out(&arguments) {
+    match run_chosen(&arguments) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
         Err(error) => {
@@ -148,8 +147,8 @@ fn main() -> ExitCode {
     }
 }
 
-fn carry_out(arguments: &Arguments) -> Result<bool, String> {
-    let order = runs::Order {
+fn run_chosen(arguments: &Arguments) -> Result<bool, String> {
+    let options = runs::Options {
         faults: arguments.faults()?,
         bug: arguments.bug()?,
         jobs: match arguments.jobs {
@@ -160,17 +159,17 @@ fn carry_out(arguments: &Arguments) -> Result<bool, String> {
         trace: arguments.trace.clone(),
     };
     if arguments.bugs {
-        return Ok(runs::all_bugs(&order, Bug::ALL));
+        return Ok(runs::all_bugs(&options, Bug::ALL));
     }
     if let Some(seed) = arguments.seed {
-        return Ok(runs::seeds(&order, seed..seed + 1, None));
+        return Ok(runs::seeds(&options, seed..seed + 1, None));
     }
     match (arguments.seeds, arguments.minutes) {
-        (None, None) => Ok(runs::quick(&order)),
+        (None, None) => Ok(runs::quick(&options)),
         (count, minutes) => {
             let count = count.unwrap_or(u64::MAX - arguments.from);
             Ok(runs::seeds(
-                &order,
+                &options,
                 arguments.from..arguments.from + count,
                 minutes,
             ))

@@ -1,9 +1,9 @@
 //! The simulated network: turmoil's links between machines, and a card in each machine.
 //!
-//! turmoil carries datagrams of eight bytes, the numbers of parcels; the parcels themselves wait in a table here, since
+//! turmoil carries datagrams of eight bytes, the numbers of packets; the packets themselves wait in a table here, since
 //! everything is in one process. Latency, and with it reordering, partitions (one-way ones too), held and slow links are
 //! turmoil's. Loss, duplicates and long delays are decided here, message by message: turmoil's own loss breaks a whole
-//! link and would mend partitions that were made on purpose.
+//! link and would heal partitions that were made on purpose.
 //!
 //! ```text
 //!  node's runtime ── send ──► outbox ──► card (turmoil host) ── link ──► card ──► inbox ──► other node's runtime
@@ -37,7 +37,6 @@ pub(crate) const CLIENTS: Host = 0;
 
 const PORT: u16 = 9;
 
-/// The name of a machine.
 pub(crate) fn name(host: Host) -> String {
     match host {
         CLIENTS => "clients".to_owned(),
@@ -49,20 +48,33 @@ pub(crate) fn name(host: Host) -> String {
 #[derive(Clone)]
 pub(crate) enum Payload {
     /// A frame from one node to another.
-    Call { call: u64, lane: Lane, frame: Bytes },
+    Call {
+        call: u64,
+        lane: Lane,
+        frame: Bytes,
+    },
     /// Its answer; nothing where the frame was not authentic.
-    Answer { call: u64, frame: Option<Bytes> },
-    /// A client's request.
-    Request { call: u64, request: Arc<Request> },
-    /// Its answer.
-    Response { call: u64, response: Arc<Response> },
+    Answer {
+        call: u64,
+        frame: Option<Bytes>,
+    },
+    Request {
+        call: u64,
+        request: Arc<Request>,
+    },
+    Response {
+        call: u64,
+        response: Arc<Response>,
+    },
     /// Nobody listens there: certainly not delivered.
-    Refused { call: u64 },
+    Refused {
+        call: u64,
+    },
 }
 
 /// Something on its way.
 #[derive(Clone)]
-pub(crate) struct Parcel {
+pub(crate) struct Packet {
     pub(crate) from: Host,
     pub(crate) payload: Payload,
     to: Host,
@@ -74,12 +86,11 @@ type Outgoing = (Host, u64, u64);
 
 struct Port {
     outbox: UnboundedSender<Outgoing>,
-    /// Where arriving parcels go; nothing while no process runs.
-    inbox: Option<UnboundedSender<Parcel>>,
+    /// Where arriving packets go; nothing while no process runs.
+    inbox: Option<UnboundedSender<Packet>>,
     powered: bool,
 }
 
-/// The network.
 pub(crate) struct Net {
     shared: Arc<Shared>,
     next: AtomicU64,
@@ -93,13 +104,12 @@ struct Table {
     distance_ms: u64,
     ports: BTreeMap<Host, Port>,
     addresses: BTreeMap<Host, IpAddr>,
-    parcels: BTreeMap<u64, (Parcel, u8)>,
+    parcels: BTreeMap<u64, (Packet, u8)>,
     /// The newest parcel that arrived, by direction: an older one after it was overtaken.
     newest: BTreeMap<(Host, Host), u64>,
 }
 
 impl Net {
-    /// A network without machines.
     pub(crate) fn new(shared: Arc<Shared>, seed: u64, plan: NetworkPlan) -> Self {
         Self {
             shared,
@@ -141,7 +151,7 @@ impl Net {
     }
 
     /// Gives what arrives at a machine to the process that runs there from now on.
-    pub(crate) fn listen(&self, host: Host) -> UnboundedReceiver<Parcel> {
+    pub(crate) fn listen(&self, host: Host) -> UnboundedReceiver<Packet> {
         let (inbox, arriving) = unbounded_channel();
         if let Some(port) = self.table.lock().ports.get_mut(&host) {
             port.inbox = Some(inbox);
@@ -178,7 +188,6 @@ impl Net {
         self.table.lock().distance_ms = distance_ms;
     }
 
-    /// A number for a call.
     pub(crate) fn number(&self) -> u64 {
         self.next.fetch_add(1, Ordering::Relaxed)
     }
@@ -197,13 +206,13 @@ impl Net {
             self.shared.count(Event::MessageDuplicated);
             copies = 2;
         }
-        let parcel = Parcel {
+        let packet = Packet {
             from,
             to,
             payload,
             number,
         };
-        table.parcels.insert(number, (parcel, copies));
+        table.parcels.insert(number, (packet, copies));
         for copy in 0..copies {
             let mut delay_ms = 0;
             let (part, most_ms) = plan.delayed;
@@ -258,15 +267,15 @@ impl Net {
 
     fn arrived(&self, host: Host, number: u64) {
         let mut table = self.table.lock();
-        let Some((parcel, copies)) = table.parcels.get_mut(&number) else {
+        let Some((packet, copies)) = table.parcels.get_mut(&number) else {
             return;
         };
         *copies -= 1;
-        let (parcel, last) = (parcel.clone(), *copies == 0);
+        let (packet, last) = (packet.clone(), *copies == 0);
         if last {
             table.parcels.remove(&number);
         }
-        let direction = (parcel.from, host);
+        let direction = (packet.from, host);
         let newest = table.newest.entry(direction).or_default();
         if *newest > number {
             self.shared.count(Event::MessageReordered);
@@ -276,22 +285,22 @@ impl Net {
             false,
             format_args!(
                 "{}>{} #{} {}",
-                parcel.from, parcel.to, parcel.number, parcel.payload
+                packet.from, packet.to, packet.number, packet.payload
             ),
         );
         let Some(port) = table.ports.get(&host) else {
             return;
         };
-        let refused = match (&port.inbox, &parcel.payload) {
-            (Some(inbox), _) => inbox.send(parcel.clone()).is_err(),
+        let refused = match (&port.inbox, &packet.payload) {
+            (Some(inbox), _) => inbox.send(packet.clone()).is_err(),
             (None, _) => true,
         };
         let powered = port.powered;
         drop(table);
         if let (true, true, Payload::Call { call, .. } | Payload::Request { call, .. }) =
-            (refused, powered, &parcel.payload)
+            (refused, powered, &packet.payload)
         {
-            self.send(host, parcel.from, Payload::Refused { call: *call });
+            self.send(host, packet.from, Payload::Refused { call: *call });
         }
     }
 }

@@ -24,7 +24,6 @@ pub(crate) fn keep_on_this_thread() {
     QUIET.with(|quiet| *quiet.borrow_mut() = true);
 }
 
-/// What the last panic on this thread said.
 pub(crate) fn last() -> String {
     LAST.with(|last| last.borrow().clone())
 }

@@ -1,4 +1,4 @@
-//! What a seed stands for: the size of the cluster, the tuning, the load, and which faults come how often.
+//! The plan that a seed determines: the size of the cluster, the tuning, the load, and the rates of faults.
 //!
 //! A swarm (Groce and others, "Swarm Testing", 2012): each seed enables a random part of the faults only, with random
 //! weights, because some failures hide behind others when everything goes wrong at once.
@@ -12,10 +12,8 @@ macro_rules! faults {
         pub(crate) enum Fault { $($name,)* }
 
         impl Fault {
-            /// All of them.
             pub(crate) const ALL: &'static [Self] = &[$(Self::$name,)*];
 
-            /// Its name on the command line.
             pub(crate) fn name(self) -> &'static str {
                 match self { $(Self::$name => $text,)* }
             }
@@ -62,7 +60,6 @@ faults! {
 }
 
 impl Fault {
-    /// The fault of that name.
     pub(crate) fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|fault| fault.name() == name)
     }
@@ -90,15 +87,13 @@ impl Fault {
 /// How much the clocks' jumps weigh beside other faults in a run in which time is to pass.
 const PASSING_TIME: u64 = 20;
 
-/// A run, as it is planned.
 #[derive(Debug, Clone)]
 pub(crate) struct Plan {
     pub(crate) seed: u64,
-    /// Nodes 1 to this found the cluster.
-    pub(crate) founders: u64,
+    /// Nodes 1 to this bootstrap the cluster.
+    pub(crate) initial_nodes: u64,
     /// How long things go wrong, in milliseconds.
-    pub(crate) trouble_ms: u64,
-    /// The faults that are enabled.
+    pub(crate) fault_phase_ms: u64,
     pub(crate) enabled: Vec<Fault>,
     /// The faults that are events, by weight.
     pub(crate) events: Vec<(u64, Fault)>,
@@ -159,9 +154,9 @@ pub(crate) struct LoadPlan {
     pub(crate) impatience: f64,
     /// The part of writes that are sent again though they were answered.
     pub(crate) repeats: f64,
-    /// The part of everything that is about the hall that is watched and its waiting list, beyond its usual share. In such a
+    /// The part of everything that is about the check-in hall and its waitlist, beyond its usual share. In such a
     /// run time passes quickly: what is held is not confirmed, who is awaited comes late.
-    pub(crate) watched: f64,
+    pub(crate) check_in: f64,
 }
 
 impl Plan {
@@ -185,15 +180,15 @@ impl Plan {
                 events.push((weight, *fault));
             }
         }
-        let founders = *rng.weighted(&[(7, 3), (3, 5)]);
+        let initial_nodes = *rng.weighted(&[(7, 3), (3, 5)]);
         // Between nearly always broken and mostly whole: too much trouble hides as much as too little.
         let lasting_ms = *rng.pick(&[150, 400, 1_000, 2_500]);
         let gap_ms = lasting_ms * rng.pick(&[2, 4, 8, 16]) / 4;
-        let trouble_ms = rng.between(6_000, 20_000);
+        let fault_phase_ms = rng.between(6_000, 20_000);
         let network = NetworkPlan::draw(&mut rng, &enabled);
         let mut tuning = TuningPlan::draw(&mut rng, seed);
         let load = LoadPlan::draw(&mut rng, seed);
-        if load.watched > 0.0 && chosen.is_none() && !quiet {
+        if load.check_in > 0.0 && chosen.is_none() && !quiet {
             events.push((PASSING_TIME, Fault::ClockJump));
         }
         if enabled.contains(&Fault::ClockSkew)
@@ -204,8 +199,8 @@ impl Plan {
         }
         Self {
             seed,
-            founders,
-            trouble_ms,
+            initial_nodes,
+            fault_phase_ms,
             gap_ms,
             lasting_ms,
             network,
@@ -216,7 +211,6 @@ impl Plan {
         }
     }
 
-    /// Whether this fault may come.
     pub(crate) fn has(&self, fault: Fault) -> bool {
         self.enabled.contains(&fault)
     }
@@ -225,9 +219,9 @@ impl Plan {
     pub(crate) fn text(&self) -> String {
         let faults: Vec<_> = self.enabled.iter().map(|fault| fault.name()).collect();
         format!(
-            "{} nodes, {} ms of trouble, one fault in {} ms of up to {} ms: {}; {:?}; {:?}; {:?}",
-            self.founders,
-            self.trouble_ms,
+            "{} nodes, {} ms of faults, one fault in {} ms of up to {} ms: {}; {:?}; {:?}; {:?}",
+            self.initial_nodes,
+            self.fault_phase_ms,
             self.gap_ms,
             self.lasting_ms,
             faults.join(" "),
@@ -293,7 +287,7 @@ impl LoadPlan {
             patience_ms: *rng.pick(&[500, 1_500, 3_500, 7_000]),
             impatience: *rng.pick(&[0.0, 0.05, 0.3]),
             repeats: *rng.pick(&[0.0, 0.02, 0.1]),
-            watched: *Rng::new(seed, "watched").pick(&[0.0, 0.0, 0.0, 0.5]),
+            check_in: *Rng::new(seed, "watched").pick(&[0.0, 0.0, 0.0, 0.5]),
         }
     }
 }

@@ -1,7 +1,7 @@
-//! The last thing of a run: all nodes but one are lost, and a new cluster is founded on what that one's disk holds.
+//! Disaster recovery, the last step of a run: a new cluster is restored from the disk of one node.
 //!
 //! It has been through everything that the run had for it, so its stored state may be far behind its log, or a layer of it
-//! half carried, its log purged, its state a snapshot's. The new state must be what all nodes agreed on, to the byte.
+//! half flushed, its log purged, its state a snapshot's. The new state must be what all nodes agreed on, to the byte.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use crate::world::World;
 
 impl World {
     /// Founds a new cluster on the disk of one of the whole voters.
-    pub(crate) fn survive(&mut self) {
+    pub(crate) fn recover_from_one_disk(&mut self) {
         let mut rng = Rng::new(self.plan.seed, "survivor");
         let survivors = self.whole_voters();
         if !self.goes_on() || survivors.is_empty() {
@@ -43,11 +43,11 @@ impl World {
             let what = format!("what node {id} agreed on cannot be read");
             return self.shared.fail("remains are whole", what);
         };
-        let founded = self.found_on_remains(id, size);
-        let verdict = founded.and_then(|(founded, states)| {
-            if (founded.old_index, &founded.digest) != (index, &digest.to_string()) {
+        let restored = self.restore_from_disk(id, size);
+        let verdict = restored.and_then(|(restored, states)| {
+            if (restored.old_index, &restored.digest) != (index, &digest.to_string()) {
                 return Err(format!(
-                    "index {index} with the digest {digest} was agreed on, but {founded:?}"
+                    "index {index} with the digest {digest} was agreed on, but {restored:?}"
                 ));
             }
             let same = states.iter().all(|state| *state == pairs);
@@ -56,8 +56,11 @@ impl World {
         });
         match verdict {
             Ok(()) => {
-                note!(self.shared, "a cluster of {size} was founded on node {id}");
-                self.shared.count(Event::Refounded);
+                note!(
+                    self.shared,
+                    "a cluster of {size} was restored from node {id}"
+                );
+                self.shared.count(Event::Restored);
             }
             Err(why) => self.shared.fail(
                 "remains are whole",
@@ -67,7 +70,7 @@ impl World {
     }
 
     /// The new cluster, and what each of its disks holds.
-    fn found_on_remains(
+    fn restore_from_disk(
         &self,
         id: NodeId,
         size: u64,
@@ -85,7 +88,7 @@ impl World {
             .start_paused(true)
             .build()
             .map_err(|error| error.to_string())?;
-        let founded = runtime.block_on(async {
+        let restored = runtime.block_on(async {
             let remains =
                 SurvivingDisk::open(self.machines[&id].disk.engine(), &BookingApp.formats())?;
             let origin = RestoreSource::SurvivingDisk(Box::new(remains));
@@ -99,9 +102,9 @@ impl World {
             .await
         });
         drop(runtime);
-        let founded = founded.map_err(|error| error.to_string())?;
+        let restored = restored.map_err(|error| error.to_string())?;
         let states = disks.iter().map(stored).collect::<Result<_, _>>();
-        Ok((founded, states?))
+        Ok((restored, states?))
     }
 }
 

@@ -1,4 +1,4 @@
-//! Many runs: on all cores, counted together, with the failures said out loud.
+//! Runs many seeds on all cores, and prints their totals and failures.
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -18,7 +18,6 @@ use crate::world::{self, Report};
 const SEEDS_FOR_COVERAGE: u64 = 100;
 /// Of so many seeds one is run twice, to see that a seed is one run.
 const TWICE_EVERY: u64 = 25;
-/// Seeds of the quick set.
 const QUICK_SEEDS: u64 = 5;
 /// The one that it runs twice.
 const QUICK_TWICE: u64 = 40 * TWICE_EVERY;
@@ -32,14 +31,13 @@ const QUICK_BUGS: &[Bug] = &[
 ];
 /// Most failures that are shown in full.
 const SHOWN_FAILURES: usize = 3;
-/// The stack of a run's thread, in bytes.
 const STACK_BYTES: usize = 32 << 20;
 /// Seeds that once failed, one a line, with the reason after it.
 const REGRESSIONS: &str = include_str!("regressions.txt");
 
 /// How runs are made.
 #[derive(Debug, Clone)]
-pub(crate) struct Order {
+pub(crate) struct Options {
     pub(crate) faults: Option<Vec<Fault>>,
     pub(crate) bug: Option<Bug>,
     pub(crate) jobs: usize,
@@ -47,7 +45,6 @@ pub(crate) struct Order {
     pub(crate) trace: Option<PathBuf>,
 }
 
-/// Says a line to whoever runs this.
 pub(crate) fn say(line: &str) {
     // Nobody to hear it is no reason to stop.
     let _ = writeln!(std::io::stdout(), "{line}");
@@ -55,7 +52,7 @@ pub(crate) fn say(line: &str) {
 
 /// What came of many runs.
 #[derive(Default)]
-struct Sum {
+struct Summary {
     coverage: Coverage,
     seeds: u64,
     failures: Vec<Report>,
@@ -64,7 +61,7 @@ struct Sum {
     simulated_ms: u64,
 }
 
-impl Order {
+impl Options {
     fn plan(&self, seed: u64) -> Plan {
         let chosen = match (&self.faults, self.bug) {
             (Some(faults), _) => Some(faults.as_slice()),
@@ -110,7 +107,6 @@ impl Order {
         ran.expect("the file of the trace can be written")
     }
 
-    /// How to run a seed again.
     fn replay(&self, seed: u64) -> String {
         let mut line = format!("scripts/simulate --seed {seed}");
         if let Some(faults) = &self.faults {
@@ -168,54 +164,55 @@ fn start<'scope>(scope: &'scope Scope<'scope, '_>, work: impl FnOnce() + Send + 
 }
 
 /// Runs these seeds; whether all was well. Many seeds begin with those that once failed.
-pub(crate) fn seeds(order: &Order, seeds: Range<u64>, minutes: Option<u64>) -> bool {
+pub(crate) fn seeds(options: &Options, seeds: Range<u64>, minutes: Option<u64>) -> bool {
     let began = Instant::now();
     let until = minutes.map(|minutes| began + Duration::from_secs(60 * minutes));
     let count = seeds.end - seeds.start;
-    let mut sum = Sum::default();
+    let mut summary = Summary::default();
     let told = AtomicU64::new(0);
     let mut once_failed = regressions();
     once_failed.retain(|seed| count >= SEEDS_FOR_COVERAGE && !seeds.contains(seed));
-    order.run_all(once_failed.into_iter().chain(seeds), until, |report| {
-        sum.add(order, report);
+    options.run_all(once_failed.into_iter().chain(seeds), until, |report| {
+        summary.add(options, report);
         let minutes = began.elapsed().as_secs() / 60;
         if told.swap(minutes, Ordering::Relaxed) != minutes {
             say(&format!(
                 "{} seeds so far, {} failed",
-                sum.seeds,
-                sum.failures.len()
+                summary.seeds,
+                summary.failures.len()
             ));
         }
         true
     });
-    let whole = order.faults.is_none() && order.bug.is_none() && sum.seeds >= SEEDS_FOR_COVERAGE;
-    sum.finish(began, count > 1, whole)
+    let whole =
+        options.faults.is_none() && options.bug.is_none() && summary.seeds >= SEEDS_FOR_COVERAGE;
+    summary.finish(began, count > 1, whole)
 }
 
 /// What `cargo test` runs: some seeds, one of them twice, and some planted bugs.
-pub(crate) fn quick(order: &Order) -> bool {
+pub(crate) fn quick(options: &Options) -> bool {
     let began = Instant::now();
-    let mut sum = Sum::default();
+    let mut summary = Summary::default();
     let all = std::iter::once(QUICK_TWICE).chain(1..=QUICK_SEEDS);
-    order.run_all(all, None, |report| {
-        sum.add(order, report);
+    options.run_all(all, None, |report| {
+        summary.add(options, report);
         true
     });
-    let sound = sum.finish(began, false, false);
-    all_bugs(order, QUICK_BUGS) && sound
+    let sound = summary.finish(began, false, false);
+    all_bugs(options, QUICK_BUGS) && sound
 }
 
 /// Plants each bug and runs seeds until one is caught; whether all were. Each bug has a thread to itself, as most are caught by
 /// their first seed.
-pub(crate) fn all_bugs(order: &Order, bugs: &[Bug]) -> bool {
+pub(crate) fn all_bugs(options: &Options, bugs: &[Bug]) -> bool {
     say("planted bug                  caught by                     seed  what is wrong");
     let next = AtomicUsize::new(0);
     let missed = AtomicUsize::new(0);
     std::thread::scope(|scope| {
-        for _ in 0..order.jobs.clamp(1, bugs.len().max(1)) {
+        for _ in 0..options.jobs.clamp(1, bugs.len().max(1)) {
             let work = || {
                 while let Some(bug) = bugs.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    let (caught, verdict) = hunt(order, *bug);
+                    let (caught, verdict) = catch_bug(options, *bug);
                     if !caught {
                         missed.fetch_add(1, Ordering::Relaxed);
                     }
@@ -230,11 +227,11 @@ pub(crate) fn all_bugs(order: &Order, bugs: &[Bug]) -> bool {
 
 /// Runs seeds with this bug until its check finds it, and that seed without it: what it fails of must be the bug. Answers whether
 /// the bug was caught, and by which check with which seed.
-fn hunt(order: &Order, bug: Bug) -> (bool, String) {
-    let planted = Order {
+fn catch_bug(options: &Options, bug: Bug) -> (bool, String) {
+    let planted = Options {
         bug: Some(bug),
         twice: false,
-        ..order.clone()
+        ..options.clone()
     };
     let caught = (1..=bug.seeds()).find_map(|seed| {
         let failure = planted.run_once(seed).failure?;
@@ -246,7 +243,7 @@ fn hunt(order: &Order, bug: Bug) -> (bool, String) {
             format!("{:<29} {:>4}", "NOT CAUGHT BY ITS CHECK", "-"),
         );
     };
-    let sound = order.without_bug(bug).run_once(seed).failure.is_none();
+    let sound = options.without_bug(bug).run_once(seed).failure.is_none();
     let check = if sound {
         check
     } else {
@@ -255,7 +252,6 @@ fn hunt(order: &Order, bug: Bug) -> (bool, String) {
     (sound, format!("{check:<29} {seed:>4}"))
 }
 
-/// The seeds of the file.
 fn regressions() -> BTreeSet<u64> {
     let lines = REGRESSIONS.lines().map(str::trim);
     let seeds = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
@@ -267,15 +263,15 @@ fn regressions() -> BTreeSet<u64> {
         .collect()
 }
 
-impl Sum {
-    fn add(&mut self, order: &Order, report: Report) {
+impl Summary {
+    fn add(&mut self, options: &Options, report: Report) {
         self.seeds += 1;
         self.requests += report.requests;
         self.entries += report.entries;
         self.simulated_ms += report.simulated_ms;
         self.coverage.merge(&report.coverage);
         let Some(failure) = &report.failure else {
-            if order.trace.is_some() || order.twice {
+            if options.trace.is_some() || options.twice {
                 say(&format!("seed {}: {}", report.seed, report.trace));
             }
             return;
@@ -286,7 +282,7 @@ impl Sum {
         } else {
             say(&format!("seed {} failed: {}", report.seed, failure.check));
         }
-        say(&format!("replay: {}", order.replay(report.seed)));
+        say(&format!("replay: {}", options.replay(report.seed)));
         self.failures.push(report);
     }
 

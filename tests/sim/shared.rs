@@ -1,4 +1,4 @@
-//! What every part of a run shares: the time, the trace, the counts, the first failure.
+//! The state that all parts of a run share: the time, the trace, the counts and the first failure.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -7,29 +7,27 @@ use mesto_service::mail::postman::Pigeonhole;
 use parking_lot::Mutex;
 
 use crate::coverage::{Coverage, Event};
-use crate::mail::PostOffice;
+use crate::mail::MailServer;
 use crate::trace::Trace;
 use crate::webhooks::Receiver;
 
-/// Letters that wait at once for those who asked for them.
-const LETTERS: usize = 100_000;
+/// Emails that wait at once for those who asked for them.
+const MAX_EMAILS: usize = 100_000;
 
-/// Shared by everything in one run.
 pub(crate) struct Shared {
     now_us: AtomicU64,
     ticks: AtomicU64,
     pub(crate) trace: Mutex<Trace>,
     pub(crate) coverage: Mutex<Coverage>,
     failure: Mutex<Option<Failure>>,
-    /// Where the letters of all nodes arrive.
+    /// Where the emails of all nodes arrive.
     pub(crate) postman: Arc<Pigeonhole>,
-    /// Who carries the letters about bookings of all nodes.
-    pub(crate) post_office: Arc<PostOffice>,
+    /// Where the booking emails of all nodes arrive.
+    pub(crate) mail_server: Arc<MailServer>,
     /// The program that all nodes tell what happens.
     pub(crate) receiver: Arc<Receiver>,
 }
 
-/// Why a run failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Failure {
     /// Which check says so.
@@ -53,7 +51,6 @@ macro_rules! note {
 pub(crate) use note;
 
 impl Shared {
-    /// It is 0.
     pub(crate) fn new(trace: Trace) -> Self {
         Self {
             now_us: AtomicU64::new(0),
@@ -61,8 +58,8 @@ impl Shared {
             trace: Mutex::new(trace),
             coverage: Mutex::default(),
             failure: Mutex::default(),
-            postman: Arc::new(Pigeonhole::new(LETTERS)),
-            post_office: Arc::default(),
+            postman: Arc::new(Pigeonhole::new(MAX_EMAILS)),
+            mail_server: Arc::default(),
             receiver: Arc::default(),
         }
     }
@@ -72,12 +69,10 @@ impl Shared {
         self.now_us.load(Ordering::Relaxed)
     }
 
-    /// The same in milliseconds.
     pub(crate) fn now_ms(&self) -> u64 {
         self.now_us() / 1_000
     }
 
-    /// Time goes on.
     pub(crate) fn set_now_us(&self, now_us: u64) {
         self.now_us.store(now_us, Ordering::Relaxed);
     }
@@ -87,12 +82,10 @@ impl Shared {
         self.ticks.fetch_add(1, Ordering::Relaxed) + 1
     }
 
-    /// Adds a line to the trace.
     pub(crate) fn line(&self, keep: bool, text: std::fmt::Arguments<'_>) {
         self.trace.lock().line(self.now_us(), keep, text);
     }
 
-    /// Counts an event.
     pub(crate) fn count(&self, event: Event) {
         self.coverage.lock().count(event);
     }
@@ -110,7 +103,6 @@ impl Shared {
         }
     }
 
-    /// The first failure, if there was one.
     pub(crate) fn failure(&self) -> Option<Failure> {
         self.failure.lock().clone()
     }

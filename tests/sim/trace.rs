@@ -1,4 +1,4 @@
-//! What happened in a run, line by line: hashed as it comes, the end kept, all of it written out on demand.
+//! The trace of a run: every line is hashed, the last lines are kept, and all can be written to a file.
 //!
 //! Two runs of a seed must give the same bytes. Every message, answer, fault and observation is a line, so whatever is
 //! not determined by the seed shows up in the hash sooner or later.
@@ -12,7 +12,6 @@ use std::path::Path;
 /// How many lines are kept to be shown with a failure.
 const TAIL_LINES: usize = 60;
 
-/// The trace of one run.
 pub(crate) struct Trace {
     hasher: blake3::Hasher,
     bytes: u64,
@@ -24,9 +23,7 @@ pub(crate) struct Trace {
 /// What identifies a trace.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct TraceId {
-    /// Its hash.
     pub(crate) hash: [u8; 8],
-    /// Its length in bytes.
     pub(crate) bytes: u64,
 }
 
@@ -86,7 +83,6 @@ impl Trace {
         self.file.is_some()
     }
 
-    /// What identifies it so far.
     pub(crate) fn id(&self) -> TraceId {
         let mut hash = [0; 8];
         hash.copy_from_slice(&self.hasher.finalize().as_bytes()[..8]);
@@ -96,12 +92,10 @@ impl Trace {
         }
     }
 
-    /// The last lines.
     pub(crate) fn tail(&self) -> String {
         self.tail.iter().map(String::as_str).collect()
     }
 
-    /// Writes out what is buffered.
     pub(crate) fn flush(&mut self) {
         if let Some(file) = &mut self.file {
             let _ = file.flush();

@@ -1,4 +1,4 @@
-//! Webhooks in the simulation: who is told, and whether it was told all that the ledger holds for it, in order.
+//! A simulated webhook receiver, and the check that it got all its events in order.
 //!
 //! One program is told by all nodes. At times it does not take a message at its first two tries, as the message's name and the
 //! count of its tries decide. At the end each webhook must have been told of every record that it is to be told of and has
@@ -60,30 +60,30 @@ impl Messenger for Receiver {
     }
 }
 
-/// What is wrong with the webhooks.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Wrong {
-    /// Something is to be told yet.
     NotYet(String),
-    /// This must never be.
     Never(String),
 }
 
 /// How many messages were told, and how many of them twice.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Told {
+pub(crate) struct Deliveries {
     pub(crate) messages: usize,
     pub(crate) doubled: usize,
 }
 
 /// Holds what was taken against the ledger of a node's state.
-pub(crate) fn check(pairs: &[(Vec<u8>, Vec<u8>)], receiver: &Receiver) -> Result<Told, Wrong> {
+pub(crate) fn check(
+    pairs: &[(Vec<u8>, Vec<u8>)],
+    receiver: &Receiver,
+) -> Result<Deliveries, Wrong> {
     let mut store = MemoryStore::new();
     for (key, value) in pairs {
         store.put(key, value.clone());
     }
     let taken = receiver.taken.lock();
-    let mut told = Told::default();
+    let mut told = Deliveries::default();
     let hooks = query::webhooks(&store).into_iter();
     for hook in hooks.filter(|hook| hook.url.as_str() != TENDED_URL) {
         let never = |what: String| Err(Wrong::Never(format!("{}: {what}", hook.id)));

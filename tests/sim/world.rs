@@ -1,13 +1,13 @@
-//! One run of one seed: the world is built, troubled, judged.
+//! One run of one seed: setup, faults and final checks.
 //!
 //! ```text
-//!   every tick:   network (turmoil) ─► each machine's process, in random order ─► clients ─► faults ─► watch
+//!   every tick:   network (turmoil) ─► each machine's process, in random order ─► clients ─► faults ─► invariants
 //!
-//!   open          the cluster is founded, the space is laid out
-//!   trouble       clients work, things go wrong
-//!   liveness      a quorum is mended, everything else stays broken for good: it must elect, serve and converge
-//!   peace         the rest is mended: all must converge; clients look back
-//!   judgement     states, history, bookings
+//!   open          the cluster is bootstrapped, the space is laid out
+//!   faults        clients work, things go wrong
+//!   liveness      a quorum is healed, everything else stays broken for good: it must elect, serve and converge
+//!   healing       the rest is healed: all must converge; clients read everything again
+//!   final checks  states, history, bookings
 //! ```
 
 use std::collections::BTreeMap;
@@ -18,14 +18,14 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use mesto_raft::NodeId;
 
-use crate::applied::Ledger;
+use crate::applied::AppliedLog;
 use crate::audit;
 use crate::bugs::Bug;
 use crate::clients::Client;
-use crate::clients::state::{Crowd, Job, Town};
+use crate::clients::state::{ClientRuntime, Clients, Job};
 use crate::coverage::Coverage;
-use crate::faults::Director;
-use crate::invariants::Watch;
+use crate::faults::FaultInjector;
+use crate::invariants::Invariants;
 use crate::machine::{Build, Machine, Site};
 use crate::net::{CLIENTS, Net};
 use crate::operator::Operator;
@@ -37,10 +37,10 @@ use crate::trace::{Trace, TraceId};
 /// How much simulated time passes at once.
 const TICK_US: u64 = 1_000;
 /// How often everything is looked at, in ticks.
-const WATCH_TICKS: u64 = 10;
+const INVARIANT_TICKS: u64 = 10;
 /// How often all bookings of one node are looked at, in ticks.
 const AUDIT_TICKS: u64 = 1_500;
-/// How long the founding may take, in milliseconds: messages are lost meanwhile, and each loss costs its operator the
+/// How long the bootstrap may take, in milliseconds: messages are lost meanwhile, and each loss costs its operator the
 /// whole of a time-out.
 const OPEN_MS: u64 = 120_000;
 
@@ -48,9 +48,8 @@ const OPEN_MS: u64 = 120_000;
 /// then try again.
 const CLOSING_MS: u64 = 120_000;
 /// How long it may take to ask everything once more, in milliseconds.
-const LOOK_BACK_MS: u64 = 60_000;
+const FINAL_READS_MS: u64 = 60_000;
 
-/// A run.
 pub(crate) struct World {
     pub(crate) sim: turmoil::Sim<'static>,
     pub(crate) shared: Arc<Shared>,
@@ -58,16 +57,15 @@ pub(crate) struct World {
     pub(crate) plan: Plan,
     pub(crate) site: Site,
     pub(crate) machines: BTreeMap<NodeId, Machine>,
-    pub(crate) town: Arc<Town>,
-    pub(crate) crowd: Crowd,
-    pub(crate) watch: Watch,
-    pub(crate) director: Director,
+    pub(crate) clients: Arc<Clients>,
+    pub(crate) client_runtime: ClientRuntime,
+    pub(crate) invariants: Invariants,
+    pub(crate) injector: FaultInjector,
     order: Rng,
     ticks: u64,
-    clients: u64,
+    client_count: u64,
 }
 
-/// What came of a run.
 #[derive(Debug, Clone)]
 pub(crate) struct Report {
     pub(crate) seed: u64,
@@ -80,7 +78,6 @@ pub(crate) struct Report {
     pub(crate) simulated_ms: u64,
 }
 
-/// Runs a plan.
 pub(crate) fn run(plan: Plan, bug: Option<Bug>, trace: Option<&Path>) -> std::io::Result<Report> {
     crate::panics::keep_on_this_thread();
     let trace = Trace::new(trace)?;
@@ -88,7 +85,7 @@ pub(crate) fn run(plan: Plan, bug: Option<Bug>, trace: Option<&Path>) -> std::io
     let logs = Arc::clone(&shared);
     let live = move || {
         let mut world = World::new(plan, bug, &shared);
-        world.live();
+        world.run();
         world.report()
     };
     if !logs.trace.lock().is_written() {
@@ -138,39 +135,39 @@ impl World {
         let site = Site {
             shared: Arc::clone(shared),
             net: Arc::clone(&net),
-            ledger: Arc::new(Ledger::new(Arc::clone(shared))),
+            applied_log: Arc::new(AppliedLog::new(Arc::clone(shared))),
             seed,
             tuning: plan.tuning,
-            founders: plan.founders,
+            initial_nodes: plan.initial_nodes,
             bug,
         };
         net.plug(&mut sim, CLIENTS);
-        let town = Arc::new(Town::new(
+        let clients = Arc::new(Clients::new(
             Arc::clone(shared),
             Arc::clone(&net),
             plan.clone(),
         ));
-        let crowd = Crowd::new(&town, &net, Rng::new(seed, "crowd").next());
+        let client_runtime = ClientRuntime::new(&clients, &net, Rng::new(seed, "crowd").next());
         note!(shared, "seed {seed}: {}", plan.text());
         let mut world = Self {
             sim,
             shared: Arc::clone(shared),
             net,
             machines: BTreeMap::new(),
-            town,
-            crowd,
-            watch: Watch::new(Arc::clone(shared)),
-            director: Director::new(&plan),
+            clients,
+            client_runtime,
+            invariants: Invariants::new(Arc::clone(shared)),
+            injector: FaultInjector::new(&plan),
             order: Rng::new(seed, "order"),
             ticks: 0,
-            clients: 0,
+            client_count: 0,
             site,
             plan,
         };
-        for id in 1..=world.plan.founders {
+        for id in 1..=world.plan.initial_nodes {
             world.build(id);
-            world.town.nodes.lock().push(id);
-            world.town.jobs.lock().members.insert(id);
+            world.clients.nodes.lock().push(id);
+            world.clients.jobs.lock().members.insert(id);
         }
         world
     }
@@ -179,39 +176,40 @@ impl World {
     pub(crate) fn build(&mut self, id: NodeId) {
         self.net.plug(&mut self.sim, id);
         let mut machine = Machine::new(&self.site, id);
-        self.director
+        self.injector
             .set_clock(&self.plan, &mut machine, &self.shared);
-        if self.plan.has(Fault::Upgrade) && id <= self.plan.founders {
+        if self.plan.has(Fault::Upgrade) && id <= self.plan.initial_nodes {
             machine.build = Build::Old;
         }
         machine.start();
         self.machines.insert(id, machine);
     }
 
-    fn live(&mut self) {
-        self.town.jobs.lock().waiting.push_back(Job::Open);
-        self.crowd.spawn(Operator::new(&self.town).live());
-        if !self.run_until(OPEN_MS, |world| world.town.jobs.lock().open) {
+    fn run(&mut self) {
+        self.clients.jobs.lock().waiting.push_back(Job::Open);
+        self.client_runtime
+            .spawn(Operator::new(&self.clients).run());
+        if !self.run_until(OPEN_MS, |world| world.clients.jobs.lock().open) {
             self.shared.fail(
                 "liveness",
-                format!("no cluster was founded within {OPEN_MS} ms"),
+                format!("no cluster was bootstrapped within {OPEN_MS} ms"),
             );
         }
         for number in 1..=self.plan.load.clients {
-            let client = Client::new(&self.town, number);
-            self.crowd.spawn(client.live());
+            let client = Client::new(&self.clients, number);
+            self.client_runtime.spawn(client.run());
         }
-        self.clients = self.plan.load.clients;
-        let end_ms = self.shared.now_ms() + self.plan.trouble_ms;
+        self.client_count = self.plan.load.clients;
+        let end_ms = self.shared.now_ms() + self.plan.fault_phase_ms;
         while self.shared.now_ms() < end_ms && self.goes_on() {
-            self.make_trouble();
+            self.inject_faults();
             self.tick();
         }
-        note!(self.shared, "the trouble is over");
+        note!(self.shared, "the fault phase is over");
         self.prove_liveness();
-        self.make_peace();
+        self.heal_and_converge();
         self.judge();
-        self.survive();
+        self.recover_from_one_disk();
     }
 
     /// Whether no check has failed yet.
@@ -219,7 +217,6 @@ impl World {
         self.shared.failure().is_none()
     }
 
-    /// One tick of everything.
     pub(crate) fn tick(&mut self) {
         self.ticks += 1;
         self.shared.set_now_us(self.ticks * TICK_US);
@@ -234,14 +231,14 @@ impl World {
                 machine.step(TICK_US);
             }
         }
-        self.crowd.step(TICK_US);
-        self.look_after_machines();
+        self.client_runtime.step(TICK_US);
+        self.check_exits();
         self.do_what_is_due();
-        if self.ticks.is_multiple_of(WATCH_TICKS) {
-            self.watch.look(&self.machines);
+        if self.ticks.is_multiple_of(INVARIANT_TICKS) {
+            self.invariants.look(&self.machines);
             self.check_time();
             let leader = self.leader();
-            self.town.note_leader(leader);
+            self.clients.note_leader(leader);
         }
         if self.ticks.is_multiple_of(AUDIT_TICKS) {
             self.audit_one();
@@ -279,25 +276,26 @@ impl World {
         true
     }
 
-    /// The trouble and all its effects are over; who was hurt is mended or replaced; all converge; clients look back.
-    fn make_peace(&mut self) {
-        self.mend_everything();
-        self.town.closing.store(true, Ordering::Relaxed);
-        let clients = self.clients;
-        if !self.run_until(CLOSING_MS, |world| *world.town.left.lock() == clients) {
+    /// The fault phase and all its effects are over; who was hurt is healed or replaced; all converge; clients read everything again.
+    fn heal_and_converge(&mut self) {
+        self.heal_everything();
+        self.clients.closing.store(true, Ordering::Relaxed);
+        let clients = self.client_count;
+        if !self.run_until(CLOSING_MS, |world| *world.clients.left.lock() == clients) {
             self.shared.fail(
                 "liveness",
-                format!("of {clients} clients some do not end within {CLOSING_MS} ms of peace"),
+                format!("of {clients} clients some do not end within {CLOSING_MS} ms of healing"),
             );
         }
-        self.expect_convergence("after everything was mended", 30_000);
-        let client = Client::new(&self.town, 0);
-        self.crowd.spawn(client.look_back());
-        let looked_back = |world: &Self| world.town.looked_back.load(Ordering::Relaxed);
-        if !self.run_until(LOOK_BACK_MS, looked_back) {
+        self.expect_convergence("after everything was healed", 30_000);
+        let client = Client::new(&self.clients, 0);
+        self.client_runtime.spawn(client.final_reads());
+        let final_reads_done =
+            |world: &Self| world.clients.final_reads_done.load(Ordering::Relaxed);
+        if !self.run_until(FINAL_READS_MS, final_reads_done) {
             self.shared.fail(
                 "liveness",
-                format!("a client did not get all answers within {LOOK_BACK_MS} ms of peace"),
+                format!("a client did not get all answers within {FINAL_READS_MS} ms of healing"),
             );
         }
         self.expect_timeliness();
@@ -307,7 +305,7 @@ impl World {
     }
 
     fn report(self) -> Report {
-        let requests = self.town.history.lock().records.len();
+        let requests = self.clients.history.lock().records.len();
         let coverage = self.shared.coverage.lock().clone();
         let mut trace = self.shared.trace.lock();
         trace.flush();
@@ -318,7 +316,7 @@ impl World {
             failure: self.shared.failure(),
             tail: trace.tail(),
             requests,
-            entries: self.site.ledger.last(),
+            entries: self.site.applied_log.last(),
             simulated_ms: self.shared.now_ms(),
         }
     }

@@ -1,4 +1,4 @@
-//! Links that carry nothing, one way only, late, or not always.
+//! Network faults: partitions, one-way links, delays and loss.
 
 use super::{Chaos, Held};
 use crate::proxy::{Flow, Rule};

@@ -1,4 +1,4 @@
-//! Nodes that are gone for good, and nodes that come back without their data.
+//! Membership faults: nodes that are gone for good, and nodes that come back without their data.
 
 use std::fs;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Processes that end, stop for a while, or have a wrong clock.
+//! Process faults: kills, stops, pauses and wrong clocks.
 
 use std::time::Duration;
 
@@ -7,10 +7,10 @@ use anyhow::Context as _;
 use super::{Chaos, Held};
 use crate::api::metric;
 use crate::nodes::OPERATOR;
-use crate::stalls::Patience;
+use crate::stalls::Deadline;
 
 /// How many entries stay in a log after a snapshot, by the nodes' configuration.
-const CACHE_ENTRIES: u64 = 200;
+const RETAINED_ENTRIES: u64 = 200;
 
 impl Chaos<'_> {
     pub(super) async fn kill(&mut self, leader: bool) -> anyhow::Result<Held> {
@@ -72,7 +72,7 @@ impl Chaos<'_> {
     /// Waits until a node reports that its clock is wrong by so many seconds, and is ready only if it is right. It looks at its
     /// clock's file about once a second.
     async fn await_clock(&self, id: u64, seconds: i64) -> anyhow::Result<()> {
-        let mut patience = Patience::of(Duration::from_secs(15));
+        let mut patience = Deadline::of(Duration::from_secs(15));
         loop {
             let skew_s = metric(self.cluster, id, "mesto_clock_skew_seconds").await;
             let ready = metric(self.cluster, id, "mesto_ready").await;
@@ -116,11 +116,11 @@ impl Chaos<'_> {
             .into_iter()
             .filter(|other| *other != id)
             .collect();
-        let mut patience = Patience::of(Duration::from_secs(40));
+        let mut patience = Deadline::of(Duration::from_secs(40));
         while self.least(&others, "purged").await? <= had {
             anyhow::ensure!(!patience.is_over(), "the log after {had} is not purged");
             tokio::time::sleep(Duration::from_millis(300)).await;
-            if self.least(&others, "last_log").await? > had + CACHE_ENTRIES {
+            if self.least(&others, "last_log").await? > had + RETAINED_ENTRIES {
                 for other in &others {
                     self.snapshot_on(*other).await?;
                 }

@@ -1,4 +1,4 @@
-//! From operations to objects.
+//! Splits operations into steps on single objects.
 //!
 //! Writes come first, since they tell which objects there are and where each booking may ever have been; reads then say
 //! what they say about these. A read that shows a desk as taken makes an object even where no write did: then nobody
@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use super::steps::{BookingStep, HolderStep, Standing};
 use super::{Clock, Items, Name, Object};
-use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
+use crate::checker::history::{Action, BookingView, Id, Outcome, Refusal};
 use crate::checker::merge::Operation;
 use crate::checker::order::spoken_for;
 use crate::checker::search::Item;
@@ -351,7 +351,7 @@ impl Derivation {
         self.standing(booking, BookingStep::Move(place, version));
     }
 
-    fn cancelled(&mut self, user: &Id, booking: &Id, view: Option<&ReadView>) {
+    fn cancelled(&mut self, user: &Id, booking: &Id, view: Option<&BookingView>) {
         let number = self.booking(booking);
         self.leave(user, number, None);
         let seen = view.map(|view| (self.place(&view.desk, &view.slots), view.version));
@@ -435,8 +435,8 @@ impl Derivation {
     }
 
     /// A booking was seen, active or not.
-    fn shown(&mut self, user: &Id, view: &ReadView) {
-        let ReadView {
+    fn shown(&mut self, user: &Id, view: &BookingView) {
+        let BookingView {
             booking,
             desk,
             slots,
@@ -470,7 +470,7 @@ impl Derivation {
         }
     }
 
-    fn listed(&mut self, user: &Id, items: &[ReadView], whole: bool) {
+    fn listed(&mut self, user: &Id, items: &[BookingView], whole: bool) {
         for view in items {
             self.shown(user, view);
         }

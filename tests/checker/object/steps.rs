@@ -1,4 +1,4 @@
-//! What operations do to one object.
+//! The state machines of single objects: a slot and a booking.
 
 use crate::checker::search::Step;
 
@@ -64,14 +64,12 @@ pub(crate) enum Standing {
     Absent,
     /// It holds its place.
     Active {
-        /// Where.
         place: u32,
         /// How often it was changed, from 1.
         version: u64,
     },
     /// It gave its place up.
     Cancelled {
-        /// Where it was.
         place: u32,
         /// How often it was changed.
         version: u64,
@@ -93,7 +91,6 @@ pub(crate) enum BookingStep {
     Inactive,
     /// It is cancelled.
     IsCancelled,
-    /// It has this version.
     HasVersion(u64),
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::world::World;
-use crate::checker::history::{Action, History, Id, Outcome, ReadView, Record, Refusal};
+use crate::checker::history::{Action, BookingView, History, Id, Outcome, Record, Refusal};
 use crate::checker::search::{Item, Step};
 
 /// Whether some order of `items` is possible, by trying all.
@@ -42,7 +42,7 @@ pub(super) fn is_sensible(history: &History) -> bool {
             let answer = record.answer.as_ref();
             answer.is_some_and(|answer| answer.at <= by)
         });
-        before.any(|record| sights(record).any(|view| view == booking))
+        before.any(|record| views(record).any(|view| view == booking))
     };
     let mut records = history.records.iter();
     records.all(|record| {
@@ -68,9 +68,9 @@ pub(super) fn is_linearizable(history: &History, by_index: bool) -> bool {
     let told: BTreeSet<&Id> = records
         .iter()
         .filter(told)
-        .flat_map(|record| sights(record))
+        .flat_map(|record| views(record))
         .collect();
-    let met: BTreeSet<&Id> = records.iter().flat_map(|record| sights(record)).collect();
+    let met: BTreeSet<&Id> = records.iter().flat_map(|record| views(record)).collect();
     let strangers: Vec<Id> = met.difference(&told).map(|id| (*id).clone()).collect();
     let mut brute = Brute {
         records: &records,
@@ -81,10 +81,10 @@ pub(super) fn is_linearizable(history: &History, by_index: bool) -> bool {
     brute.goes_on(&World::default())
 }
 
-fn sights(record: &Record) -> impl Iterator<Item = &Id> {
+fn views(record: &Record) -> impl Iterator<Item = &Id> {
     let answer = record.answer.iter();
     answer
-        .flat_map(|answer| answer.outcome.sights())
+        .flat_map(|answer| answer.outcome.views())
         .map(|view| &view.booking)
 }
 
@@ -152,7 +152,7 @@ impl Brute<'_> {
                     .filter(|name| !world.bookings.contains_key(*name));
                 let made = |booking: &Id| {
                     let (booking, desk, slots) = (booking.clone(), desk.clone(), slots.clone());
-                    let view = ReadView {
+                    let view = BookingView {
                         booking,
                         desk,
                         slots,

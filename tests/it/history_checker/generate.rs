@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use super::world::World;
-use crate::checker::history::{Action, Answer, History, Id, Outcome, ReadView, Record, Refusal};
+use crate::checker::history::{Action, Answer, BookingView, History, Id, Outcome, Record, Refusal};
 use crate::rng::Rng;
 
 /// How a history is made.
@@ -105,11 +105,8 @@ fn action(shape: Shape, rng: &mut Rng, history: &History, call: u64) -> Action {
                 .is_some_and(|answer| answer.at < call)
         })
         .filter_map(|record| {
-            let sights = record.answer.as_ref()?.outcome.sights();
-            Some((
-                record.action.user()?.clone(),
-                sights.last()?.booking.clone(),
-            ))
+            let views = record.answer.as_ref()?.outcome.views();
+            Some((record.action.user()?.clone(), views.last()?.booking.clone()))
         })
         .collect();
     let named = (!known.is_empty()).then(|| rng.pick(&known).clone());
@@ -159,11 +156,11 @@ pub(super) fn spoil(history: &mut History, rng: &mut Rng) {
     if answered.is_empty() {
         return;
     }
-    let bookings: Vec<ReadView> = history
+    let bookings: Vec<BookingView> = history
         .records
         .iter()
         .filter_map(|record| record.answer.as_ref())
-        .flat_map(|answer| answer.outcome.sights().to_vec())
+        .flat_map(|answer| answer.outcome.views().to_vec())
         .collect();
     let record = &mut history.records[*rng.pick(&answered)];
     let answer = record.answer.as_mut().expect("it was answered");
@@ -178,7 +175,7 @@ pub(super) fn spoil(history: &mut History, rng: &mut Rng) {
     }
 }
 
-fn other(action: &Action, outcome: &Outcome, bookings: &[ReadView], rng: &mut Rng) -> Outcome {
+fn other(action: &Action, outcome: &Outcome, bookings: &[BookingView], rng: &mut Rng) -> Outcome {
     let mut outcome = outcome.clone();
     match (&mut outcome, action) {
         (Outcome::Free(free), Action::Availability { desks, slots, .. }) => {
@@ -195,7 +192,7 @@ fn other(action: &Action, outcome: &Outcome, bookings: &[ReadView], rng: &mut Rn
             let view = bookings
                 .iter()
                 .find(|view| !items.iter().any(|item| item.booking == view.booking));
-            items.extend(view.cloned().map(|view| ReadView {
+            items.extend(view.cloned().map(|view| BookingView {
                 active: true,
                 ..view
             }));
@@ -208,7 +205,7 @@ fn other(action: &Action, outcome: &Outcome, bookings: &[ReadView], rng: &mut Rn
             outcome = match rng.below(3) {
                 0 => Outcome::Refused(Refusal::SlotTaken(slots[..1].to_vec())),
                 1 => Outcome::Refused(Refusal::UserBooked),
-                _ => Outcome::Booking(ReadView {
+                _ => Outcome::Booking(BookingView {
                     booking: "made-up".into(),
                     desk: desk.clone(),
                     slots: slots.clone(),
@@ -229,7 +226,7 @@ fn other(action: &Action, outcome: &Outcome, bookings: &[ReadView], rng: &mut Rn
             outcome = match rng.below(3) {
                 0 => Outcome::Refused(Refusal::SlotTaken(slots[..1].to_vec())),
                 1 => Outcome::Refused(Refusal::BookingCancelled),
-                _ => Outcome::Booking(ReadView {
+                _ => Outcome::Booking(BookingView {
                     booking: booking.clone(),
                     desk: desk.clone(),
                     slots: slots.clone(),

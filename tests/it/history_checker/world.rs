@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
+use crate::checker::history::{Action, BookingView, Id, Outcome, Refusal};
 
 /// One booking.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub(super) struct World {
 }
 
 impl World {
-    fn view(&self, booking: &Id) -> ReadView {
+    fn view(&self, booking: &Id) -> BookingView {
         let Booked {
             desk,
             slots,
@@ -30,7 +30,7 @@ impl World {
             version,
             ..
         } = self.bookings[booking].clone();
-        ReadView {
+        BookingView {
             booking: booking.clone(),
             desk,
             slots,

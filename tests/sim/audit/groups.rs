@@ -1,4 +1,4 @@
-//! All or nothing: what was made together is there whole, made by one entry, or not at all.
+//! Audits group bookings and series: each is stored whole, by one log entry, or not at all.
 
 use std::collections::BTreeMap;
 
@@ -10,16 +10,15 @@ use mesto_booking::{
     ids::{BookingId, GroupId, SeriesId},
 };
 
-use crate::clients::state::Bundle;
+use crate::clients::state::GroupOrSeries;
 
-/// The groups and series that are stored.
 #[derive(Default)]
-pub(crate) struct Bundles {
+pub(crate) struct GroupsAndSeries {
     pub(crate) groups: BTreeMap<GroupId, Group>,
     pub(crate) series: BTreeMap<SeriesId, Series>,
 }
 
-impl Bundles {
+impl GroupsAndSeries {
     /// Each has as many bookings as it says, which follow it, made at its moment and no other; and no booking says that it
     /// belongs to one that is not there.
     pub(crate) fn check(&self, bookings: &BTreeMap<BookingId, Booking>) -> Result<(), String> {
@@ -67,7 +66,10 @@ impl Bundles {
     }
 
     /// What a client was told of is there.
-    pub(crate) fn check_acknowledged(&self, bundles: &[Bundle]) -> Result<(), String> {
+    pub(crate) fn check_acknowledged(
+        &self,
+        groups_and_series: &[GroupOrSeries],
+    ) -> Result<(), String> {
         let size = |name: &str| {
             let group = name.parse().ok().and_then(|id| self.groups.get(&id));
             let series = name.parse().ok().and_then(|id| self.series.get(&id));
@@ -75,12 +77,12 @@ impl Bundles {
                 .map(|group| group.size)
                 .or(series.map(|series| series.size))
         };
-        for bundle in bundles {
-            let stored = size(&bundle.id).map(usize::from);
-            if stored != Some(bundle.bookings.len()) {
+        for booked in groups_and_series {
+            let stored = size(&booked.id).map(usize::from);
+            if stored != Some(booked.bookings.len()) {
                 return Err(format!(
                     "{} was acknowledged and is not there whole",
-                    bundle.id
+                    booked.id
                 ));
             }
         }

@@ -1,4 +1,4 @@
-//! The ledger, over what is stored: one unbroken chain, which tells of the bookings exactly what the bookings say.
+//! Audits the ledger: its hash chain is unbroken, and its records agree with the bookings.
 //!
 //! The story that the ledger tells is followed from its beginning over plain maps; what comes of it must be what is there.
 //! Bookings that were brought in are told of by their number only. Whoever has come to a booking keeps it, but for what people do.
@@ -20,7 +20,7 @@ pub(crate) struct Ledger {
 }
 
 #[derive(Default)]
-struct Told {
+struct Replayed {
     held: BTreeMap<BookingId, (DeskId, Interval)>,
     ever: BTreeSet<BookingId>,
     /// Those to which somebody has come, where they are.
@@ -76,8 +76,8 @@ impl Ledger {
         Ok(())
     }
 
-    fn follow(&self) -> Result<Told, String> {
-        let mut told = Told::default();
+    fn follow(&self) -> Result<Replayed, String> {
+        let mut told = Replayed::default();
         for record in &self.records {
             told.check_left_alone(&record.event)?;
             match record.event.kind {
@@ -108,7 +108,7 @@ impl Ledger {
     }
 }
 
-impl Told {
+impl Replayed {
     /// Who has come keeps the desk: the passing of time takes it from nobody who sits there.
     fn check_left_alone(&mut self, event: &Event) -> Result<(), String> {
         match event.kind {

@@ -1,5 +1,7 @@
-//! Reminders, as the ledger tells of them: once for each place that a booking has, when its user wanted it, and never for what was
-//! given up, is only held, or has somebody sitting there.
+//! Audits the reminders in the ledger.
+//!
+//! A reminder comes once for each place that a booking has, at the time that its user chose. None comes for a booking that is
+//! cancelled, only held, or checked in.
 //!
 //! Everybody who wants reminders wants them so long before for the whole run. Who was told that this is noted must be reminded
 //! of whatever they book from then on; that it is done in time is for [`World::expect_timeliness`](crate::world::World) to see.

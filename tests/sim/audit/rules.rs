@@ -1,4 +1,4 @@
-//! The rules of the hall with rules, over what is stored: buffers, quotas, blocks.
+//! Audits buffers, quotas and blocks in the hall with rules.
 //!
 //! What the rules are is what the hall was laid out with, not what a node has stored of them, and judging is pairs and sums
 //! over plain lists: nothing here shares code with what decides.

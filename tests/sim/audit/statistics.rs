@@ -1,4 +1,4 @@
-//! The statistics, over what is stored: they say what a recount of the bookings says.
+//! Audits the statistics against a recount of the bookings.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Timers and check-ins, over what is stored: who has not come in time holds no desk, and nobody else loses one.
+//! Audits timers and check-ins: a no-show holds no desk, and nobody else loses one.
 //!
 //! Everything that is due by the stamp of an entry is done in it, or in those after it if it is a lot; here it never is.
 
@@ -25,7 +25,6 @@ const REMINDED: u8 = 6;
 pub(crate) struct Timers(pub(crate) BTreeSet<(u64, u8, u64)>);
 
 impl Timers {
-    /// Reads a key.
     pub(crate) fn take(&mut self, key: &[u8]) {
         let number = |at: usize| {
             let bytes = key.get(at..at + 8).and_then(|bytes| bytes.try_into().ok());

@@ -1,4 +1,4 @@
-//! The waiting list, over what is stored: none is lost, none is served twice, the order is kept, and nobody waits in vain.
+//! Audits the waitlist: no entry is lost, promoted twice, promoted out of order, or left waiting for a free desk.
 //!
 //! The ledger is followed from its beginning over plain maps: who joined, who left, who was served, which desk was whose at
 //! each record. Nothing here shares code with what decides.
@@ -30,7 +30,7 @@ pub(crate) struct Waits {
 
 /// What the ledger tells.
 #[derive(Default)]
-pub(crate) struct Served {
+pub(crate) struct Promoted {
     waiting: BTreeMap<WaitId, Waiting>,
     held: BTreeMap<WaitId, BookingId>,
     places: BTreeMap<BookingId, (DeskId, Interval)>,
@@ -55,8 +55,8 @@ impl Waits {
         records: &[Record],
         bookings: &BTreeMap<BookingId, Booking>,
         now_ms: u64,
-    ) -> Result<Served, String> {
-        let mut told = Served::default();
+    ) -> Result<Promoted, String> {
+        let mut told = Promoted::default();
         for record in records {
             told.take(record, bookings)?;
         }
@@ -116,7 +116,7 @@ impl Waits {
 
 fn check_held(
     wait: &Wait,
-    told: &Served,
+    told: &Promoted,
     bookings: &BTreeMap<BookingId, Booking>,
 ) -> Result<(), String> {
     let id = wait.id;
@@ -137,7 +137,7 @@ fn check_held(
     }
 }
 
-impl Served {
+impl Promoted {
     fn take(
         &mut self,
         record: &Record,

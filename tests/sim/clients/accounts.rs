@@ -1,9 +1,9 @@
-//! Registering, signing in and out, and what people do with their accounts.
+//! Account requests: registration, sign-in, sign-out and changes.
 
 use serde_json::json;
 
 use super::{Client, PATIENCE_MS, SPACE, Session, email, password, space_document};
-use crate::clients::state::Told;
+use crate::clients::state::Received;
 use crate::coverage::Event;
 use crate::http::{Request, Response};
 
@@ -13,7 +13,7 @@ impl Client {
         let Some(user) = user else { return false };
         match response.code() {
             "token_expired" => {
-                self.town.count(Event::TokenExpired);
+                self.clients.count(Event::TokenExpired);
                 if let Some(session) = self.sessions.get_mut(&user) {
                     session.access = String::new();
                 }
@@ -49,16 +49,16 @@ impl Client {
         let body = json!({"email": email(user), "password": password(user)});
         let request = Request::new("POST", "/api/v1/sessions").body(body);
         let patience_ms = self.patience_ms();
-        match self.town.ask(self.node, request, patience_ms).await {
-            Told::Answer(response) if response.is_success() => {
-                self.town.count(Event::SignedIn);
+        match self.clients.ask(self.node, request, patience_ms).await {
+            Received::Answer(response) if response.is_success() => {
+                self.clients.count(Event::SignedIn);
                 self.keep_session(user, &response);
             }
-            Told::Answer(response) if response.code() == "bad_credentials" => {
+            Received::Answer(response) if response.code() == "bad_credentials" => {
                 self.register(user).await;
             }
             told => {
-                if !matches!(told, Told::Answer(_)) {
+                if !matches!(told, Received::Answer(_)) {
                     self.note_silence(&told);
                 }
                 self.switch();
@@ -81,10 +81,13 @@ impl Client {
         let request = Request::new("POST", "/api/v1/users").body(body).key(&key);
         for _ in 0..3 {
             let patience_ms = self.patience_ms();
-            let told = self.town.ask(self.node, request.clone(), patience_ms).await;
-            if let Told::Answer(response) = told {
+            let told = self
+                .clients
+                .ask(self.node, request.clone(), patience_ms)
+                .await;
+            if let Received::Answer(response) = told {
                 if response.status == 201 {
-                    self.town.count(Event::Registered);
+                    self.clients.count(Event::Registered);
                 }
                 if matches!(response.status, 201 | 409) {
                     return;
@@ -102,11 +105,13 @@ impl Client {
             .key(&key);
         for _ in 0..3 {
             let patience_ms = self.patience_ms();
-            if let Told::Answer(response) =
-                self.town.ask(self.node, request.clone(), patience_ms).await
+            if let Received::Answer(response) = self
+                .clients
+                .ask(self.node, request.clone(), patience_ms)
+                .await
             {
                 if response.is_success() {
-                    self.town.count(Event::Refreshed);
+                    self.clients.count(Event::Refreshed);
                     self.keep_session(user, &response);
                     return;
                 }
@@ -128,7 +133,7 @@ impl Client {
             3 => self.change_password().await,
             4 => self.rename().await,
             5 => self.erase().await,
-            6 => self.bring_in().await,
+            6 => self.import().await,
             7 => self.use_api_token().await,
             8 => self.share_an_invitation().await,
             9 => self.forget_password().await,
@@ -141,14 +146,15 @@ impl Client {
         let user = self.user();
         let body = json!({"email": email(user), "password": "a wrong password"});
         let request = Request::new("POST", "/api/v1/sessions").body(body);
-        if let Told::Answer(response) = self.town.ask(self.node, request, PATIENCE_MS).await {
+        if let Received::Answer(response) = self.clients.ask(self.node, request, PATIENCE_MS).await
+        {
             if response.is_success() {
-                self.town
+                self.clients
                     .shared
                     .fail("accounts", "a wrong password opened a session");
             }
             if response.code() == "bad_credentials" {
-                self.town.count(Event::WrongPassword);
+                self.clients.count(Event::WrongPassword);
             }
         }
     }
@@ -161,19 +167,21 @@ impl Client {
         };
         self.sessions.remove(&user);
         let request = Request::new("DELETE", "/api/v1/sessions/current").token(&session.access);
-        let told = self.town.ask(self.node, request, PATIENCE_MS).await;
-        let Told::Answer(response) = told else { return };
+        let told = self.clients.ask(self.node, request, PATIENCE_MS).await;
+        let Received::Answer(response) = told else {
+            return;
+        };
         if !response.is_success() {
             return;
         }
-        self.town.count(Event::SignedOut);
+        self.clients.count(Event::SignedOut);
         self.switch();
         let request = Request::new("GET", "/api/v1/me").token(&session.access);
-        let told = self.town.ask(self.node, request, PATIENCE_MS).await;
-        if let Told::Answer(response) = told
+        let told = self.clients.ask(self.node, request, PATIENCE_MS).await;
+        if let Received::Answer(response) = told
             && response.is_success()
         {
-            self.town.shared.fail(
+            self.clients.shared.fail(
                 "accounts",
                 format!("node {} let a closed session in", self.node),
             );
@@ -193,10 +201,10 @@ impl Client {
         }
         let body = json!({"refresh_token": old.refresh});
         let request = Request::new("POST", "/api/v1/sessions/refresh").body(body);
-        if let Told::Answer(response) = self.town.ask(self.node, request, PATIENCE_MS).await
+        if let Received::Answer(response) = self.clients.ask(self.node, request, PATIENCE_MS).await
             && response.is_success()
         {
-            self.town
+            self.clients
                 .shared
                 .fail("accounts", "a refresh token was good twice");
         }
@@ -216,7 +224,8 @@ impl Client {
             Request::new("POST", "/api/v1/sessions")
                 .body(json!({"email": own, "password": password}))
         };
-        let Told::Answer(session) = self.town.ask(self.node, sign_in(old), PATIENCE_MS).await
+        let Received::Answer(session) =
+            self.clients.ask(self.node, sign_in(old), PATIENCE_MS).await
         else {
             return;
         };
@@ -230,18 +239,18 @@ impl Client {
         if !self.succeeds(change).await {
             return;
         }
-        self.town.count(Event::PasswordChanged);
+        self.clients.count(Event::PasswordChanged);
         self.switch();
         if self.succeeds(sign_in(old)).await {
-            self.town
+            self.clients
                 .shared
                 .fail("accounts", "an old password opened a session");
         }
-        let told = self.town.ask(self.node, sign_in(new), PATIENCE_MS).await;
-        if let Told::Answer(response) = told
+        let told = self.clients.ask(self.node, sign_in(new), PATIENCE_MS).await;
+        if let Received::Answer(response) = told
             && response.code() == "bad_credentials"
         {
-            self.town
+            self.clients
                 .shared
                 .fail("accounts", "a new password did not open a session");
         }
@@ -254,8 +263,8 @@ impl Client {
             return;
         };
         let me = Request::new("GET", "/api/v1/me").token(&session.access);
-        let told = self.town.ask(self.node, me, PATIENCE_MS).await;
-        let Told::Answer(me) = told else { return };
+        let told = self.clients.ask(self.node, me, PATIENCE_MS).await;
+        let Received::Answer(me) = told else { return };
         let Some(version) = me.body["version"].as_u64() else {
             return;
         };
@@ -271,10 +280,10 @@ impl Client {
             self.switch();
         }
         if done > 0 {
-            self.town.count(Event::Renamed);
+            self.clients.count(Event::Renamed);
         }
         if done > 1 {
-            self.town.shared.fail(
+            self.clients.shared.fail(
                 "accounts",
                 format!("version {version} of user {user} was changed twice"),
             );
@@ -289,9 +298,9 @@ impl Client {
             return None;
         }
         let sign_in = Request::new("POST", "/api/v1/sessions").body(account);
-        match self.town.ask(self.node, sign_in, PATIENCE_MS).await {
-            Told::Answer(session) => session.body["access_token"].as_str().map(str::to_owned),
-            Told::Refused | Told::Nothing => None,
+        match self.clients.ask(self.node, sign_in, PATIENCE_MS).await {
+            Received::Answer(session) => session.body["access_token"].as_str().map(str::to_owned),
+            Received::Refused | Received::Nothing => None,
         }
     }
 
@@ -310,20 +319,20 @@ impl Client {
         if !self.succeeds(erase).await {
             return;
         }
-        self.town.count(Event::Erased);
+        self.clients.count(Event::Erased);
         self.switch();
         let account = json!({"email": email, "password": password});
         let sign_in = Request::new("POST", "/api/v1/sessions").body(account);
         let me = Request::new("GET", "/api/v1/me").token(&token);
         if self.succeeds(sign_in).await || self.succeeds(me).await {
-            self.town
+            self.clients
                 .shared
                 .fail("accounts", "an erased account let somebody in");
         }
     }
 
     /// Brings in two bookings of a day that nobody else wants, twice under one key.
-    pub(super) async fn bring_in(&mut self) {
+    pub(super) async fn import(&mut self) {
         self.keys += 1;
         let email = format!("old{}-{}@example.com", self.number, self.keys);
         if self
@@ -333,7 +342,7 @@ impl Client {
         {
             return;
         }
-        let desk = self.rng.pick(&self.town.desks.lock()).clone();
+        let desk = self.rng.pick(&self.clients.desks.lock()).clone();
         let day = self.rng.between(9, 13);
         let row = |hour: u64| json!({"user": email, "desk": &*desk, "starts_at": format!("2026-03-{day:02}T{hour:02}:00:00Z")});
         let rows = json!({"space": SPACE, "bookings": [row(9), row(11)]});
@@ -344,8 +353,11 @@ impl Client {
             .key(&key);
         let mut answers = Vec::new();
         for _ in 0..2 {
-            let told = self.town.ask(self.node, request.clone(), PATIENCE_MS).await;
-            if let Told::Answer(response) = told
+            let told = self
+                .clients
+                .ask(self.node, request.clone(), PATIENCE_MS)
+                .await;
+            if let Received::Answer(response) = told
                 && response.is_success()
             {
                 answers.push(response.body.clone());
@@ -353,9 +365,9 @@ impl Client {
             self.switch();
         }
         if let [first, rest @ ..] = answers.as_slice() {
-            self.town.count(Event::BroughtIn);
+            self.clients.count(Event::Imported);
             if rest.iter().any(|answer| answer != first) {
-                self.town.shared.fail(
+                self.clients.shared.fail(
                     "accounts",
                     format!("an import under one key was answered in two ways: {answers:?}"),
                 );
@@ -364,9 +376,9 @@ impl Client {
     }
 
     pub(super) async fn succeeds(&self, request: Request) -> bool {
-        match self.town.ask(self.node, request, PATIENCE_MS).await {
-            Told::Answer(response) => response.is_success(),
-            Told::Refused | Told::Nothing => false,
+        match self.clients.ask(self.node, request, PATIENCE_MS).await {
+            Received::Answer(response) => response.is_success(),
+            Received::Refused | Received::Nothing => false,
         }
     }
 
@@ -375,8 +387,8 @@ impl Client {
         if let Some(session) = self.session(user).await {
             let path = *self.rng.pick(&["/api/v1/me", "/api/v1/me/export"]);
             let request = Request::new("GET", path).token(&session.access);
-            let told = self.town.ask(self.node, request, PATIENCE_MS).await;
-            if let Told::Answer(response) = told {
+            let told = self.clients.ask(self.node, request, PATIENCE_MS).await;
+            if let Received::Answer(response) = told {
                 self.must_sign_in(Some(user), &response);
                 if response.is_success() && path == "/api/v1/me" {
                     self.check_me(user, &response);
@@ -387,7 +399,7 @@ impl Client {
 
     pub(super) fn check_me(&self, user: u64, response: &Response) {
         if response.body["email"] != email(user).as_str() {
-            self.town
+            self.clients
                 .shared
                 .fail("accounts", format!("user {user} was shown another account"));
         }
@@ -397,10 +409,10 @@ impl Client {
     pub(super) async fn administer(&mut self) {
         let days_ahead = self.rng.between(20, 60);
         let request = Request::new("PUT", format!("/api/v1/admin/spaces/{SPACE}"))
-            .body(space_document(self.town.plan.load.desks, days_ahead))
+            .body(space_document(self.clients.plan.load.desks, days_ahead))
             .token(crate::machine::OPERATOR);
         if self.succeeds(request).await {
-            self.town.count(Event::ScheduleChanged);
+            self.clients.count(Event::ScheduleChanged);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What administrators do in the hall with rules: cancelling many bookings at once, and redrawing the hall.
+//! Admin requests in the hall with rules: bulk cancel, and editing the floor plan.
 //!
 //! A floor is put as a whole under the version that was read, so of two who read the same version only one may put it. Two
 //! who are in each other's way must happen: the coverage demands it. So whoever redraws takes some time over it, and some
@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::rules::{FIRST, SLOTS};
 use super::{Client, PATIENCE_MS, SPACE, instant};
-use crate::clients::state::Told;
+use crate::clients::state::Received;
 use crate::coverage::Event;
 use crate::http::Request;
 use crate::machine::OPERATOR;
@@ -22,8 +22,8 @@ const OPEN_TWICE: f64 = 0.3;
 
 impl Client {
     /// Cancels what there is in a part of the day at the hall's desks, as often as it is told that there may be more.
-    pub(super) async fn clear_there(&mut self) {
-        let desks = self.town.ruled_desks.lock().clone();
+    pub(super) async fn bulk_cancel(&mut self) {
+        let desks = self.clients.rules_desks.lock().clone();
         let first = FIRST + self.rng.below(SLOTS);
         let last = (first + self.rng.between(1, 5)).min(FIRST + SLOTS);
         if desks.is_empty() {
@@ -45,7 +45,7 @@ impl Client {
                 .as_u64()
                 .is_some_and(|many| many > 0)
             {
-                self.town.count(Event::BulkCancelled);
+                self.clients.count(Event::BulkCancelled);
             }
             if response.body["more"] != true {
                 return;
@@ -58,8 +58,8 @@ impl Client {
     pub(super) async fn redraw_there(&mut self) {
         let uri = format!("/api/v1/admin/spaces/{SPACE}/halls/Ruled");
         let look = Request::new("GET", uri.clone()).token(OPERATOR);
-        let told = self.town.ask(self.node, look, PATIENCE_MS).await;
-        let Told::Answer(seen) = told else { return };
+        let told = self.clients.ask(self.node, look, PATIENCE_MS).await;
+        let Received::Answer(seen) = told else { return };
         if !seen.is_success() {
             return;
         }
@@ -87,20 +87,20 @@ impl Client {
             return;
         };
         if drawn.is_success() {
-            self.town.count(Event::Redrawn);
+            self.clients.count(Event::Redrawn);
             let next = version.map(|version| version + 1);
             if drawn.body["version"].as_u64() < next {
                 let what = format!(
                     "a floor that was put is older than {next:?}: {}",
                     drawn.body
                 );
-                self.town.shared.fail("redrawing", what);
+                self.clients.shared.fail("redrawing", what);
             }
             if self.rng.chance(OPEN_TWICE) {
                 self.redraw_the_old(request).await;
             }
         } else if drawn.code() == "version_mismatch" {
-            self.town.count(Event::RedrawnElsewhere);
+            self.clients.count(Event::RedrawnElsewhere);
         }
     }
 
@@ -114,9 +114,9 @@ impl Client {
                 "a floor was put upon a version that was gone: {}",
                 drawn.body
             );
-            self.town.shared.fail("redrawing", what);
+            self.clients.shared.fail("redrawing", what);
         } else if drawn.code() == "version_mismatch" {
-            self.town.count(Event::RedrawnOld);
+            self.clients.count(Event::RedrawnOld);
         }
     }
 }

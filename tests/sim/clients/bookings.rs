@@ -1,4 +1,4 @@
-//! Booking, moving, cancelling, looking.
+//! Booking requests: create, move, cancel and read.
 
 use serde_json::json;
 
@@ -23,13 +23,13 @@ impl Client {
         if let Ended::Answered(response) = self.write(user, action, request).await
             && let Some(view) = view(&response.body)
         {
-            self.town.count(Event::Booked);
-            self.town.bookings.lock().push((user, view.booking));
+            self.clients.count(Event::Booked);
+            self.clients.bookings.lock().push((user, view.booking));
         }
     }
 
     pub(super) fn some_booking(&mut self) -> Option<(u64, Id)> {
-        let bookings = self.town.bookings.lock();
+        let bookings = self.clients.bookings.lock();
         if bookings.is_empty() {
             return None;
         }
@@ -52,11 +52,11 @@ impl Client {
         if let Ended::Answered(response) = self.write(user, action, request).await
             && response.is_success()
         {
-            self.town.count(Event::Cancelled);
+            self.clients.count(Event::Cancelled);
         }
     }
 
-    pub(super) async fn relocate(&mut self) {
+    pub(super) async fn move_booking(&mut self) {
         let Some((user, booking)) = self.some_booking() else {
             return;
         };
@@ -77,7 +77,7 @@ impl Client {
         if let Ended::Answered(response) = self.write(user, action, request).await
             && response.is_success()
         {
-            self.town.count(Event::Moved);
+            self.clients.count(Event::Moved);
         }
     }
 
@@ -97,11 +97,11 @@ impl Client {
     }
 
     pub(super) async fn availability(&mut self, local: bool, min_index: Option<u64>) -> bool {
-        let plan = &self.town.plan.load;
+        let plan = &self.clients.plan.load;
         let slots: Vec<u64> = (FIRST_SLOT..FIRST_SLOT + plan.slots).collect();
         let action = Action::Availability {
             local,
-            desks: self.town.desks.lock().clone(),
+            desks: self.clients.desks.lock().clone(),
             slots,
         };
         let request = Request::new(

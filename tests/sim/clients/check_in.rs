@@ -1,4 +1,4 @@
-//! The hall whose desks are watched: who does not come loses the desk.
+//! Requests in the check-in hall, where a no-show loses the desk.
 //!
 //! Its zone opens a minute after the run begins and goes on hour by hour, so that jumps of the clocks reach bookings while
 //! they wait for somebody. As in the hall with rules, nothing here is in the history; what must hold is the audit's to see.
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::{Client, email, instant_ms, view};
 use crate::checker::history::Id;
-use crate::clients::state::Told;
+use crate::clients::state::Received;
 use crate::clock::START_MS;
 use crate::coverage::Event;
 use crate::http::Request;
@@ -25,7 +25,7 @@ const FIRST_MS: u64 = START_MS + MINUTE_MS;
 const USERS: u64 = 5;
 const FIRST_USER: u64 = 2_000;
 
-/// The third hall: two desks that are watched.
+/// The third hall: two desks that require check-in.
 pub(super) fn hall() -> Value {
     let desk = |number: u64| json!({"label": format!("W-{number}"), "x": 10 + number, "y": 10, "zone": "Watched"});
     json!({
@@ -39,20 +39,19 @@ pub(super) fn hall() -> Value {
 }
 
 impl Client {
-    /// One thing in the hall that is watched.
-    pub(super) async fn watched(&mut self) {
+    pub(super) async fn use_check_in_hall(&mut self) {
         match self.rng.below(100) {
             0..8 => self.want_reminders().await,
-            8..45 => self.book_watched().await,
+            8..45 => self.book_with_check_in().await,
             45..68 => self.check_in().await,
             68..78 => self.check_in_at_desk().await,
-            78..88 => self.move_watched().await,
-            _ => self.cancel_watched().await,
+            78..88 => self.move_with_check_in().await,
+            _ => self.cancel_with_check_in().await,
         }
     }
 
-    pub(super) fn watched_place(&mut self) -> Option<(Id, u64, u64)> {
-        let desks = self.town.watched_desks.lock().clone();
+    pub(super) fn check_in_place(&mut self) -> Option<(Id, u64, u64)> {
+        let desks = self.clients.check_in_desks.lock().clone();
         if desks.is_empty() {
             return None;
         }
@@ -66,12 +65,12 @@ impl Client {
         ))
     }
 
-    pub(super) fn watched_user(&mut self) -> u64 {
+    pub(super) fn check_in_user(&mut self) -> u64 {
         FIRST_USER + self.rng.below(USERS)
     }
 
     /// All of them, from anyone on.
-    pub(super) fn watched_users(&mut self) -> Vec<u64> {
+    pub(super) fn check_in_users(&mut self) -> Vec<u64> {
         let first = self.rng.below(USERS);
         let user = |number| FIRST_USER + (first + number) % USERS;
         (0..USERS).map(user).collect()
@@ -80,7 +79,7 @@ impl Client {
     /// Each of them wants to be reminded so long before, and says so again and again: some will be reminded at once, some when
     /// an hour has passed on all clocks, some never.
     async fn want_reminders(&mut self) {
-        let user = self.watched_user();
+        let user = self.check_in_user();
         let minutes = 5 + 30 * (user % USERS);
         let request = Request::new("PUT", "/api/v1/me/notifications")
             .body(json!({"reminder_minutes": minutes}));
@@ -88,30 +87,30 @@ impl Client {
             && response.is_success()
             && let Some(index) = response.index
         {
-            let mut reminded = self.town.reminded.lock();
+            let mut reminded = self.clients.reminded.lock();
             reminded.entry(email(user)).or_insert(index);
         }
     }
 
-    async fn book_watched(&mut self) {
-        let Some((desk, from, to)) = self.watched_place() else {
+    async fn book_with_check_in(&mut self) {
+        let Some((desk, from, to)) = self.check_in_place() else {
             return;
         };
-        let user = self.watched_user();
+        let user = self.check_in_user();
         let body =
             json!({"desk": &*desk, "starts_at": instant_ms(from), "ends_at": instant_ms(to)});
         let request = Request::new("POST", "/api/v1/bookings").body(body);
         if let Some(response) = self.write_there(Some(user), request).await
             && let Some(view) = view(&response.body)
         {
-            self.town.count(Event::WatchedBooked);
-            let mut bookings = self.town.watched_bookings.lock();
+            self.clients.count(Event::BookedWithCheckIn);
+            let mut bookings = self.clients.check_in_bookings.lock();
             bookings.push((user, view.booking));
         }
     }
 
-    fn watched_booking(&mut self) -> Option<(u64, Id)> {
-        let bookings = self.town.watched_bookings.lock();
+    fn check_in_booking(&mut self) -> Option<(u64, Id)> {
+        let bookings = self.clients.check_in_bookings.lock();
         if bookings.is_empty() {
             return None;
         }
@@ -119,29 +118,29 @@ impl Client {
     }
 
     async fn check_in(&mut self) {
-        let Some((user, booking)) = self.watched_booking() else {
+        let Some((user, booking)) = self.check_in_booking() else {
             return;
         };
         let request = Request::new("POST", format!("/api/v1/bookings/{booking}/check-in"));
         if let Some(response) = self.write_there(Some(user), request).await {
             if response.is_success() {
-                self.town.count(Event::CheckedIn);
+                self.clients.count(Event::CheckedIn);
             } else if response.code() == "check_in_too_late" {
-                self.town.count(Event::CheckInTooLate);
+                self.clients.count(Event::CheckInTooLate);
             }
         }
     }
 
     /// Whoever stands at a desk may have a booking of it.
     async fn check_in_at_desk(&mut self) {
-        let Some((desk, ..)) = self.watched_place() else {
+        let Some((desk, ..)) = self.check_in_place() else {
             return;
         };
-        let user = self.watched_user();
+        let user = self.check_in_user();
         let uri = format!("/api/v1/admin/desks/{desk}/check-in-code");
         let request = Request::new("GET", uri).token(OPERATOR);
         let patience_ms = self.patience_ms();
-        let Told::Answer(code) = self.town.ask(self.node, request, patience_ms).await else {
+        let Received::Answer(code) = self.clients.ask(self.node, request, patience_ms).await else {
             return;
         };
         let Some(code) = code.body["code"].as_str() else {
@@ -152,27 +151,27 @@ impl Client {
         if let Some(response) = self.write_there(Some(user), request).await {
             if response.code() == "wrong_desk_code" {
                 let what = format!("the code of {desk} is not its code");
-                self.town.shared.fail("check-in", what);
+                self.clients.shared.fail("check-in", what);
             }
             if response.is_success() {
-                self.town.count(Event::CheckedInAtDesk);
+                self.clients.count(Event::CheckedInAtDesk);
             }
         }
     }
 
     /// Whoever goes elsewhere is awaited there, and no more where they were.
-    async fn move_watched(&mut self) {
-        let Some((user, booking)) = self.watched_booking() else {
+    async fn move_with_check_in(&mut self) {
+        let Some((user, booking)) = self.check_in_booking() else {
             return;
         };
-        if self.relocate_watched(user, &booking).await {
-            self.town.count(Event::WatchedMoved);
+        if self.relocate_with_check_in(user, &booking).await {
+            self.clients.count(Event::MovedWithCheckIn);
         }
     }
 
     /// Moves a booking to another place in the hall. Whether it went there.
-    pub(super) async fn relocate_watched(&mut self, user: u64, booking: &Id) -> bool {
-        let Some((desk, from, to)) = self.watched_place() else {
+    pub(super) async fn relocate_with_check_in(&mut self, user: u64, booking: &Id) -> bool {
+        let Some((desk, from, to)) = self.check_in_place() else {
             return false;
         };
         let body =
@@ -182,8 +181,8 @@ impl Client {
         answer.is_some_and(|response| response.is_success())
     }
 
-    async fn cancel_watched(&mut self) {
-        if let Some((user, booking)) = self.watched_booking() {
+    async fn cancel_with_check_in(&mut self) {
+        if let Some((user, booking)) = self.check_in_booking() {
             let request = Request::new("POST", format!("/api/v1/bookings/{booking}/cancel"));
             self.write_there(Some(user), request).await;
         }

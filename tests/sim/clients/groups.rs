@@ -1,4 +1,4 @@
-//! Groups and series: several bookings in one request.
+//! Group bookings and series: several bookings in one request.
 //!
 //! In histories each of them is a create, or a cancel, of its own, all of one client at one moment and with one index. So
 //! the checker sees what single bookings are judged by, and the audit that they were made all or none
@@ -10,22 +10,20 @@ use serde_json::{Value, json};
 
 use super::{Client, FIRST_SLOT, PATIENCE_MS, email, instant, user_name, view};
 use crate::checker::history::{Action, Answer, Id, Outcome, Record, Refusal};
-use crate::clients::state::{Bundle, Told};
+use crate::clients::state::{GroupOrSeries, Received};
 use crate::coverage::Event;
 use crate::http::{Request, Response};
 
-/// How often a client tries again at the most.
 const TRIES: u64 = 5;
 /// The days of a series: Thursday, Friday, Monday, Tuesday, after the day that clients fight for.
 const DAYS_AFTER: [u64; 4] = [0, 1, 4, 5];
 
 impl Client {
-    /// One thing about several bookings.
-    pub(super) async fn together(&mut self) {
+    pub(super) async fn group_or_series(&mut self) {
         match self.rng.below(10) {
             0..4 => self.group().await,
             4..7 => self.series().await,
-            _ => self.dissolve().await,
+            _ => self.cancel_all().await,
         }
     }
 
@@ -37,7 +35,7 @@ impl Client {
         let mut seats = Vec::new();
         let mut actions = Vec::new();
         for number in 0..self.rng.between(1, 3) {
-            let desk = self.rng.pick(&self.town.desks.lock()).clone();
+            let desk = self.rng.pick(&self.clients.desks.lock()).clone();
             let guest = if number == 0 { organiser } else { self.user() };
             let mut seat = json!({"desk": &*desk});
             if guest != organiser {
@@ -57,7 +55,7 @@ impl Client {
         let ends_at = instant(slots[slots.len() - 1] + 1);
         let body = json!({"starts_at": instant(slots[0]), "ends_at": ends_at, "seats": seats});
         let request = Request::new("POST", "/api/v1/bookings/group").body(body);
-        let made = self.book_together(organiser, &key, &actions, request).await;
+        let made = self.book_all(organiser, &key, &actions, request).await;
         self.keep(organiser, "groups", &actions, made, Event::GroupBooked);
     }
 
@@ -81,7 +79,7 @@ impl Client {
             "rrule": format!("FREQ=DAILY;BYDAY=MO,TU,WE,TH,FR;COUNT={times}")
         });
         let request = Request::new("POST", "/api/v1/bookings/series").body(body);
-        let made = self.book_together(user, &key, &actions, request).await;
+        let made = self.book_all(user, &key, &actions, request).await;
         self.keep(user, "series", &actions, made, Event::SeriesBooked);
     }
 
@@ -97,13 +95,16 @@ impl Client {
         let Some(response) = made.filter(Response::is_success) else {
             return;
         };
-        let ids: Vec<Id> = sights(&response).into_iter().map(|s| s.booking).collect();
+        let ids: Vec<Id> = views(&response).into_iter().map(|s| s.booking).collect();
         let users = actions.iter().map(|(user, _)| *user);
         let bookings: Vec<(u64, Id)> = users.zip(ids).collect();
-        self.town.count(event);
-        self.town.bookings.lock().extend(bookings.iter().cloned());
+        self.clients.count(event);
+        self.clients
+            .bookings
+            .lock()
+            .extend(bookings.iter().cloned());
         if let Some(id) = response.body["id"].as_str() {
-            self.town.bundles.lock().push(Bundle {
+            self.clients.groups_and_series.lock().push(GroupOrSeries {
                 owner,
                 kind,
                 id: Id::from(id),
@@ -113,13 +114,13 @@ impl Client {
     }
 
     /// Cancels all that is left of a group or a series.
-    async fn dissolve(&mut self) {
-        let bundle = {
-            let bundles = self.town.bundles.lock();
-            if bundles.is_empty() {
+    async fn cancel_all(&mut self) {
+        let booked = {
+            let groups_and_series = self.clients.groups_and_series.lock();
+            if groups_and_series.is_empty() {
                 return;
             }
-            bundles[self.rng.index(bundles.len())].clone()
+            groups_and_series[self.rng.index(groups_and_series.len())].clone()
         };
         let key = self.key();
         let action = |(user, booking): &(u64, Id)| {
@@ -130,19 +131,17 @@ impl Client {
             };
             (*user, action)
         };
-        let actions: Vec<(u64, Action)> = bundle.bookings.iter().map(action).collect();
-        let uri = format!("/api/v1/bookings/{}/{}/cancel", bundle.kind, bundle.id);
+        let actions: Vec<(u64, Action)> = booked.bookings.iter().map(action).collect();
+        let uri = format!("/api/v1/bookings/{}/{}/cancel", booked.kind, booked.id);
         let request = Request::new("POST", uri);
-        let ended = self
-            .book_together(bundle.owner, &key, &actions, request)
-            .await;
+        let ended = self.book_all(booked.owner, &key, &actions, request).await;
         if ended.is_some_and(|response| response.is_success()) {
-            self.town.count(Event::CancelledTogether);
+            self.clients.count(Event::GroupOrSeriesCancelled);
         }
     }
 
     /// One request that is several operations, tried until it is answered or the client has had enough.
-    async fn book_together(
+    async fn book_all(
         &mut self,
         user: u64,
         key: &Id,
@@ -157,22 +156,25 @@ impl Client {
                 Some(_) => PATIENCE_MS,
                 None => self.patience_ms(),
             };
-            let numbers = self.call_together(actions);
-            let told = self.town.ask(self.node, request.clone(), patience_ms).await;
+            let numbers = self.call_all(actions);
+            let told = self
+                .clients
+                .ask(self.node, request.clone(), patience_ms)
+                .await;
             match &told {
-                Told::Answer(response) if self.must_sign_in(Some(user), response) => {
+                Received::Answer(response) if self.must_sign_in(Some(user), response) => {
                     self.settle_all(&numbers, None, &vec![not_applied(); numbers.len()]);
                 }
-                Told::Answer(response) if response.is_unknown() => {
-                    self.town.count(Event::UnknownOutcome);
+                Received::Answer(response) if response.is_unknown() => {
+                    self.clients.count(Event::UnknownOutcome);
                 }
-                Told::Answer(response) => {
+                Received::Answer(response) => {
                     let outcomes = self.outcomes(response, actions.len());
                     self.settle_all(&numbers, response.index, &outcomes);
                     let settled = outcomes[0] != not_applied();
                     // Some ask again though they were answered, and must get the same answer.
                     let again =
-                        response.is_success() && self.rng.chance(self.town.plan.load.repeats);
+                        response.is_success() && self.rng.chance(self.clients.plan.load.repeats);
                     if settled && (answered.is_some() || !again) {
                         return Some((**response).clone());
                     }
@@ -180,11 +182,11 @@ impl Client {
                         answered = Some((**response).clone());
                     }
                 }
-                Told::Refused => {
+                Received::Refused => {
                     self.note_silence(&told);
                     self.settle_all(&numbers, None, &vec![not_applied(); numbers.len()]);
                 }
-                Told::Nothing => self.note_silence(&told),
+                Received::Nothing => self.note_silence(&told),
             }
             self.switch();
             let pause_ms = self.rng.between(0, 300);
@@ -193,8 +195,8 @@ impl Client {
         answered
     }
 
-    fn call_together(&self, actions: &[(u64, Action)]) -> Vec<usize> {
-        let call = self.town.shared.tick();
+    fn call_all(&self, actions: &[(u64, Action)]) -> Vec<usize> {
+        let call = self.clients.shared.tick();
         let record = |(_, action): &(u64, Action)| Record {
             client: self.number,
             call,
@@ -203,35 +205,35 @@ impl Client {
             answer: None,
         };
         let records = actions.iter().map(record);
-        records.map(|record| self.town.record(record)).collect()
+        records.map(|record| self.clients.record(record)).collect()
     }
 
     fn settle_all(&mut self, numbers: &[usize], index: Option<u64>, outcomes: &[Outcome]) {
         self.seen_index = self.seen_index.max(index.unwrap_or(0));
-        let at = self.town.shared.tick();
+        let at = self.clients.shared.tick();
         for (number, outcome) in numbers.iter().zip(outcomes) {
             let outcome = outcome.clone();
-            self.town.answer(*number, Answer { at, index, outcome });
+            self.clients.answer(*number, Answer { at, index, outcome });
         }
     }
 
     /// What an answer says of each part.
     fn outcomes(&self, response: &Response, parts: usize) -> Vec<Outcome> {
         if response.is_success() {
-            let sights = sights(response);
-            if sights.len() != parts {
-                let what = format!("asked for {parts} bookings and told of {}", sights.len());
-                self.town.shared.fail("all or nothing", what);
+            let views = views(response);
+            if views.len() != parts {
+                let what = format!("asked for {parts} bookings and told of {}", views.len());
+                self.clients.shared.fail("all or nothing", what);
             }
-            self.town.acknowledge(response.index.unwrap_or(0));
-            return sights.into_iter().map(Outcome::Booking).collect();
+            self.clients.acknowledge(response.index.unwrap_or(0));
+            return views.into_iter().map(Outcome::Booking).collect();
         }
         if response.code() == "conflicts" {
-            self.town.count(Event::Conflicts);
+            self.clients.count(Event::Conflicts);
             let listed = response.body["conflicts"].as_array().map_or(0, Vec::len);
             if !(1..=parts).contains(&listed) {
                 let what = format!("of {parts} bookings {listed} were in conflict");
-                self.town.shared.fail("all or nothing", what);
+                self.clients.shared.fail("all or nothing", what);
             }
         }
         let is_fault = response.status >= 500 || response.status == 429;
@@ -248,7 +250,7 @@ fn not_applied() -> Outcome {
     Outcome::Refused(Refusal::NotApplied)
 }
 
-fn sights(response: &Response) -> Vec<crate::checker::history::ReadView> {
+fn views(response: &Response) -> Vec<crate::checker::history::BookingView> {
     let bookings: Option<&Vec<Value>> = response.body["bookings"].as_array();
     bookings.into_iter().flatten().filter_map(view).collect()
 }

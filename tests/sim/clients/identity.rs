@@ -1,4 +1,4 @@
-//! API tokens, invitations, letters and second factors: what is good once is good once, and what is over is over, on all nodes.
+//! API tokens, invitations, password resets and two-factor codes: single use and revocation hold on all nodes.
 
 use hmac::{Hmac, KeyInit, Mac};
 use mesto_service::mail::postman::Message;
@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use sha1::Sha1;
 
 use super::{Client, PATIENCE_MS};
-use crate::clients::state::Told;
+use crate::clients::state::Received;
 use crate::clock::START_MS;
 use crate::coverage::Event;
 use crate::http::Request;
@@ -27,26 +27,26 @@ impl Client {
         let (token, id) = (text(&made, "token"), text(&made, "id"));
         self.switch();
         let me = || Request::new("GET", "/api/v1/me").token(&token);
-        if let Told::Answer(response) = self.town.ask(self.node, me(), PATIENCE_MS).await
+        if let Received::Answer(response) = self.clients.ask(self.node, me(), PATIENCE_MS).await
             && response.status == 401
         {
             let why = format!("node {} did not take a new API token", self.node);
-            self.town.shared.fail("accounts", why);
+            self.clients.shared.fail("accounts", why);
         }
         let rename = Request::new("PATCH", "/api/v1/me").body(json!({"display_name": "robot"}));
         if self.succeeds(rename.token(&token)).await {
             let why = "a token with the scope read changed an account";
-            self.town.shared.fail("accounts", why);
+            self.clients.shared.fail("accounts", why);
         }
         let revoke = Request::new("DELETE", format!("/api/v1/me/tokens/{id}")).token(&session);
         if !self.succeeds(revoke).await {
             return;
         }
-        self.town.count(Event::TokenRevoked);
+        self.clients.count(Event::TokenRevoked);
         self.switch();
         if self.succeeds(me()).await {
             let why = format!("node {} let a revoked API token in", self.node);
-            self.town.shared.fail("accounts", why);
+            self.clients.shared.fail("accounts", why);
         }
     }
 
@@ -65,24 +65,25 @@ impl Client {
             Request::new("POST", "/api/v1/users").body(body)
         };
         let (first, second) = (register("a"), register("b"));
-        let there = *self.rng.pick(&self.town.nodes.lock());
-        let town = std::sync::Arc::clone(&self.town);
+        let there = *self.rng.pick(&self.clients.nodes.lock());
+        let clients = std::sync::Arc::clone(&self.clients);
         let (one, other) = tokio::join!(
-            town.ask(self.node, first, PATIENCE_MS),
-            town.ask(there, second, PATIENCE_MS)
+            clients.ask(self.node, first, PATIENCE_MS),
+            clients.ask(there, second, PATIENCE_MS)
         );
-        let got_in = |told: &Told| matches!(told, Told::Answer(answer) if answer.status == 201);
+        let got_in =
+            |told: &Received| matches!(told, Received::Answer(answer) if answer.status == 201);
         match (got_in(&one), got_in(&other)) {
             (true, true) => self
-                .town
+                .clients
                 .shared
                 .fail("accounts", "an invitation was good twice"),
             (false, false) => {}
-            _ => self.town.count(Event::Invited),
+            _ => self.clients.count(Event::Invited),
         }
     }
 
-    /// A letter sets a new password once; the old one is worth nothing from then on.
+    /// An email sets a new password once; the old one is worth nothing from then on.
     pub(super) async fn forget_password(&mut self) {
         let Some((email, _)) = self.somebody("forgetful").await else {
             return;
@@ -91,12 +92,12 @@ impl Client {
         if !self.succeeds(forgot).await {
             return;
         }
-        let Some(letter) = self.town.shared.postman.take_newest_to(&email) else {
-            let why = format!("no letter came to {email}, which was promised");
-            self.town.shared.fail("accounts", why);
+        let Some(mail) = self.clients.shared.postman.take_newest_to(&email) else {
+            let why = format!("no email came to {email}, which was promised");
+            self.clients.shared.fail("accounts", why);
             return;
         };
-        let Message::PasswordReset { token, .. } = letter.message else {
+        let Message::PasswordReset { token, .. } = mail.message else {
             return;
         };
         self.switch();
@@ -107,10 +108,12 @@ impl Client {
         if !self.succeeds(reset("a remembered password")).await {
             return;
         }
-        self.town.count(Event::PasswordReset);
+        self.clients.count(Event::PasswordReset);
         self.switch();
         if self.succeeds(reset("another's password")).await {
-            self.town.shared.fail("accounts", "a letter was good twice");
+            self.clients
+                .shared
+                .fail("accounts", "an email was good twice");
         }
         let old = json!({"email": email, "password": PASSWORD});
         if self
@@ -118,7 +121,7 @@ impl Client {
             .await
         {
             let why = "a forgotten password opened a session";
-            self.town.shared.fail("accounts", why);
+            self.clients.shared.fail("accounts", why);
         }
     }
 
@@ -133,14 +136,14 @@ impl Client {
         };
         let code = code(
             &text(&factor, "secret"),
-            START_MS + self.town.shared.now_ms(),
+            START_MS + self.clients.shared.now_ms(),
         );
         let confirm = Request::new("POST", "/api/v1/me/totp/confirm").body(json!({"code": code}));
         // Where clocks are far apart, no code is taken.
         let Some(codes) = self.body_of(confirm.token(&session)).await else {
             return;
         };
-        self.town.count(Event::SecondFactorOn);
+        self.clients.count(Event::SecondFactorOn);
         self.switch();
         let bare = json!({"email": email, "password": PASSWORD});
         if self
@@ -148,23 +151,24 @@ impl Client {
             .await
         {
             let why = "a password opened a session without the second factor";
-            self.town.shared.fail("accounts", why);
+            self.clients.shared.fail("accounts", why);
         }
         let recovery = &codes["recovery_codes"][0];
         let sign_in = || {
             let body = json!({"email": email, "password": PASSWORD, "code": recovery});
             Request::new("POST", "/api/v1/sessions").body(body)
         };
-        let there = *self.rng.pick(&self.town.nodes.lock());
-        let town = std::sync::Arc::clone(&self.town);
+        let there = *self.rng.pick(&self.clients.nodes.lock());
+        let clients = std::sync::Arc::clone(&self.clients);
         let (one, other) = tokio::join!(
-            town.ask(self.node, sign_in(), PATIENCE_MS),
-            town.ask(there, sign_in(), PATIENCE_MS)
+            clients.ask(self.node, sign_in(), PATIENCE_MS),
+            clients.ask(there, sign_in(), PATIENCE_MS)
         );
-        let opened = |told: &Told| matches!(told, Told::Answer(answer) if answer.status == 201);
+        let opened =
+            |told: &Received| matches!(told, Received::Answer(answer) if answer.status == 201);
         if opened(&one) && opened(&other) {
             let why = "a code to recover with was good twice";
-            self.town.shared.fail("accounts", why);
+            self.clients.shared.fail("accounts", why);
         }
         let remove = Request::new("DELETE", "/api/v1/me/totp");
         self.succeeds(remove.token(&session)).await;
@@ -180,8 +184,8 @@ impl Client {
     }
 
     pub(super) async fn body_of(&self, request: Request) -> Option<Value> {
-        match self.town.ask(self.node, request, PATIENCE_MS).await {
-            Told::Answer(response) if response.is_success() => Some(response.body.clone()),
+        match self.clients.ask(self.node, request, PATIENCE_MS).await {
+            Received::Answer(response) if response.is_success() => Some(response.body.clone()),
             _ => None,
         }
     }

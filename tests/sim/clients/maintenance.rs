@@ -1,5 +1,6 @@
-//! What is done seldom: barring, roles, feeds, settings, the care of webhooks and letters. Whatever is taken away is gone on every
-//! node once that is acknowledged.
+//! Rare requests: suspension, roles, feeds, settings, webhooks and failed emails.
+//!
+//! An acknowledged revocation must hold on every node.
 //!
 //! Each story ends at its first request that is not acknowledged, which is what `None` says.
 
@@ -9,32 +10,32 @@ use serde_json::{Value, json};
 
 use super::identity::text;
 use super::{Client, PATIENCE_MS};
-use crate::clients::state::Told;
+use crate::clients::state::Received;
 use crate::http::{Request, Response};
 use crate::machine::OPERATOR;
 use crate::webhooks::TENDED_URL;
 
 impl Client {
-    pub(super) async fn upkeep(&mut self) {
+    pub(super) async fn maintenance(&mut self) {
         let _ended = match self.rng.below(10) {
-            0 => self.bar().await,
+            0 => self.suspend().await,
             1 => self.lend_a_role().await,
             2 => self.sign_out_everywhere().await,
             3 => self.use_a_feed().await,
             4 => self.verify_an_address().await,
             5 => self.withdraw_an_invitation().await,
             6 => self.change_settings().await,
-            7 => self.tend_a_webhook().await,
-            _ => self.tend_a_letter().await,
+            7 => self.manage_webhook().await,
+            _ => self.retry_or_drop_email().await,
         };
     }
 
-    async fn bar(&mut self) -> Option<()> {
+    async fn suspend(&mut self) -> Option<()> {
         let (email, token) = self.somebody("barred").await?;
         let bar = Request::new("PATCH", format!("/api/v1/admin/users/{email}"));
         self.order(bar.body(json!({"status": "disabled"}))).await?;
         let book = self.booking_request_there()?.token(&token);
-        self.expect_refusal(book, "forbidden", "a booking of somebody who is barred")
+        self.expect_refusal(book, "forbidden", "a booking of somebody who is suspended")
             .await
     }
 
@@ -77,14 +78,14 @@ impl Client {
         let (email, token) = self.somebody("honest").await?;
         let ask = Request::new("POST", "/api/v1/me/email/verification");
         self.body_of(ask.token(&token)).await?;
-        let letter = self.town.shared.postman.take_newest_to(&email)?;
-        let Message::EmailVerification { token, .. } = letter.message else {
+        let mail = self.clients.shared.postman.take_newest_to(&email)?;
+        let Message::EmailVerification { token, .. } = mail.message else {
             return None;
         };
         let confirm = Request::new("POST", "/api/v1/email-verifications/confirm");
         let confirm = confirm.body(json!({"token": token.reveal()}));
         self.body_of(confirm.clone()).await?;
-        self.expect_refusal(confirm, "token_invalid", "a letter that was used")
+        self.expect_refusal(confirm, "token_invalid", "an email that was used")
             .await
     }
 
@@ -111,7 +112,7 @@ impl Client {
         self.order(change).await.map(drop)
     }
 
-    async fn tend_a_webhook(&mut self) -> Option<()> {
+    async fn manage_webhook(&mut self) -> Option<()> {
         let wanted = json!({"url": TENDED_URL, "events": ["no_show"]});
         let make = Request::new("POST", "/api/v1/admin/webhooks").body(wanted);
         let made = self.order(make).await?;
@@ -139,14 +140,14 @@ impl Client {
         .await
     }
 
-    async fn tend_a_letter(&mut self) -> Option<()> {
+    async fn retry_or_drop_email(&mut self) -> Option<()> {
         let look = Request::new("GET", "/api/v1/admin/outbox").token(OPERATOR);
-        let letter = text(self.body_of(look).await?["items"].get(0)?, "id");
-        let uri = format!("/api/v1/admin/outbox/{letter}");
+        let mail = text(self.body_of(look).await?["items"].get(0)?, "id");
+        let uri = format!("/api/v1/admin/outbox/{mail}");
         let request = if self.rng.chance(0.5) {
             Request::new("POST", format!("{uri}/retry"))
         } else {
-            self.town.shared.post_office.given_up.lock().insert(letter);
+            self.clients.shared.mail_server.given_up.lock().insert(mail);
             Request::new("DELETE", uri)
         };
         self.order(request).await.map(drop)
@@ -164,7 +165,7 @@ impl Client {
         let status = self.answer_elsewhere(request).await?.status;
         if matches!(status, 403 | 404) || (status == 401 && !has_session) {
             let why = format!("node {} answered {status} to {what}", self.node);
-            self.town.shared.fail("accounts", why);
+            self.clients.shared.fail("accounts", why);
         }
         (status < 300).then_some(())
     }
@@ -178,16 +179,16 @@ impl Client {
         let is_excused = matches!(status, 429 | 500..) || has_run_out;
         if told != code && !is_excused {
             let why = format!("node {} answered {status} {told} to {what}", self.node);
-            self.town.shared.fail("accounts", why);
+            self.clients.shared.fail("accounts", why);
         }
         Some(())
     }
 
     async fn answer_elsewhere(&mut self, request: Request) -> Option<Response> {
         self.switch();
-        match self.town.ask(self.node, request, PATIENCE_MS).await {
-            Told::Answer(response) => Some((*response).clone()),
-            Told::Refused | Told::Nothing => None,
+        match self.clients.ask(self.node, request, PATIENCE_MS).await {
+            Received::Answer(response) => Some((*response).clone()),
+            Received::Refused | Received::Nothing => None,
         }
     }
 }

@@ -1,11 +1,11 @@
-//! How a client asks: with retries, giving up, switching nodes; and what it writes down.
+//! Sends a client's requests, with retries, timeouts and switches of node, and records them in the history.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use super::{Client, Ended, PATIENCE_MS, TRIES};
 use crate::checker::history::{Action, Answer, Outcome, Record, Refusal};
-use crate::clients::state::Told;
+use crate::clients::state::Received;
 use crate::coverage::Event;
 use crate::http::{Request, Response};
 
@@ -20,7 +20,7 @@ impl Client {
     ) -> bool {
         let mut bound_ms = None;
         if action.is_local() {
-            self.town.count(Event::LocalRead);
+            self.clients.count(Event::LocalRead);
             let join = if request.uri.contains('?') { '&' } else { '?' };
             request.uri = format!("{}{join}consistency=local", request.uri);
             if self.rng.chance(0.7) {
@@ -30,7 +30,7 @@ impl Client {
             }
         }
         if min_index.is_some() {
-            self.town.count(Event::MinIndexRead);
+            self.clients.count(Event::MinIndexRead);
         }
         request.min_index = min_index;
         for _ in 0..3 {
@@ -41,10 +41,13 @@ impl Client {
                 request.token = Some(session.access);
             }
             let patience_ms = self.patience_ms();
-            let called_ms = self.town.shared.now_ms();
+            let called_ms = self.clients.shared.now_ms();
             let number = self.call(&action, min_index);
-            let told = self.town.ask(self.node, request.clone(), patience_ms).await;
-            let Told::Answer(response) = told else {
+            let told = self
+                .clients
+                .ask(self.node, request.clone(), patience_ms)
+                .await;
+            let Received::Answer(response) = told else {
                 self.note_silence(&told);
                 self.switch();
                 continue;
@@ -54,7 +57,7 @@ impl Client {
                 continue;
             }
             if response.code() == "too_stale" {
-                self.town.count(Event::LocalReadRefused);
+                self.clients.count(Event::LocalReadRefused);
             }
             if let (Some(bound_ms), true) = (bound_ms, response.is_success()) {
                 self.check_staleness(&response, called_ms, bound_ms);
@@ -72,11 +75,11 @@ impl Client {
         // A tenth more, since clocks that run apart measure the bound differently.
         let by_ms = called_ms.saturating_sub(bound_ms + bound_ms / 10 + 5);
         let (owed, got) = (
-            self.town.acknowledged_by(by_ms),
+            self.clients.acknowledged_by(by_ms),
             response.index.unwrap_or(0),
         );
         if got < owed {
-            self.town.shared.fail(
+            self.clients.shared.fail(
                 "bounded staleness",
                 format!(
                     "node {} showed index {got} within {bound_ms} ms, when {owed} was acknowledged {} ms before",
@@ -89,9 +92,9 @@ impl Client {
 
     /// Writes down that it asks now.
     pub(super) fn call(&self, action: &Action, min_index: Option<u64>) -> usize {
-        self.town.record(Record {
+        self.clients.record(Record {
             client: self.number,
-            call: self.town.shared.tick(),
+            call: self.clients.shared.tick(),
             min_index,
             action: action.clone(),
             answer: None,
@@ -110,17 +113,17 @@ impl Client {
             && response.is_success()
             && let Some(index) = response.index
         {
-            self.town.acknowledge(index);
-            if self.town.leader() != self.node {
-                self.town.count(Event::Forwarded);
+            self.clients.acknowledge(index);
+            if self.clients.leader() != self.node {
+                self.clients.count(Event::Forwarded);
             }
         }
         self.write_answer(number, response.index, outcome);
     }
 
     pub(super) fn write_answer(&self, number: usize, index: Option<u64>, outcome: Outcome) {
-        let at = self.town.shared.tick();
-        self.town.answer(number, Answer { at, index, outcome });
+        let at = self.clients.shared.tick();
+        self.clients.answer(number, Answer { at, index, outcome });
     }
 
     /// Certainly nothing came of it: as if it had never been asked.
@@ -140,16 +143,19 @@ impl Client {
             request.token = Some(session.access);
             let patience_ms = self.patience_ms();
             let number = self.call(&action, None);
-            let told = self.town.ask(self.node, request.clone(), patience_ms).await;
+            let told = self
+                .clients
+                .ask(self.node, request.clone(), patience_ms)
+                .await;
             tried += 1;
             match &told {
-                Told::Answer(response) => {
+                Received::Answer(response) => {
                     if self.must_sign_in(Some(user), response) {
                         self.withdraw(number);
                         continue;
                     }
                     if response.is_unknown() {
-                        self.town.count(Event::UnknownOutcome);
+                        self.clients.count(Event::UnknownOutcome);
                     } else if let Some(outcome) = self.outcome(&action, response) {
                         let again = outcome == Outcome::Refused(Refusal::NotApplied);
                         self.settle(number, &action, response, outcome);
@@ -157,27 +163,27 @@ impl Client {
                             self.repeat(user, &action, &request, response).await;
                             return Ended::Answered(Arc::clone(response));
                         }
-                        self.town.count(Event::NotApplied);
+                        self.clients.count(Event::NotApplied);
                     }
                 }
-                Told::Refused => {
+                Received::Refused => {
                     self.note_silence(&told);
                     self.withdraw(number);
                 }
-                Told::Nothing => self.note_silence(&told),
+                Received::Nothing => self.note_silence(&told),
             }
             if request.key.is_none() {
                 // Without a key a second try would be a second request.
                 return Ended::Open;
             }
             if tried < tries {
-                self.town.count(Event::Retried);
+                self.clients.count(Event::Retried);
                 let before = self.node;
                 if self.rng.chance(0.7) {
                     self.switch();
                 }
                 if self.node != before {
-                    self.town.count(Event::SwitchedNode);
+                    self.clients.count(Event::SwitchedNode);
                 }
                 let pause_ms = self.rng.between(0, 300);
                 tokio::time::sleep(Duration::from_millis(pause_ms)).await;
@@ -197,14 +203,19 @@ impl Client {
     ) {
         if request.key.is_none()
             || !first.is_success()
-            || !self.rng.chance(self.town.plan.load.repeats)
+            || !self.rng.chance(self.clients.plan.load.repeats)
         {
             return;
         }
         self.switch();
         let number = self.call(action, None);
-        let told = self.town.ask(self.node, request.clone(), PATIENCE_MS).await;
-        let Told::Answer(response) = told else { return };
+        let told = self
+            .clients
+            .ask(self.node, request.clone(), PATIENCE_MS)
+            .await;
+        let Received::Answer(response) = told else {
+            return;
+        };
         if self.must_sign_in(Some(user), &response) {
             self.withdraw(number);
         } else if let Some(outcome) = self.outcome(action, &response) {
@@ -212,10 +223,10 @@ impl Client {
         }
     }
 
-    pub(super) fn note_silence(&self, told: &Told) {
-        self.town.count(match told {
-            Told::Refused => Event::ConnectionRefused,
-            Told::Nothing | Told::Answer(_) => Event::GaveUp,
+    pub(super) fn note_silence(&self, told: &Received) {
+        self.clients.count(match told {
+            Received::Refused => Event::ConnectionRefused,
+            Received::Nothing | Received::Answer(_) => Event::GaveUp,
         });
     }
 }

@@ -1,11 +1,11 @@
-//! What an answer says, in the words of the checker.
+//! Translates HTTP responses into the history checker's outcomes.
 
 use jiff::Timestamp;
 use serde_json::Value;
 
 use super::Client;
-use crate::checker::history::{Action, Id, Outcome, ReadView, Refusal};
-use crate::clients::state::Town;
+use crate::checker::history::{Action, BookingView, Id, Outcome, Refusal};
+use crate::clients::state::Clients;
 use crate::coverage::Event;
 use crate::http::Response;
 
@@ -13,10 +13,10 @@ impl Client {
     /// What an answer says about an action; nothing where it says nothing.
     pub(super) fn outcome(&self, action: &Action, response: &Response) -> Option<Outcome> {
         if !response.is_success() {
-            return refusal(action, response, &self.town).map(Outcome::Refused);
+            return refusal(action, response, &self.clients).map(Outcome::Refused);
         }
         // Before the space was laid out there were no desks to be free.
-        if action.is_local() && response.index < Some(self.town.laid_out()) {
+        if action.is_local() && response.index < Some(self.clients.laid_out()) {
             return None;
         }
         match action {
@@ -38,14 +38,14 @@ impl Client {
     }
 }
 
-fn refusal(action: &Action, response: &Response, town: &Town) -> Option<Refusal> {
+fn refusal(action: &Action, response: &Response, clients: &Clients) -> Option<Refusal> {
     let refusal = match response.code() {
         "slot_taken" => {
-            town.count(Event::SlotTaken);
+            clients.count(Event::SlotTaken);
             Refusal::SlotTaken(taken(action, response))
         }
         "user_already_booked" => {
-            town.count(Event::UserBooked);
+            clients.count(Event::UserBooked);
             Refusal::UserBooked
         }
         "booking_cancelled" => Refusal::BookingCancelled,
@@ -99,9 +99,9 @@ fn free(response: &Response, desks: &[Id], slots: &[u64]) -> Vec<(Id, u64)> {
 }
 
 /// A booking as an answer shows it.
-pub(super) fn view(body: &Value) -> Option<ReadView> {
+pub(super) fn view(body: &Value) -> Option<BookingView> {
     let (from, to) = (hour(&body["starts_at"])?, hour(&body["ends_at"])?);
-    Some(ReadView {
+    Some(BookingView {
         booking: Id::from(body["id"].as_str()?),
         desk: Id::from(body["desk"].as_str()?),
         slots: (from..to).collect(),

@@ -1,4 +1,4 @@
-//! The hall with rules: what clients and the operator do there, with users, desks and a day that nothing else is about.
+//! Requests in the hall with rules, which has users, desks and a day of its own.
 //!
 //! Who books here is in no history, so the checker does not know of it; what must hold is the audit's to see, by the
 //! numbers below and not by what a node has stored of them: see [`crate::audit`]. All that anybody does here may fail or be
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::{Client, PATIENCE_MS, SPACE, instant, view};
 use crate::checker::history::Id;
-use crate::clients::state::Told;
+use crate::clients::state::Received;
 use crate::coverage::Event;
 use crate::http::{Request, Response};
 use crate::machine::OPERATOR;
@@ -16,7 +16,7 @@ use crate::machine::OPERATOR;
 /// Between two people's bookings of a desk.
 pub(crate) const BUFFER_MINUTES: u64 = 60;
 /// What the zone with rules is called.
-pub(crate) const RULED_ZONE: &str = "Ruled";
+pub(crate) const RULES_ZONE: &str = "Ruled";
 /// Of one user, in the zone.
 pub(crate) const OPEN_BOOKINGS: usize = 3;
 /// Of one user, in the zone, in the week.
@@ -32,12 +32,12 @@ const RULES: usize = 16;
 
 /// The second hall: two desks in a zone with rules, and one without.
 pub(super) fn hall() -> Value {
-    let desk = |number: u64| json!({"label": format!("R-{number}"), "x": 10 + number, "y": 10, "zone": RULED_ZONE});
+    let desk = |number: u64| json!({"label": format!("R-{number}"), "x": 10 + number, "y": 10, "zone": RULES_ZONE});
     let mut free = desk(2);
     free["zone"] = Value::Null;
     json!({
         "name": "Ruled", "plan": {"width": 400, "height": 200},
-        "zones": [{"name": RULED_ZONE, "kind": "team", "rules": {
+        "zones": [{"name": RULES_ZONE, "kind": "team", "rules": {
             "buffer_minutes": BUFFER_MINUTES, "open_bookings_per_user": OPEN_BOOKINGS,
             "hours_per_week": HOURS_PER_WEEK, "longest_slots": 3
         }}],
@@ -46,23 +46,22 @@ pub(super) fn hall() -> Value {
 }
 
 impl Client {
-    /// One thing in the hall with rules.
-    pub(super) async fn ruled(&mut self) {
+    pub(super) async fn use_rules_hall(&mut self) {
         match self.rng.below(100) {
             0..44 => self.book_there().await,
             44..47 => self.switch_off_there().await,
             47..61 => self.move_there().await,
             61..69 => self.cancel_there().await,
-            69..79 => self.ask_there().await,
+            69..79 => self.dry_run().await,
             79..85 => self.block_there().await,
             85..91 => self.unblock_there().await,
-            91..94 => self.clear_there().await,
+            91..94 => self.bulk_cancel().await,
             _ => self.redraw_there().await,
         }
     }
 
     fn place_there(&mut self) -> Option<(Id, u64, u64)> {
-        let desks = self.town.ruled_desks.lock().clone();
+        let desks = self.clients.rules_desks.lock().clone();
         if desks.is_empty() {
             return None;
         }
@@ -85,8 +84,11 @@ impl Client {
         let request = request.token(&token).key(&key);
         for _ in 0..2 {
             let patience_ms = self.patience_ms();
-            let told = self.town.ask(self.node, request.clone(), patience_ms).await;
-            if let Told::Answer(response) = &told {
+            let told = self
+                .clients
+                .ask(self.node, request.clone(), patience_ms)
+                .await;
+            if let Received::Answer(response) = &told {
                 if user.is_some() && self.must_sign_in(user, response) {
                     return None;
                 }
@@ -109,7 +111,7 @@ impl Client {
             "bookings_in_the_way" => Event::BlockInTheWay,
             _ => return,
         };
-        self.town.count(event);
+        self.clients.count(event);
     }
 
     pub(super) fn booking_request_there(&mut self) -> Option<Request> {
@@ -138,14 +140,14 @@ impl Client {
         if let Some(response) = self.write_there(Some(user), request).await
             && let Some(view) = view(&response.body)
         {
-            self.town.count(Event::RuledBooked);
-            let mut bookings = self.town.ruled_bookings.lock();
+            self.clients.count(Event::BookedWithRules);
+            let mut bookings = self.clients.rules_bookings.lock();
             bookings.push((user, view.booking));
         }
     }
 
     fn booking_there(&mut self) -> Option<(u64, Id)> {
-        let bookings = self.town.ruled_bookings.lock();
+        let bookings = self.clients.rules_bookings.lock();
         if bookings.is_empty() {
             return None;
         }
@@ -163,7 +165,7 @@ impl Client {
         if let Some(response) = self.write_there(Some(user), request).await
             && response.is_success()
         {
-            self.town.count(Event::RuledMoved);
+            self.clients.count(Event::MovedWithRules);
         }
     }
 
@@ -175,7 +177,7 @@ impl Client {
     }
 
     /// A dry run names every rule, and judges one interval alike however often it is in the question.
-    async fn ask_there(&mut self) {
+    async fn dry_run(&mut self) {
         let Some((desk, from, to)) = self.place_there() else {
             return;
         };
@@ -192,8 +194,10 @@ impl Client {
         let body = json!({"desk": &*desk, "intervals": intervals});
         let request = Request::new("POST", "/api/v1/bookings/check");
         let request = request.body(body).token(&session.access);
-        let told = self.town.ask(self.node, request, PATIENCE_MS).await;
-        let Told::Answer(response) = told else { return };
+        let told = self.clients.ask(self.node, request, PATIENCE_MS).await;
+        let Received::Answer(response) = told else {
+            return;
+        };
         if self.must_sign_in(Some(user), &response) || !response.is_success() {
             return;
         }
@@ -202,9 +206,9 @@ impl Client {
         let allowed = judged[0]["allowed"] == judged[0]["code"].is_null();
         if judged[0] != judged[2] || rules != RULES || !allowed {
             let what = format!("a dry run contradicts itself: {judged}");
-            self.town.shared.fail("dry run", what);
+            self.clients.shared.fail("dry run", what);
         }
-        self.town.count(Event::Asked);
+        self.clients.count(Event::Asked);
     }
 
     async fn block_there(&mut self) {
@@ -221,14 +225,14 @@ impl Client {
             && response.is_success()
             && let Some(block) = response.body["id"].as_str()
         {
-            self.town.count(Event::Blocked);
-            self.town.ruled_blocks.lock().push(Id::from(block));
+            self.clients.count(Event::Blocked);
+            self.clients.rules_blocks.lock().push(Id::from(block));
         }
     }
 
     async fn unblock_there(&mut self) {
         let block = {
-            let mut blocks = self.town.ruled_blocks.lock();
+            let mut blocks = self.clients.rules_blocks.lock();
             if blocks.is_empty() {
                 return;
             }
@@ -240,7 +244,7 @@ impl Client {
         if let Some(response) = self.write_there(None, request).await
             && response.is_success()
         {
-            self.town.count(Event::Unblocked);
+            self.clients.count(Event::Unblocked);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Where clients live: what they all know, how they ask, and what they write down.
+//! The state that all clients share, and the runtime that they run on.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -15,16 +15,16 @@ use tokio::sync::oneshot;
 use crate::checker::history::{Answer, History, Id, Record};
 use crate::coverage::Event;
 use crate::http::{Request, Response};
-use crate::net::{CLIENTS, Net, Parcel, Payload};
+use crate::net::{CLIENTS, Net, Packet, Payload};
 use crate::plan::Plan;
 use crate::shared::Shared;
 
 /// What all clients share.
-pub(crate) struct Town {
+pub(crate) struct Clients {
     pub(crate) shared: Arc<Shared>,
     pub(crate) plan: Plan,
     net: Arc<Net>,
-    calls: Mutex<BTreeMap<u64, oneshot::Sender<Told>>>,
+    calls: Mutex<BTreeMap<u64, oneshot::Sender<Received>>>,
     /// The nodes that clients know of.
     pub(crate) nodes: Mutex<Vec<NodeId>>,
     /// The bookable desks, once the space is laid out.
@@ -32,19 +32,19 @@ pub(crate) struct Town {
     /// Bookings that clients have met, to be cancelled and moved by anyone: whose, and which.
     pub(crate) bookings: Mutex<Vec<(u64, Id)>>,
     /// The desks of the hall with rules, the bookings that clients have met there and whose they are, and its blocks.
-    pub(crate) ruled_desks: Mutex<Vec<Id>>,
-    pub(crate) ruled_bookings: Mutex<Vec<(u64, Id)>>,
-    pub(crate) ruled_blocks: Mutex<Vec<Id>>,
-    /// The desks of the hall that is watched, and the bookings that clients have met there.
-    pub(crate) watched_desks: Mutex<Vec<Id>>,
-    pub(crate) watched_bookings: Mutex<Vec<(u64, Id)>>,
-    /// Its zone, and the entries of its waiting list that clients have made.
-    pub(crate) watched_zone: Mutex<Option<Id>>,
+    pub(crate) rules_desks: Mutex<Vec<Id>>,
+    pub(crate) rules_bookings: Mutex<Vec<(u64, Id)>>,
+    pub(crate) rules_blocks: Mutex<Vec<Id>>,
+    /// The desks of the check-in hall, and the bookings that clients have met there.
+    pub(crate) check_in_desks: Mutex<Vec<Id>>,
+    pub(crate) check_in_bookings: Mutex<Vec<(u64, Id)>>,
+    /// Its zone, and the entries of its waitlist that clients have made.
+    pub(crate) check_in_zone: Mutex<Option<Id>>,
     pub(crate) waits: Mutex<Vec<(u64, Id)>>,
     /// Who was told that they will be reminded, by address, and at which index.
     pub(crate) reminded: Mutex<BTreeMap<String, u64>>,
     /// The groups and series that clients were told of.
-    pub(crate) bundles: Mutex<Vec<Bundle>>,
+    pub(crate) groups_and_series: Mutex<Vec<GroupOrSeries>>,
     pub(crate) history: Mutex<History>,
     /// Writes that were acknowledged, by index and moment.
     acknowledged: Mutex<VecDeque<(u64, u64)>>,
@@ -58,14 +58,14 @@ pub(crate) struct Town {
     /// Clients that have ended.
     pub(crate) left: Mutex<u64>,
     /// Somebody has got an answer to every question about what is left at the end.
-    pub(crate) looked_back: AtomicBool,
+    pub(crate) final_reads_done: AtomicBool,
     /// Nodes that were seen to serve, since the liveness of a quorum was asked for.
     pub(crate) proven: Mutex<BTreeSet<NodeId>>,
 }
 
 /// A group or a series that somebody was told of.
 #[derive(Debug, Clone)]
-pub(crate) struct Bundle {
+pub(crate) struct GroupOrSeries {
     /// Who may cancel it as a whole.
     pub(crate) owner: u64,
     /// Where in the API it is: `groups` or `series`.
@@ -77,8 +77,7 @@ pub(crate) struct Bundle {
 
 /// What came of asking.
 #[derive(Debug, Clone)]
-pub(crate) enum Told {
-    /// An answer.
+pub(crate) enum Received {
     Answer(Arc<Response>),
     /// Nobody listens there.
     Refused,
@@ -91,7 +90,7 @@ pub(crate) enum Told {
 pub(crate) struct Jobs {
     pub(crate) waiting: VecDeque<Job>,
     pub(crate) working: Option<Job>,
-    /// Whether the cluster is founded and the space laid out.
+    /// Whether the cluster is bootstrapped and the space laid out.
     pub(crate) open: bool,
     /// Every node that may be a member, or may be becoming one.
     pub(crate) members: BTreeSet<NodeId>,
@@ -102,25 +101,20 @@ pub(crate) struct Jobs {
     pub(crate) gone: BTreeSet<NodeId>,
 }
 
-/// Something for an operator to do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Job {
     /// Bootstrap the cluster, and lay the space out.
     Open,
-    /// Take a node in.
     Add(NodeId),
     /// Remove one for good.
     Remove(NodeId),
-    /// Hand leadership over.
     Transfer,
-    /// Take a snapshot on a node.
     Snapshot(NodeId),
     /// Try to raise the format, and then a command that needs it.
     Upgrade,
 }
 
-impl Town {
-    /// A town in which nothing has happened yet.
+impl Clients {
     pub(crate) fn new(shared: Arc<Shared>, net: Arc<Net>, plan: Plan) -> Self {
         Self {
             shared,
@@ -130,15 +124,15 @@ impl Town {
             nodes: Mutex::default(),
             desks: Mutex::default(),
             bookings: Mutex::default(),
-            ruled_desks: Mutex::default(),
-            ruled_bookings: Mutex::default(),
-            ruled_blocks: Mutex::default(),
-            watched_desks: Mutex::default(),
-            watched_bookings: Mutex::default(),
-            watched_zone: Mutex::default(),
+            rules_desks: Mutex::default(),
+            rules_bookings: Mutex::default(),
+            rules_blocks: Mutex::default(),
+            check_in_desks: Mutex::default(),
+            check_in_bookings: Mutex::default(),
+            check_in_zone: Mutex::default(),
             waits: Mutex::default(),
             reminded: Mutex::default(),
-            bundles: Mutex::default(),
+            groups_and_series: Mutex::default(),
             history: Mutex::default(),
             acknowledged: Mutex::default(),
             jobs: Mutex::default(),
@@ -146,13 +140,13 @@ impl Town {
             leader: AtomicU64::new(0),
             closing: AtomicBool::new(false),
             left: Mutex::default(),
-            looked_back: AtomicBool::new(false),
+            final_reads_done: AtomicBool::new(false),
             proven: Mutex::default(),
         }
     }
 
     /// Asks a node, and waits so long.
-    pub(crate) async fn ask(&self, node: NodeId, request: Request, patience_ms: u64) -> Told {
+    pub(crate) async fn ask(&self, node: NodeId, request: Request, patience_ms: u64) -> Received {
         let call = self.net.number();
         let (sender, told) = oneshot::channel();
         self.calls.lock().insert(call, sender);
@@ -163,19 +157,19 @@ impl Town {
         self.calls.lock().remove(&call);
         match told {
             Ok(Ok(told)) => told,
-            Ok(Err(_)) | Err(_) => Told::Nothing,
+            Ok(Err(_)) | Err(_) => Received::Nothing,
         }
     }
 
     /// Gives arriving answers to those who wait for them.
-    async fn receive(self: Arc<Self>, mut arriving: UnboundedReceiver<Parcel>) {
-        while let Some(parcel) = arriving.recv().await {
-            let (call, told) = match parcel.payload {
+    async fn receive(self: Arc<Self>, mut arriving: UnboundedReceiver<Packet>) {
+        while let Some(packet) = arriving.recv().await {
+            let (call, told) = match packet.payload {
                 Payload::Response { call, response } => {
-                    self.look_at(parcel.from, &response);
-                    (call, Told::Answer(response))
+                    self.look_at(packet.from, &response);
+                    (call, Received::Answer(response))
                 }
-                Payload::Refused { call } => (call, Told::Refused),
+                Payload::Refused { call } => (call, Received::Refused),
                 Payload::Call { .. } | Payload::Answer { .. } | Payload::Request { .. } => continue,
             };
             if let Some(waiting) = self.calls.lock().remove(&call) {
@@ -230,9 +224,9 @@ impl Town {
     }
 
     /// The desks are there from this index on.
-    pub(crate) fn lay_out(&self, [desks, ruled, watched]: [Vec<Id>; 3], index: u64) {
-        *self.watched_desks.lock() = watched;
-        *self.ruled_desks.lock() = ruled;
+    pub(crate) fn lay_out(&self, [desks, ruled, check_in]: [Vec<Id>; 3], index: u64) {
+        *self.check_in_desks.lock() = check_in;
+        *self.rules_desks.lock() = ruled;
         *self.desks.lock() = desks;
         self.laid_out.store(index, Ordering::Relaxed);
     }
@@ -242,48 +236,44 @@ impl Town {
         self.leader.load(Ordering::Relaxed)
     }
 
-    /// Notes who leads.
     pub(crate) fn note_leader(&self, leader: Option<NodeId>) {
         self.leader.store(leader.unwrap_or(0), Ordering::Relaxed);
     }
 
-    /// Whether clients are to end.
     pub(crate) fn is_closing(&self) -> bool {
         self.closing.load(Ordering::Relaxed)
     }
 
-    /// Counts an event.
     pub(crate) fn count(&self, event: Event) {
         self.shared.count(event);
     }
 }
 
 /// The runtime of all clients.
-pub(crate) struct Crowd {
+pub(crate) struct ClientRuntime {
     runtime: Runtime,
     began: tokio::time::Instant,
     run_us: u64,
     shared: Arc<Shared>,
 }
 
-impl Crowd {
+impl ClientRuntime {
     /// A crowd that receives what is sent to it, and does nothing else yet.
-    pub(crate) fn new(town: &Arc<Town>, net: &Net, seed: u64) -> Self {
+    pub(crate) fn new(clients: &Arc<Clients>, net: &Net, seed: u64) -> Self {
         let runtime = crate::machine::runtime(seed);
         let began = {
             let _entered = runtime.enter();
             tokio::time::Instant::now()
         };
-        runtime.spawn(Arc::clone(town).receive(net.listen(CLIENTS)));
+        runtime.spawn(Arc::clone(clients).receive(net.listen(CLIENTS)));
         Self {
             runtime,
             began,
             run_us: 0,
-            shared: Arc::clone(&town.shared),
+            shared: Arc::clone(&clients.shared),
         }
     }
 
-    /// Lets somebody live.
     pub(crate) fn spawn(&self, life: impl Future<Output = ()> + Send + 'static) {
         self.runtime.spawn(life);
     }

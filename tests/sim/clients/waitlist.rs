@@ -1,4 +1,4 @@
-//! Those who wait for a desk of the hall that is watched.
+//! Waitlist requests in the check-in hall.
 //!
 //! Few desks and many who want them: whoever finds a desk taken waits for it, or for any of the zone, and what becomes free
 //! goes to the first. What must hold of the order is the audit's to see, by the ledger.
@@ -7,13 +7,12 @@ use serde_json::{Value, json};
 
 use super::{Client, PATIENCE_MS, instant_ms};
 use crate::checker::history::Id;
-use crate::clients::state::Told;
+use crate::clients::state::Received;
 use crate::coverage::Event;
 use crate::http::Request;
 
 impl Client {
-    /// One thing about the waiting list.
-    pub(super) async fn wait(&mut self) {
+    pub(super) async fn use_waitlist(&mut self) {
         match self.rng.below(100) {
             0..60 => self.join().await,
             60..72 => self.confirm().await,
@@ -23,15 +22,15 @@ impl Client {
     }
 
     async fn join(&mut self) {
-        let Some((desk, from, to)) = self.watched_place() else {
+        let Some((desk, from, to)) = self.check_in_place() else {
             return;
         };
-        let user = self.watched_user();
+        let user = self.check_in_user();
         let mut body = json!({
             "space": super::SPACE, "starts_at": instant_ms(from), "ends_at": instant_ms(to),
             "hold": self.rng.chance(0.3)
         });
-        let zone = self.town.watched_zone.lock().clone();
+        let zone = self.clients.check_in_zone.lock().clone();
         match zone.filter(|_| self.rng.chance(0.4)) {
             Some(zone) => body["zone"] = Value::from(&*zone),
             None => body["desk"] = Value::from(&*desk),
@@ -42,17 +41,17 @@ impl Client {
         };
         match (response.is_success(), response.body["id"].as_str()) {
             (true, Some(id)) => {
-                self.town.count(Event::WaitJoined);
-                self.town.waits.lock().push((user, Id::from(id)));
+                self.clients.count(Event::WaitJoined);
+                self.clients.waits.lock().push((user, Id::from(id)));
             }
-            _ if response.code() == "slot_free" => self.town.count(Event::SlotFree),
-            _ if response.code() == "already_waiting" => self.town.count(Event::AlreadyWaiting),
+            _ if response.code() == "slot_free" => self.clients.count(Event::SlotFree),
+            _ if response.code() == "already_waiting" => self.clients.count(Event::AlreadyWaiting),
             _ => {}
         }
     }
 
     fn someone_who_waits(&mut self) -> Option<(u64, Id)> {
-        let waits = self.town.waits.lock();
+        let waits = self.clients.waits.lock();
         if waits.is_empty() {
             return None;
         }
@@ -67,7 +66,7 @@ impl Client {
         if let Some(response) = self.write_there(Some(user), request).await
             && response.is_success()
         {
-            self.town.count(Event::HoldConfirmed);
+            self.clients.count(Event::HoldConfirmed);
         }
     }
 
@@ -76,19 +75,19 @@ impl Client {
         let Some((user, booking)) = self.something_held().await else {
             return;
         };
-        if self.relocate_watched(user, &booking).await {
-            self.town.count(Event::HeldMoved);
+        if self.relocate_with_check_in(user, &booking).await {
+            self.clients.count(Event::HeldMoved);
         }
     }
 
     /// What is held for somebody, who is looked for: a hold is seldom there for long.
     async fn something_held(&mut self) -> Option<(u64, Id)> {
-        for user in self.watched_users() {
+        for user in self.check_in_users() {
             let session = self.session(user).await?;
             let uri = "/api/v1/bookings?status=active&limit=100";
             let request = Request::new("GET", uri).token(&session.access);
-            let told = self.town.ask(self.node, request, PATIENCE_MS).await;
-            let Told::Answer(list) = told else {
+            let told = self.clients.ask(self.node, request, PATIENCE_MS).await;
+            let Received::Answer(list) = told else {
                 return None;
             };
             let items = list.body["items"].as_array().into_iter().flatten();
@@ -108,7 +107,7 @@ impl Client {
         if let Some(response) = self.write_there(Some(user), request).await
             && response.is_success()
         {
-            self.town.count(Event::WaitLeft);
+            self.clients.count(Event::WaitLeft);
         }
     }
 }

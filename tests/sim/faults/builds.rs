@@ -1,4 +1,4 @@
-//! Nodes of two builds: restarting them with the new one or the old one, and raising the format.
+//! Rolling upgrades: restarting nodes with the new build or the old one, and raising the format.
 
 use mesto_raft::NodeId;
 
@@ -15,7 +15,7 @@ const ROLLBACKS: f64 = 0.15;
 impl World {
     pub(super) fn begin_upgrade(&mut self) {
         if !self
-            .director
+            .injector
             .later
             .values()
             .any(|later| *later == Later::Upgrade)
@@ -24,20 +24,20 @@ impl World {
         }
     }
 
-    /// One step of an operator who upgrades carelessly, and goes on until the trouble is over.
+    /// One step of an operator who upgrades carelessly, and goes on until the fault phase is over.
     pub(super) fn upgrade(&mut self) {
-        let in_ms = self.director.rng.between(300, 1_500);
+        let in_ms = self.injector.rng.between(300, 1_500);
         self.later(in_ms, Later::Upgrade);
         let old = self.old_builds();
-        let rolls_back = self.director.rng.chance(ROLLBACKS);
-        if old.is_empty() || self.director.rng.chance(0.3) {
+        let rolls_back = self.injector.rng.chance(ROLLBACKS);
+        if old.is_empty() || self.injector.rng.chance(0.3) {
             self.queue(Job::Upgrade);
         }
         if rolls_back && let Some(id) = self.someone() {
             self.shared.count(Event::RolledBack);
             self.restart_with(id, Build::Old);
         } else if !old.is_empty() {
-            let id = *self.director.rng.pick(&old);
+            let id = *self.injector.rng.pick(&old);
             self.restart_with(id, Build::New);
         }
     }
@@ -45,7 +45,7 @@ impl World {
     /// The nodes that run the old build or would start with it.
     pub(super) fn old_builds(&self) -> Vec<NodeId> {
         let old = self.machines.iter().filter(|(id, machine)| {
-            machine.build == Build::Old && !self.director.forsaken.contains(id)
+            machine.build == Build::Old && !self.injector.abandoned.contains(id)
         });
         old.map(|(id, _)| *id).collect()
     }
@@ -56,7 +56,7 @@ impl World {
         if let Some(machine) = self.machines.get_mut(&id) {
             machine.build = build;
         }
-        let down_ms = self.director.rng.between(1, 100);
+        let down_ms = self.injector.rng.between(1, 100);
         self.later(down_ms, Later::Start(id));
     }
 

@@ -1,9 +1,9 @@
-//! What goes wrong with disks.
+//! Disk faults: failed flushes, full disks, damage, old copies and wipes.
 
 use mesto_raft::NodeId;
 use mesto_storage::{Order, Tree};
 
-use super::{Excuse, Later};
+use super::{AllowedStop, Later};
 use crate::clients::state::Job;
 use crate::coverage::Event;
 use crate::shared::note;
@@ -11,19 +11,19 @@ use crate::world::World;
 
 impl World {
     pub(super) fn fail_flush(&mut self) {
-        if let Some(id) = self.someone_without_excuse() {
-            let after = self.director.rng.between(0, 5);
+        if let Some(id) = self.node_without_allowed_stop() {
+            let after = self.injector.rng.between(0, 5);
             note!(self.shared, "a flush of node {id} will fail");
-            self.excuse(id, Event::FlushFailed);
+            self.allow_stop(id, Event::FlushFailed);
             self.machines[&id].disk.fail_flush_after(after);
         }
     }
 
     pub(super) fn fill_disk(&mut self) {
-        if let Some(id) = self.someone_without_excuse() {
+        if let Some(id) = self.node_without_allowed_stop() {
             note!(self.shared, "the disk of node {id} is full");
-            self.excuse(id, Event::DiskFull);
-            self.director.full.insert(id);
+            self.allow_stop(id, Event::DiskFull);
+            self.injector.full.insert(id);
             self.machines[&id].disk.fail_writes(true);
             let lasting_ms = self.lasting_ms();
             self.later(lasting_ms, Later::FreeDisk(id));
@@ -31,28 +31,30 @@ impl World {
     }
 
     /// A node waits for one fault at a time, so that it is clear of which one it stops.
-    fn someone_without_excuse(&mut self) -> Option<NodeId> {
+    fn node_without_allowed_stop(&mut self) -> Option<NodeId> {
         let id = self.someone()?;
-        (!self.director.excused.contains_key(&id)).then_some(id)
+        (!self.injector.allowed_stops.contains_key(&id)).then_some(id)
     }
 
     /// From now on the node may stop, but only of a fault that fires from now on.
-    pub(super) fn excuse(&mut self, id: NodeId, event: Event) {
+    pub(super) fn allow_stop(&mut self, id: NodeId, event: Event) {
         let fired = self.machines[&id].disk.counts().faults;
-        self.director.excused.insert(id, Excuse { event, fired });
+        self.injector
+            .allowed_stops
+            .insert(id, AllowedStop { event, fired });
     }
 
     /// Whether the fault that a node waits for has come.
     pub(super) fn has_fired(&self, id: NodeId) -> bool {
-        let excuse = self.director.excused.get(&id);
-        excuse.is_some_and(|excuse| self.machines[&id].disk.counts().faults > excuse.fired)
+        let allowed = self.injector.allowed_stops.get(&id);
+        allowed.is_some_and(|allowed| self.machines[&id].disk.counts().faults > allowed.fired)
     }
 
     /// Whether a node's disk may be destroyed: the voters that are whole without it are a majority of every membership
     /// that may be in force.
     pub(super) fn may_lose(&self, id: NodeId) -> bool {
-        let jobs = self.town.jobs.lock();
-        if self.director.lost.contains(&id) || jobs.joining == Some(id) || jobs.leaving == Some(id)
+        let jobs = self.clients.jobs.lock();
+        if self.injector.lost.contains(&id) || jobs.joining == Some(id) || jobs.leaving == Some(id)
         {
             return false;
         }
@@ -66,7 +68,7 @@ impl World {
             return false;
         }
         let whole = |node: &&NodeId| {
-            **node != id && !self.director.lost.contains(node) && !changing.contains(node)
+            **node != id && !self.injector.lost.contains(node) && !changing.contains(node)
         };
         let healthy = jobs.members.iter().filter(whole).count();
         let members = jobs.members.len();
@@ -75,16 +77,16 @@ impl World {
     }
 
     pub(super) fn someone_to_lose(&mut self) -> Option<NodeId> {
-        let can_replace = self.director.next_node <= self.director.last_node;
+        let can_replace = self.injector.next_node <= self.injector.last_node;
         let id = self.someone()?;
-        (can_replace && self.may_lose(id) && self.town.jobs.lock().members.contains(&id))
+        (can_replace && self.may_lose(id) && self.clients.jobs.lock().members.contains(&id))
             .then_some(id)
     }
 
     pub(super) fn lose(&mut self, id: NodeId) {
-        self.director.lost.insert(id);
-        self.watch.lost(id);
-        let in_ms = self.director.rng.between(500, 4_000);
+        self.injector.lost.insert(id);
+        self.invariants.lost(id);
+        let in_ms = self.injector.rng.between(500, 4_000);
         self.later(in_ms, Later::Replace(id));
     }
 
@@ -92,7 +94,7 @@ impl World {
         let Some(id) = self.someone_to_lose() else {
             return;
         };
-        let (seed, at_rest) = (self.director.rng.next(), self.director.rng.chance(0.7));
+        let (seed, at_rest) = (self.injector.rng.next(), self.injector.rng.chance(0.7));
         if at_rest {
             self.kill(id);
         }
@@ -105,7 +107,7 @@ impl World {
             "a record in the log of node {id} is damaged: {key:?}"
         );
         self.shared.count(Event::LogDamaged);
-        self.director.hurt.insert(id, Event::LogDamageFound);
+        self.injector.hurt.insert(id, Event::LogDamageFound);
         self.lose(id);
         self.start(id);
     }
@@ -121,15 +123,15 @@ impl World {
         if pairs.is_empty() {
             return;
         }
-        let key = self.director.rng.pick(&pairs).0.clone();
+        let key = self.injector.rng.pick(&pairs).0.clone();
         note!(
             self.shared,
             "a place in the state of node {id} cannot be read any more: {key:?}"
         );
         self.shared.count(Event::StateDamaged);
-        self.machines[&id].sickness.spoil(key);
+        self.machines[&id].read_faults.spoil(key);
         self.lose(id);
-        if self.director.rng.chance(0.5) {
+        if self.injector.rng.chance(0.5) {
             self.kill(id);
             self.start(id);
         }
@@ -137,7 +139,7 @@ impl World {
 
     pub(super) fn damage_snapshot(&mut self) {
         let Some(id) = self.someone() else { return };
-        let seed = self.director.rng.next();
+        let seed = self.injector.rng.next();
         if let Some(file) = self.machines[&id].disk.corrupt_file(seed) {
             note!(self.shared, "the snapshot {file} of node {id} is damaged");
             self.shared.count(Event::SnapshotDamaged);
@@ -146,16 +148,16 @@ impl World {
 
     /// Copies a follower's disk, to put it back soon.
     pub(super) fn copy_disk(&mut self) {
-        if self.director.copy.is_none()
-            && let Some(id) = self.someone_without_excuse()
+        if self.injector.copy.is_none()
+            && let Some(id) = self.node_without_allowed_stop()
             && let Some(vitals) = self.machines[&id]
                 .running()
                 .map(|running| running.node.vitals())
             && vitals.leader.is_some_and(|leader| leader != id)
         {
             let copy = self.machines[&id].disk.copy();
-            self.director.copy = Some((id, copy, (vitals.term, vitals.leader)));
-            let in_ms = self.director.rng.between(50, 500);
+            self.injector.copy = Some((id, copy, (vitals.term, vitals.leader)));
+            let in_ms = self.injector.rng.between(50, 500);
             self.later(in_ms, Later::StopCopied(id));
         }
     }
@@ -163,24 +165,24 @@ impl World {
     /// No protocol bears a disk that forgets a vote, or an entry that a majority needs it for. So the copy is put back only while
     /// its leader is still in office, and every other node has all that this one had.
     pub(super) fn put_back(&mut self) {
-        let Some((id, copy, office)) = self.director.copy.take() else {
+        let Some((id, copy, server)) = self.injector.copy.take() else {
             return;
         };
-        let (term, last_log) = self.watch.reached(id);
-        let members = self.town.jobs.lock().members.clone();
+        let (term, last_log) = self.invariants.reached(id);
+        let members = self.clients.jobs.lock().members.clone();
         let has_all = |other: &NodeId| {
             let vitals = self.machines[other]
                 .running()
                 .map(|running| running.node.vitals());
             vitals.is_some_and(|vitals| {
-                (vitals.term, vitals.leader) == office
+                (vitals.term, vitals.leader) == server
                     && vitals.commit >= last_log
                     && vitals.durable_log >= last_log
             })
         };
-        let is_safe = term == office.0
-            && self.director.lost.is_empty()
-            && !self.director.excused.contains_key(&id)
+        let is_safe = term == server.0
+            && self.injector.lost.is_empty()
+            && !self.injector.allowed_stops.contains_key(&id)
             && members.iter().filter(|other| **other != id).all(has_all);
         if let Some(machine) = self.machines.get_mut(&id)
             && machine.process.is_none()
@@ -189,7 +191,7 @@ impl World {
             note!(self.shared, "the disk of node {id} is put back from a copy");
             self.shared.count(Event::OldCopy);
             machine.disk = copy;
-            self.watch.forget(id);
+            self.invariants.forget(id);
         }
         self.start(id);
     }
@@ -204,10 +206,10 @@ impl World {
         );
         self.cut_power(id);
         self.lose(id);
-        self.director.wiped.insert(id, false);
+        self.injector.wiped.insert(id, false);
         // Whatever the old disk had in store is gone with it.
-        self.director.excused.remove(&id);
-        self.director.full.remove(&id);
+        self.injector.allowed_stops.remove(&id);
+        self.injector.full.remove(&id);
         if let Some(machine) = self.machines.get_mut(&id) {
             machine.replace_disk();
         }

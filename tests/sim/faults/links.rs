@@ -1,4 +1,4 @@
-//! What goes wrong between machines.
+//! Network faults: partitions, held links and slow links.
 
 use super::Later;
 use crate::coverage::Event;
@@ -10,7 +10,7 @@ use crate::world::World;
 impl World {
     pub(super) fn partition(&mut self, fault: Fault) {
         let mut nodes: Vec<Host> = self.machines.keys().copied().collect();
-        self.director.rng.shuffle(&mut nodes);
+        self.injector.rng.shuffle(&mut nodes);
         let mut cut: Vec<(Host, Host)> = Vec::new();
         let mut both = |a: Host, b: Host| cut.extend([(a, b), (b, a)]);
         let event = match fault {
@@ -53,7 +53,7 @@ impl World {
             }
             Fault::PartitionOneWay => {
                 let one = nodes[0];
-                let from = self.director.rng.chance(0.5);
+                let from = self.injector.rng.chance(0.5);
                 for other in &nodes[1..] {
                     cut.push(if from { (one, *other) } else { (*other, one) });
                 }
@@ -86,7 +86,7 @@ impl World {
 
     pub(super) fn some_link(&mut self) -> Option<(Host, Host)> {
         let mut nodes: Vec<Host> = self.machines.keys().copied().collect();
-        self.director.rng.shuffle(&mut nodes);
+        self.injector.rng.shuffle(&mut nodes);
         nodes.first().copied().zip(nodes.get(1).copied())
     }
 
@@ -102,7 +102,7 @@ impl World {
 
     pub(super) fn slow_down(&mut self) {
         if let Some((a, b)) = self.some_link() {
-            let most_ms = self.director.rng.between(30, 400);
+            let most_ms = self.injector.rng.between(30, 400);
             note!(
                 self.shared,
                 "the link between {a} and {b} takes up to {most_ms} ms"

@@ -1,4 +1,4 @@
-//! What operators do to the membership, and who may end by himself.
+//! Membership changes, and the check that no node stops without cause.
 
 use mesto_raft::NodeId;
 
@@ -11,31 +11,31 @@ use crate::world::World;
 
 impl World {
     pub(super) fn new_node(&mut self) -> Option<NodeId> {
-        if self.director.next_node > self.director.last_node {
+        if self.injector.next_node > self.injector.last_node {
             return None;
         }
-        let id = self.director.next_node;
-        self.director.next_node += 1;
+        let id = self.injector.next_node;
+        self.injector.next_node += 1;
         self.build(id);
         Some(id)
     }
 
     pub(super) fn change_membership(&mut self) {
-        let jobs = self.town.jobs.lock();
+        let jobs = self.clients.jobs.lock();
         let busy = !jobs.waiting.is_empty() || jobs.joining.is_some() || jobs.leaving.is_some();
         let members = jobs.members.clone();
         drop(jobs);
-        if busy || !self.director.replacing.is_empty() {
+        if busy || !self.injector.replacing.is_empty() {
             return;
         }
         let removable: Vec<_> = members
             .iter()
             .copied()
-            .filter(|id| !self.director.lost.contains(id))
+            .filter(|id| !self.injector.lost.contains(id))
             .collect();
-        let lost = members.iter().any(|id| self.director.lost.contains(id));
-        if members.len() > 3 && !lost && self.director.rng.chance(0.5) {
-            let id = *self.director.rng.pick(&removable);
+        let lost = members.iter().any(|id| self.injector.lost.contains(id));
+        if members.len() > 3 && !lost && self.injector.rng.chance(0.5) {
+            let id = *self.injector.rng.pick(&removable);
             self.queue(Job::Remove(id));
         } else if let Some(id) = self.new_node() {
             self.queue(Job::Add(id));
@@ -44,7 +44,7 @@ impl World {
 
     /// Takes a node whose disk is lost out, and another one in.
     pub(super) fn replace(&mut self, id: NodeId) {
-        let jobs = self.town.jobs.lock();
+        let jobs = self.clients.jobs.lock();
         let busy = !jobs.waiting.is_empty() || jobs.working.is_some();
         let member = jobs.members.contains(&id);
         drop(jobs);
@@ -55,13 +55,13 @@ impl World {
             self.later(200, Later::Replace(id));
             return;
         }
-        if self.director.wiped.get(&id) == Some(&true) {
+        if self.injector.wiped.get(&id) == Some(&true) {
             // It ran for a while, and was given nothing: see `check_refused`.
             self.shared.count(Event::Wiped);
         }
         let successor = self.new_node();
         note!(self.shared, "node {id} is replaced by {successor:?}");
-        self.director.replacing.insert(id, successor);
+        self.injector.replacing.insert(id, successor);
         self.queue(Job::Remove(id));
         if let Some(successor) = successor {
             self.queue(Job::Add(successor));
@@ -69,20 +69,20 @@ impl World {
     }
 
     /// Notices which processes ended, and whether they may have.
-    pub(crate) fn look_after_machines(&mut self) {
+    pub(crate) fn check_exits(&mut self) {
         let ids: Vec<_> = self.machines.keys().copied().collect();
         for id in ids {
-            let gone = self.town.jobs.lock().gone.contains(&id);
+            let gone = self.clients.jobs.lock().gone.contains(&id);
             let machine = &self.machines[&id];
             if gone {
                 if machine.process.is_some() {
                     note!(self.shared, "node {id} was removed and is switched off");
-                    self.director.replacing.remove(&id);
+                    self.injector.replacing.remove(&id);
                     self.kill(id);
                 }
                 continue;
             }
-            if self.director.wiped.contains_key(&id) {
+            if self.injector.wiped.contains_key(&id) {
                 self.check_refused(id);
             }
             let machine = &self.machines[&id];
@@ -98,7 +98,7 @@ impl World {
             return;
         };
         let vitals = running.node.vitals();
-        self.director.wiped.insert(id, true);
+        self.injector.wiped.insert(id, true);
         // It has a term as soon as it has granted a vote.
         if vitals.last_log > 0 || vitals.commit > 0 || vitals.leads || vitals.term > 0 {
             self.shared.fail(
@@ -122,10 +122,10 @@ impl World {
             return;
         };
         self.shared.count(cause);
-        if self.director.lost.contains(&id) {
+        if self.injector.lost.contains(&id) {
             // It stays down until it is replaced.
             self.kill(id);
-            self.director.forsaken.insert(id);
+            self.injector.abandoned.insert(id);
             return;
         }
         // What was not flushed when the disk failed may be gone.
@@ -136,12 +136,16 @@ impl World {
 
     /// What was done to a node's disk that it has met, and may have stopped of.
     fn cause_of_end(&self, id: NodeId) -> Option<Event> {
-        if self.machines[&id].sickness.was_met() {
+        if self.machines[&id].read_faults.was_met() {
             return Some(Event::StateDamageFound);
         }
         if self.has_fired(id) {
-            return self.director.excused.get(&id).map(|excuse| excuse.event);
+            return self
+                .injector
+                .allowed_stops
+                .get(&id)
+                .map(|allowed| allowed.event);
         }
-        self.director.hurt.get(&id).copied()
+        self.injector.hurt.get(&id).copied()
     }
 }

@@ -1,4 +1,4 @@
-//! What goes wrong with processes, power and clocks.
+//! Process faults: kills, pauses, power cuts and clock jumps.
 
 use mesto_raft::NodeId;
 use mesto_service::clock::Clock;
@@ -18,7 +18,7 @@ const OUTAGE: f64 = 0.4;
 
 impl World {
     pub(super) fn crash_one(&mut self) {
-        let victim = if self.director.rng.chance(0.4) {
+        let victim = if self.injector.rng.chance(0.4) {
             self.leader()
         } else {
             self.someone()
@@ -35,7 +35,7 @@ impl World {
         if let Some(id) = self.someone() {
             self.shared.count(Event::LongOutage);
             self.kill(id);
-            let down_ms = self.director.rng.between(3_000, 9_000);
+            let down_ms = self.injector.rng.between(3_000, 9_000);
             self.later(down_ms, Later::Start(id));
         }
     }
@@ -43,7 +43,7 @@ impl World {
     /// Mostly a cut waits for a moment at which it hurts: when entries are on their way to the disk, now and then many.
     pub(super) fn cut_one(&mut self) {
         if let Some(id) = self.someone() {
-            let unflushed = *self.director.rng.pick(&[0, 1, 1, 8, 30]);
+            let unflushed = *self.injector.rng.pick(&[0, 1, 1, 8, 30]);
             self.cut_when(id, unflushed, CUT_WAITS_MS);
         }
     }
@@ -83,33 +83,33 @@ impl World {
             } else {
                 self.kill(id);
             }
-            let down_ms = self.director.rng.between(1, 500);
+            let down_ms = self.injector.rng.between(1, 500);
             self.later(down_ms, Later::Start(id));
         }
     }
 
     pub(super) fn kill(&mut self, id: NodeId) {
-        self.watch.look(&self.machines);
+        self.invariants.look(&self.machines);
         note!(self.shared, "node {id} is killed");
         if let Some(machine) = self.machines.get_mut(&id) {
             machine.kill();
         }
-        self.watch.ended(id);
+        self.invariants.ended(id);
     }
 
     pub(super) fn cut_power(&mut self, id: NodeId) {
-        let seed = self.director.rng.next();
-        self.watch.look(&self.machines);
+        let seed = self.injector.rng.next();
+        self.invariants.look(&self.machines);
         note!(self.shared, "the power of node {id} is cut");
         if let Some(machine) = self.machines.get_mut(&id) {
             machine.cut_power(seed);
         }
-        self.watch.ended(id);
+        self.invariants.ended(id);
     }
 
     pub(crate) fn start(&mut self, id: NodeId) {
-        let gone = self.town.jobs.lock().gone.contains(&id);
-        if gone || self.director.forsaken.contains(&id) {
+        let gone = self.clients.jobs.lock().gone.contains(&id);
+        if gone || self.injector.abandoned.contains(&id) {
             return;
         }
         if let Some(machine) = self.machines.get_mut(&id)
@@ -117,9 +117,9 @@ impl World {
         {
             machine.start();
             // A new process meets a disk that is full still, but not what the last one was to meet.
-            self.director.excused.remove(&id);
-            if self.director.full.contains(&id) {
-                self.excuse(id, Event::DiskFull);
+            self.injector.allowed_stops.remove(&id);
+            if self.injector.full.contains(&id) {
+                self.allow_stop(id, Event::DiskFull);
             }
         }
     }
@@ -136,7 +136,7 @@ impl World {
         } else {
             Event::Pause
         });
-        self.watch.look(&self.machines);
+        self.invariants.look(&self.machines);
         note!(self.shared, "node {id} is paused");
         if let Some(machine) = self.machines.get_mut(&id) {
             machine.paused = true;
@@ -155,14 +155,14 @@ impl World {
     }
 
     pub(super) fn jump(&mut self) {
-        if self.director.rng.chance(ALL_SLEEP) {
+        if self.injector.rng.chance(ALL_SLEEP) {
             self.sleep();
             return;
         }
         let Some(id) = self.someone() else { return };
-        let back = self.director.rng.chance(0.4);
+        let back = self.injector.rng.chance(0.4);
         let by_ms = *self
-            .director
+            .injector
             .rng
             .pick(&[500, 5_000, 60_000, 1_000_000, 3_600_000]);
         if !back && !self.may_jump(by_ms) {
@@ -189,8 +189,8 @@ impl World {
     /// that what is due in a quarter of an hour or at the next slot falls due within a run. Mostly they wake when something is
     /// due, as if they had served all the while; else it was due during an outage.
     fn sleep(&mut self) {
-        let outage_ms = *self.director.rng.pick(&[60_000, 1_000_000, 3_600_000]);
-        let is_outage = self.director.rng.chance(OUTAGE);
+        let outage_ms = *self.injector.rng.pick(&[60_000, 1_000_000, 3_600_000]);
+        let is_outage = self.injector.rng.chance(OUTAGE);
         let until_due_ms = self.until_due_ms().filter(|_| !is_outage);
         let by_ms = until_due_ms.unwrap_or(outage_ms);
         if !self.may_jump(by_ms) {
@@ -215,9 +215,9 @@ impl World {
 
     /// Takes that much of what all jumps forward may come to.
     fn may_jump(&mut self, by_ms: u64) -> bool {
-        let may = self.director.jumped_ms + by_ms <= JUMPS_MS;
+        let may = self.injector.jumped_ms + by_ms <= JUMPS_MS;
         if may {
-            self.director.jumped_ms += by_ms;
+            self.injector.jumped_ms += by_ms;
         }
         may
     }

@@ -17,10 +17,10 @@ const SLACK_MS: u64 = 1_000;
 
 impl World {
     pub(super) fn set_clock_wrong(&mut self) {
-        let leads = self.director.rng.chance(0.6);
+        let leads = self.injector.rng.chance(0.6);
         let victim = if leads { self.leader() } else { self.someone() };
-        let is_due = self.director.wrong_clock.is_none()
-            && self.shared.now_ms() >= self.director.next_wrong_clock_ms;
+        let is_due = self.injector.wrong_clock.is_none()
+            && self.shared.now_ms() >= self.injector.next_wrong_clock_ms;
         let Some(id) = victim.filter(|_| is_due) else {
             return;
         };
@@ -29,8 +29,8 @@ impl World {
             .into_iter()
             .filter(|ms| *ms > tolerated_ms)
             .collect();
-        let sign = *self.director.rng.pick(&[1, 1, -1]);
-        let by_ms = sign * self.director.rng.pick(&offsets).cast_signed();
+        let sign = *self.injector.rng.pick(&[1, 1, -1]);
+        let by_ms = sign * self.injector.rng.pick(&offsets).cast_signed();
         note!(self.shared, "the clock of node {id} is {by_ms} ms off");
         self.shared.count(if leads {
             Event::LeaderClockWrong
@@ -38,22 +38,22 @@ impl World {
             Event::ClockWrong
         });
         self.machines[&id].clock.jump(by_ms);
-        self.director.wrong_clock = Some((id, by_ms));
-        let lasting_ms = self.director.rng.between(200, 4_000);
+        self.injector.wrong_clock = Some((id, by_ms));
+        let lasting_ms = self.injector.rng.between(200, 4_000);
         self.later(lasting_ms, Later::SetClockRight);
     }
 
     pub(super) fn set_clock_right(&mut self) {
-        if let Some((id, by_ms)) = self.director.wrong_clock.take() {
+        if let Some((id, by_ms)) = self.injector.wrong_clock.take() {
             note!(self.shared, "the clock of node {id} is set right");
             self.machines[&id].clock.jump(-by_ms);
-            self.director.next_wrong_clock_ms = self.shared.now_ms() + PAUSE_MS;
+            self.injector.next_wrong_clock_ms = self.shared.now_ms() + PAUSE_MS;
         }
     }
 
     /// The cluster's time is never later than a clock within the tolerance has shown.
     pub(crate) fn check_time(&mut self) {
-        let wrong: Option<NodeId> = self.director.wrong_clock.map(|(id, _)| id);
+        let wrong: Option<NodeId> = self.injector.wrong_clock.map(|(id, _)| id);
         let right = self
             .machines
             .values()
@@ -62,9 +62,9 @@ impl World {
             .map(|machine| machine.clock.now_ms())
             .max()
             .unwrap_or(0);
-        let latest_ms = latest_ms.max(self.director.latest_right_ms);
-        self.director.latest_right_ms = latest_ms;
-        let ahead_ms = self.site.ledger.time_ms().saturating_sub(latest_ms);
+        let latest_ms = latest_ms.max(self.injector.latest_right_ms);
+        self.injector.latest_right_ms = latest_ms;
+        let ahead_ms = self.site.applied_log.time_ms().saturating_sub(latest_ms);
         if ahead_ms > SLACK_MS {
             let what = format!("it is {ahead_ms} ms ahead of every right clock");
             self.shared.fail("replicated time", what);
