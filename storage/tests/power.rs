@@ -23,6 +23,9 @@
 
 #![cfg(target_os = "linux")]
 
+#[path = "../../tests/harness/rng.rs"]
+mod rng;
+
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::Read;
@@ -41,28 +44,14 @@ use mesto_storage::{
 };
 use parking_lot::Mutex;
 
+use crate::rng::Rng;
+
 const BLOCK_BYTES: usize = 4096;
 /// The size of the log's segments: a life fills several.
 const SEGMENT_BYTES: u32 = 64 << 10;
 
 /// The repair's switches are for the whole process, so these tests go one at a time.
 static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
-
-#[derive(Clone)]
-struct Rng(u64);
-
-impl Rng {
-    fn new(seed: u64) -> Rng {
-        Rng(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1)
-    }
-
-    fn below(&mut self, limit: u64) -> u64 {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        (self.0.wrapping_mul(0x2545_f491_4f6c_dd1d) >> 11) % limit
-    }
-}
 
 /// What the disk surely holds of each file under `root`.
 #[derive(Default)]
@@ -185,7 +174,7 @@ fn is_empty(path: &Path) -> bool {
 fn mix(shadow: &[u8], live: &[u8], rng: &mut Rng) -> Vec<u8> {
     let mut mixed = shadow.to_vec();
     // Sometimes nothing got through, sometimes nearly all.
-    let share = [0, 10, 50, 90, 99][usize::try_from(rng.below(5)).expect("below five")];
+    let share = *rng.pick(&[0, 10, 50, 90, 99]);
     for (number, block) in live.chunks(BLOCK_BYTES).enumerate() {
         let start = number * BLOCK_BYTES;
         let end = start + block.len();
@@ -251,7 +240,7 @@ fn live(directory: &DataDir, told: &Arc<Mutex<Acknowledgements>>, stop: &AtomicB
     };
     let (log, writer) = Log::open(directory.engine(), options).expect("the log opens");
     let options = StateOptions {
-        max_memtable_bytes: 4_000 + 120_000 * usize::try_from(rng.below(2)).expect("0 or 1"),
+        max_memtable_bytes: 4_000 + 120_000 * rng.index(2),
         step_entries: 8,
         ..StateOptions::default()
     };
@@ -262,7 +251,7 @@ fn live(directory: &DataDir, told: &Arc<Mutex<Acknowledgements>>, stop: &AtomicB
     let in_flight = Arc::new(AtomicU64::new(0));
     let horizon = Mutex::new(state.applied().index);
     std::thread::scope(|scope| {
-        let applier_rng = Rng::new(rng.below(u64::MAX));
+        let applier_rng = rng.fork();
         // Memtables are flushed and the log is synced at once, so that a sync makes half a memtable
         // durable.
         scope.spawn(|| apply_all(&log, &state, &horizon, stop, applier_rng));
@@ -522,7 +511,7 @@ fn live_and_cut(
     let stop = Arc::new(AtomicBool::new(false));
     let worker = {
         let (told, stop) = (Arc::clone(&told), Arc::clone(&stop));
-        let rng = Rng::new(rng.below(u64::MAX));
+        let rng = rng.fork();
         std::thread::spawn(move || live(&directory, &told, &stop, rng))
     };
     if repair == Repair::Off {
@@ -554,7 +543,7 @@ fn no_power_cut_loses_what_was_acknowledged() {
     let seed = from_environment("MESTO_POWER_SEED", 1);
     let recorder = record_syncs();
     let root = tempfile::tempdir().expect("a temporary directory");
-    let mut rng = Rng::new(seed);
+    let mut rng = Rng::new(seed, "power");
     let mut told = Acknowledgements::default();
     let mut acknowledged = 0;
     for number in 0..cuts {
@@ -585,7 +574,7 @@ fn no_power_cut_loses_what_was_acknowledged() {
 fn without_the_repair_power_cuts_lose_acknowledged_data() {
     let _one = ONE_AT_A_TIME.lock();
     let recorder = record_syncs();
-    let mut rng = Rng::new(2);
+    let mut rng = Rng::new(2, "power");
     let mut losses = Vec::new();
     for _ in 0..6 {
         let root = tempfile::tempdir().expect("a temporary directory");

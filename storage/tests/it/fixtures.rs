@@ -1,7 +1,5 @@
 //! Test fixtures: the memory disk and sled behind one interface, so that each test runs on both.
 
-use std::cell::Cell;
-use std::rc::Rc;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, channel};
 
@@ -12,6 +10,8 @@ use mesto_storage::{
     DataDir, DataDirOptions, Done, Engine, Log, LogOptions, LogWriter, MemoryDisk, Record,
     SnapshotFiles, State, StateOptions, StateWriter, StorageError,
 };
+
+use crate::rng::Rng;
 
 /// A disk that can be opened again and again.
 pub(crate) enum Disk {
@@ -126,11 +126,11 @@ pub(crate) fn wait_for_room(state: &State) {
 }
 
 /// Options so small that every memtable is soon full and every step small.
-pub(crate) fn small_memtables(rng: &Rng) -> StateOptions {
+pub(crate) fn small_memtables(rng: &mut Rng) -> StateOptions {
     StateOptions {
-        max_memtable_bytes: 500 + rng.size(6_000),
-        cache_bytes: rng.size(20_000),
-        step_entries: 1 + rng.size(9),
+        max_memtable_bytes: 500 + rng.index(6_000),
+        cache_bytes: rng.index(20_000),
+        step_entries: 1 + rng.index(9),
         ..StateOptions::default()
     }
 }
@@ -178,39 +178,11 @@ pub(crate) fn record(index: u64, bytes: Vec<u8>) -> Record {
     }
 }
 
-/// A random number generator that needs no crate and replays from its seed.
-#[derive(Clone)]
-pub(crate) struct Rng(Rc<Cell<u64>>);
-
-impl Rng {
-    pub(crate) fn new(seed: u64) -> Rng {
-        Rng(Rc::new(Cell::new(
-            seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1,
-        )))
-    }
-
-    pub(crate) fn next_u64(&self) -> u64 {
-        let mut x = self.0.get();
-        x ^= x << 13;
-        x ^= x >> 7;
-        x ^= x << 17;
-        self.0.set(x);
-        x.wrapping_mul(0x2545_f491_4f6c_dd1d) >> 11
-    }
-
-    pub(crate) fn below(&self, limit: u64) -> u64 {
-        self.next_u64() % limit
-    }
-
-    pub(crate) fn size(&self, limit: usize) -> usize {
-        usize::try_from(self.below(limit as u64)).expect("below a size")
-    }
-
-    pub(crate) fn bytes(&self, limit: usize) -> Vec<u8> {
-        let length = self.size(limit);
-        let first = self.next_u64().to_le_bytes();
-        (0..length)
-            .map(|place| first[place % 8] ^ (place / 8).to_le_bytes()[0])
-            .collect()
-    }
+/// Fewer than `limit` random bytes.
+pub(crate) fn random_bytes(rng: &mut Rng, limit: usize) -> Vec<u8> {
+    let length = rng.index(limit);
+    let first = rng.next().to_le_bytes();
+    (0..length)
+        .map(|place| first[place % 8] ^ (place / 8).to_le_bytes()[0])
+        .collect()
 }

@@ -10,7 +10,8 @@ use std::sync::{Arc, Mutex};
 
 use mesto_storage::{Log, LogWriter, MemoryDisk, State, StateWriter};
 
-use crate::fixtures::{Rng, record, settle, small_memtables, small_options};
+use crate::fixtures::{random_bytes, record, settle, small_memtables, small_options};
+use crate::rng::Rng;
 use crate::state_model::{self, random_commit};
 
 type Versions = BTreeMap<u64, Vec<u8>>;
@@ -42,14 +43,12 @@ impl Node {
         self.log.last().map_or(floor, |record| record.index) + 1
     }
 
-    fn append(&mut self, rng: &Rng) {
+    fn append(&mut self, rng: &mut Rng) {
         let next = self.next();
         let records: Versions = (next..=next + rng.below(6))
             .map(|index| {
-                (
-                    index,
-                    rng.bytes(if rng.below(10) == 0 { 30_000 } else { 500 }),
-                )
+                let limit = if rng.one_in(10) { 30_000 } else { 500 };
+                (index, random_bytes(rng, limit))
             })
             .collect();
         for (index, bytes) in &records {
@@ -72,7 +71,7 @@ impl Node {
         );
     }
 
-    fn truncate(&mut self, rng: &Rng) {
+    fn truncate(&mut self, rng: &mut Rng) {
         let from = (self.state.applied().index + 1).max(self.next().saturating_sub(rng.below(9)));
         let mut told = self.told.lock().expect("not poisoned");
         told.truncations += 1;
@@ -102,7 +101,7 @@ impl Node {
     }
 
     /// Applies records, written or not: the writer of the state waits for the log by itself.
-    fn apply(&mut self, rng: &Rng) {
+    fn apply(&mut self, rng: &mut Rng) {
         let from = self.state.applied().index + 1;
         let to = (from + rng.below(8)).min(self.next() - 1);
         if to < from {
@@ -118,7 +117,7 @@ impl Node {
         self.models.borrow_mut().insert(to, model);
     }
 
-    fn purge(&mut self, rng: &Rng) {
+    fn purge(&mut self, rng: &mut Rng) {
         let upto = self.state.applied().index.saturating_sub(rng.below(20));
         if upto == 0 {
             return;
@@ -149,9 +148,9 @@ fn open(
     told: Acknowledgements,
 ) -> Node {
     let (log, writer) = Log::open(disk.engine(), small_options()).expect("the log opens");
-    let rng = Rng::new(disk.counts().writes);
+    let mut rng = Rng::new(disk.counts().writes, "storage");
     let (state, state_writer) =
-        State::open(disk.engine(), &log, small_memtables(&rng)).expect("the state opens");
+        State::open(disk.engine(), &log, small_memtables(&mut rng)).expect("the state opens");
     Node {
         log,
         writer,
@@ -214,16 +213,16 @@ fn check(node: &mut Node) {
 
 /// Lives, power cuts and lives again.
 fn run(disk: &MemoryDisk, seed: u64, cuts: u64) {
-    let rng = Rng::new(seed);
+    let mut rng = Rng::new(seed, "storage");
     let models = Rc::default();
     let mut node = open(disk, &models, Acknowledgements::default());
     for _ in 0..cuts {
         for _ in 0..rng.below(60) {
             match rng.below(13) {
-                0 => node.truncate(&rng),
+                0 => node.truncate(&mut rng),
                 1 => node.vote(),
-                2 => node.purge(&rng),
-                3..6 => node.apply(&rng),
+                2 => node.purge(&mut rng),
+                3..6 => node.apply(&mut rng),
                 6..9 => {
                     node.writer.step();
                 }
@@ -232,7 +231,7 @@ fn run(disk: &MemoryDisk, seed: u64, cuts: u64) {
                         node.state_writer.step();
                     }
                 }
-                _ => node.append(&rng),
+                _ => node.append(&mut rng),
             }
         }
         // Now and then the power fails in the middle of a group, or before its flush.
@@ -241,12 +240,12 @@ fn run(disk: &MemoryDisk, seed: u64, cuts: u64) {
             1 => disk.fail_next_flush(),
             _ => {}
         }
-        node.append(&rng);
+        node.append(&mut rng);
         node.writer.step();
         for _ in 0..rng.below(4) {
             node.state_writer.step();
         }
-        disk.power_cut(rng.next_u64());
+        disk.power_cut(rng.next());
         let told = std::mem::take(&mut *node.told.lock().expect("not poisoned"));
         let versions = std::mem::take(&mut node.versions);
         node = open(disk, &models, told);

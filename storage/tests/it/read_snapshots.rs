@@ -9,21 +9,22 @@ use mesto_storage::{
 };
 
 use crate::corruption::entries;
-use crate::fixtures::{Disk, Rng, StateFixture, small_memtables, wait_for_room};
+use crate::fixtures::{Disk, StateFixture, small_memtables, wait_for_room};
+use crate::rng::Rng;
 use crate::state_model::{applied, check, content, digest_of, left_over, random_commit};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
 fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
-    let rng = Rng::new(seed);
+    let mut rng = Rng::new(seed, "storage");
     let opened = disk.open();
-    let mut state = StateFixture::try_open(Arc::clone(&opened.engine), small_memtables(&rng))
+    let mut state = StateFixture::try_open(Arc::clone(&opened.engine), small_memtables(&mut rng))
         .expect("the state opens");
     let mut model = Model::new();
     let mut index = 0;
     for _ in 0..20 {
         index += 1;
-        random_commit(&state, &mut model, &rng, index);
+        random_commit(&state, &mut model, &mut rng, index);
     }
     let pace = 1 + rng.below(30);
     for _ in 0..4 {
@@ -31,7 +32,7 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
         let mut snapshot = state.read_snapshot();
         let mut entries = Model::new();
         while let Some(page) = snapshot
-            .next_page(1 + rng.size(600))
+            .next_page(1 + rng.index(600))
             .expect("pages can be read")
         {
             assert!(!page.is_empty());
@@ -41,7 +42,7 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
             }
             for _ in 0..rng.below(3) {
                 index += 1;
-                random_commit(&state, &mut model, &rng, index);
+                random_commit(&state, &mut model, &mut rng, index);
             }
             for _ in 0..rng.below(pace) {
                 state.writer.step();
@@ -89,11 +90,11 @@ fn read_snapshots_and_views_are_consistent_beside_committing_and_flushing_thread
     let ended = AtomicBool::new(false);
     std::thread::scope(|scope| {
         let writer = scope.spawn(|| {
-            let rng = Rng::new(1);
+            let mut rng = Rng::new(1, "storage");
             let mut model = Model::new();
             for index in 1..=1500 {
                 wait_for_room(&state);
-                random_commit(&state, &mut model, &rng, index);
+                random_commit(&state, &mut model, &mut rng, index);
             }
             ended.store(true, Ordering::SeqCst);
             model
@@ -144,13 +145,13 @@ fn read_snapshots_and_views_are_consistent_beside_committing_and_flushing_thread
 fn a_read_snapshot_keeps_its_tables_until_it_ends() {
     let disk = MemoryDisk::new();
     let mut state = StateFixture::open(disk.engine());
-    let rng = Rng::new(3);
+    let mut rng = Rng::new(3, "storage");
     let mut model = Model::new();
-    random_commit(&state, &mut model, &rng, 1);
+    random_commit(&state, &mut model, &mut rng, 1);
     state.flush_memtables().expect("all is flushed");
     let (mut snapshot, first) = (state.read_snapshot(), model.clone());
     for index in 2..=60 {
-        random_commit(&state, &mut model, &rng, index);
+        random_commit(&state, &mut model, &mut rng, index);
         state.flush_memtables().expect("all is flushed");
     }
     assert_eq!(whole(&mut snapshot), first);
@@ -189,12 +190,13 @@ fn some_model(count: usize, fill: u8) -> Model {
 fn an_import_flips_at_once_and_cleans_up() {
     for disk in [Disk::memory(), Disk::sled()] {
         let opened = disk.open();
-        let rng = Rng::new(5);
-        let mut state = StateFixture::try_open(Arc::clone(&opened.engine), small_memtables(&rng))
-            .expect("the state opens");
+        let mut rng = Rng::new(5, "storage");
+        let mut state =
+            StateFixture::try_open(Arc::clone(&opened.engine), small_memtables(&mut rng))
+                .expect("the state opens");
         let mut old = Model::new();
         for index in 1..=30 {
-            random_commit(&state, &mut old, &rng, index);
+            random_commit(&state, &mut old, &mut rng, index);
             if index < 25 {
                 state.writer.step();
             }
@@ -226,7 +228,7 @@ fn an_import_flips_at_once_and_cleans_up() {
             0,
             "what was above the old one is gone"
         );
-        random_commit(&state, &mut model, &rng, 501);
+        random_commit(&state, &mut model, &mut rng, 501);
         check(&state, &model, 501);
         state.flush_memtables().expect("all is flushed");
         drop((snapshot, state, opened));
@@ -270,16 +272,16 @@ fn an_import_with_another_digest_changes_nothing() {
 fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
     let (mut old_seen, mut new_seen) = (0, 0);
     for seed in 0..300 {
-        let rng = Rng::new(seed);
+        let mut rng = Rng::new(seed, "storage");
         let disk = MemoryDisk::new();
         let mut state = StateFixture::open(disk.engine());
         let mut old = Model::new();
-        random_commit(&state, &mut old, &rng, 1);
+        random_commit(&state, &mut old, &mut rng, 1);
         state.flush_memtables().expect("all is flushed");
         disk.engine().flush().expect("a flush succeeds");
         let new = some_model(40, 2);
         let mut import = state.import().expect("no other import is alive");
-        let stop = rng.size(12);
+        let stop = rng.index(12);
         let mut cut = false;
         for (place, page) in pages(&new).into_iter().enumerate() {
             import.put_page(page).expect("a page is written");
@@ -320,29 +322,29 @@ fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
 fn an_import_takes_over_in_the_middle_of_a_memtable() {
     let mut flipped_in = std::collections::BTreeSet::new();
     for seed in 0..300 {
-        let rng = Rng::new(seed);
+        let mut rng = Rng::new(seed, "storage");
         let disk = MemoryDisk::new();
-        let mut state =
-            StateFixture::try_open(disk.engine(), small_memtables(&rng)).expect("the state opens");
+        let mut state = StateFixture::try_open(disk.engine(), small_memtables(&mut rng))
+            .expect("the state opens");
         let mut models = BTreeMap::from([(0, Model::new())]);
         let mut model = Model::new();
         let mut index = 0;
         for _ in 0..3 {
             for _ in 0..=rng.below(12) {
                 index += 1;
-                random_commit(&state, &mut model, &rng, index);
+                random_commit(&state, &mut model, &mut rng, index);
                 models.insert(index, model.clone());
                 for _ in 0..rng.below(6) {
                     state.writer.step();
                 }
             }
             flipped_in.insert(state.stats().memtables);
-            let new = some_model(60, rng.next_u64().to_le_bytes()[0]);
+            let new = some_model(60, rng.next().to_le_bytes()[0]);
             let mut import = state.import().expect("no other import is alive");
             for page in pages(&new) {
                 import.put_page(page).expect("a page is written");
                 index += 1;
-                random_commit(&state, &mut model, &rng, index);
+                random_commit(&state, &mut model, &mut rng, index);
                 models.insert(index, model.clone());
                 for _ in 0..rng.below(4) {
                     state.writer.step();
@@ -364,14 +366,14 @@ fn an_import_takes_over_in_the_middle_of_a_memtable() {
         }
         for _ in 0..rng.below(8) {
             index += 1;
-            random_commit(&state, &mut model, &rng, index);
+            random_commit(&state, &mut model, &mut rng, index);
             models.insert(index, model.clone());
             state.writer.step();
         }
-        disk.power_cut(rng.next_u64());
+        disk.power_cut(rng.next());
         drop(state);
-        let mut state =
-            StateFixture::try_open(disk.engine(), small_memtables(&rng)).expect("the state opens");
+        let mut state = StateFixture::try_open(disk.engine(), small_memtables(&mut rng))
+            .expect("the state opens");
         let found = state.applied().index;
         check(&state, &models[&found], found);
         state

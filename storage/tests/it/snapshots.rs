@@ -6,7 +6,8 @@ use std::sync::Arc;
 use mesto_storage::snapshot::{DirSnapshots, SnapshotBuild, SnapshotRestore, check, read_header};
 use mesto_storage::{MemoryDisk, SnapshotFiles, State, StorageError};
 
-use crate::fixtures::{Disk, Rng, StateFixture};
+use crate::fixtures::{Disk, StateFixture};
+use crate::rng::Rng;
 use crate::state_model::{self, random_commit};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
@@ -15,9 +16,9 @@ fn grown_state(disk: &Disk, seed: u64) -> (crate::fixtures::Opened, StateFixture
     let opened = disk.open();
     let state = StateFixture::open(Arc::clone(&opened.engine));
     let mut model = Model::new();
-    let rng = Rng::new(seed);
+    let mut rng = Rng::new(seed, "storage");
     for index in 1..=40 {
-        random_commit(&state, &mut model, &rng, index);
+        random_commit(&state, &mut model, &mut rng, index);
     }
     (opened, state, model)
 }
@@ -86,7 +87,7 @@ fn every_damage_is_noticed() {
     let disk = MemoryDisk::new();
     let mut state = StateFixture::open(disk.engine());
     let mut model = Model::new();
-    random_commit(&state, &mut model, &Rng::new(9), 1);
+    random_commit(&state, &mut model, &mut Rng::new(9, "storage"), 1);
     let directory = tempfile::tempdir().expect("a temporary directory");
     let files = DirSnapshots::open(directory.path()).expect("the directory opens");
     build(&files, &state, "snap");
@@ -126,11 +127,11 @@ fn a_restore_fills_while_the_state_goes_on() {
     let (_opened, target, mut own) = grown_state(&Disk::memory(), 6);
     let reader = disk.snapshots().open("snap").expect("the file is there");
     let mut restore = SnapshotRestore::new(reader, &target).expect("a restore begins");
-    let rng = Rng::new(7);
+    let mut rng = Rng::new(7, "storage");
     let mut index = 40;
     while !restore.fill().expect("a page is read") {
         index += 1;
-        random_commit(&target, &mut own, &rng, index);
+        random_commit(&target, &mut own, &mut rng, index);
     }
     assert!(index > 40, "one page is no test");
     let file = disk.snapshots().open("snap").expect("the file is there");

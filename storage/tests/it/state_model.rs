@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use mesto_storage::{Applied, Digest, Engine, Order, State, StateOptions, StorageError, Tree};
 
-use crate::fixtures::{Disk, Opened, Rng, StateFixture, answer, small_memtables};
+use crate::fixtures::{Disk, Opened, StateFixture, answer, random_bytes, small_memtables};
+use crate::rng::Rng;
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
@@ -27,10 +28,10 @@ pub(crate) fn applied(index: u64) -> Applied {
 }
 
 /// Of several kinds, the first and the last that can be among them; short ones, long ones, and such as begin others.
-fn random_key(rng: &Rng) -> Vec<u8> {
+fn random_key(rng: &mut Rng) -> Vec<u8> {
     match rng.below(10) {
-        0 => vec![0; rng.size(4)],
-        1 => vec![255; rng.size(40)],
+        0 => vec![0; rng.index(4)],
+        1 => vec![255; rng.index(40)],
         2 => format!("long/{:040}", rng.below(20)).into_bytes(),
         _ => format!("key/{:03}", rng.below(150)).into_bytes(),
     }
@@ -49,7 +50,7 @@ pub(crate) fn left_over(state: &State, engine: &dyn Engine) -> usize {
 }
 
 /// Puts and deletes some keys, in the state and in the model, and reads in between.
-pub(crate) fn random_commit(state: &State, model: &mut Model, rng: &Rng, index: u64) {
+pub(crate) fn random_commit(state: &State, model: &mut Model, rng: &mut Rng, index: u64) {
     let mut transaction = state.transaction();
     for _ in 0..=rng.below(20) {
         let key = random_key(rng);
@@ -65,14 +66,14 @@ pub(crate) fn random_commit(state: &State, model: &mut Model, rng: &Rng, index: 
                 } else {
                     random_key(rng)
                 };
-                let limit = rng.size(12);
+                let limit = rng.index(12);
                 for order in [Order::Ascending, Order::Descending] {
                     let got = transaction.scan(&key, &to, order, limit);
                     assert_eq!(got, scan_model(model, &key, &to, order, limit));
                 }
             }
             _ => {
-                let value = rng.bytes(60);
+                let value = random_bytes(rng, 60);
                 if model.contains_key(&key) {
                     transaction.put(&key, value.clone());
                 } else {
@@ -133,14 +134,14 @@ fn open(opened: &Opened, options: StateOptions) -> StateFixture {
     StateFixture::try_open(Arc::clone(&opened.engine), options).expect("the state opens")
 }
 
-fn random_scan(state: &State, model: &Model, rng: &Rng) {
+fn random_scan(state: &State, model: &Model, rng: &mut Rng) {
     let from = random_key(rng);
     let to = if rng.below(3) == 0 {
         Vec::new()
     } else {
         random_key(rng)
     };
-    let limit = rng.size(30);
+    let limit = rng.index(30);
     for order in [Order::Ascending, Order::Descending] {
         let got = state.read(|view| view.scan(&from, &to, order, limit));
         let expected = scan_model(model, &from, &to, order, limit);
@@ -152,18 +153,18 @@ fn random_scan(state: &State, model: &Model, rng: &Rng) {
 
 /// Commits, flushes some of it, ends and opens again, over and over. `reopen` ends the life of
 /// the disk; what comes back must be a commit that was, and the last one if all was flushed.
-fn run(disk: &Disk, seed: u64, commits: u64, reopen: impl Fn(&Rng)) {
-    let rng = Rng::new(seed);
+fn run(disk: &Disk, seed: u64, commits: u64, reopen: impl Fn(&mut Rng)) {
+    let mut rng = Rng::new(seed, "storage");
     let mut models = vec![Model::new()];
     let mut opened = disk.open();
-    let mut state = open(&opened, small_memtables(&rng));
+    let mut state = open(&opened, small_memtables(&mut rng));
     let mut flushed = 0;
     for _ in 0..commits {
         let index = models.len() as u64;
         let mut model = models.last().cloned().unwrap_or_default();
-        random_commit(&state, &mut model, &rng, index);
+        random_commit(&state, &mut model, &mut rng, index);
         for _ in 0..rng.below(12) {
-            random_scan(&state, &model, &rng);
+            random_scan(&state, &model, &mut rng);
             state.writer.step();
         }
         check(&state, &model, index);
@@ -180,10 +181,10 @@ fn run(disk: &Disk, seed: u64, commits: u64, reopen: impl Fn(&Rng)) {
             drop(state);
             drop(opened);
             if !all {
-                reopen(&rng);
+                reopen(&mut rng);
             }
             opened = disk.open();
-            state = open(&opened, small_memtables(&rng));
+            state = open(&opened, small_memtables(&mut rng));
             let found = state.applied().index;
             assert!(
                 found <= index && (!all || found == index),
@@ -205,7 +206,7 @@ fn on_the_memory_disk() {
         run(&disk, seed, 60, |rng| match rng.below(3) {
             0 => memory.process_crash(),
             1 => {
-                memory.power_cut(rng.next_u64());
+                memory.power_cut(rng.next());
             }
             _ => {}
         });
@@ -273,11 +274,11 @@ fn persisting_waits_for_the_engine() {
     state.persist_to(7, done);
     assert!(nothing.try_recv().is_ok(), "nothing was applied yet");
     let mut model = Model::new();
-    let rng = Rng::new(1);
-    random_commit(&state, &mut model, &rng, 1);
+    let mut rng = Rng::new(1, "storage");
+    random_commit(&state, &mut model, &mut rng, 1);
     let (done, first) = answer();
     state.persist_to(1, done);
-    random_commit(&state, &mut model, &rng, 2);
+    random_commit(&state, &mut model, &mut rng, 2);
     let (done, second) = answer();
     state.persist_to(9, done);
     assert!(first.try_recv().is_err() && second.try_recv().is_err());

@@ -10,7 +10,8 @@ use mesto_storage::{
     StorageError, Tree, Value,
 };
 
-use crate::fixtures::{Rng, StateFixture, answer};
+use crate::fixtures::{StateFixture, answer};
+use crate::rng::Rng;
 use crate::state_model::{applied, check, left_over};
 
 struct Counting {
@@ -124,14 +125,14 @@ fn keys_that_only_rise_are_written_once() {
 
 #[test]
 fn random_keys_are_written_a_few_times_and_missing_ones_are_hardly_looked_for() {
-    let (mut counted, rng) = (Counted::new(1 << 20), Rng::new(1));
+    let (mut counted, mut rng) = (Counted::new(1 << 20), Rng::new(1, "storage"));
     for _ in 0..60 {
-        counted.flush_memtables((0..200).map(|_| key(1, rng.next_u64())), VALUE);
+        counted.flush_memtables((0..200).map(|_| key(1, rng.next())), VALUE);
     }
     let times = counted.times_written();
     assert!(times < 60, "{times} tenths");
     let reads = counted.reads_of(|view| {
-        assert!((0..5_000).all(|_| matches!(view.get(&key(1, rng.next_u64())), Ok(None))));
+        assert!((0..5_000).all(|_| matches!(view.get(&key(1, rng.next())), Ok(None))));
     });
     assert!(reads < 250, "{reads} reads");
 }
