@@ -1,7 +1,7 @@
-//! Style, scripts, fonts and pictures, compiled in.
+//! Static assets, compiled in: styles, scripts, fonts and images.
 //!
 //! Each is served under a name that holds a hash of its bytes, so that a browser may keep it for a year and a new version
-//! has a new address, and packed once for those who take it so. The few whose address is fixed by others (the manifest, the service worker, icons) are checked with
+//! has a new address, and compressed once for those who take it so. The few whose address is fixed by others (the manifest, the service worker, icons) are checked with
 //! their `ETag`. What one asset says of another by its plain name is replaced by the hashed one here, in the order in
 //! which they are built: what is named must be built before.
 
@@ -43,9 +43,9 @@ struct Asset {
     address: String,
     kind: &'static str,
     bytes: Bytes,
-    /// The same for those who take gzip; none where that makes it no smaller.
+    /// The gzip form; `None` if that is no smaller.
     packed: Option<Bytes>,
-    /// Says that the content is the same, packed or not, and is therefore a weak one.
+    /// A weak ETag, since the compressed and the plain form share it.
     tag: HeaderValue,
 }
 
@@ -103,7 +103,7 @@ static ASSETS: LazyLock<Assets> = LazyLock::new(|| {
         let bytes = assets.completed(name, kind, source);
         let hash = blake3::hash(&bytes).to_hex();
         let (stem, ending) = name.rsplit_once('.').unwrap_or((name, ""));
-        // Fonts and pictures are packed as they are.
+        // Fonts and images are already compressed.
         let is_text = !matches!(*kind, FONT | PNG);
         let packed = is_text.then(|| gzip(&bytes, Compression::best())).flatten();
         let asset = Arc::new(Asset {

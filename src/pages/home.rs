@@ -1,4 +1,4 @@
-//! The first page: for strangers what this is, for members their day, and a desk two clicks away.
+//! The home page: an introduction for anonymous visitors; upcoming bookings and suggested desks for members.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -25,7 +25,6 @@ const OFFERED: usize = 3;
 /// So many spaces are looked at.
 const SPACES: usize = 4;
 
-/// The page.
 pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let service = ctx.service();
     let spaces = read(|consistency| service.spaces(consistency, None, SPACES)).await?;

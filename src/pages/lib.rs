@@ -1,22 +1,13 @@
-//! The pages: the same service for people, rendered here and served by every node.
+//! The web pages: server-rendered HTML over the service layer, served by every node.
 //!
 //! HTML is put together by functions that the compiler checks (maud), so a page cannot name what is not there and a value
 //! cannot get out of its place. The pages decide nothing: a form is parsed by the shapes of the API, the service layer is
-//! asked, and what comes of it is shown. Reading, booking and cancelling work without scripts; small modules of our own
+//! asked, and what comes of it is shown. Reading, booking and cancelling work without scripts; small scripts of our own
 //! make the plan live and send forms again when an answer is lost.
 //!
-//! ```text
-//!   shell ── session::surround ── handler ── service
-//!     ▲            (Guest)           │
-//!     └── errors ◀── problem ◀───────┴──▶ frame (Page)
-//! ```
-//!
-//! - [`session`]: cookies, transparent refresh; [`shared::context::PageContext`] is what handlers know of who looks.
-//! - [`form`]: forms, the defence against foreign ones, keys so that each counts once.
-//! - [`frame`]: what is around each page; [`errors`]: failures as pages.
-//! - [`locale`], [`words`], [`dates`]: language, messages, dates; [`unknown`]: what an address asks for in vain.
-//! - `admin`: the pages of those who run a space.
-//! - [`assets`]: style, scripts, fonts, under names that hold their hash; `packed`: smaller on the line.
+//! A request passes the API's middleware and then [`shared::session`], which gives its handler a
+//! [`PageContext`](shared::context::PageContext). The handler calls the service and returns a
+//! [`Page`](shared::layout::Page), or a problem that [`shared::errors`] renders. `routes.rs` lists the handlers.
 //!
 //! Deliberately not here: a rule of booking, a look at the state past the service, a script that is needed to book.
 
@@ -57,5 +48,5 @@ impl Pages for Site {
     }
 }
 
-/// What a handler answers.
+/// The result of a page handler.
 pub type Shown = Result<Response<Body>, Stop>;

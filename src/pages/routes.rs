@@ -42,7 +42,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .route("/spaces/{space}", get(spaces::show))
         .route("/spaces/{space}/day.json", get(spaces::day))
         .route("/spaces/{space}/book", get(bookings::confirm))
-        // Several desks at once, one again and again, and waiting for one.
+        // Group bookings, series and waitlists.
         .route("/spaces/{space}/together", get(bookings::groups::show))
         .route("/groups", post(bookings::groups::create))
         .route("/groups/{id}", get(bookings::groups::group))
@@ -67,7 +67,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             get(bookings::find_new_place).post(bookings::change),
         )
         .route("/bookings/{id}/undo", post(bookings::undo))
-        // Having come.
+        // Check-in.
         .route(
             "/bookings/{id}/check-in",
             post(bookings::check_in::to_booking),
@@ -76,7 +76,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             "/desks/{desk}/check-in",
             get(bookings::check_in::at_desk).post(bookings::check_in::by_code),
         )
-        // Oneself.
+        // The profile.
         .route("/profile", get(accounts::profile::show))
         .route("/profile/name", post(accounts::profile::rename))
         .route(
@@ -109,9 +109,9 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             post(accounts::email_links::ask_for_verification),
         )
         .route("/preferences", post(shared::preferences::choose))
-        // Those who run a space.
+        // Admin pages.
         .merge(admin::routes::routes())
-        // Where there is no network, and where there is nothing.
+        // The offline page and the 404 page.
         .route("/offline", get(shared::offline::show))
         .fallback(nothing_here)
         .layer(middleware::from_fn_with_state(

@@ -1,9 +1,9 @@
-//! Answers that are kept for as long as they hold.
+//! Entries of the availability cache, and when they become invalid.
 //!
-//! What is free is asked for far more often than it changes. An answer holds while nothing has changed from which it was
-//! worked out, which the state itself can tell ([`Store::changed_at`](mesto_booking::Store::changed_at)), and while no slot
-//! has started that it offers. Whether it does is asked in the very view of the state in which it would be worked out anew:
-//! a kept answer is as fresh as a new one.
+//! Availability is read far more often than it changes. A cached response is valid while nothing that it was computed from has
+//! changed, which the state can tell ([`Store::changed_at`](mesto_booking::Store::changed_at)), and while no slot that it
+//! offers has started. This is checked in the same read view in which it would be recomputed, so a cached response is as fresh
+//! as a new one.
 
 use std::sync::Arc;
 
@@ -12,10 +12,9 @@ use mesto_booking::{Instant, Interval, ids::SpaceId, query};
 
 use crate::ReadView;
 
-/// An answer as it is sent.
+/// A response body with its hash.
 #[derive(Debug, Clone)]
 pub struct Text {
-    /// All of it.
     pub bytes: Bytes,
     /// Twenty hexadecimal digits that another text does not have.
     pub hash: Arc<str>,
@@ -31,19 +30,18 @@ impl From<Vec<u8>> for Text {
     }
 }
 
-/// An answer, and what it rests on.
+/// A cached response body, and when it is valid.
 #[derive(Debug, Clone)]
 pub(super) struct Cached {
     pub(super) text: Text,
     pub(super) basis: Basis,
 }
 
-/// What an answer about a space rests on.
+/// What a cached response about a space depends on.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Basis {
-    /// The space.
     pub(super) space: SpaceId,
-    /// Bookings of when were looked at.
+    /// The interval whose bookings were read.
     pub(super) around: Option<Interval>,
     /// The log index of the state.
     pub(super) index: u64,

@@ -9,11 +9,8 @@ use mesto_booking::{
 /// A signed-in user, as one state had it: this node's when the request came in, or the one that a read sees.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Caller {
-    /// Who.
     pub user: UserId,
-    /// By what they showed it.
     pub by: By,
-    /// With which role.
     pub role: Role,
 }
 
@@ -29,21 +26,16 @@ impl Caller {
     }
 }
 
-/// By what a user shows who they are.
+/// How a user authenticated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum By {
     /// A session that they have signed in to.
     Session(SessionId),
     /// A token of theirs, which is good for some things only.
-    Token {
-        /// Which.
-        id: ApiTokenId,
-        /// What for.
-        scopes: Scopes,
-    },
+    Token { id: ApiTokenId, scopes: Scopes },
 }
 
-/// Someone who may do what the front desk of some space may; of which, is asked for where it matters.
+/// A caller with the rights of some space's front desk. Each use case checks which space.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Staff {
     /// A signed-in administrator, or somebody at a front desk.
@@ -53,7 +45,6 @@ pub enum Staff {
 }
 
 impl Staff {
-    /// Who proposes.
     #[must_use]
     pub fn actor(&self) -> Actor {
         match self {
@@ -81,7 +72,7 @@ impl From<Admin> for Staff {
     }
 }
 
-/// Someone who may do what administrators may.
+/// A caller with an administrator's rights.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Admin {
     /// A signed-in administrator.

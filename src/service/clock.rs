@@ -1,4 +1,4 @@
-//! The one file that reads the wall clock.
+//! The clock abstraction, and the only file that reads the wall clock.
 //!
 //! Everything that needs to know what time it is takes a [`Clock`], so that tests and the simulator decide the time.
 //! The wall clock never decides about a booking: the leader stamps each log entry, and the replicated time that follows

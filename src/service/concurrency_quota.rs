@@ -1,18 +1,18 @@
-//! How much of something each may have at once, so that one client cannot have all of it.
+//! Concurrency quotas per client, so that one client cannot take all of a resource.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
 
-/// Counts what each has of something, by who it is.
+/// Counts the permits that each client holds.
 #[derive(Debug)]
 pub struct ConcurrencyQuota<K> {
     most: usize,
     taken: Arc<Mutex<BTreeMap<K, usize>>>,
 }
 
-/// One of what somebody may have so many of, until it is dropped.
+/// One unit of a client's quota, released on drop.
 #[derive(Debug)]
 pub struct Permit<K: Ord> {
     whose: K,
@@ -28,7 +28,7 @@ impl<K: Ord + Clone> ConcurrencyQuota<K> {
         }
     }
 
-    /// One more for somebody; `None` where they have as many as they may.
+    /// Takes a permit; `None` if the client's quota is used up.
     pub fn take(&self, whose: &K) -> Option<Permit<K>> {
         let mut taken = self.taken.lock();
         let count = taken.get(whose).copied().unwrap_or(0);
@@ -46,7 +46,7 @@ impl<K: Ord + Clone> ConcurrencyQuota<K> {
 impl<K: Ord> Drop for Permit<K> {
     fn drop(&mut self) {
         let mut taken = self.taken.lock();
-        // Who has nothing is forgotten, so this is no longer than what is shared out.
+        // Clients without a permit are removed, so the map is bounded by the number of permits.
         if let Some(count) = taken.get_mut(&self.whose) {
             *count -= 1;
             if *count == 0 {

@@ -1,4 +1,4 @@
-//! Where randomness enters: tokens, salts, keys, and the dedup keys of commands that came without one.
+//! The source of randomness for tokens, salts, keys, and the dedup keys of commands that came without one.
 //!
 //! Randomness is drawn before a command is proposed, never while one is applied. In production it comes from a
 //! cryptographic generator that the operating system seeds; a test or the simulator gives a reproducible source.
@@ -10,7 +10,6 @@ use rand::Rng;
 
 /// A source of unpredictable bytes.
 pub trait Entropy: Send + Sync + fmt::Debug + 'static {
-    /// Fills `bytes`.
     fn fill(&self, bytes: &mut [u8]);
 }
 

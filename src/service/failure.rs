@@ -1,4 +1,4 @@
-//! Why a use case has no outcome.
+//! The error type of use cases.
 
 use mesto_booking::{
     Interval, Refusal,
@@ -26,7 +26,7 @@ pub enum Failure {
     Unauthenticated,
     /// An access token whose time is over.
     TokenExpired,
-    /// Wrong e-mail or password.
+    /// Wrong email or password.
     BadCredentials,
     /// A wrong code of the second factor, or one that was used.
     BadCode,
@@ -34,7 +34,7 @@ pub enum Failure {
     Forbidden,
     /// No such thing, or not one that the caller may know of.
     NotFound(&'static str),
-    /// Too many failed tries, or letters.
+    /// Too many failed tries, or emails.
     TooManyAttempts {
         /// When the next may be made.
         retry_after_s: u64,
@@ -52,34 +52,31 @@ pub enum Failure {
 /// A refusal, and what may help the one who was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refused {
-    /// What the state machine said.
     pub refusal: Refusal,
     /// The log index at which it said so.
     pub index: u64,
     /// Whether the booking would be another's than the caller's.
     pub is_anothers: bool,
-    /// For a taken desk: the booking by which the very person has it who is to have it.
+    /// For a taken desk: the user's own booking, if that is what occupies it.
     pub own: Option<BookingId>,
     /// For a taken desk: others of the same hall that could be booked at that time, by id and label.
     pub alternatives: Vec<(String, String)>,
-    /// Of bookings that were asked for together: each that cannot be had.
+    /// For a group or series: each booking that is refused.
     pub parts: Vec<RefusedPart>,
 }
 
-/// One of several bookings that were asked for together, and cannot be had.
+/// One refused booking of a group or series.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RefusedPart {
     /// What clients call it: a seat, an occurrence.
     pub name: &'static str,
     /// Which one of them, from 0.
     pub number: u16,
-    /// Why not.
     pub refusal: Refusal,
-    /// Of which desk.
     pub desk: DeskId,
     /// When, and in whose local time to show it; `None` where that cannot be worked out any more.
     pub when: Option<(Interval, TimeZoneName)>,
-    /// For a taken desk: the booking by which whom it was asked for has it.
+    /// For a taken desk: the user's own booking, if that is what occupies it.
     pub own: Option<BookingId>,
     /// Whether it was asked for the caller.
     pub is_callers: bool,
@@ -101,7 +98,6 @@ pub struct FieldError {
 }
 
 impl FieldError {
-    /// A field error.
     pub fn new(pointer: &str, code: &'static str, detail: impl Into<String>) -> Self {
         Self {
             pointer: pointer.to_owned(),

@@ -1,7 +1,8 @@
-//! The one layer under the API and the pages: it authenticates, parses, places, proposes and reads.
+//! The service layer: the use cases under the API and the pages. It authenticates, parses, resolves times, proposes and reads.
 //!
-//! What it never does is decide about a booking: that is `apply`'s alone. Each use case is a method of [`Service`] that
-//! takes parsed values and gives a typed outcome or a [`Failure`]; neither HTTP nor wire shapes are known here.
+//! It never decides about a booking: only `apply` does. Each use case is a method of [`Service`] that takes parsed values and
+//! returns a typed outcome or a [`Failure`]; it knows neither HTTP nor wire types. Any read can fail because the requested
+//! consistency is not available, and any write because it could not be decided; the methods list only their other errors.
 
 pub mod accounts;
 pub mod bookings;
@@ -56,21 +57,15 @@ use self::{
     spaces::{availability::Answers, events::Events, layout::Layouts},
 };
 
-/// What the service is made of.
+/// The dependencies and settings of a [`Service`].
 pub struct Parts {
-    /// The node.
     pub replica: Arc<dyn Replica>,
-    /// What tells the time.
     pub clock: Arc<dyn Clock>,
-    /// Where randomness comes from.
     pub entropy: Arc<dyn Entropy>,
-    /// What may be set.
     pub limits: Limits,
-    /// How much work a password's hash is.
     pub password_cost: PasswordCost,
     /// The token of operators; without one nobody is an operator.
     pub operator_token: Option<String>,
-    /// Who takes letters to people.
     pub postman: Arc<dyn Postman>,
     /// Networks that webhooks may call beside the public Internet.
     pub callable_networks: Vec<Network>,
@@ -99,7 +94,7 @@ pub struct Service {
     events: Events,
 }
 
-/// What belongs to one request, whatever it asks.
+/// Data that every request has.
 #[derive(Debug, Clone)]
 pub struct Context {
     /// The id that follows it through logs and forwards.
@@ -107,7 +102,6 @@ pub struct Context {
 }
 
 impl Context {
-    /// The context of a request with this id.
     #[must_use]
     pub fn new(request_id: &str) -> Self {
         Self {
@@ -117,7 +111,6 @@ impl Context {
 }
 
 impl Service {
-    /// A service over a node.
     #[must_use]
     pub fn new(parts: Parts) -> Arc<Self> {
         let Parts {
@@ -181,19 +174,16 @@ impl Service {
         })
     }
 
-    /// The node under it.
     #[must_use]
     pub fn replica(&self) -> &Arc<dyn Replica> {
         &self.replica
     }
 
-    /// What may be set.
     #[must_use]
     pub fn limits(&self) -> &Limits {
         &self.limits
     }
 
-    /// Where randomness comes from.
     #[must_use]
     pub fn entropy(&self) -> &dyn Entropy {
         self.entropy.as_ref()
@@ -205,7 +195,6 @@ impl Service {
         &self.passwords
     }
 
-    /// The live changes of spaces.
     #[must_use]
     pub fn events(&self) -> &Events {
         &self.events
@@ -223,7 +212,6 @@ impl Service {
         *self.operator_token.write() = Some(token_digest(token));
     }
 
-    /// What this node's clock says.
     #[must_use]
     pub fn now_ms(&self) -> u64 {
         self.clock.now_ms()

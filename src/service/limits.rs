@@ -42,13 +42,13 @@ pub struct Limits {
     pub failed_sign_ins_per_account: u32,
     /// Failed sign-ins, and refused registrations, from one address within the window before it is refused.
     pub failed_sign_ins_per_address: u32,
-    /// The window in which failed sign-ins, and letters, are counted.
+    /// The window in which failed sign-ins, and emails, are counted.
     pub failed_sign_ins_window_ms: u64,
-    /// Letters that one account may be sent, because somebody asked for them, within the window.
+    /// Emails that one account may be sent, because somebody asked for them, within the window.
     pub emails_per_account: u32,
-    /// Letters that may be asked for from one address within the window.
+    /// Emails that may be asked for from one address within the window.
     pub emails_per_address: u32,
-    /// Letters about bookings that an address which nobody has verified is sent within the window.
+    /// Emails about bookings that an address which nobody has verified is sent within the window.
     pub emails_unverified: u32,
     /// Open event streams.
     pub event_streams: usize,
@@ -121,11 +121,11 @@ pub const IDEMPOTENCY_KEY_BYTES: usize = 255;
 pub const TOKEN_BYTES: usize = 2 * 1024;
 /// Access tokens whose signature is remembered as right; each takes a kilobyte at the most, mostly half of that.
 pub const KNOWN_TOKENS: usize = 10_000;
-/// What answers about free desks may take that are kept until something changes, in bytes.
+/// The size of the availability cache, in bytes.
 pub const AVAILABILITY_CACHE_BYTES: u64 = 16 * 1024 * 1024;
-/// What the layouts of spaces may take that are kept until one changes, in bytes.
+/// The size of the layout cache, in bytes.
 pub const LAYOUT_CACHE_BYTES: u64 = 16 * 1024 * 1024;
-/// The codes to recover with that go with a second factor.
+/// The recovery codes that go with a second factor.
 pub const RECOVERY_CODES: usize = 10;
 /// A body that is not there after so long, in milliseconds, is a slow one.
 pub const SLOW_BODY_MS: u64 = 250;
@@ -135,9 +135,9 @@ pub const SLOW_BODIES_PART: usize = 4;
 pub const FAILURES_FROM_ANYWHERE: u32 = 10;
 /// Passwords of one account that may be checked, or wait for it, at once.
 pub const PASSWORDS_OF_ONE_ACCOUNT: usize = 4;
-/// Letters that wait for the postman at once; more are refused.
+/// Emails that wait for the mail queue at once; more are refused.
 pub const LETTERS_WAITING_MAX: usize = 256;
-/// Letters that lie in the spool at once; the oldest makes room.
+/// Emails that lie in the spool at once; the oldest makes room.
 pub const LETTERS_SPOOLED_MAX: usize = 1_000;
 /// How long an invitation is good for where nothing else is asked for.
 pub const INVITE_DAYS_DEFAULT: u16 = 7;
@@ -160,7 +160,7 @@ pub const RATE_LIMITER_ENTRIES: usize = 16 * 1024;
 /// Records of the ledger that are looked at for events at once.
 pub const EVENT_PAGE_ITEMS: usize = 256;
 /// How many log entries a stream of events may resume behind the newest one: reading what more have done is more work than looking
-/// at everything anew.
+/// at everything again.
 pub const EVENT_RESUME_ENTRIES: u64 = 5_000;
 /// Events that a slow reader of a stream may be behind before it is sent back to the state.
 pub const EVENT_BACKLOG_ITEMS: usize = 1_024;
@@ -168,7 +168,7 @@ pub const EVENT_BACKLOG_ITEMS: usize = 1_024;
 pub const ALTERNATIVES_MAX: usize = 5;
 /// Free desks that are looked at for them: some may be free and yet not for this person.
 pub const ALTERNATIVES_LOOKED_AT: usize = 20;
-/// Of bookings that were asked for together, how many of those that cannot be had come with alternatives.
+/// How many refused bookings of a group or series come with alternatives.
 pub const CONFLICTS_WITH_ALTERNATIVES_MAX: usize = 10;
 /// Sets of desks that are suggested at once.
 pub const SUGGESTIONS_MAX: usize = 5;

@@ -1,10 +1,10 @@
-//! Failed sign-ins within a window, by account and by address.
+//! Rate limiting: counts failed sign-ins and requested emails within a window, by account and by IP address.
 //!
 //! Each node counts for itself, in memory: an attacker who spreads his guesses over all nodes gets that many times the
 //! limit, which changes nothing about its order of magnitude and keeps failed guesses out of the replicated log. The
 //! table is bounded; when it is full, the entry whose window began first makes room.
 //!
-//! Keys are hashes, so that neither e-mails nor addresses sit in this table.
+//! Keys are hashes, so that neither emails nor addresses sit in this table.
 
 use std::collections::BTreeMap;
 

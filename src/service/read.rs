@@ -1,7 +1,7 @@
 //! Reads of the replicated state, and their consistency levels.
 //!
 //! Reads are linearizable unless asked otherwise: a barrier first, then one look at the local state, in which the
-//! caller's session, account and role are read anew, so that neither a closed session nor a role that was taken away
+//! caller's session, account and role are read again, so that neither a closed session nor a role that was taken away
 //! can read. A write by a session that was closed on another node less than a replication delay ago may still be taken;
 //! nothing but that delay is between the two. A role that was taken away is no such case, since the state machine looks
 //! roles up itself, but for what administrators ask of the cluster, which does not go through the state machine.
@@ -38,17 +38,16 @@ impl Consistency {
     };
 }
 
-/// What was read, and the index that it reflects.
+/// A value, and the log index of the state that it was read from.
 #[derive(Debug, Clone)]
 pub struct Indexed<T> {
-    /// What was read.
     pub value: T,
     /// The log index that it reflects.
     pub index: u64,
 }
 
 impl<T> Indexed<Option<T>> {
-    /// What was looked for; `missing` where there is none.
+    /// Unwraps the value, or fails with `missing`.
     pub(crate) fn found_or(self, missing: Failure) -> Result<Indexed<T>, Failure> {
         let value = self.value.ok_or(missing)?;
         Ok(Indexed {
@@ -59,7 +58,7 @@ impl<T> Indexed<Option<T>> {
 }
 
 impl<T> Indexed<Result<T, Failure>> {
-    /// What was looked for, or what the look itself found wrong.
+    /// Moves the value's error outward.
     pub(crate) fn transpose(self) -> Result<Indexed<T>, Failure> {
         let value = self.value?;
         Ok(Indexed {
@@ -71,7 +70,6 @@ impl<T> Indexed<Result<T, Failure>> {
 
 /// What a read sees: one consistent state and the time.
 pub struct ReadView<'a> {
-    /// The state.
     pub store: &'a dyn Store,
     /// The later of replicated and local time.
     pub now: Instant,
@@ -79,7 +77,7 @@ pub struct ReadView<'a> {
     pub stamped: Instant,
     /// The log index of the state.
     pub index: u64,
-    /// Who looks, as this very state has it; none where nobody has to be signed in.
+    /// The caller as this state has them; `None` in an anonymous read.
     pub caller: Option<Caller>,
 }
 
@@ -96,10 +94,10 @@ impl ReadView<'_> {
 }
 
 impl Service {
-    /// Looks at the state as fresh as asked, once, in the same view in which the caller is read anew.
+    /// Reads the state once, at the given consistency. The caller is authenticated again in the same view.
     ///
     /// # Errors
-    /// Where the state cannot be had that fresh, or the session is closed, or its user barred, by now.
+    /// Fails if the state is not available at that consistency, or the session is closed, or its user suspended, by now.
     pub async fn read<T>(
         &self,
         caller: Option<&Caller>,
@@ -120,7 +118,7 @@ impl Service {
         seen.found_or(Failure::Unauthenticated)
     }
 
-    /// Sees to it that the state on this node is as fresh as asked.
+    /// Waits for, or checks, the freshness that `consistency` requires.
     pub(crate) async fn freshen(&self, consistency: Consistency) -> Result<(), Failure> {
         match consistency {
             Consistency::Linearizable => {
@@ -141,7 +139,7 @@ impl Service {
         Ok(())
     }
 
-    /// A linearizable read for who must be an administrator in the very state that is read.
+    /// A linearizable read that requires the admin role in the state that it reads.
     pub(crate) async fn read_as_admin<T>(
         &self,
         admin: &Admin,
@@ -165,7 +163,7 @@ impl Service {
         seen.await?.found_or(Failure::Forbidden)
     }
 
-    /// A read about a space, named by id or slug, for who must manage it in the very state that is read.
+    /// A read about a space, by id or slug, that requires the caller to manage it in the state that it reads.
     pub(crate) async fn read_as_staff<T>(
         &self,
         staff: &Staff,
@@ -184,7 +182,7 @@ impl Service {
         seen.await?.transpose()
     }
 
-    /// Looks at the local state as it is.
+    /// Reads this node's state at once, without a read barrier.
     pub fn look<T>(&self, look: impl FnOnce(&ReadView<'_>) -> T) -> Result<Indexed<T>, Failure> {
         let clock_ms = self.clock.now_ms();
         let mut look = Some(look);

@@ -1,11 +1,11 @@
-//! Secrets that are shown once, and again to who asks again under the same `Idempotency-Key`.
+//! One-time secrets: shown once, and again only to a retry with the same `Idempotency-Key`.
 //!
 //! What is shown is never stored, so a retry could not be told it; and a node may be asked again that is not the one that drew
 //! it. So with a key the secret follows from three things, by a keyed hash:
 //!
 //! ```text
 //! a key that signs access tokens    in the state: nobody outside of the cluster has it
-//! a seed, drawn anew for each try   in the envelope; that of the try which is decided is kept with its answer
+//! a seed, drawn again for each try   in the envelope; that of the try which is decided is kept with its answer
 //! the Idempotency-Key itself        with the client alone: the state has a hash of it
 //! ```
 //!
@@ -27,26 +27,20 @@ use crate::{
     write::{IdempotencyKey, concluded},
 };
 
-/// A request whose answer tells a secret, as all its tries have it.
+/// A request whose response contains a secret. All its tries have the same fields.
 #[derive(Clone, Copy)]
 pub(super) struct Asked<'a> {
-    /// The request itself.
     pub(super) context: &'a Context,
-    /// Who proposes.
     pub(super) actor: Actor,
-    /// What names the request.
     pub(super) dedup: DedupKey,
-    /// What was asked.
     pub(super) fingerprint: Fingerprint,
     /// The client's key, if the request may come again.
     pub(super) key: Option<&'a IdempotencyKey>,
 }
 
-/// What a request came to, and its secret.
+/// A decided request and its secret.
 pub(super) struct Told<const N: usize> {
-    /// What was decided, and when.
     pub(super) proposed: Proposed,
-    /// The secret that belongs to it.
     pub(super) secret: [u8; N],
     /// Whether an earlier try had been decided already.
     pub(super) again: bool,
@@ -137,7 +131,7 @@ impl Service {
     ) -> Result<[u8; N], Failure> {
         let Some(Draw { seed, key: signing }) = decided else {
             return Err(Failure::Internal(
-                "an answer that tells a secret has no seed",
+                "the stored reply of a request for a secret has no seed",
             ));
         };
         let signing = self.find(index, |view| query::signing_key(view.store, signing));

@@ -1,4 +1,4 @@
-//! What is set for the whole cluster.
+//! Cluster-wide settings: registration policy, email verification and language.
 
 use mesto_booking::{
     Outcome,
@@ -16,7 +16,7 @@ pub struct SettingsChange {
     pub registration: Option<Registration>,
     /// Whether an address must be verified before its user books.
     pub verify_email: Option<bool>,
-    /// The language of letters.
+    /// The language of emails.
     pub language: Option<Language>,
     /// Only if the settings still have this version.
     pub expected_version: Option<u32>,
@@ -24,9 +24,6 @@ pub struct SettingsChange {
 
 impl Service {
     /// What is set, for administrators.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn settings(
         &self,
         admin: &Admin,
@@ -39,7 +36,7 @@ impl Service {
     /// Changes what is set.
     ///
     /// # Errors
-    /// Where it has another version by now, is out of bounds, or could not be decided.
+    /// Fails if it has another version by now or is out of bounds.
     pub async fn change_settings(
         &self,
         admin: &Admin,

@@ -1,4 +1,4 @@
-//! Keeping replicated time going while nobody writes, and waiting lists in step with schedules.
+//! The leader's timer loop: fires due timers while nobody writes, and re-resolves waitlists after a schedule changes.
 //!
 //! What is due happens in the next log entry, whatever that is. So that there is one, the leader looks a few times a second
 //! whether a timer of its state is due, and if so proposes an empty command. A leader that cannot reach a quorum, or is none
@@ -14,7 +14,7 @@ use crate::{
 };
 
 impl Service {
-    /// Looks after timers for as long as it is let run.
+    /// Runs the timer loop until the future is dropped.
     pub async fn keep_time(self: Arc<Self>) {
         loop {
             tokio::time::sleep(Duration::from_millis(TIMER_LOOK_MS)).await;
@@ -41,7 +41,7 @@ impl Service {
             let index = match empty.await {
                 Ok(proposed) => proposed.index,
                 Err(failure) => {
-                    tracing::debug!(?failure, "what is due was not done now");
+                    tracing::debug!(?failure, "firing due timers failed; it will be retried");
                     return;
                 }
             };

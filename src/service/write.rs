@@ -1,4 +1,4 @@
-//! Proposing a command so that it is safe to send twice.
+//! Proposing commands, with idempotency keys that make a retry safe.
 //!
 //! Every envelope carries a dedup key: the client's `Idempotency-Key` where there is one, bound to who uses it, else
 //! one that this node draws for its own retries. The fingerprint covers method, path and body as the client meant it:
@@ -37,7 +37,6 @@ impl IdempotencyKey {
         good.then(|| Self(text.to_owned()))
     }
 
-    /// The key itself.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -50,10 +49,9 @@ impl fmt::Debug for IdempotencyKey {
     }
 }
 
-/// What belongs to one write, whatever it changes: what makes it safe to send twice, and the request that it came with.
+/// The idempotency key and fingerprint of a write, and its request's context.
 #[derive(Debug, Clone)]
 pub struct Write {
-    /// The request.
     pub context: Context,
     /// The client's key, if it sent one.
     pub key: Option<IdempotencyKey>,
@@ -61,18 +59,17 @@ pub struct Write {
     pub fingerprint: Fingerprint,
 }
 
-/// What a command came to.
+/// The outcome of a decided command.
 #[derive(Debug, Clone)]
 pub struct Proposed {
     /// The log index at which it was decided first.
     pub index: u64,
-    /// What was done.
     pub outcome: Outcome,
 }
 
 /// What became of a command that rests on a schedule.
 pub(super) struct Scheduled<T> {
-    /// What it was laid out as when it was proposed last; nothing where it never came to that.
+    /// What was prepared for the last proposal; `None` if nothing was proposed.
     pub(super) laid: Option<T>,
     /// What was decided, or why nothing was.
     pub(super) decided: Result<Proposed, Failure>,
@@ -184,9 +181,9 @@ impl Service {
             .ok_or(Failure::UpgradePending(needed))
     }
 
-    /// Lays a command out by the schedule that this node has, and proposes it: again, a bounded number of times, where the schedule
-    /// had changed, once this node has caught up with the change. A request that cannot be laid out may be a retry, and then gets
-    /// the first answer; see [`Self::original`].
+    /// Prepares a command from this node's schedule and proposes it. If the schedule has changed, catches up and retries, a
+    /// bounded number of times. A request that cannot be prepared may be a retry, and then gets the first answer; see
+    /// [`Self::original`].
     pub(super) async fn propose_by_schedule<T, F>(
         &self,
         actor: Actor,
@@ -224,8 +221,7 @@ impl Service {
         }
     }
 
-    /// What a write that fails before it is proposed comes to: the answer that its key has already got, if it has got
-    /// one, else `failure`.
+    /// For a write that fails before it is proposed: the stored outcome of its idempotency key if there is one, else `failure`.
     pub(super) async fn original(
         &self,
         actor: Actor,
@@ -239,7 +235,7 @@ impl Service {
         concluded(self.given(dedup, write.fingerprint, failure).await?)
     }
 
-    /// The answer that a client's key has already got; `failure`, if it has got none or that is not this node's alone.
+    /// The stored reply of a dedup key. Returns `failure` if there is none, or if the failure is not a local one.
     pub(super) async fn given(
         &self,
         dedup: DedupKey,
@@ -266,8 +262,8 @@ impl Service {
         Ok(given.await?.value)
     }
 
-    /// What a write came to that has ended the right of its caller to make it, like signing out. Only whoever asks for the very
-    /// same again is told, and only that it was done; to all others nobody is signed in.
+    /// Replays a write that ended its caller's right to make it, such as a sign-out. Only an exact retry gets the outcome; any
+    /// other request is unauthenticated.
     pub(super) async fn done_before(
         &self,
         user: UserId,
@@ -284,7 +280,7 @@ impl Service {
     }
 }
 
-/// What a reply comes to: a refusal becomes a [`Failure`].
+/// Converts a reply: a refusal becomes a [`Failure`].
 pub(super) fn concluded(reply: Reply) -> Result<Proposed, Failure> {
     let index = reply.index;
     match reply.result {

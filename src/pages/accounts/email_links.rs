@@ -1,6 +1,6 @@
-//! What letters lead to: a forgotten password, an address to be verified.
+//! The pages that emails link to: password reset and email verification.
 //!
-//! A letter's link only opens a page; it takes a button to use its token up, since programs that look through mail open links.
+//! An email's link only opens a page; it takes a button to use its token up, since programs that look through mail open links.
 
 use axum::{extract::RawQuery, http::StatusCode};
 use maud::{Markup, html};
@@ -26,14 +26,14 @@ use crate::{
     },
 };
 
-/// The token of a letter's link.
+/// The token of an email's link.
 fn token_of(query: Option<&str>) -> Option<String> {
     let mut pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
     let (_, token) = pairs.find(|(name, _)| name == "token")?;
     (!token.is_empty()).then(|| token.into_owned())
 }
 
-/// A forgotten password: whose it is, or, with a letter's token, the new one.
+/// A forgotten password: whose it is, or, with an email's token, the new one.
 pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let token = token_of(query.as_deref());
     let main = match &token {
@@ -43,7 +43,7 @@ pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -
     Ok(shown(&ctx, main, None))
 }
 
-/// Has a letter sent, or sets the new password.
+/// Sends a reset email, or sets the new password.
 pub(crate) async fn password(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
@@ -87,14 +87,13 @@ pub(crate) async fn password(
     concluded(&ctx, sent, "password-reset-sent", again)
 }
 
-/// An address to be verified, with a letter's token.
+/// An address to be verified, with an email's token.
 pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let token = token_of(query.as_deref()).unwrap_or_default();
     let main = verification(&ctx, &token, None);
     Ok(shown(&ctx, main, None))
 }
 
-/// Verifies it.
 pub(crate) async fn address(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
@@ -110,7 +109,7 @@ pub(crate) async fn address(
     concluded(&ctx, verified, "email-verification-done", again)
 }
 
-/// Has a letter sent that verifies the address of who is signed in.
+/// Sends a verification email to the signed-in user.
 pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> Shown {
     let (caller, keyed) = (ctx.member()?.caller, form.write());
     let ask = || {

@@ -1,4 +1,4 @@
-//! Which letters somebody wants about their bookings, and in which language.
+//! Notification preferences: which emails a user wants, and in which language.
 
 use std::collections::BTreeSet;
 
@@ -49,7 +49,7 @@ pub(crate) fn card(ctx: &PageContext, now: &Preferences) -> Markup {
     }
 }
 
-/// What letters are about that one may want or not. Reminders come to whoever says how long before.
+/// What emails are about that one may want or not. Reminders come to whoever says how long before.
 fn topics() -> impl Iterator<Item = Topic> {
     let all = Topic::ALL.into_iter();
     all.filter(|topic| *topic != Topic::Reminder)
@@ -71,7 +71,7 @@ fn ahead(ctx: &PageContext, minutes: u16) -> String {
     }
 }
 
-/// The message that names what a letter is about.
+/// The message that names what an email is about.
 pub(crate) fn word(topic: Topic) -> String {
     format!("topic-{}", topic.name().replace('_', "-"))
 }

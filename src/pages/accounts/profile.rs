@@ -1,4 +1,4 @@
-//! Oneself: the name, the password, the sessions, the data.
+//! The profile page: name, password, sessions, calendar feed, data export and erasure.
 
 use axum::{
     extract::RawQuery,
@@ -27,7 +27,7 @@ use crate::{
     },
 };
 
-/// What of the page is about a form that was just sent.
+/// The result of the form that was just submitted.
 #[derive(Default)]
 struct Sent<'a> {
     /// With the name as it was typed.
@@ -38,7 +38,6 @@ struct Sent<'a> {
     calendar: Option<&'a str>,
 }
 
-/// The page.
 pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let done = query
         .as_deref()

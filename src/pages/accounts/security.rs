@@ -1,7 +1,7 @@
-//! What guards an account beyond its password: a second factor, and tokens for programs.
+//! The security page: two-factor authentication and API tokens.
 //!
-//! Secrets (the factor's key, the codes to recover with, a token) are shown in the answer to the form that made them, this
-//! once; no address and no other page ever holds one. Only the key is shown again, to who confirms it with a wrong code.
+//! Secrets (the factor's key, the recovery codes, a token) are shown in the answer to the form that made them, this
+//! once; no URL and no other page ever holds one. Only the key is shown again, to who confirms it with a wrong code.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, PreEscaped, html};
@@ -31,19 +31,18 @@ use crate::{
 /// The scopes that a member's token may have, by their names in forms and messages.
 const SCOPES: [(&str, ScopeBody); 2] = [("read", ScopeBody::Read), ("book", ScopeBody::Book)];
 
-/// What the page says of the form that was just sent.
+/// The result of the form that was just submitted.
 #[derive(Default)]
 struct Told<'a> {
     factor_problem: Option<&'a Problem>,
     token_problem: Option<&'a Problem>,
-    /// The form that asked for a token in vain, so that what was sent stands there still.
+    /// The refused token form, whose values are shown again.
     refused: Option<&'a Form>,
     factor: Option<&'a NewFactor>,
     recovery: Option<&'a [Secret]>,
     token: Option<&'a Secret>,
 }
 
-/// The page.
 pub(crate) async fn show(ctx: PageContext, RawQuery(_): RawQuery) -> Shown {
     page(&ctx, Told::default()).await
 }
@@ -213,7 +212,7 @@ pub(crate) async fn set_up(ctx: PageContext, form: Form) -> Shown {
     }
 }
 
-/// Turns it on, and shows the codes to recover with.
+/// Turns it on, and shows the recovery codes.
 pub(crate) async fn confirm(ctx: PageContext, form: Form) -> Shown {
     let caller = ctx.member()?.caller;
     let (keyed, code) = (form.write(), form.text("code"));
@@ -232,7 +231,7 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> Shown {
         }
         Err(failure) => {
             // Who has mistyped the code, or the key before it, still has the key before them. Where it cannot be told any more, it
-            // is set up anew.
+            // is set up again.
             let shown = ctx.service().unconfirmed_second_factor(&caller).await;
             let shown = shown.ok().flatten();
             factor_failed(&ctx, &form, failure, shown.as_ref()).await

@@ -1,4 +1,4 @@
-//! Registering, signing in and out.
+//! The pages for registration, sign-in and sign-out.
 
 use std::net::IpAddr;
 
@@ -100,7 +100,6 @@ fn sign_in_page(
         .show(ctx)
 }
 
-/// Signs in.
 pub(crate) async fn sign_in(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,

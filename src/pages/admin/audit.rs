@@ -1,4 +1,4 @@
-//! The audit trail: everything that was done, by whom and when, and how far it is proven.
+//! The audit log page: ledger records with filters, and the state of their hash chain.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -26,7 +26,7 @@ use crate::{
 };
 
 const PAGE: usize = 50;
-/// Which records are looked at, as the address says.
+/// The filters and cursor in the query string.
 #[derive(Default)]
 struct Looked {
     actor: String,
@@ -95,7 +95,6 @@ impl Looked {
     }
 }
 
-/// The list.
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let looked = Looked::parse(query.as_deref().unwrap_or(""));

@@ -1,5 +1,4 @@
-//! Blocks of a space: desks that cannot be booked for a while, and why. Those that have not ended are listed; those that have are
-//! for the API.
+//! The page of a space's desk blocks. It lists those that have not ended; the API lists the others too.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

@@ -29,7 +29,7 @@ use crate::{
     },
 };
 
-/// What is asked of the form that books for somebody.
+/// The values of the form.
 #[derive(Default)]
 struct Wish {
     user: String,

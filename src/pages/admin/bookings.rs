@@ -34,13 +34,13 @@ use crate::{
 
 const PAGE: usize = 50;
 
-/// Which bookings are looked at, as the address says.
+/// The filters and cursor in the query string.
 #[derive(Default)]
 struct Looked {
     space: String,
     user: String,
     status: String,
-    /// Whether the address says which state, be it any.
+    /// Whether the URL says which state, be it any.
     names_state: bool,
     from: Option<LocalDate>,
     to: Option<LocalDate>,
@@ -127,7 +127,6 @@ impl Looked {
     }
 }
 
-/// The list.
 pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> Shown {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let service = ctx.service();
@@ -218,7 +217,7 @@ fn filters(ctx: &PageContext, looked: &Looked, spaces: &[Space]) -> Markup {
     let order = match (looked.newest, looked.by_start()) {
         (true, _) => "newest",
         (false, true) => "start",
-        // The order that there is, without a wish for it: it ends where another one can be had.
+        // The default order, not an explicit choice: it ends as soon as the filters allow another.
         (false, false) => "",
     };
     let newest = if order.is_empty() { "" } else { "newest" };
@@ -290,7 +289,7 @@ pub(crate) async fn cancel(staff_ctx: StaffContext, Path(id): Path<String>, form
     pressed(ctx, &form, and_done(back, "cancelled"), ask).await
 }
 
-/// The same page, with the word that something was done.
+/// The same URL, with `done` set to `word`.
 fn and_done(here: &str, word: &str) -> String {
     let (path, query) = here.split_once('?').unwrap_or((here, ""));
     let pairs = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name != "done");

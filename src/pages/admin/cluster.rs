@@ -1,6 +1,6 @@
-//! The cluster at a glance: who leads, how far each node is, what is wrong and what to do about it.
+//! The cluster status page: the leader, each node's progress, and problems with their remedies.
 //!
-//! The page says it all without scripts. A module asks for it anew every few seconds, puts the new part in the old one's
+//! The page says it all without scripts. A script asks for it again every few seconds, puts the new part in the old one's
 //! place, and draws rates and latencies of this node from its `/metrics`. Of the other nodes this one knows what they tell
 //! each other: whether they are up, and how far they have come.
 
@@ -147,7 +147,6 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
     verdicts
 }
 
-/// The page.
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
@@ -166,7 +165,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     )
 }
 
-/// What is asked for anew again and again.
+/// The part of the page that the script polls.
 fn now(ctx: &PageContext, view: &ClusterView) -> Markup {
     let locale = &ctx.locale;
     let fact = |id: &str, value: String| html! { div { dt { (locale.say(id)) } dd { (value) } } };
@@ -226,7 +225,7 @@ fn state(ctx: &PageContext, node: &NodeView) -> String {
         .say(&format!("node-{}", name.unwrap_or("unknown")))
 }
 
-/// Where the module draws: rates and latencies of this node, how far each node is behind, what happened while one looks.
+/// Where the script draws: rates and latencies of this node, how far each node is behind, what happened while one looks.
 fn charts(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     let chart = |id: &str, unit: &str| {

@@ -17,21 +17,15 @@ use crate::{
 
 /// Somebody who is signed in as an administrator.
 pub(crate) struct AdminContext {
-    /// Who looks, in which language.
     pub(super) ctx: PageContext,
-    /// As which session.
     pub(super) caller: Caller,
-    /// As what the service takes them.
     pub(super) admin: Admin,
 }
 
 /// Somebody who is signed in as an administrator, or for the front desk of a space.
 pub(crate) struct StaffContext {
-    /// Who looks, in which language.
     pub(super) ctx: PageContext,
-    /// As which session.
     pub(super) caller: Caller,
-    /// As what the service takes them.
     pub(super) staff: Staff,
 }
 

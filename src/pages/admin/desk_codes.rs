@@ -1,4 +1,4 @@
-//! The check-in codes of a hall's desks, to be printed, cut out and put there.
+//! A printable page of the check-in QR codes of a hall's desks.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, PreEscaped, html};
@@ -15,7 +15,7 @@ use crate::{
     shared::{calls::read, context::PageContext},
 };
 
-/// The sheet of one hall; of the first, if the address names none.
+/// The sheet of one hall; of the first, if the URL names none.
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,

@@ -1,7 +1,7 @@
-//! The editor of floor plans: the page around it, and what it loads and saves.
+//! The floor plan editor: its page, and the endpoints that load and save a hall.
 //!
-//! The drawing is done by modules in the browser (`assets/floor.js`, `assets/editor.js`). They save by one `PUT` of the hall
-//! with `If-Match`, under a key that makes it safe to send again, and are told in the reader's words what is wrong. The
+//! The drawing is done by scripts in the browser (`assets/floor.js`, `assets/editor.js`). They save by one `PUT` of the hall
+//! with `If-Match`, under a key that makes it safe to send again, and are told in the reader's language what is wrong. The
 //! session is in a cookie that the browser sends by itself, so a save must also carry the token of this browser's forms, in
 //! a header that no other site can make it send.
 //!
@@ -40,7 +40,7 @@ use crate::{
     spaces::feature_name,
 };
 
-/// What the modules say by themselves; a word in brackets is filled in by them.
+/// The messages that the editor's scripts show; they fill in the words in brackets.
 const WORDS: [&str; 34] = [
     "ed-desk",
     "ed-off",
@@ -209,7 +209,7 @@ async fn put(
     }
 }
 
-/// A problem in the reader's words, for a module to show.
+/// A problem in the reader's language, for a script to show.
 fn told(ctx: &PageContext, problem: &Problem) -> Response {
     let locale = &ctx.locale;
     let wrong = problem

@@ -1,6 +1,6 @@
-//! What stands around the sheet on which a hall is drawn: the tools, the panel beside it, help.
+//! The toolbar, canvas, side panel and help of the floor plan editor.
 //!
-//! All words are here, so that the modules find their elements by id and put only numbers and names into them.
+//! All words are here, so that the scripts find their elements by id and put only numbers and names into them.
 
 use std::collections::BTreeSet;
 

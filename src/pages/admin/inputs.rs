@@ -1,4 +1,4 @@
-//! Lines of forms, with what is wrong beside the line that it is about.
+//! Fields of the admin forms, with validation errors and the handling of concurrent edits.
 
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
@@ -23,11 +23,8 @@ pub(super) struct Line<'a> {
     pub label: String,
     /// The type of the input.
     pub kind: &'a str,
-    /// What it holds.
     pub value: String,
-    /// What helps to fill it in.
     pub hint: Option<String>,
-    /// Whether it must be filled in.
     pub required: bool,
 }
 
@@ -57,7 +54,7 @@ impl Line<'_> {
     }
 }
 
-/// What is wrong with a field, in the reader's words.
+/// What is wrong with a field, in the reader's language.
 fn wrong(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<String> {
     let at = format!("/{name}");
     let below = format!("{at}/");

@@ -1,6 +1,6 @@
-//! Invitations to register, with the role that the new account will have.
+//! The invitations page: listing, creating and revoking invitations to register.
 //!
-//! The token of a new one is shown in the answer to the form that made it, this once; no address ever holds it.
+//! The token of a new one is shown in the answer to the form that made it, this once; no URL ever holds it.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -33,7 +33,7 @@ use crate::{
 
 const PAGE: usize = 50;
 
-/// What the page says of the form that was sent.
+/// The result of the form that was just submitted.
 #[derive(Default)]
 struct Told<'a> {
     token: Option<&'a Secret>,

@@ -69,7 +69,7 @@ impl Section {
     }
 }
 
-/// A page of a section, with the way to the others above it.
+/// A page of a section, with the section tabs above it.
 pub(super) fn page(
     ctx: &PageContext,
     section: Section,
@@ -91,7 +91,7 @@ pub(super) fn page(
     Page::new(title, Place::Admin, main).wide()
 }
 
-/// That something was done, by the word in the address; a word that is none of ours says nothing.
+/// The success banner that the `done` query parameter names; nothing for an unknown value.
 pub(super) fn done(ctx: &PageContext, query: Option<&str>) -> Markup {
     const DONE: [&str; 16] = [
         "saved",

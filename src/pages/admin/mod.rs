@@ -1,9 +1,8 @@
-//! The pages of those who run a space, under `/admin`: over the same service as the API's calls of administrators.
+//! The admin pages, under `/admin`. They use the same service as the admin API.
 //!
-//! Every handler takes a [`AdminContext`], which is a guest who is signed in as an administrator, or a [`StaffContext`], who may also be at
-//! the front desk of one space; whoever is not signed in is sent to do so, and a member learns that there is nothing here. So
-//! no handler can forget to ask, and a test opens every address as all of them. What a clerk may see and do there, the
-//! service and the state machine decide, as for the API.
+//! Every handler takes an `AdminContext`, or a `StaffContext`, which also admits the front desk of one space. Anonymous
+//! visitors are sent to sign in, and members get a 404. So no handler can forget the check, and a test opens every route in
+//! every role. The service and the state machine decide what staff may see and do, as for the API.
 
 mod audit;
 mod blocks;
@@ -35,7 +34,7 @@ use crate::{
     shared::{calls::write, context::PageContext, form::Form, layout::go},
 };
 
-/// A failure that whoever filled in the form can mend, to be shown above it; any other is a page of its own.
+/// The problem to show above a form, if its user can fix it. Any other failure becomes an error page.
 fn mendable(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem, Stop> {
     let again = failure.clone();
     let problem = Problem::from(failure);
@@ -48,7 +47,7 @@ fn mendable(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem,
     }
 }
 
-/// Does what a button says, and goes to a page that tells so.
+/// Runs a button's write, and redirects to `to` on success.
 async fn pressed<T, F>(
     ctx: &PageContext,
     form: &Form,

@@ -1,4 +1,4 @@
-//! Letters to people: how far the ledger has been worked off, and those that could not be handed over.
+//! The outbox page: how far email delivery has come in the ledger, and the failed emails.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -24,7 +24,6 @@ use crate::{
 
 const PAGE: usize = 50;
 
-/// The page.
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();

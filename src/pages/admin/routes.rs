@@ -71,14 +71,14 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         )
         .route("/admin/invites", get(invites::list).post(invites::create))
         .route("/admin/invites/{id}/remove", post(invites::remove))
-        // What is set, and what is written to people.
+        // Settings and emails.
         .route(
             "/admin/settings",
             get(settings::show).post(settings::change),
         )
         .route("/admin/letters", get(outbox::list))
         .route("/admin/letters/{id}/{action}", post(outbox::decide))
-        // Programs that are told what happens.
+        // Webhooks.
         .route(
             "/admin/webhooks",
             get(webhooks::list).post(webhooks::create),
@@ -90,7 +90,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .route("/admin/webhooks/{id}/rotate", post(webhooks::rotate))
         .route("/admin/webhooks/{id}/replay", post(webhooks::replay))
         .route("/admin/webhooks/{id}/{action}", post(webhooks::decide))
-        // What was done.
+        // The audit log.
         .route("/admin/audit", get(audit::list))
         // The cluster.
         .route("/admin/cluster", get(cluster::show))

@@ -1,4 +1,4 @@
-//! What is set for the whole cluster: who may register, whether addresses are verified, the language of letters.
+//! The settings page: registration policy, email verification and the language of emails.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -34,7 +34,6 @@ const POLICIES: [(&str, PolicyBody); 3] = [
     ("domains", PolicyBody::Domains),
 ];
 
-/// The page.
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
     shown(&admin_ctx, query.as_deref(), None).await
 }

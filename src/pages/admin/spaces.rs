@@ -1,4 +1,4 @@
-//! Spaces: which there are, a new one, and what each is: its hours, closures, rules, and whether it takes bookings.
+//! The pages that list, create and edit spaces: opening hours, closures and rules.
 
 use std::collections::BTreeMap;
 

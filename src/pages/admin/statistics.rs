@@ -1,4 +1,4 @@
-//! How much a space is used, as charts: bars that are drawn here, each with its numbers as a table behind it, and as CSV.
+//! The usage statistics page: bar charts, each with a table and a CSV download.
 
 use axum::{
     extract::{Path, RawQuery},
@@ -46,7 +46,7 @@ struct Bar {
     said: String,
 }
 
-/// Which months an address asks for; what makes no sense is the last half year.
+/// Which months a URL asks for; what makes no sense is the last half year.
 fn wanted(query: &str, this: Month) -> (Wanted, Table, Unknown) {
     let (mut from, mut to, mut table) = (None, None, Table::Desks);
     let mut unknown = Unknown::default();
@@ -79,7 +79,6 @@ fn this_month(ctx: &PageContext) -> Month {
     Month::of(dates::local_date(now, &utc))
 }
 
-/// The page.
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,

@@ -1,4 +1,4 @@
-//! Accounts: who there is, who may in, who runs the place.
+//! The user list page: filters, roles and suspension.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -40,7 +40,7 @@ const PAGE: usize = 50;
 /// So many choices of a role a page has, about: each row has one for every space.
 const CHOICES: usize = 10_000;
 
-/// Which accounts are looked at, as the address says.
+/// The filters and cursor in the query string.
 #[derive(Default)]
 struct Looked {
     email: String,
@@ -93,7 +93,6 @@ impl Looked {
     }
 }
 
-/// The list.
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
     let AdminContext {
         ctx, admin, caller, ..
@@ -243,7 +242,6 @@ impl Given {
     }
 }
 
-/// All of them.
 fn roles(ctx: &PageContext, spaces: &[Space]) -> Vec<Given> {
     let desks = spaces.iter().map(|space| Role::FrontDesk(space.id));
     let roles = [Role::Member, Role::Admin].into_iter().chain(desks);
@@ -326,7 +324,7 @@ fn role_of(text: &str) -> Option<RoleWish> {
     }
 }
 
-/// Changes a role, or bars somebody, under the version that was seen.
+/// Changes a role, or suspends somebody, under the version that was seen.
 pub(crate) async fn change(admin_ctx: AdminContext, Path(user): Path<String>, form: Form) -> Shown {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let status = form.text("status");

@@ -1,6 +1,6 @@
-//! Webhooks: which programs of others are told what happens, how that goes, and everything that the API can do about one.
+//! The webhook pages: the list, delivery health, and every action that the API has.
 //!
-//! A secret is shown in the answer to the form that made it, this once; no address ever holds it.
+//! A secret is shown in the answer to the form that made it, this once; no URL ever holds it.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -77,7 +77,7 @@ impl Health {
     }
 }
 
-/// What a page says of the form that was sent.
+/// The result of the form that was just submitted.
 #[derive(Default, Clone, Copy)]
 struct Told<'a> {
     secret: Option<&'a str>,

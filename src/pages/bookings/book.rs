@@ -1,4 +1,4 @@
-//! Taking a desk, or taking another one instead: the last question before it, and what becomes of it.
+//! Booking a desk or moving a booking: the confirmation page, the form's handler and the conflict page.
 
 use axum::{
     body::Body,
@@ -58,7 +58,7 @@ struct Wish {
 struct BadChoice(&'static str);
 
 impl Wish {
-    /// Out of an address: a desk with both ends, or cells of the timeline.
+    /// Parses a query: a desk with both ends, or cells of the timeline.
     fn parse(query: &str) -> Result<Self, BadChoice> {
         let (mut desk, mut from, mut to, mut moving) = (None, None, None, None);
         let mut cells: Vec<(DeskId, Instant)> = Vec::new();
@@ -101,7 +101,7 @@ impl Wish {
         })
     }
 
-    /// As addresses and forms name it: desk, start, end.
+    /// As URLs and forms name it: desk, start, end.
     fn named(&self) -> (String, String, String) {
         let [from, to] = [self.from, self.to].map(links::instant);
         (self.desk.to_string(), from, to)
@@ -328,7 +328,7 @@ fn own_booking(problem: &Problem) -> Option<&str> {
         .and_then(serde_json::Value::as_str)
 }
 
-/// The address of the page that books it again and again.
+/// The URL of the form that makes it a recurring booking.
 fn again_link(day: &Day, wish: &Wish) -> String {
     let (desk, from, to) = wish.named();
     let path = format!("/spaces/{}/again", day.space.details.slug);
@@ -338,7 +338,7 @@ fn again_link(day: &Day, wish: &Wish) -> String {
     )
 }
 
-/// The way to the waiting list, where waiting may help.
+/// The way to the waitlist, where waiting may help.
 fn wait_way(
     ctx: &PageContext,
     slug: &Slug,
@@ -411,8 +411,8 @@ fn wanted_of(request: &BookingRequest) -> (String, String, String) {
     (request.desk.clone(), request.starts_at.clone(), ends_at)
 }
 
-/// The desk could not be had: says why, which others are nearest, and that one can wait for it. Who wanted to wait though a
-/// desk is free is offered that. `moving` is the booking that was to be moved there.
+/// The conflict page: why the desk was refused, the nearest alternatives, and a link to the waitlist. A user who wanted to wait
+/// while a desk is free is offered that desk. `moving` is the booking that was to be moved.
 pub(crate) async fn not_had(
     ctx: &PageContext,
     form: &Form,

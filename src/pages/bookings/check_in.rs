@@ -1,4 +1,4 @@
-//! Saying that one has come: on the page of a booking, or by the code that stands on the desk.
+//! Check-in: from the page of a booking, or by the code on the desk.
 
 use axum::extract::{Path, RawQuery};
 use maud::html;

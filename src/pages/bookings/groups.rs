@@ -1,4 +1,4 @@
-//! Several desks in one answer: desks near each other are suggested, or picked; then it is said who sits where.
+//! Group booking pages: choosing desks near each other, then who sits where.
 
 use std::collections::BTreeSet;
 
@@ -100,7 +100,7 @@ fn line(desk: &Desk) -> DeskLine {
     (desk.id.to_string(), desk.label.to_string())
 }
 
-/// How many seats an address asks for, and which desks it has picked.
+/// How many seats a URL asks for, and which desks it has picked.
 fn asked(query: &str) -> (usize, BTreeSet<DeskId>) {
     let (mut seats, mut picked) = (SEATS_OFFERED, BTreeSet::new());
     for (name, value) in form_urlencoded::parse(query.as_bytes()).take(256) {
@@ -117,7 +117,7 @@ fn path(when: &When) -> String {
     format!("/spaces/{}/together", when.day.space.details.slug)
 }
 
-/// The address of the page that says who sits at these desks.
+/// The URL of the page that says who sits at these desks.
 fn taken_link<'a>(when: &When, desks: impl Iterator<Item = &'a Desk>) -> String {
     let mut pairs = vec![
         ("starts_at", links::instant(when.time.from)),
@@ -393,7 +393,7 @@ pub(crate) async fn group(
         .and_then(|query| query.strip_prefix("done="));
     let is_open = |placed: &&Placed| is_open(placed, now);
     let open = placed.iter().filter(is_open).count();
-    // Whoever comes back to this address later is told only what still holds.
+    // Whoever comes back to this URL later is told only what still holds.
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {

@@ -1,4 +1,4 @@
-//! My bookings: what is on now and to come, and what was.
+//! The "My bookings" page: current, upcoming and past bookings.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -99,7 +99,6 @@ pub(crate) async fn upcoming(
     }
 }
 
-/// The page.
 pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let caller = ctx.member()?.caller;
     let looked = Looked::parse(query.as_deref().unwrap_or(""));

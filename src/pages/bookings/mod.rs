@@ -1,4 +1,4 @@
-//! One booking, and what can be done with it.
+//! The page of one booking, with cancel, undo and move.
 
 mod book;
 pub(crate) mod check_in;
@@ -63,7 +63,7 @@ pub(super) async fn show(
             .map(|(_, value)| value.into_owned())
     };
     let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
-    // Whoever comes back to this address later is told only what still holds.
+    // Whoever comes back to this URL later is told only what still holds.
     let note = said("done").filter(|what| match what.as_str() {
         "cancelled" => is_cancelled,
         "booked" | "moved" | "back" | "here" => !is_cancelled,
@@ -107,7 +107,7 @@ async fn bonds(ctx: &PageContext, caller: &Caller, placed: &Placed) -> Markup {
     }
 }
 
-/// Whether a booking is not of who looks, but of somebody whose bookings they manage.
+/// Whether a booking is not of the viewer, but of somebody whose bookings they manage.
 pub(super) fn is_anothers(ctx: &PageContext, placed: &Placed) -> bool {
     let user = placed.shown.details.booking.user;
     ctx.caller().is_some_and(|caller| caller.user != user)
@@ -233,7 +233,6 @@ pub(super) fn status_word(ctx: &PageContext, placed: &Placed, now: Instant) -> S
     })
 }
 
-/// Cancels.
 pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
@@ -265,7 +264,7 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     let ask = || ctx.service().book(&caller, &keyed, wanted);
     match write(ask).await {
         (Ok(seen), waited) => Ok(done(seen.value.details.booking.id, "back", waited)),
-        // What is offered instead would be booked for whoever looks, and not for whose booking it was.
+        // What is offered instead would be booked for the viewer, and not for whose booking it was.
         (Err(failure), _) if wanted.user.is_some() => Err(Stop::of_form(failure, &ctx, &form)),
         (Err(failure), _) => {
             let ends = [booking.interval.starts(), booking.interval.ends()].map(links::instant);
@@ -283,7 +282,7 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     }
 }
 
-/// The way to a new place for a booking: the plan of its day, at its time.
+/// Redirects to the plan of a booking's day and time, to choose where to move it.
 pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> Shown {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;

@@ -1,4 +1,4 @@
-//! One desk again and again: when it repeats, every time that stands in the way, and the rest that can be cancelled.
+//! Recurring booking pages: the form with its conflicts, the series, and cancelling the rest of it.
 
 use axum::{
     extract::{Path, RawQuery},
@@ -46,7 +46,7 @@ const RHYTHMS: [(&str, &str, u8); 3] = [
 /// So many days after the first the offered end is.
 const DAYS_OFFERED: i32 = 27;
 
-/// What the page says of the form that was sent.
+/// The result of the form that was just submitted.
 #[derive(Default)]
 struct Sent<'a> {
     form: Option<&'a Form>,
@@ -172,7 +172,7 @@ fn rhythm(ctx: &PageContext, when: &When, sent: &Sent<'_>) -> Markup {
     }
 }
 
-/// Every time that cannot be had, why, and what is free instead.
+/// Every occurrence that is refused, why, and what is free instead.
 fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
     let locale = &ctx.locale;
     html! {
@@ -286,7 +286,7 @@ pub(crate) async fn show(
         .as_deref()
         .and_then(|query| query.strip_prefix("done="));
     let open = placed.iter().filter(|placed| is_open(placed, now)).count();
-    // Whoever comes back to this address later is told only what still holds.
+    // Whoever comes back to this URL later is told only what still holds.
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {

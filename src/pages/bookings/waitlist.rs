@@ -1,4 +1,4 @@
-//! Waiting for a desk that is not free: joining the list, one's place in it, taking what is held, leaving.
+//! Waitlist pages: joining, one's position, confirming a hold, and leaving.
 
 use std::collections::BTreeSet;
 
@@ -34,7 +34,7 @@ use crate::{
     spaces::{When, another_desk, feature_name, features, when},
 };
 
-/// The address of the page that joins the list, for one desk and a time.
+/// The URL of the page that joins the list, for one desk and a time.
 pub(crate) fn wait_link(slug: &Slug, desk: &str, from: &str, to: &str) -> String {
     let pairs = [("desk", desk), ("starts_at", from), ("ends_at", to)];
     let pairs = pairs.map(|(name, value)| (name, value.to_owned()));

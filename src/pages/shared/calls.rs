@@ -10,16 +10,12 @@ use super::context::PageContext;
 
 /// What was read, and whether it may be old.
 pub struct Read<T> {
-    /// What was read, and its index.
     pub seen: Indexed<T>,
     /// Whether nobody vouches for its freshness, because nobody leads at present.
     pub stale: bool,
 }
 
 /// Reads linearizably; where nobody leads, what this node has is better than nothing, if the page says so.
-///
-/// # Errors
-/// What else is wrong.
 pub async fn read<T, F>(look: impl Fn(Consistency) -> F) -> Result<Read<T>, Failure>
 where
     F: Future<Output = Result<Indexed<T>, Failure>>,
@@ -54,17 +50,14 @@ pub(crate) async fn all_spaces(ctx: &PageContext) -> Result<Read<Vec<Space>>, Fa
     }
 }
 
-/// How long a form that was sent is tried before its sender is asked to.
+/// How long a write is retried before the user is asked to retry.
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(12);
 
-/// What of a wait is worth a word.
+/// A wait longer than this is explained on the next page.
 const NOTICEABLE: std::time::Duration = std::time::Duration::from_millis(350);
 
-/// Writes; where the leader is gone, or its answer was lost on the way, asks again under the same key. Says beside the
-/// outcome whether that took so long that the page should say why.
-///
-/// # Errors
-/// What the last try came to.
+/// Runs a write, and retries it under the same key if there is no leader or the reply was lost. Also returns whether that took
+/// so long that the page should explain it.
 pub async fn write<T, F>(ask: impl Fn() -> F) -> (Result<T, Failure>, bool)
 where
     F: Future<Output = Result<T, Failure>>,

@@ -1,9 +1,9 @@
-//! What goes over the line smaller than it is: pages and assets, packed with gzip for whoever takes it.
+//! gzip compression of pages.
 //!
-//! Assets are packed once, as well as can be; pages as they are made, quickly. A packed answer's length tells a little about
-//! what is in it: who could make a browser ask for many pages that hold words of theirs, and count bytes on the line, would
-//! learn a secret that stands unchanged in each of them. So the token of forms looks different in every page (see
-//! [`super::session`]), and an answer to a form, which is where secrets are shown this once, is not packed.
+//! Assets are compressed once, at the best level; pages as they are rendered, at a fast one. The length of a compressed
+//! response leaks a little of its content (BREACH): an attacker who makes a browser request many pages that reflect their text,
+//! and counts the bytes, could learn a secret that is the same in each. So the CSRF token is masked differently in every page
+//! (see [`super::csrf`]), and responses to forms, where one-time secrets are shown, are not compressed.
 
 use axum::{
     body::{Body, HttpBody},
@@ -18,7 +18,7 @@ use mesto_api::middleware::compression::{gzip, takes_gzip};
 /// What is smaller than this goes in one packet anyway.
 const WORTHWHILE_BYTES: u64 = 1_000;
 
-/// The layer that packs what pages answer.
+/// The middleware that compresses responses.
 pub(crate) async fn pack(request: Request, next: Next) -> Response<Body> {
     let wanted = request.method() == Method::GET && takes_gzip(request.headers());
     let response = next.run(request).await;

@@ -18,14 +18,11 @@ use crate::Stop;
 /// How long choices and the form secret are remembered: a year.
 pub(crate) const YEAR_S: u64 = 365 * 24 * 60 * 60;
 
-/// Who looks at a page, and what belongs to the request. Handlers take it as an argument.
+/// The visitor and the request's context. Handlers take it as an argument.
 #[derive(Clone)]
 pub struct PageContext {
-    /// In which language, with which clock, in which colours.
     pub locale: Locale,
-    /// Whether signed in.
     pub visitor: Visitor,
-    /// What belongs to the request, whatever it asks.
     pub context: Context,
     pub(super) app: Arc<App>,
     /// What this browser continues its session with, if it has one.
@@ -35,14 +32,13 @@ pub struct PageContext {
     pub(super) host: String,
     /// Whether the request only reads, so that its address is one to come back to.
     pub(super) is_read: bool,
-    /// Where the form stood that was sent. What is around the answer learns of it too, which knows nothing of forms.
+    /// The page of the submitted form. Shared with the error page, which knows nothing of forms.
     pub(super) form_page: Arc<OnceLock<String>>,
 }
 
-/// Whether whoever looks is signed in.
+/// Whether the visitor is signed in.
 #[derive(Debug, Clone)]
 pub enum Visitor {
-    /// Not signed in.
     Stranger,
     /// Signed in.
     Member(Member),
@@ -53,9 +49,8 @@ pub enum Visitor {
 /// A signed-in user, with what the pages call them.
 #[derive(Debug, Clone)]
 pub struct Member {
-    /// Who, in which session, with which role.
     pub caller: Caller,
-    /// What to call them: the display name, or the e-mail.
+    /// What to call them: the display name, or the email.
     pub name: String,
 }
 
@@ -72,10 +67,7 @@ impl PageContext {
         }
     }
 
-    /// Who is signed in as an administrator. Whoever is not learns that there is nothing here.
-    ///
-    /// # Errors
-    /// Where nobody is, or not as one.
+    /// The signed-in administrator. Other members get a 404.
     pub fn admin(&self) -> Result<&Member, Stop> {
         let member = self.member()?;
         if member.caller.role == Role::Admin {
@@ -85,11 +77,7 @@ impl PageContext {
         }
     }
 
-    /// Who is signed in as an administrator, or for the front desk of a space. Whoever is not learns that there is nothing
-    /// here.
-    ///
-    /// # Errors
-    /// Where nobody is, or not as one of them.
+    /// The signed-in administrator or front desk user. Other members get a 404.
     pub fn staff(&self) -> Result<&Member, Stop> {
         let member = self.member()?;
         match member.caller.role {
@@ -119,20 +107,19 @@ impl PageContext {
         }
     }
 
-    /// The service layer.
     #[must_use]
     pub fn service(&self) -> &Arc<mesto_service::Service> {
         self.app.service()
     }
 
-    /// Where this browser found us: scheme and host, as it named them.
+    /// The scheme and host that the browser requested.
     #[must_use]
     pub fn origin(&self) -> String {
         let scheme = if self.secure { "https" } else { "http" };
         format!("{scheme}://{}", self.host)
     }
 
-    /// The page to come back to from what is shown: where forms go there need not be one, so theirs is where the form stood.
+    /// The page to return to. A form's action need not be a page, so after a submission it is the page that held the form.
     #[must_use]
     pub fn back(&self) -> &str {
         match self.form_page.get() {
@@ -152,15 +139,14 @@ impl PageContext {
         }
     }
 
-    /// Remembers where the form stood that was sent, or what to come back to instead of what is shown.
+    /// Sets the page to return to, once.
     pub(crate) fn came_from(&self, page: &str) {
         if let Some(page) = links::own(page) {
             self.form_page.get_or_init(|| page.to_owned());
         }
     }
 
-    /// The hidden fields of every form: what proves that it is one of ours, the key under which it counts once, and where it
-    /// stands.
+    /// The hidden fields of every form: the CSRF token, the idempotency key, and the page that holds it.
     #[must_use]
     pub fn hidden(&self) -> Markup {
         let key = random::<12>(self.service().entropy());
@@ -181,10 +167,8 @@ impl FromRequestParts<Arc<App>> for PageContext {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &Arc<App>) -> Result<Self, Problem> {
-        parts
-            .extensions
-            .get::<Self>()
-            .cloned()
-            .ok_or_else(|| Failure::Internal("a page is served outside of its layer").into())
+        parts.extensions.get::<Self>().cloned().ok_or_else(|| {
+            Failure::Internal("a page is served without the session middleware").into()
+        })
     }
 }

@@ -1,4 +1,4 @@
-//! Cookies of the pages, all of one make: for this host only, for no script, not sent along from other sites.
+//! Cookies of the pages: all are host-only, `HttpOnly` and `SameSite=Lax`.
 //!
 //! Where TLS is in front of the nodes, they are `Secure` and carry the `__Host-` prefix, so that no other host of the
 //! domain and no plain connection can put one in place of ours. Whether it is, an operator says: see

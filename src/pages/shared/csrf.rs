@@ -21,14 +21,14 @@ use super::{
 /// Holds the secret that the tokens of this browser's forms are made from.
 const FORM_COOKIE: &str = "mesto_form";
 
-/// Whose forms those are that are sent before anybody has signed in.
+/// Stands for the session in the tokens of anonymous visitors.
 const NOBODY: &str = "nobody";
 
 /// The length of a form's token, and of the mask that makes it look different in every page.
 const TOKEN_BYTES: usize = 18;
 
 impl PageContext {
-    /// The token of this page's forms, under a mask of its own, which goes before it.
+    /// The CSRF token, prefixed with a fresh mask and XORed with it.
     pub(crate) fn form_token(&self) -> String {
         let mask = random::<TOKEN_BYTES>(self.service().entropy());
         let masked = masked(self.token_of(&self.owner_of_forms()), mask);
@@ -49,7 +49,7 @@ impl PageContext {
         bool::from(own.as_slice().ct_eq(token))
     }
 
-    /// Whose forms those of this page are.
+    /// The session that the CSRF token is bound to.
     fn owner_of_forms(&self) -> String {
         match self.caller() {
             Some(Caller {
@@ -92,11 +92,8 @@ pub(super) fn form_secret(
     })
 }
 
-/// That a module of a page of ours sends this, and not another site: it carries the token of this browser's forms in a
-/// header, which no form can, and no script of another origin may.
-///
-/// # Errors
-/// Where it does not.
+/// The CSRF check for requests from our scripts. They send the token in a header, which no form can set, and no script of
+/// another origin may.
 pub(crate) fn check_call(ctx: &PageContext, headers: &HeaderMap) -> Result<(), Problem> {
     let token = headers
         .get("mesto-form")

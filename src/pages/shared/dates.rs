@@ -1,6 +1,6 @@
-//! Dates and times as the reader writes them, in the space's zone.
+//! Formatting of dates and times for the reader's locale, in the space's time zone.
 //!
-//! This is for eyes only: where local time becomes UTC, it does so in `service::schedule`.
+//! This is for display only: local time becomes UTC in [`mesto_service::spaces::schedule`].
 
 use jiff::{
     Timestamp, ToSpan,

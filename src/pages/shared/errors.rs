@@ -1,7 +1,7 @@
-//! Failures as pages: humane, and with the same outcome as the API's problems, since they are made from them.
+//! Error pages. They are made from the API's problems, so both report the same outcome.
 //!
-//! Handlers answer with a [`Problem`] like those of the API; the shell asks here for its page where a person asked. What
-//! went wrong is said in the reader's words by its code, whether anything was changed by its outcome. Where asking again
+//! Handlers answer with a [`Problem`] like those of the API; the API's middleware asks here for its page where a person asked. What
+//! went wrong is said in the reader's language by its code, whether anything was changed by its outcome. Where asking again
 //! may help, the page does it by itself: a page is loaded again, a form is sent again under the same key.
 
 use axum::{
@@ -26,12 +26,10 @@ use super::{
     locale::Locale,
 };
 
-/// Why a handler has no page.
+/// Why a handler returns no page: an error, or a redirect.
 #[derive(Debug)]
 pub enum Stop {
-    /// Something went wrong.
     Problem(Box<Problem>, Option<Box<Again>>),
-    /// Another page comes first.
     Go(String),
 }
 
@@ -159,7 +157,7 @@ fn page(
     response
 }
 
-/// The way on from a form that is no longer good: back to its page, where it is made anew. Whoever is signed out signs in first.
+/// A link from an expired form back to its page, or to sign-in for a visitor who is signed out.
 fn anew(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     html! {
@@ -237,8 +235,7 @@ pub fn explained(locale: &Locale, problem: &Problem) -> String {
     )
 }
 
-/// Why one of several bookings that were asked for together cannot be had. Of what another has elsewhere, or how many,
-/// nothing is told but that it is in the way.
+/// Why one booking of a group or series is refused. Another user's bookings and quota are reported only as a conflict.
 #[must_use]
 pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     match &part.refusal {
@@ -254,7 +251,7 @@ pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     }
 }
 
-/// What is wrong with a field, in the reader's words; by its code where there are words for it.
+/// What is wrong with a field, in the reader's language; by its code where there are words for it.
 #[must_use]
 pub fn field(locale: &Locale, error: &FieldError) -> String {
     let code = id_part(error.code);

@@ -1,4 +1,4 @@
-//! Forms: what they hold, that they are ours, and that each counts once.
+//! Form parsing, and the idempotency key that makes each submission count once. [`super::csrf`] checks the form's origin.
 //!
 //! Each form carries a key that was drawn when it was rendered. What is proposed goes under that key and the values
 //! together: the same form sent twice, or again after a failure, is one and the same request; a form whose values were
@@ -143,7 +143,7 @@ impl FromRequest<Arc<App>> for Form {
             values.into_iter().next().unwrap_or_default()
         };
         let (token, key, page) = (take("form"), take("key"), take("page"));
-        // Also for who is refused: they go back there to send it anew.
+        // Also for who is refused: they go back there to send it again.
         ctx.came_from(&page);
         // Where the session was opened and the rest of the answer was lost, the form is sent again with the new cookies.
         let is_again = is_entrance(&path) && ctx.is_own_form_of_nobody(&token);

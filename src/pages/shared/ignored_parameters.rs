@@ -1,14 +1,13 @@
-//! What an address asks for and nobody knows: left out of the question, and said so above the answer. A link that was kept for
-//! long, or typed, may name a zone that is gone or a day that never was; who follows it must not take everything for what
-//! they asked for.
+//! Query parameters that a page does not understand, and the banner that lists them. An old or typed link may name a zone that
+//! is gone or an impossible date, and its reader must not mistake the unfiltered result for the one they asked for.
 
 use maud::{Markup, html};
 
 use super::locale::Locale;
 
-/// As many are told.
+/// The most parameters that are listed.
 const TOLD: usize = 8;
-/// As much of each is shown, in characters.
+/// The most characters shown of each value.
 const SHOWN: usize = 40;
 
 /// What was left out, each with the message that names its place in the filter.

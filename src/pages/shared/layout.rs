@@ -1,4 +1,4 @@
-//! What every page has around its own part: the head, the way about, the words at the foot.
+//! The page layout (head, navigation and footer), security headers (CSP) and icons.
 
 use axum::{
     body::Body,
@@ -22,39 +22,30 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; i
 const PERMISSIONS: &str =
     "camera=(), geolocation=(), microphone=(), payment=(), usb=(), interest-cohort=()";
 
-/// Modules that build a part of their page: it is painted when they have.
+/// Scripts that build a part of their page: it is painted when they have.
 const BUILDERS: [&str; 2] = ["editor.js", "cluster.js"];
 
-/// Which entry of the way about is the present one.
+/// The current item of the navigation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Place {
-    /// Finding a desk.
     Find,
-    /// My bookings.
     Bookings,
-    /// My profile.
     Profile,
-    /// The pages of administrators.
     Admin,
     /// Signing in, or registering.
     SignIn,
-    /// None of them.
     Elsewhere,
 }
 
-/// A page without its frame.
+/// A page's content, without the layout.
 pub struct Page {
-    /// What it is called.
     pub title: String,
-    /// Where it is on the way about.
     pub place: Place,
-    /// Its own part.
     pub main: Markup,
-    /// Modules that it needs, by name.
+    /// Scripts that it needs, by name.
     pub scripts: &'static [&'static str],
     /// The log index that it reflects.
     pub index: Option<u64>,
-    /// Its status.
     pub status: StatusCode,
     /// Whether what it shows may be old, because nobody leads at present.
     pub stale: bool,
@@ -81,7 +72,6 @@ impl Page {
         }
     }
 
-    /// With modules of its own.
     #[must_use]
     pub fn scripts(mut self, names: &'static [&'static str]) -> Self {
         self.scripts = names;
@@ -103,7 +93,6 @@ impl Page {
         self
     }
 
-    /// Over the whole width.
     #[must_use]
     pub fn wide(mut self) -> Self {
         self.wide = true;
@@ -117,7 +106,6 @@ impl Page {
         self
     }
 
-    /// The answer.
     #[must_use]
     pub fn show(self, ctx: &PageContext) -> Response<Body> {
         let (index, status, stale) = (self.index, self.status, self.stale);
@@ -155,7 +143,7 @@ pub(crate) fn answer(status: StatusCode, markup: &Markup) -> Response<Body> {
     response
 }
 
-/// A way to another page, after something was done.
+/// A 303 redirect, with cookies to set.
 #[must_use]
 pub fn go(to: &str, cookies: Vec<HeaderValue>) -> Response<Body> {
     let to = HeaderValue::try_from(to).unwrap_or(HeaderValue::from_static("/"));
@@ -184,7 +172,7 @@ pub(crate) fn protect(headers: &mut HeaderMap) {
     put("vary", "Cookie, Accept-Language, Accept-Encoding");
 }
 
-/// The whole document. Without a guest (a failure before anyone was looked at) the way about is left out.
+/// The whole HTML document. Without a context (a failure before the session middleware ran) the navigation is left out.
 pub(crate) fn whole(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> Markup {
     let theme = (locale.theme != Theme::Auto).then(|| locale.theme.name());
     html! {
@@ -291,7 +279,7 @@ fn foot(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
     }
 }
 
-/// What modules say by themselves, as JSON.
+/// The messages that scripts show, as JSON.
 fn script_words(locale: &Locale) -> String {
     let words = [
         "js-sending",

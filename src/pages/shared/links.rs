@@ -1,4 +1,4 @@
-//! Addresses within the pages.
+//! Building URLs within the pages, and checking redirect targets.
 
 use mesto_api::wire::show_utc;
 use mesto_booking::Instant;
@@ -24,13 +24,13 @@ pub fn with_query<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, Stri
     }
 }
 
-/// An instant as it stands in addresses and forms.
+/// An instant as it stands in URLs and forms.
 #[must_use]
 pub fn instant(at: Instant) -> String {
     show_utc(at)
 }
 
-/// Where to go on, if that is a page of ours: nobody is sent to another host by a link to us.
+/// `path`, if it is on this host. This prevents open redirects.
 #[must_use]
 pub fn own(path: &str) -> Option<&str> {
     let good = path.starts_with('/')

@@ -1,4 +1,4 @@
-//! Who reads: in which language, with which clock, in which colours.
+//! The reader's locale: language, date and time format, and colour theme.
 //!
 //! A reader's choice is in a cookie; without one, `Accept-Language` decides, first match first. The region of an English
 //! reader also decides how dates and times are written, since there it differs.
@@ -16,14 +16,11 @@ pub(crate) const THEME_COOKIE: &str = "mesto_theme";
 /// A language of the pages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Language {
-    /// English.
     English,
-    /// Russian.
     Russian,
 }
 
 impl Language {
-    /// All of them.
     pub const ALL: [Self; 2] = [Self::English, Self::Russian];
 
     /// The tag, as HTML and HTTP have it.
@@ -77,14 +74,11 @@ pub enum Theme {
     /// What the device prefers.
     #[default]
     Auto,
-    /// Light.
     Light,
-    /// Dark.
     Dark,
 }
 
 impl Theme {
-    /// All of them.
     pub const ALL: [Self; 3] = [Self::Auto, Self::Light, Self::Dark];
 
     /// The name in the cookie and in forms.
@@ -104,16 +98,14 @@ impl Theme {
     }
 }
 
-/// Who reads a page.
+/// A reader's language, formats and theme.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Locale {
-    /// In which language.
     pub language: Language,
     /// Whether dates and times are written as in the United States: month first, twelve hours.
     pub american: bool,
     /// The year that need not be said, if it is known.
     pub this_year: Option<u16>,
-    /// In which colours.
     pub theme: Theme,
     /// Path and query of what is read, to come back to.
     pub here: String,

@@ -1,4 +1,4 @@
-//! What a browser shows by itself where there is no network: kept by the service worker, good for nothing else.
+//! The offline page, which the service worker stores and shows when there is no network.
 
 use maud::html;
 
@@ -8,7 +8,6 @@ use super::{
 };
 use crate::Shown;
 
-/// The page.
 pub(crate) async fn show(ctx: PageContext) -> Shown {
     let locale = &ctx.locale;
     // It stands in for others, and nobody means to come back to it.

@@ -1,4 +1,4 @@
-//! Language and colours, remembered in the browser.
+//! The form that stores language and theme in cookies.
 
 use super::{
     context::PageContext,

@@ -1,4 +1,4 @@
-//! The session of a browser: two cookies, and what surrounds each page.
+//! Browser sessions: the two token cookies, and the middleware that authenticates each page request.
 //!
 //! Access and refresh token live in cookies that no script can read. When the access token has expired, the node
 //! exchanges the refresh token by itself and the answer carries the new pair. A browser sends several requests at once,
@@ -42,8 +42,8 @@ impl PageContext {
         open(&self.app, session, self.secure)
     }
 
-    /// Cookies to continue the session with where nobody can follow who has a copy of this browser's. Until now both would have
-    /// continued it alike, and nobody would have noticed; from here on the copy is a token used twice, which closes the session.
+    /// Rotates the session's tokens so that a copy of this browser's cookies cannot follow. Until now both would have continued
+    /// the session alike, unnoticed; from here on the copy is a reused token, which closes the session.
     pub(crate) async fn part_ways(&self, key: Option<&IdempotencyKey>) -> Vec<HeaderValue> {
         let Some(token) = &self.refresh_token else {
             return Vec::new();
@@ -65,7 +65,7 @@ impl PageContext {
     }
 }
 
-/// The layer around every page: finds out who looks, and dresses the answer.
+/// The middleware of every page: authenticates the visitor, and adds cookies and security headers to the response.
 pub(crate) async fn middleware(
     State((app, secure_cookies)): State<(Arc<App>, cookies::SecureCookies)>,
     request: Request,
@@ -112,7 +112,7 @@ pub(crate) async fn middleware(
     };
     parts.extensions.insert(ctx.clone());
     let mut response = next.run(Request::from_parts(parts, body)).await;
-    // A failure is shown with the way about, so its page must know who looks.
+    // An error page has the navigation, so it needs the context.
     response.extensions_mut().insert(ctx);
     let headers = response.headers_mut();
     // What a handler sets comes last, since it knows better: who signs in just now must not be signed out.

@@ -1,4 +1,4 @@
-//! What is asked for, and which time that comes to on a day.
+//! The query of the desk search, and the time range that it selects on a day.
 
 use mesto_api::spaces::wire::parse_minute;
 use mesto_booking::{
@@ -35,10 +35,9 @@ pub(crate) enum Shape {
 }
 
 impl Shape {
-    /// All of them.
     pub(crate) const ALL: [Self; 3] = [Self::Plan, Self::Table, Self::Timeline];
 
-    /// The name in addresses.
+    /// The name in URLs.
     #[must_use]
     pub(crate) const fn name(self) -> &'static str {
         match self {
@@ -49,7 +48,7 @@ impl Shape {
     }
 }
 
-/// What is asked for; what the address does not say, or gets wrong, is none.
+/// The parsed query string. A missing or invalid parameter is `None`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Ask {
     /// Which local date.
@@ -64,16 +63,15 @@ pub(crate) struct Ask {
     pub zone: Option<String>,
     /// Which features a desk must have.
     pub features: Vec<String>,
-    /// How it is shown.
     pub shape: Shape,
     /// The booking that is to be moved.
     pub moving: Option<BookingId>,
-    /// What it asks for besides, and nobody knows.
+    /// Parameters that were not understood.
     pub unknown: Unknown,
 }
 
 impl Ask {
-    /// What an address asks for.
+    /// What a URL asks for.
     #[must_use]
     pub(crate) fn parse(query: &str) -> Self {
         let mut ask = Self::default();
@@ -98,7 +96,7 @@ impl Ask {
         ask
     }
 
-    /// Without what that day of the space does not have, of which the reader is to be told. The hall is the one that is shown.
+    /// Drops the filters that this day and the shown hall do not have, and notes them for the reader.
     #[must_use]
     pub(crate) fn fitted(mut self, day: &Day, hall: Option<&Hall>) -> Self {
         let unknown = &mut self.unknown;
@@ -161,7 +159,7 @@ impl Ask {
         }
     }
 
-    /// Its address.
+    /// Its URL.
     #[must_use]
     pub(crate) fn link(&self, path: &str) -> String {
         let mut pairs: Vec<(&str, String)> = Vec::new();
@@ -179,7 +177,7 @@ impl Ask {
     }
 }
 
-/// A local minute as addresses have it.
+/// A local minute as URLs have it.
 #[must_use]
 pub(crate) fn clock(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
@@ -190,9 +188,9 @@ pub(crate) fn clock(minute: u16) -> String {
 pub(crate) enum DeskState {
     /// Free for all of it.
     Free,
-    /// The looker has it for some of it.
+    /// The viewer has it for some of it.
     Mine,
-    /// Whose booking is to be moved has it for some of it, and is not the looker.
+    /// Another user's booking that is being moved occupies some of it.
     Present,
     /// Free for some of it.
     Partly,
@@ -212,7 +210,7 @@ impl DeskState {
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Free => "free",
-            // Both are where the booking is that the looker has in hand, and look like it.
+            // Both are where the booking is that the viewer has in hand, and look like it.
             Self::Mine | Self::Present => "mine",
             Self::Partly => "partly",
             Self::Taken => "taken",
@@ -223,7 +221,7 @@ impl DeskState {
     }
 }
 
-/// A cell in one letter, for the module that keeps the plan live.
+/// A cell in one letter, for the script that keeps the plan live.
 #[must_use]
 pub(crate) const fn cell_letter(cell: Cell) -> char {
     match cell {
@@ -239,9 +237,7 @@ pub(crate) const fn cell_letter(cell: Cell) -> char {
 /// The time that is wanted on a day.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Chosen {
-    /// From when.
     pub from: Instant,
-    /// Until when.
     pub to: Instant,
 }
 
@@ -268,8 +264,7 @@ impl Chosen {
         Some(Self { from, to })
     }
 
-    /// The next time that is likely to be wanted by whoever is at a desk already at these times. None where there is none left on
-    /// that day.
+    /// The next likely time for a user who already has bookings at these times. `None` if the day has none left.
     #[must_use]
     pub(crate) fn beside(day: &Day, booked: &[Interval]) -> Option<Self> {
         let least = u64::from(day.space.details.rules.shortest_slots.unwrap_or(1));

@@ -1,6 +1,6 @@
-//! Finding a desk: a day and a time, and every desk of a hall as a plan, as a table, or hour by hour.
+//! The desk search page: every desk of a hall for a day and a time, as a floor plan, a table or a timeline.
 //!
-//! What is asked for is in the address, so that it can be kept, shared, and used without scripts. What it asks for and is not
+//! What is asked for is in the URL, so that it can be kept, shared, and used without scripts. What it asks for and is not
 //! there is left out, and said so. With scripts the plan is live: on each change of the space it asks for [`day`] and repaints what
 //! has changed; what a desk's state is, is decided here alone.
 
@@ -117,7 +117,6 @@ impl Found {
     }
 }
 
-/// The page.
 pub(super) async fn show(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -142,7 +141,7 @@ pub(super) async fn show(
         .show(&ctx))
 }
 
-/// What has become of every desk, for the module that keeps the plan live.
+/// What has become of every desk, for the script that keeps the plan live.
 pub(super) async fn day(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -280,7 +279,7 @@ impl<'a> View<'a> {
         format!(
             "{}: {state}{}{}{features}",
             desk.label,
-            // The module that shows a desk takes the sentence apart at its dots.
+            // The script that shows a desk takes the sentence apart at its dots.
             why.map_or_else(String::new, |why| format!(": {}", why.replace(" · ", ", "))),
             zone.unwrap_or_default()
         )
@@ -472,7 +471,7 @@ impl<'a> View<'a> {
         }
     }
 
-    /// What else can be done with what the filter asks for: its form is sent to other pages.
+    /// Buttons that submit the filter to the group booking and waitlist pages.
     fn ways(&self) -> Markup {
         let (locale, path) = (&self.ctx.locale, self.path());
         html! {

@@ -1,4 +1,4 @@
-//! The floor plan: a hall seen from above.
+//! The floor plan view: a hall drawn as SVG.
 //!
 //! What a desk is, is drawn and not only coloured: at a free one stands an empty chair; at a taken one somebody sits and
 //! the top is hatched; one's own has a tick; a blocked one is crossed out; one that is free for a part of the time has a
@@ -29,7 +29,7 @@ const LEAST_SCALE: f64 = 0.42;
 pub(crate) struct Spot<'a> {
     pub(crate) desk: &'a Desk,
     pub(crate) state: DeskState,
-    /// Its slots, a letter each, for the module that keeps the plan live.
+    /// Its slots, a letter each, for the script that keeps the plan live.
     pub(crate) cells: String,
     /// Where it can be booked.
     pub(crate) link: Option<String>,
@@ -129,7 +129,7 @@ fn legend(view: &View<'_>) -> Markup {
     }
 }
 
-/// What is said of the desk that was picked. A module fills it; without one nobody sees it.
+/// What is said of the desk that was picked. A script fills it; without one nobody sees it.
 fn card(view: &View<'_>) -> Markup {
     let locale = &view.ctx.locale;
     let Some(chosen) = view.chosen else {
@@ -169,7 +169,6 @@ fn card(view: &View<'_>) -> Markup {
     }
 }
 
-/// The drawing itself.
 pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
     let plan = &drawing.hall.plan;
     let (width, height) = (i32::from(plan.width), i32::from(plan.height));

@@ -1,4 +1,4 @@
-//! The same as a table: for those who would rather read, and for screen readers.
+//! The table view of a hall's desks, for those who would rather read, and for screen readers.
 
 use maud::{Markup, html};
 use mesto_booking::spaces::layout::Desk;
@@ -52,8 +52,8 @@ fn verb(view: &View<'_>) -> &'static str {
     }
 }
 
-/// The way to have a desk: to book it, or as much of the time as is free, or to wait for it. It stands there also where there is
-/// none, since the module that keeps the table live makes of it what the desk has become.
+/// The link that books a desk, books its free part, or joins the waitlist. It is rendered hidden when there is none, so that
+/// the script that keeps the table live can fill it in.
 fn way(view: &View<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
     let state = view.state(desk, cells);
     let (link, class, word) = match (view.book_link(desk, cells), view.chosen) {

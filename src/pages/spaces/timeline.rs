@@ -1,8 +1,8 @@
-//! A day hour by hour: desks down, slots across, to pick several slots at once.
+//! The timeline view: desks down, slots across, to pick several slots at once.
 //!
-//! Each free cell is a checkbox with its slot, so that picking and booking work without scripts; a module makes a stroke
+//! Each free cell is a checkbox with its slot, so that picking and booking work without scripts; a script makes a stroke
 //! over several cells out of it. Cells of one desk that follow each other make a booking. What is not free but may become so
-//! has its checkbox too, hidden, for the module that follows what others book.
+//! has its checkbox too, hidden, for the script that follows what others book.
 
 use maud::{Markup, html};
 use mesto_booking::ids::DeskId;
@@ -66,7 +66,7 @@ fn one(
 ) -> Markup {
     let locale = &view.ctx.locale;
     let is_free = cell == Cell::Free;
-    // What is over or shut becomes free by nothing that others do.
+    // What is over or closed becomes free by nothing that others do.
     let may_be_free = !matches!(cell, Cell::Over | Cell::Shut);
     let value = || format!("{desk}.{}", links::instant(slot.interval.starts()));
     let why = view.day.why_blocked(desk, slot.interval);

@@ -1,4 +1,4 @@
-//! A time of a space, as addresses name it: by a day and the clock, as the plan does, or by both its ends.
+//! Parses the time that a URL names: a date with local times, as the plan gives it, or two instants.
 
 use mesto_api::wire::parse_instant;
 use mesto_booking::{
@@ -16,11 +16,9 @@ use crate::{
 
 /// A time, with the day on which it begins.
 pub(crate) struct When {
-    /// What else the address asks for.
+    /// What else the URL asks for.
     pub(crate) ask: Ask,
-    /// The day.
     pub(crate) day: Day,
-    /// The time.
     pub(crate) time: Chosen,
     /// The log index at which the day was seen.
     pub(crate) index: u64,
@@ -28,7 +26,7 @@ pub(crate) struct When {
     pub(crate) stale: bool,
 }
 
-/// The time that an address names. Where the space is not open on that day, its plan says so.
+/// The time that a URL names. Where the space is not open on that day, its plan says so.
 pub(crate) async fn when(ctx: &PageContext, space: &str, query: &str) -> Result<When, Stop> {
     let service = ctx.service();
     let mut ask = Ask::parse(query);

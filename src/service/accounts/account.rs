@@ -1,4 +1,4 @@
-//! Accounts: registering, and everything about oneself.
+//! Accounts: registration, and a user's own profile, password, data export and erasure.
 //!
 //! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried registration gets the account that the
 //! first try made.
@@ -40,9 +40,7 @@ const ERASURE_STEPS: usize = 64;
 pub struct NewAccount {
     /// Must not be taken.
     pub email: Email,
-    /// What to call the user.
     pub display_name: Option<DisplayName>,
-    /// To be hashed.
     pub password: Password,
     /// The invitation, as it was sent: it need not be one.
     pub invite: Option<String>,
@@ -51,11 +49,8 @@ pub struct NewAccount {
 /// Everything that is stored about a user.
 #[derive(Debug, Clone)]
 pub struct Export {
-    /// The account.
     pub user: User,
-    /// Open sessions.
     pub sessions: Vec<Session>,
-    /// API tokens.
     pub api_tokens: Vec<ApiToken>,
     /// The second factor, if one was set up.
     pub second_factor: Option<SecondFactor>,
@@ -63,11 +58,9 @@ pub struct Export {
     pub letters: Vec<OneTimeToken>,
     /// Invitations that the user made, used, or was sent.
     pub invites: Vec<Invite>,
-    /// What the user wants to be told.
     pub preferences: Preferences,
     /// When the calendar feed was opened, if it is.
     pub feed_since: Option<Instant>,
-    /// What the user waits for.
     pub waits: Vec<Waiting>,
     /// Bookings, newest first.
     pub bookings: Vec<Shown>,
@@ -76,11 +69,11 @@ pub struct Export {
 }
 
 impl Service {
-    /// Makes an account. With a key, the salt follows from the key and the e-mail, so that a retry hashes to the same
+    /// Makes an account. With a key, the salt follows from the key and the email, so that a retry hashes to the same
     /// and the hash can stand for the password in the fingerprint.
     ///
     /// # Errors
-    /// Where the account is refused, too many from this address were, too many passwords wait, or it could not be decided.
+    /// Fails if the account is refused, too many from this address were, or too many passwords wait.
     pub async fn register(
         &self,
         context: &Context,
@@ -183,9 +176,6 @@ impl Service {
     }
 
     /// The caller's account.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn me(
         &self,
         caller: &Caller,
@@ -206,7 +196,7 @@ impl Service {
     /// Changes what the caller is called.
     ///
     /// # Errors
-    /// Where the account has another version by now, or it could not be decided.
+    /// Fails if the account has another version by now.
     pub async fn rename(
         &self,
         caller: &Caller,
@@ -232,7 +222,7 @@ impl Service {
     /// Changes the caller's password and closes the caller's other sessions.
     ///
     /// # Errors
-    /// Where the current password is wrong, too many tries failed, or it could not be decided.
+    /// Fails if the current password is wrong or too many tries failed.
     pub async fn change_password(
         &self,
         context: &Context,
@@ -292,9 +282,6 @@ impl Service {
     }
 
     /// Everything that is stored about the caller.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn export(
         &self,
         caller: &Caller,
@@ -334,8 +321,8 @@ impl Service {
     /// Erases the caller's account: personal data, credential and sessions go, upcoming bookings are cancelled.
     ///
     /// # Errors
-    /// Where the sign-in was too long ago, or it could not be decided; [`Failure::After`] where that happened to a later step. What a first step left
-    /// can be finished by an administrator.
+    /// Fails if the sign-in was too long ago, or it could not be decided; [`Failure::After`] where that happened to a later
+    /// step. What a first step left can be finished by an administrator.
     pub async fn erase(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
         let user = caller.user;
         let proposed = match self.require_fresh_sign_in(caller).await {
@@ -350,7 +337,7 @@ impl Service {
         self.finish_erasure(&write.context, user, proposed).await
     }
 
-    /// What erasing an account came to at the first try of a call whose session that has closed. If it broke off, it is finished.
+    /// Replays the result of an erasure whose first try closed the caller's session, and finishes it if it broke off.
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.

@@ -1,4 +1,4 @@
-//! API tokens of users' own: for programs that act for them, without a password and within bounds.
+//! Personal API tokens, with which programs act for a user, without a password and within scopes.
 //!
 //! A token reads `mesto_`, the digits of its id, `_`, and forty-three characters of secret, of which the state has the hash.
 //! The id lets a node that is behind know that it is: see `Service::recent`.
@@ -24,16 +24,14 @@ use crate::{
 /// What every API token starts with, so that people, and scanners of leaked secrets, know one when they see it.
 pub const PREFIX: &str = "mesto_";
 
-/// What keeps the secrets of API tokens apart from others.
+/// Separates the secrets of API tokens from other derived secrets.
 const LABEL: &str = "api token";
 const ID_DIGITS: usize = 13;
 
 /// An API token to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewApiToken {
-    /// What its user calls it.
     pub name: Name,
-    /// What it is good for.
     pub scopes: Scopes,
     /// How long it is good for, in days.
     pub days: u16,
@@ -66,7 +64,7 @@ impl Service {
     /// Makes an API token; it is shown this once, and again to who asks again under the same key.
     ///
     /// # Errors
-    /// Where the caller has as many as there may be, or it could not be decided.
+    /// Fails if the caller has as many as there may be.
     pub async fn create_api_token(
         &self,
         caller: &Caller,
@@ -105,7 +103,7 @@ impl Service {
     /// Revokes an API token of the caller's.
     ///
     /// # Errors
-    /// Where the caller has no such token, or it could not be decided.
+    /// Fails if the caller has no such token.
     pub async fn delete_api_token(
         &self,
         caller: &Caller,
@@ -119,9 +117,6 @@ impl Service {
     }
 
     /// The caller's API tokens that have not expired, oldest first.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn api_tokens(
         &self,
         caller: &Caller,

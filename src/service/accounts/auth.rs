@@ -1,6 +1,6 @@
-//! Who asks: what a bearer token stands for, whichever kind it is.
+//! Authentication: resolves a bearer token (access, API or operator token) to a caller.
 //!
-//! An access token stands for a session, an API token for itself; both for a user whom the state is asked about anew with each
+//! An access token stands for a session, an API token for itself; both for a user whom the state is asked about again with each
 //! request. What an API token is good for is one more bound, never a right: the role decides as it does for a session.
 
 use mesto_booking::{
@@ -23,7 +23,6 @@ use super::{
 use crate::{Admin, By, Caller, Consistency, Failure, ReadView, Service, Staff};
 
 impl Caller {
-    /// Who does what they ask for.
     #[must_use]
     pub const fn actor(&self) -> Actor {
         Actor::Member(self.user)
@@ -40,7 +39,7 @@ impl Caller {
         }
     }
 
-    /// Whether what they ask with is good for this; whether their role is, is another question. `None` stands for what takes a
+    /// Whether the caller's token has this scope; the role is checked separately. `None` stands for an action that needs a
     /// session.
     #[must_use]
     pub fn is_good_for(&self, scope: Option<Scope>) -> bool {
@@ -52,8 +51,8 @@ impl Caller {
 }
 
 impl Service {
-    /// Makes sure by the newest state that the caller may still ask, before they get something that outlives their session: a
-    /// node that is behind may not have heard that it was closed.
+    /// Checks the caller against the newest state before they get something that outlives their session: a node that is behind
+    /// may not know that the session was closed.
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where the session or token is closed by now; where the state cannot be read.
@@ -79,7 +78,7 @@ impl Service {
 }
 
 impl ReadView<'_> {
-    /// Who asks with this, if it is still good and its user may act.
+    /// The caller behind a session or token, if that is still valid and the user is active.
     pub(crate) fn admitted(&self, by: By) -> Option<Caller> {
         let owner = match by {
             By::Session(id) => {
@@ -104,7 +103,7 @@ impl Service {
     /// Whose access token, or API token, this is.
     ///
     /// # Errors
-    /// Where the token is not valid, its time is over, or its session is closed.
+    /// Fails if the token is not valid, its time is over, or its session is closed.
     pub async fn authenticate(&self, token: &str) -> Result<Caller, Failure> {
         if let Some(presented) = Presented::parse(token) {
             return self.authenticate_api_token(&presented).await;
@@ -118,10 +117,10 @@ impl Service {
         .await
     }
 
-    /// For whom an access token was made, whether or not its session is still open: that opens nothing.
+    /// The user of an access token, even if its session is closed. This grants no access.
     ///
     /// # Errors
-    /// Where the token is not valid, or its time is over.
+    /// Fails if the token is not valid, or its time is over.
     pub async fn holder(&self, token: &str) -> Result<UserId, Failure> {
         let claims = self.claims(token).await?;
         claims.sub.parse().map_err(|_| Failure::Unauthenticated)
@@ -150,7 +149,7 @@ impl Service {
     /// Who may act as an administrator: an operator's token, or an administrator's access token.
     ///
     /// # Errors
-    /// Where the token is neither, by a state that must know of every role that was given before the call.
+    /// Fails if the token is neither, by a state that must know of every role that was given before the call.
     pub async fn authenticate_admin(&self, token: &str) -> Result<Admin, Failure> {
         if self.is_operator_token(token) {
             return Ok(Admin::Operator);

@@ -1,7 +1,7 @@
-//! What people do with a letter: setting a new password, showing that an address is theirs.
+//! Password reset and email verification, by links sent in emails.
 //!
-//! Only the hash of a letter's token is proposed. The token itself goes from the node that served the request straight to its
-//! postman, and nowhere else. Asking for a new password is answered alike, and proposes alike, whoever has the address, so that
+//! Only the hash of an email's token is proposed. The token itself goes from the node that served the request straight to its
+//! mail queue, and nowhere else. Asking for a new password is answered alike, and proposes alike, whoever has the address, so that
 //! neither the answer nor the time that it takes tells who has an account.
 
 use std::net::IpAddr;
@@ -24,14 +24,14 @@ use crate::{
     write::IdempotencyKey,
 };
 
-/// What keeps the tokens of letters apart from other secrets.
+/// Separates the tokens of emails from other derived secrets.
 const LABEL: &str = "letter";
 
 impl Service {
-    /// Has a letter sent that lets its reader set a new password, if somebody has that address.
+    /// Sends a password reset email, if an account has that address.
     ///
     /// # Errors
-    /// Where too many were asked for, the postman has too much to carry, or it could not be decided.
+    /// Fails if too many were asked for or the mail queue is full.
     pub async fn request_password_reset(
         &self,
         context: &Context,
@@ -61,10 +61,10 @@ impl Service {
         self.write_to(email, told.await?, Purpose::PasswordReset)
     }
 
-    /// Sets a new password for who got a letter, and closes all sessions.
+    /// Sets a new password with the token of a reset email, and closes all sessions.
     ///
     /// # Errors
-    /// Where the token is not good (any more), too many were wrong, or it could not be decided.
+    /// Fails if the token is not good (any more) or too many were wrong.
     pub async fn reset_password(
         &self,
         context: &Context,
@@ -100,10 +100,10 @@ impl Service {
         Ok(proposed?.index)
     }
 
-    /// Has a letter sent that shows whoever reads it to be the one whose address it is.
+    /// Sends a verification email to the caller's address.
     ///
     /// # Errors
-    /// Where it was shown before, too many letters were asked for, or it could not be decided.
+    /// Fails if it was shown before or too many emails were asked for.
     pub async fn request_email_verification(
         &self,
         caller: &Caller,
@@ -123,10 +123,10 @@ impl Service {
         self.write_to(&email, told.await?, Purpose::EmailVerification)
     }
 
-    /// Notes that the address is theirs who got a letter.
+    /// Marks an address as verified, with the token of a verification email.
     ///
     /// # Errors
-    /// Where the token is not good (any more), too many were wrong, or it could not be decided.
+    /// Fails if the token is not good (any more) or too many were wrong.
     pub async fn verify_email(
         &self,
         address: IpAddr,
@@ -156,7 +156,7 @@ impl Service {
         Ok(proposed?.index)
     }
 
-    /// Counts a letter before it is asked for, whoever has the address.
+    /// Counts an email before it is asked for, whoever has the address.
     fn count_email(&self, account: &str, address: Option<IpAddr>) -> Result<(), Failure> {
         if !self.postman.has_room() {
             return Err(Failure::Busy);
@@ -175,7 +175,7 @@ impl Service {
         Ok(())
     }
 
-    /// Hands the letter over, if the state machine says that there is somebody to write to. Comes back: the index at which it
+    /// Hands the email over, if the state machine says that there is somebody to write to. Comes back: the index at which it
     /// said so.
     fn write_to(&self, to: &Email, told: Told<32>, purpose: Purpose) -> Result<u64, Failure> {
         let Proposed { index, outcome } = told.proposed;

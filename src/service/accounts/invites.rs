@@ -15,15 +15,13 @@ use crate::{
     Admin, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::Told,
 };
 
-/// What keeps the secrets of invitations apart from others.
+/// Separates the secrets of invitations from other derived secrets.
 const LABEL: &str = "invitation";
 
 /// A role, as administrators name it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RoleWish {
-    /// A member.
     Member,
-    /// An administrator.
     Admin,
     /// The front desk of a space, by id or slug.
     FrontDesk(String),
@@ -44,7 +42,7 @@ impl Service {
     /// Makes an invitation; the token is shown this once, and again to who asks again under the same key.
     ///
     /// # Errors
-    /// Where the space of a front desk is not known, there are too many invitations, or it could not be decided.
+    /// Fails if the space of a front desk is not known or there are too many invitations.
     pub async fn create_invite(
         &self,
         admin: &Admin,
@@ -76,9 +74,6 @@ impl Service {
     }
 
     /// Takes an invitation back.
-    ///
-    /// # Errors
-    /// Where there is none, or it could not be decided.
     pub async fn delete_invite(
         &self,
         admin: &Admin,
@@ -91,9 +86,6 @@ impl Service {
     }
 
     /// Invitations, oldest first, with those that were used or have expired not long ago.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn invites(
         &self,
         admin: &Admin,

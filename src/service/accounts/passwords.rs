@@ -1,4 +1,4 @@
-//! Passwords: Argon2id on a bounded pool, before anything is proposed.
+//! Password hashing: Argon2id on a bounded pool, before anything is proposed.
 //!
 //! Hashing is slow on purpose, so it is what a flood of sign-ins would exhaust first. Three bounds keep the node alive:
 //! as many hashes at once as there are cores, a bounded number of requests that wait for their turn, and a bounded
@@ -28,7 +28,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::limits::{Limits, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN};
 
-/// A password as a person typed it. It shows itself to nobody.
+/// A password as a person typed it. `Debug` redacts it.
 #[derive(Clone)]
 pub struct Password(String);
 
@@ -45,9 +45,6 @@ pub enum PasswordShape {
 
 impl Password {
     /// A password to be set, which must be neither too short nor too long.
-    ///
-    /// # Errors
-    /// Says which.
     pub fn chosen(text: String) -> Result<Self, PasswordShape> {
         match text.chars().count() {
             count if count < PASSWORD_CHARS_MIN => Err(PasswordShape::TooShort),
@@ -78,11 +75,8 @@ impl fmt::Debug for Password {
 /// How much work a hash is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PasswordCost {
-    /// Memory in KiB.
     pub memory_kib: u32,
-    /// Passes over it.
     pub passes: u32,
-    /// Lanes.
     pub lanes: u32,
 }
 

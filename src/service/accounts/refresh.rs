@@ -21,7 +21,7 @@ impl Service {
     /// Exchanges a refresh token for a new pair of tokens.
     ///
     /// # Errors
-    /// Where the token opens nothing, or was exchanged before: its session is closed then.
+    /// Fails if the token opens nothing, or was exchanged before: its session is closed then.
     pub async fn refresh(
         &self,
         context: &Context,

@@ -1,4 +1,4 @@
-//! The second factor: time-based one-time codes (TOTP, RFC 6238, on HOTP, RFC 4226) and codes to recover with.
+//! Two-factor authentication (2FA): time-based one-time codes (TOTP, RFC 6238, on HOTP, RFC 4226) and recovery codes.
 //!
 //! Six digits, thirty seconds, HMAC-SHA-1: what every authenticator app does without being told. The code of the step before
 //! and of the one after are taken too, since phones' clocks differ. A step is found here and decided in the state machine,
@@ -33,12 +33,12 @@ use crate::{
 
 const SECRET_LABEL: &str = "second factor";
 const RECOVERY_LABEL: &str = "codes to recover with";
-/// The bytes of one code to recover with: 80 bits, sixteen characters.
+/// The bytes of one recovery code: 80 bits, sixteen characters.
 const RECOVERY_BYTES: usize = 10;
 /// How many steps before and after the present one are taken.
 const STEPS_OFF: u64 = 1;
 
-/// What an authenticator app is told.
+/// The key to enter into an authenticator app.
 #[derive(Debug, Clone)]
 pub struct NewFactor {
     /// The secret in base 32.
@@ -59,9 +59,6 @@ impl NewFactor {
 
 impl Service {
     /// The caller's second factor, if one was set up.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn second_factor(
         &self,
         caller: &Caller,
@@ -76,7 +73,7 @@ impl Service {
     /// Sets a second factor up. It is asked for once it was confirmed; until then a new one takes its place.
     ///
     /// # Errors
-    /// Where there is one already, the sign-in was too long ago, or it could not be decided.
+    /// Fails if there is one already or the sign-in was too long ago.
     pub async fn set_up_second_factor(
         &self,
         caller: &Caller,
@@ -104,7 +101,7 @@ impl Service {
         })
     }
 
-    /// The address that a key is labelled with in an app, for who has just signed in: nobody else is told a key.
+    /// The email address that labels a key in an app. Requires a fresh sign-in, as showing a key does.
     async fn address_for_a_key(&self, caller: &Caller) -> Result<Option<Email>, Failure> {
         self.require_fresh_sign_in(caller).await?;
         let me = self.me(caller, Consistency::Linearizable).await?;
@@ -114,7 +111,7 @@ impl Service {
     /// The caller's second factor as it was told when it was set up, as long as no code has shown that an app has it.
     ///
     /// # Errors
-    /// Where the sign-in was too long ago to set one up, or the state cannot be read.
+    /// Fails if the sign-in was too long ago to set one up.
     pub async fn unconfirmed_second_factor(
         &self,
         caller: &Caller,
@@ -127,10 +124,10 @@ impl Service {
         Ok(open.map(|factor| NewFactor::told(email.as_ref(), factor.secret.expose())))
     }
 
-    /// Turns a second factor on; answers the codes to recover with, this once, and again to who asks again under the same key.
+    /// Turns a second factor on; answers the recovery codes, this once, and again to who asks again under the same key.
     ///
     /// # Errors
-    /// Where the code is wrong, there is nothing to confirm, or it could not be decided.
+    /// Fails if the code is wrong or there is nothing to confirm.
     pub async fn confirm_second_factor(
         &self,
         caller: &Caller,
@@ -177,7 +174,7 @@ impl Service {
     /// Turns the caller's second factor off.
     ///
     /// # Errors
-    /// Where there is none, the sign-in was too long ago, or it could not be decided.
+    /// Fails if there is none or the sign-in was too long ago.
     pub async fn remove_second_factor(
         &self,
         caller: &Caller,
@@ -193,9 +190,6 @@ impl Service {
     }
 
     /// Which of these accounts have a second factor that is asked for.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn with_second_factor(
         &self,
         admin: &Admin,
@@ -215,7 +209,7 @@ impl Service {
     /// Turns somebody's second factor off, who has lost the phone and the codes.
     ///
     /// # Errors
-    /// Where there is no such user or none to turn off, or it could not be decided.
+    /// Fails if there is no such user or none to turn off.
     pub async fn remove_second_factor_of(
         &self,
         admin: &Admin,
@@ -285,7 +279,7 @@ fn totp(secret: &TotpSecret, step: u64) -> String {
     format!("{:06}", number % 1_000_000)
 }
 
-/// Without the hyphens, in capitals; `None` for what cannot be a code to recover with.
+/// Without the hyphens, in capitals; `None` for what cannot be a recovery code.
 fn plain_recovery_code(code: &str) -> Option<String> {
     let plain: String = code
         .chars()

@@ -17,15 +17,13 @@ use crate::{By, Caller, Consistency, Failure, Indexed, ReadView, Service, Write}
 pub struct SignedIn {
     /// The signed access token.
     pub access_token: Secret,
-    /// How long it is valid.
     pub expires_in_s: u64,
     /// Exchanged for the next pair of tokens.
     pub refresh_token: SecretToken,
-    /// Whose session it is.
     pub user: User,
 }
 
-/// A text that shows itself to nobody.
+/// A secret string that `Debug` redacts.
 #[derive(Clone)]
 pub struct Secret(String);
 
@@ -60,9 +58,6 @@ impl std::fmt::Debug for Secret {
 
 impl Service {
     /// Closes the caller's session.
-    ///
-    /// # Errors
-    /// Where it could not be decided.
     pub async fn sign_out(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
         let command = Command::CloseSession {
             session: caller.session()?,
@@ -71,9 +66,6 @@ impl Service {
     }
 
     /// Closes all sessions of the caller's.
-    ///
-    /// # Errors
-    /// Where it could not be decided.
     pub async fn sign_out_everywhere(
         &self,
         caller: &Caller,
@@ -83,7 +75,7 @@ impl Service {
         Ok(self.propose(caller.actor(), write, command).await?.index)
     }
 
-    /// What signing out, in either way, came to at the first try of a call whose session that has closed.
+    /// Replays the result of a sign-out whose first try closed the caller's session.
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.
@@ -92,9 +84,6 @@ impl Service {
     }
 
     /// The caller's open sessions.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn sessions(
         &self,
         caller: &Caller,
@@ -114,7 +103,7 @@ impl Service {
     /// Closes a session of the caller's.
     ///
     /// # Errors
-    /// Where the caller has no such session, or it could not be decided.
+    /// Fails if the caller has no such session.
     pub async fn close_session(
         &self,
         caller: &Caller,

@@ -22,15 +22,13 @@ use crate::{
     rate_limiter::too_many, secrets::Asked, write::IdempotencyKey,
 };
 
-/// What keeps the refresh tokens of sign-ins apart from other secrets that follow from a key.
+/// Separates the refresh tokens of sign-ins from other derived secrets.
 const LABEL: &str = "refresh token";
 
-/// Who signs in, and how they show it.
+/// The credentials of a sign-in.
 #[derive(Debug, Clone)]
 pub struct SigningIn {
-    /// The account's e-mail address.
     pub email: Email,
-    /// Its password.
     pub password: Password,
     /// A code of the second factor, of either kind.
     pub code: Option<String>,
@@ -38,7 +36,7 @@ pub struct SigningIn {
     pub label: Option<ClientLabel>,
 }
 
-/// What is known of who wants to sign in.
+/// The stored account and credentials of the user who signs in.
 struct Known {
     user: User,
     credential: Credential,
@@ -90,7 +88,7 @@ impl Service {
     /// answers with that session, as long as it stands as it was opened: a code is good once, but an answer may be lost.
     ///
     /// # Errors
-    /// [`Failure::BadCredentials`] whether e-mail or password is wrong; the second factor is missing or wrong; too many failed
+    /// [`Failure::BadCredentials`] whether email or password is wrong; the second factor is missing or wrong; too many failed
     /// tries; too many passwords wait.
     pub async fn sign_in(
         &self,
@@ -108,7 +106,7 @@ impl Service {
         } = wanted;
         let guess = Guess::new(&email, address);
         self.check_attempts(&guess)?;
-        // Whoever knows a password, or guesses, has some places in the queue and not all.
+        // One account gets only a few places in the hashing queue.
         let one_of_few = self.passwords_asked.take(&guess.account);
         let _one_of_few = one_of_few.ok_or(Failure::Busy)?;
         let found = self
@@ -142,7 +140,7 @@ impl Service {
         opened
     }
 
-    /// Opens a session for whom the password was checked of, or tells of the one that an earlier try has opened.
+    /// Opens a session once the password is checked, or returns the session that an earlier try opened.
     async fn open_session(
         &self,
         known: &Known,
@@ -154,7 +152,7 @@ impl Service {
         let opened = self.try_to_open(known, label.clone(), code, asked);
         let mut opened = opened.await?;
         if opened.again && asked.key.is_some() && !self.stands(&opened).await? {
-            // It was continued or closed since, so this is somebody who signs in anew. Nobody has used the key that this node
+            // It was continued or closed since, so this is somebody who signs in again. Nobody has used the key that this node
             // draws now, so a third try is never needed.
             let anew = Asked {
                 dedup: self.node_key(),
@@ -195,7 +193,7 @@ impl Service {
             })
         });
         let told = told.await.map_err(|failure| match failure {
-            // The password was changed, or the account barred, while it was being checked.
+            // The password was changed, or the account suspended, while it was being checked.
             Failure::Refused(refused) if is_overtaken(&refused.refusal) => Failure::BadCredentials,
             // The code was right, and was used before.
             Failure::Refused(refused) if refused.refusal == Refusal::CodeRejected => {
@@ -240,8 +238,8 @@ impl Service {
     }
 }
 
-/// Under what a wrong password counts. An account's failures count for each client address, so that a stranger cannot keep its
-/// owner out, and once more for all addresses together, with a higher limit.
+/// The rate limiter keys of a sign-in. An account's failures count per client address, so that a stranger cannot lock its owner
+/// out, and again for all addresses together, with a higher limit.
 struct Guess {
     here: String,
     account: String,

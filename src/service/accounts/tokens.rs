@@ -1,4 +1,4 @@
-//! Access tokens and refresh tokens.
+//! Token formats: access tokens (JWT), with a cache of verified ones, and random secret tokens.
 //!
 //! An access token is a JSON Web Token signed with HMAC-SHA256 by a key of the replicated state, so that every node can
 //! check what any node has signed; `kid` names the key. It lives for minutes and is worth nothing once its session is
@@ -40,7 +40,6 @@ pub struct Claims {
     pub iss: String,
     /// The user's id.
     pub sub: String,
-    /// The session's id.
     pub sid: String,
     /// When it was issued, in seconds since the epoch.
     pub iat: u64,
@@ -101,9 +100,6 @@ pub fn key_id(token: &str) -> Result<String, TokenError> {
 }
 
 /// The claims of a token, if its signature is right and its time is not over.
-///
-/// # Errors
-/// Says which of the two is wrong.
 pub fn verify(token: &str, secret: &[u8], now_s: u64) -> Result<Claims, TokenError> {
     let claims = signed(token, secret)?;
     if now_s >= claims.exp {
@@ -125,8 +121,8 @@ fn signed(token: &str, secret: &[u8]) -> Result<Claims, TokenError> {
         .map_err(|_| TokenError::Invalid)
 }
 
-/// Tokens whose signature was found right lately. A client shows the same one with each request, and a signature stays what
-/// it is; whether the key, the time and the session are still good is asked anew each time.
+/// A cache of tokens whose signature was verified. A client sends the same token with each request, and a signature stays
+/// valid; the key, the expiry and the session are still checked each time.
 pub struct KnownTokens(Cache<Box<str>, Arc<KnownToken>>);
 
 /// A token with a right signature.
@@ -143,16 +139,12 @@ impl KnownTokens {
         Self(Cache::new(capacity))
     }
 
-    /// What is known of a token.
     #[must_use]
     pub fn get(&self, token: &str) -> Option<Arc<KnownToken>> {
         self.0.get(token)
     }
 
     /// The claims of a token that names this key, as [`verify`] finds them; `known` is what [`Self::get`] said of it.
-    ///
-    /// # Errors
-    /// As there.
     pub fn verify(
         &self,
         token: &str,
@@ -178,20 +170,18 @@ impl KnownTokens {
 }
 
 impl KnownToken {
-    /// The key that it names.
     #[must_use]
     pub fn key(&self) -> KeyId {
         self.key
     }
 }
 
-/// Thirty-two bytes that open something for whoever holds them: a session to be refreshed, an invitation, what a letter
-/// brings. It shows itself to nobody.
+/// Thirty-two bytes that open something for whoever holds them: a session to be refreshed, an invitation, what an email
+/// brings. `Debug` redacts it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SecretToken([u8; 32]);
 
 impl SecretToken {
-    /// A new one.
     #[must_use]
     pub fn random(entropy: &dyn Entropy) -> Self {
         Self(random(entropy))
@@ -323,7 +313,7 @@ mod tests {
         assert_eq!(verify(&token, SECRET, 1_900), Err(TokenError::Expired));
     }
 
-    /// What is remembered of a token makes no other answer than looking at it anew.
+    /// What is remembered of a token makes no other answer than looking at it again.
     #[test]
     fn a_known_token_is_as_good_as_its_key_and_its_time() {
         let (token, known) = (token(), KnownTokens::new(10));

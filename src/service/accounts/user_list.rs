@@ -1,4 +1,4 @@
-//! Accounts as administrators see and change them.
+//! User administration: the user list, roles and suspension.
 
 use mesto_booking::{
     Command, Outcome,
@@ -18,7 +18,7 @@ use crate::{
 pub struct UserChange {
     /// The role from now on.
     pub role: Option<RoleWish>,
-    /// Barred or not.
+    /// Suspended or not.
     pub disabled: Option<bool>,
     /// Only if the account still has this version.
     pub expected_version: Option<u32>,
@@ -26,9 +26,6 @@ pub struct UserChange {
 
 impl Service {
     /// Accounts, as far as the filter lets them through, and where the next page begins.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn users(
         &self,
         admin: &Admin,
@@ -43,10 +40,7 @@ impl Service {
         .await
     }
 
-    /// An account, by id or e-mail; an erased one by id only.
-    ///
-    /// # Errors
-    /// Where there is none, or the state cannot be had that fresh.
+    /// An account, by id or email; an erased one by id only.
     pub async fn user(
         &self,
         admin: &Admin,
@@ -57,11 +51,11 @@ impl Service {
         seen.await?.found_or(Failure::NotFound("user"))
     }
 
-    /// Whom somebody is to book for in a space, by id or e-mail. Who manages the space books there for everybody, and so
+    /// Whom somebody is to book for in a space, by id or email. Who manages the space books there for everybody, and so
     /// learns whether there is such an account.
     ///
     /// # Errors
-    /// Where there is no such space or account, or the space is not theirs to manage.
+    /// Fails if there is no such space or account, or the space is not theirs to manage.
     pub async fn booked_for(
         &self,
         staff: &Staff,
@@ -80,10 +74,10 @@ impl Service {
         seen.await?.value
     }
 
-    /// Changes an account, named by id or e-mail.
+    /// Changes an account, named by id or email.
     ///
     /// # Errors
-    /// Where there is none, it has another version, or it could not be decided.
+    /// Fails if there is none or it has another version.
     pub async fn change_user(
         &self,
         admin: &Admin,
@@ -121,10 +115,10 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// Gives a user another role; `name` is an id or an e-mail.
+    /// Gives a user another role; `name` is an id or an email.
     ///
     /// # Errors
-    /// Where there is no such user, or the state machine refuses.
+    /// Fails if there is no such user, or the state machine refuses.
     pub async fn set_role(
         &self,
         admin: &Admin,
@@ -151,7 +145,7 @@ impl Service {
     }
 }
 
-/// The account that an id or an e-mail address names.
+/// The account that an id or an email address names.
 pub(crate) fn user_named(view: &ReadView<'_>, name: &str) -> Option<User> {
     match name.parse::<UserId>() {
         Ok(id) => query::user(view.store, id),

@@ -1,6 +1,6 @@
-//! What could be had instead of a desk that was refused.
+//! Alternative desks to offer when a booking is refused.
 //!
-//! When many want one desk, nearly every answer is a refusal, so this rests on the layout that is kept and reads few sheets.
+//! When many want one desk, nearly every response is a refusal, so this uses the cached layout and reads few sheets.
 
 use std::collections::{BTreeMap, BTreeSet};
 

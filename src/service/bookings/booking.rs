@@ -1,4 +1,4 @@
-//! Bookings: making, moving, cancelling, reading, bringing in.
+//! Single bookings: creating, moving, cancelling and reading.
 //!
 //! What a booking needs of local time is computed here, from the schedule that this node has, and sent along with the
 //! schedule's revision. Where the state machine finds that revision stale, this node catches up to the index at which
@@ -33,9 +33,7 @@ use crate::{
 pub struct NewBooking {
     /// For whom, if not for the caller.
     pub user: Option<UserId>,
-    /// Which desk.
     pub desk: DeskId,
-    /// From when.
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
@@ -44,13 +42,9 @@ pub struct NewBooking {
 /// A change of a booking. What is left out stays; a new start without an end keeps the length.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Move {
-    /// Which booking.
     pub booking: BookingId,
-    /// To which desk.
     pub desk: Option<DeskId>,
-    /// From when.
     pub starts_at: Option<Instant>,
-    /// Until when.
     pub ends_at: Option<Instant>,
     /// Only if it still has this version.
     pub expected_version: Option<u32>,
@@ -63,7 +57,6 @@ pub struct Listing {
     pub status: Option<BookingStatus>,
     /// The last one of the page before.
     pub before: Option<BookingId>,
-    /// How many.
     pub limit: usize,
 }
 
@@ -76,7 +69,7 @@ pub struct Shown {
     pub status: BookingStatus,
 }
 
-/// What is asked for, and whose it would be.
+/// A requested booking, and the user it would belong to.
 #[derive(Debug, Clone, Copy)]
 struct Asked {
     user: UserId,
@@ -85,9 +78,6 @@ struct Asked {
 
 impl Service {
     /// Books a desk.
-    ///
-    /// # Errors
-    /// The first rule that says no, or why it could not be decided.
     pub async fn book(
         &self,
         caller: &Caller,
@@ -116,9 +106,6 @@ impl Service {
     }
 
     /// Books a desk for whoever has this address. Whether anybody has it is told only to those who manage the space's bookings.
-    ///
-    /// # Errors
-    /// The first rule that says no, or why it could not be decided.
     pub async fn book_for(
         &self,
         caller: &Caller,
@@ -140,9 +127,6 @@ impl Service {
     }
 
     /// Moves a booking to another time, another desk, or both.
-    ///
-    /// # Errors
-    /// The first rule that says no, or why it could not be decided.
     pub async fn move_booking(
         &self,
         caller: &Caller,
@@ -182,7 +166,7 @@ impl Service {
     /// Cancels a booking; cancelling it twice changes nothing.
     ///
     /// # Errors
-    /// Where it is not the caller's, has started, or it could not be decided.
+    /// Fails if it is not the caller's or has started.
     pub async fn cancel(
         &self,
         caller: &Caller,
@@ -201,7 +185,7 @@ impl Service {
     /// A booking of the caller's, any of its space for a front desk, or any for an administrator.
     ///
     /// # Errors
-    /// Where there is none that the caller may know of.
+    /// Fails if there is none that the caller may know of.
     pub async fn booking(
         &self,
         caller: &Caller,
@@ -215,9 +199,6 @@ impl Service {
     }
 
     /// The caller's bookings, newest first, and where the next page begins.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn bookings(
         &self,
         caller: &Caller,
@@ -255,7 +236,7 @@ impl Service {
         }
     }
 
-    /// Lays out by the local state; where that does not know the desk or the booking, by a state that must know it.
+    /// Prepares a command from the local state, or from a linearizable read if the local state lacks the desk or the booking.
     async fn lay_out_here<T>(
         &self,
         lay_out: impl Fn(&ReadView<'_>) -> Result<T, Failure>,
@@ -269,8 +250,8 @@ impl Service {
         }
     }
 
-    /// A refusal with whom it is about and, where another desk may do, which. What this node cannot tell is left out, since the
-    /// answer is a refusal all the same.
+    /// Adds to a refusal whom it is about, and alternative desks where they may help. What this node cannot tell is left out,
+    /// since the answer is a refusal either way.
     async fn helped(
         &self,
         mut refused: Refused,
@@ -355,8 +336,8 @@ impl Service {
     }
 }
 
-/// What is refused where something is not there: members are told first that they may not book for others, as where the desk is
-/// there. Whoever manages a space might have meant one of its desks.
+/// Tells a member that they may not book for others before telling them that something is missing, as when the desk exists.
+/// Staff might have meant one of their own desks.
 pub(crate) fn rights_first(failure: Failure, caller: &Caller, user: UserId) -> Failure {
     match failure {
         Failure::NotFound(_) if user != caller.user && caller.role == Role::Member => {
@@ -374,7 +355,7 @@ fn comes_with_alternatives(refusal: &Refusal) -> bool {
     )
 }
 
-/// The booking by which the very person has the desk who is to have it.
+/// The user's own booking that occupies this desk for this interval.
 pub(crate) fn own_in_the_way(
     view: &ReadView<'_>,
     (user, desk): (UserId, DeskId),
@@ -419,7 +400,7 @@ pub(crate) fn shown(view: &ReadView<'_>, booking: Booking) -> Shown {
     }
 }
 
-/// The booking, if who looks may know of it.
+/// The booking, if the viewer may know of it.
 fn own(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure> {
     let booking = query::booking(view.store, id);
     let may = |booking: &Booking| {

@@ -1,4 +1,4 @@
-//! Every booking, for administrators, and for the front desk those of its space: lists with filters, and cancelling many at once.
+//! The booking list for staff, with filters, and bulk cancel.
 
 use std::collections::BTreeSet;
 
@@ -29,7 +29,7 @@ pub struct BookingList {
     pub hall: Option<HallId>,
     /// Of this desk.
     pub desk: Option<DeskId>,
-    /// Of this user, by id or e-mail.
+    /// Of this user, by id or email.
     pub user: Option<String>,
     /// With this status.
     pub status: Option<BookingStatus>,
@@ -37,9 +37,7 @@ pub struct BookingList {
     pub from: Option<Instant>,
     /// Starting before this.
     pub to: Option<Instant>,
-    /// In which order.
     pub order: Order,
-    /// How many.
     pub limit: usize,
 }
 
@@ -57,7 +55,6 @@ pub enum Order {
 pub enum Next {
     /// Newest first.
     Newest(BookingId),
-    /// By start.
     Start(StartCursor),
 }
 
@@ -83,16 +80,16 @@ pub struct NewBulkCancel {
     pub zone: Option<ZoneId>,
     /// Only at these desks, if there are some.
     pub desks: BTreeSet<DeskId>,
-    /// What those are told who lose a booking.
+    /// A notice for the users whose bookings are cancelled.
     pub notice: Option<Notice>,
 }
 
-/// What became of a clearing.
+/// The result of a bulk cancel.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BulkCancelled {
     /// How many bookings were cancelled.
     pub cancelled: u32,
-    /// From when on to clear again, where there is more.
+    /// Where to resume, if there is more to cancel.
     pub resume_at: Option<Instant>,
     /// The space's time zone; UTC where a retry names a space that is not there any more by that name.
     pub time_zone: TimeZoneName,
@@ -105,7 +102,7 @@ impl Service {
     /// Every booking that is wanted, with whose it is, and where the next page begins.
     ///
     /// # Errors
-    /// Where the space or the user is not known, or the state cannot be had that fresh.
+    /// Fails if the space or the user is not known.
     pub async fn every_booking(
         &self,
         staff: &Staff,
@@ -119,7 +116,7 @@ impl Service {
     /// Cancels bookings, as many as one entry of the log may.
     ///
     /// # Errors
-    /// Where the space, hall, zone or a desk is not known, all of it has passed, or it could not be decided.
+    /// Fails if the space, hall, zone or a desk is not known, or all of it has passed.
     pub async fn clear(
         &self,
         staff: &Staff,

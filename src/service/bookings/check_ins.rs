@@ -15,7 +15,7 @@ impl Service {
     /// Says that the user of a booking has come. Administrators say it for everyone.
     ///
     /// # Errors
-    /// Where the booking is not known to the caller, one cannot check in to it now, or it could not be decided.
+    /// Fails if the booking is not known to the caller or one cannot check in to it now.
     pub async fn check_in(
         &self,
         caller: &Caller,
@@ -31,7 +31,7 @@ impl Service {
     /// Checks the caller in to whichever booking of theirs is at a desk now.
     ///
     /// # Errors
-    /// Where the code is not the desk's, there is no such booking, it is not the time, or it could not be decided.
+    /// Fails if the code is not the desk's, there is no such booking, or it is not the time.
     pub async fn check_in_at_desk(
         &self,
         caller: &Caller,
@@ -46,9 +46,6 @@ impl Service {
     }
 
     /// A desk and its check-in code. For administrators.
-    ///
-    /// # Errors
-    /// Where there is no such desk, or the state cannot be had that fresh.
     pub async fn desk_code(
         &self,
         admin: &Admin,

@@ -1,4 +1,4 @@
-//! The dry run: what each rule says of intervals that a booking, or a move, could have.
+//! Dry run of a booking or a move: each rule's verdict on each candidate interval.
 //!
 //! It is a read: every interval is judged for itself, by the one state that is looked at, and nothing is changed or
 //! promised. The time is that of all reads, the later of the replicated time and this node's clock.
@@ -21,7 +21,6 @@ use super::{
 };
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::schedule::Schedule};
 
-/// What is asked about.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Checking {
     /// For whom, if not for the caller.
@@ -38,9 +37,7 @@ pub struct Checking {
 /// What the rules say.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Checked {
-    /// Of which desk.
     pub desk: DeskId,
-    /// In whose local time to show it.
     pub time_zone: TimeZoneName,
     /// Each interval with what every rule says of it, in order of precedence.
     pub intervals: Vec<(Interval, Vec<Finding>)>,
@@ -50,8 +47,7 @@ impl Service {
     /// What each rule says of each interval.
     ///
     /// # Errors
-    /// Where the caller may not ask that, there is no such desk, user or booking, an interval is none, or the state cannot
-    /// be had that fresh.
+    /// Fails if the caller may not ask that, there is no such desk, user or booking, or an interval is none.
     pub async fn check(
         &self,
         caller: &Caller,

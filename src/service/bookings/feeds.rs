@@ -3,7 +3,7 @@
 //! A calendar program cannot sign in, so the address that it fetches carries a token. The token opens that one feed and
 //! nothing else; the state keeps its hash only, and a new one, or closing the feed, makes it worthless at once.
 //!
-//! A retry under the same `Idempotency-Key` gets the same token, which was never written down: see `super::secrets`.
+//! A retry under the same `Idempotency-Key` gets the same token, which was never written down: see `crate::secrets`.
 
 use std::fmt::Display;
 
@@ -22,10 +22,10 @@ use crate::{
     secrets::Told,
 };
 
-/// What keeps the tokens of feeds apart from other secrets.
+/// Separates the tokens of feeds from other derived secrets.
 const LABEL: &str = "calendar feed";
 
-/// The token of a calendar feed, as its holder has it. It shows itself to nobody.
+/// The token of a calendar feed, as its holder has it. `Debug` redacts it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct FeedToken([u8; 32]);
 
@@ -34,7 +34,6 @@ pub struct FeedToken([u8; 32]);
 pub struct OpenFeed {
     /// Shown this once.
     pub token: FeedToken,
-    /// When it was made.
     pub created_at: Instant,
 }
 
@@ -65,9 +64,6 @@ impl std::fmt::Debug for FeedToken {
 
 impl Service {
     /// Opens the caller's feed to a new token; an earlier one opens nothing from now on.
-    ///
-    /// # Errors
-    /// Where it could not be decided.
     pub async fn open_feed(
         &self,
         caller: &Caller,
@@ -96,9 +92,6 @@ impl Service {
     }
 
     /// Closes the caller's feed.
-    ///
-    /// # Errors
-    /// Where it could not be decided.
     pub async fn close_feed(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
         let (actor, user) = (caller.actor(), caller.user);
         let command = Command::CloseFeed { user };
@@ -109,7 +102,7 @@ impl Service {
     /// The feed that a token opens.
     ///
     /// # Errors
-    /// Where it opens none, or the state cannot be had that fresh.
+    /// Fails if it opens none.
     pub async fn feed(
         &self,
         consistency: Consistency,
@@ -124,9 +117,6 @@ impl Service {
     }
 
     /// Who has a desk when, and when it is blocked.
-    ///
-    /// # Errors
-    /// Where there is no such desk, or the state cannot be had that fresh.
     pub async fn feed_of_desk(
         &self,
         admin: &Admin,
@@ -140,14 +130,14 @@ impl Service {
         seen.await?.found_or(Failure::NotFound("desk"))
     }
 
-    /// What makes a letter's id another than that of another cluster's.
+    /// What makes an email's id another than that of another cluster's.
     pub(crate) fn cluster_name(&self) -> String {
         self.replica.cluster().cluster.unwrap_or_default()
     }
 }
 
-/// What calendars know an event by. It stays when the cluster is founded anew on a backup, and no other cluster's is the same:
-/// that would have to make the same id in the same millisecond.
+/// The UID of an event. It survives a restore into a new cluster, and differs from any other cluster's, which would have to
+/// make the same id in the same millisecond.
 fn uid(id: impl Display, created_at: Instant) -> String {
     format!("{id}.{}@mesto", created_at.as_ms())
 }

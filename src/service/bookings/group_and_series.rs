@@ -1,5 +1,4 @@
-//! What groups and series have in common: placed by the schedule that is in force, proposed as one command, and told in full
-//! of what stood in the way.
+//! Code shared by group bookings and series: proposing several bookings as one command, and reporting every conflict.
 
 use std::collections::BTreeSet;
 
@@ -17,10 +16,9 @@ use crate::{
     limits::CONFLICTS_WITH_ALTERNATIVES_MAX, write::Scheduled,
 };
 
-/// One of several bookings that are asked for together, as the asker knows it.
+/// One booking of a requested group or series.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Wanted {
-    /// Which desk.
     pub(crate) desk: DeskId,
     /// When, and in whose local time; `None` where it could not be placed.
     pub(crate) when: Option<(Interval, TimeZoneName)>,
@@ -33,16 +31,15 @@ pub(crate) struct Wanted {
 /// A command that rests on placements, and what it asks for.
 #[derive(Debug)]
 pub(crate) struct Laid {
-    /// To be proposed.
     pub(crate) command: Command,
     /// Its parts, in order.
     pub(crate) wanted: Vec<Wanted>,
 }
 
 impl Service {
-    /// Lays out a command by the schedule of this node and proposes it, again as often as that has changed meanwhile, bounded.
-    /// `lay` is told whether the state that it sees is the newest there is. `name` is what clients call a part; `blank` are the
-    /// parts as far as the request alone tells of them.
+    /// Prepares a command from this node's schedule and proposes it, with a bounded number of retries if the schedule has
+    /// changed. `lay` is told whether the state that it sees is the newest. `name` is what clients call a part; `blank` holds
+    /// the parts as far as the request alone describes them.
     pub(crate) async fn propose_laid(
         &self,
         caller: &Caller,
@@ -69,7 +66,7 @@ impl Service {
         decided.map_err(|failure| self.told(failure, caller, name, wanted))
     }
 
-    /// A refusal with everything that stood in the way, in the words of the request.
+    /// Adds every conflict to a refusal, in terms of the request's parts.
     fn told(
         &self,
         failure: Failure,

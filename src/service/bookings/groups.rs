@@ -1,4 +1,4 @@
-//! Groups: several desks for several people in one answer.
+//! Group bookings: several desks for several people, all or none.
 //!
 //! Whom an address belongs to is found out where the booking is decided, so that nobody is missed who has just registered.
 
@@ -27,7 +27,6 @@ use crate::{
 /// A group to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewGroup {
-    /// From when.
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
@@ -38,7 +37,6 @@ pub struct NewGroup {
 /// A seat of a group.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewSeat {
-    /// Which desk.
     pub desk: DeskId,
     /// Whose it will be, if not the caller's.
     pub email: Option<Email>,
@@ -47,9 +45,7 @@ pub struct NewSeat {
 /// A group as it is shown.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownGroup {
-    /// The group.
     pub group: Group,
-    /// In whose local time.
     pub time_zone: TimeZoneName,
     /// Its bookings, in the order of its seats.
     pub bookings: Vec<Shown>,
@@ -76,7 +72,7 @@ impl Service {
     /// Cancels the bookings of a group that can still be given up; cancelling twice changes nothing.
     ///
     /// # Errors
-    /// Where the caller did not make it, none can be given up, or it could not be decided.
+    /// Fails if the caller did not make it or none can be given up.
     pub async fn cancel_group(
         &self,
         caller: &Caller,
@@ -91,7 +87,7 @@ impl Service {
     /// A group that the caller made, or any for an administrator.
     ///
     /// # Errors
-    /// Where there is none that the caller may know of.
+    /// Fails if there is none that the caller may know of.
     pub async fn group(
         &self,
         caller: &Caller,
@@ -110,9 +106,6 @@ impl Service {
     }
 
     /// Whose the seats of a group are, by the addresses under which its maker named them. Nobody else is told.
-    ///
-    /// # Errors
-    /// Where the state cannot be read.
     pub fn named_in_group(
         &self,
         caller: &Caller,
@@ -212,7 +205,7 @@ fn lay_group(view: &ReadView<'_>, wanted: &NewGroup, newest: bool) -> Result<Lai
 }
 
 /// The placement of a desk that is not there. Should it be there by the time of the decision, no schedule has this revision,
-/// so that it is placed anew.
+/// so that it is placed again.
 fn nowhere(first: Placement) -> Placement {
     Placement {
         schedule_revision: 0,

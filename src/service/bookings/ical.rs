@@ -1,4 +1,4 @@
-//! Calendars as text: the part of iCalendar (RFC 5545) that bookings need.
+//! iCalendar (RFC 5545) output: the part that bookings need.
 //!
 //! It is written here and not taken from a library, because little is needed: events with times in UTC (so no time-zone
 //! component), no recurrences, nothing that is parsed. What must be right is told by the RFC in three sentences: lines
@@ -21,7 +21,6 @@ pub struct Calendar {
     pub name: String,
     /// What a program that gets it by mail is to do with it; `None` for what is fetched.
     pub method: Option<Method>,
-    /// The events.
     pub events: Vec<Event>,
 }
 
@@ -32,19 +31,13 @@ pub struct Event {
     pub uid: String,
     /// Grows with each change.
     pub sequence: u32,
-    /// When it was last changed.
     pub changed_at: Instant,
-    /// When it was made.
     pub created_at: Instant,
-    /// From when to when.
     pub interval: Interval,
     /// What it is, on one line.
     pub summary: String,
-    /// Where.
     pub location: String,
-    /// More about it.
     pub description: String,
-    /// Whether it takes place.
     pub status: Status,
     /// Who sends it to whom, where it is sent.
     pub parties: Option<Parties>,
@@ -53,9 +46,7 @@ pub struct Event {
 /// Who sends an event to whom, by address.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Parties {
-    /// From whom it is.
     pub organizer: String,
-    /// Whom it is for.
     pub attendee: String,
 }
 
@@ -69,7 +60,6 @@ pub enum Method {
 }
 
 impl Method {
-    /// Its name.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -82,9 +72,7 @@ impl Method {
 /// Whether an event takes place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Status {
-    /// It does.
     Confirmed,
-    /// Not any more.
     Cancelled,
 }
 

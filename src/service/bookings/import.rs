@@ -16,14 +16,12 @@ use crate::{
     failure::unexpected, spaces::schedule::Schedule,
 };
 
-/// A booking to bring in.
+/// One row of an import.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ImportLine {
-    /// For whom: an id or an e-mail.
+    /// For whom: an id or an email.
     pub user: String,
-    /// Which desk.
     pub desk: DeskId,
-    /// From when.
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
@@ -44,10 +42,10 @@ pub struct Imported {
 type OnGrid = Result<(Interval, u16, LocalStart), Failure>;
 
 impl Service {
-    /// Brings in many bookings of one space; rows that the state machine refuses are left out.
+    /// Imports many bookings into one space; rows that the state machine refuses are left out.
     ///
     /// # Errors
-    /// Where the space or a user is not known, a row does not lie on the grid, or it could not be decided.
+    /// Fails if the space or a user is not known or a row does not lie on the grid.
     pub async fn import(
         &self,
         admin: &Admin,

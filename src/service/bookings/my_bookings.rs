@@ -1,4 +1,4 @@
-//! A user's own bookings with the places where they are, as the pages show them.
+//! A user's bookings and waitlist entries, joined with their space, hall and desk for the pages.
 
 use std::collections::{BTreeMap, btree_map::Entry};
 
@@ -18,22 +18,16 @@ use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
 pub struct Placed {
     /// The booking.
     pub shown: Shown,
-    /// Its space.
     pub space: Space,
-    /// The name of its hall.
     pub hall: Hall,
-    /// Its desk.
     pub desk: Desk,
 }
 
-/// An entry of a waiting list and where its desk would be.
+/// An entry of a waitlist and where its desk would be.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PlacedWait {
-    /// The entry.
     pub waiting: Waiting,
-    /// Its space.
     pub space: Space,
-    /// Its hall.
     pub hall: Hall,
     /// The one desk that would do, if it is one.
     pub desk: Option<Desk>,
@@ -53,9 +47,6 @@ impl Placed {
 
 impl Service {
     /// The caller's bookings with their places, newest first, and where the next page begins.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn placed_bookings(
         &self,
         caller: &Caller,
@@ -77,7 +68,7 @@ impl Service {
     /// A booking of the caller's, or any for an administrator, with its place.
     ///
     /// # Errors
-    /// Where there is none that the caller may know of.
+    /// Fails if there is none that the caller may know of.
     pub async fn placed_booking(
         &self,
         caller: &Caller,
@@ -93,9 +84,6 @@ impl Service {
     }
 
     /// Whose a booking is, as this node knows the account. It is told to who manages the bookings of its space.
-    ///
-    /// # Errors
-    /// Where the state cannot be read.
     pub fn whose(&self, caller: &Caller, booking: &Booking) -> Result<Option<User>, Failure> {
         if !caller.manages(booking.space) {
             return Ok(None);
@@ -105,9 +93,6 @@ impl Service {
     }
 
     /// Bookings that were just shown, with their places. Desks are never removed, so this node's state will do.
-    ///
-    /// # Errors
-    /// Where the state cannot be read.
     pub async fn with_places(&self, shown: Vec<Shown>) -> Result<Vec<Placed>, Failure> {
         let placed = self.look(|view| {
             let mut places = Places::default();
@@ -118,9 +103,6 @@ impl Service {
     }
 
     /// What the caller waits for, oldest first, with the places.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn placed_waits(
         &self,
         caller: &Caller,
@@ -136,9 +118,6 @@ impl Service {
     }
 
     /// A desk and its space, as this node knows them.
-    ///
-    /// # Errors
-    /// Where the state cannot be read.
     pub async fn placed_desk(&self, desk: DeskId) -> Result<Option<(Desk, Space)>, Failure> {
         let found = self.look(|view| {
             let desk = query::desk(view.store, desk)?;
@@ -149,9 +128,6 @@ impl Service {
     }
 
     /// What stands on a desk, as this node knows it.
-    ///
-    /// # Errors
-    /// Where the state cannot be read.
     pub async fn desk_label(&self, desk: DeskId) -> Result<Option<String>, Failure> {
         let label = |view: &ReadView<'_>| query::desk(view.store, desk).map(|desk| desk.label);
         Ok(self.look(label)?.value.map(String::from))

@@ -1,7 +1,7 @@
-//! Bookings that were made under other hours than a space has now.
+//! Counts the bookings that lie outside a space's current opening hours.
 //!
 //! A change of opening hours, closures or the time zone cancels nothing: whoever made it decides what becomes of the bookings
-//! that it leaves on closed days and outside the hours. So they have to be told which there are. That is counted anew whenever
+//! that it leaves on closed days and outside the hours. So they have to be told which there are. That is counted again whenever
 //! it is asked for, from the sheets of the days to come, and no booking is read for it.
 
 use std::collections::BTreeMap;
@@ -34,14 +34,12 @@ pub struct OutsideHours {
 /// Those of one date.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Day {
-    /// How many.
     pub bookings: usize,
     /// Whether the space is closed all day.
     pub closed: bool,
 }
 
 impl OutsideHours {
-    /// How many there are.
     #[must_use]
     pub fn count(&self) -> usize {
         self.days.values().map(|day| day.bookings).sum()
@@ -52,7 +50,7 @@ impl Service {
     /// The bookings of a space that its hours and closures of today leave standing where it is closed.
     ///
     /// # Errors
-    /// Where the space is not known, is not theirs to manage, or the state cannot be had that fresh.
+    /// Fails if the space is not known or is not theirs to manage.
     pub async fn outside_hours(
         &self,
         staff: &Staff,

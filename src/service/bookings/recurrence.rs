@@ -1,5 +1,5 @@
-//! When a series repeats: which recurrence rules of iCalendar (RFC 5545, section 3.3.10) are understood, and on which local dates
-//! they fall. Reading them and counting is done by the `rrule` library; what is ours is how much of it a series may say.
+//! Recurrence rules of a series: the supported subset of RRULE (RFC 5545, section 3.3.10), and the local dates on which a rule
+//! falls. The `rrule` library parses and expands the rules; this module limits what they may say.
 //!
 //! That much: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST=MO`, and `COUNT` or `UNTIL` as a date or in
 //! UTC. A first date that the weekdays leave out is left out, and `COUNT` counts what is booked.
@@ -91,7 +91,6 @@ impl Pattern {
         })
     }
 
-    /// How it ends.
     #[must_use]
     pub const fn ends(self) -> Ends {
         self.ends

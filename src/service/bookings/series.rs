@@ -1,4 +1,4 @@
-//! Series: one desk again and again, at the same time by the clock on the wall.
+//! Recurring bookings (series): one desk on many dates, at the same local time.
 //!
 //! A rule is turned into moments here, with the time-zone data that is compiled in: each time is placed for itself, so that
 //! half past nine stays half past nine when clocks change, and midnight to six ends at six, an hour shorter or longer on the night
@@ -35,13 +35,11 @@ use crate::{
 pub struct NewSeries {
     /// For whom, if not for the caller.
     pub user: Option<UserId>,
-    /// Which desk.
     pub desk: DeskId,
     /// When the first time starts, if the pattern falls on that date.
     pub starts_at: Instant,
     /// When that ends; one slot if left out.
     pub ends_at: Option<Instant>,
-    /// When it repeats.
     pub pattern: Pattern,
     /// Local dates that are left out.
     pub except: BTreeSet<LocalDate>,
@@ -52,9 +50,7 @@ pub struct NewSeries {
 /// A series as it is shown.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownSeries {
-    /// The series.
     pub series: Series,
-    /// In whose local time.
     pub time_zone: TimeZoneName,
     /// Its bookings, in order of time as it was made.
     pub bookings: Vec<Shown>,
@@ -90,7 +86,7 @@ impl Service {
     /// nothing.
     ///
     /// # Errors
-    /// Where it is not the caller's, none can be given up, or it could not be decided.
+    /// Fails if it is not the caller's or none can be given up.
     pub async fn cancel_series(
         &self,
         caller: &Caller,
@@ -106,7 +102,7 @@ impl Service {
     /// A series of the caller's, or any for an administrator.
     ///
     /// # Errors
-    /// Where there is none that the caller may know of.
+    /// Fails if there is none that the caller may know of.
     pub async fn series(
         &self,
         caller: &Caller,

@@ -1,4 +1,4 @@
-//! Free desks near each other, for people who want to sit together.
+//! Suggestions of free desks near each other, for a group booking.
 //!
 //! A desk is free here if every rule that is not about a person would let it be booked. That is said by the state machine's own
 //! rules, over the state that is looked at; nothing is promised. Quotas and other bookings of those who will sit there are
@@ -22,16 +22,13 @@ use crate::{
     spaces::{availability::Wanted, schedule::Schedule},
 };
 
-/// What is asked for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Seats {
     /// The space, by id or slug.
     pub space: String,
-    /// From when.
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
-    /// How many desks.
     pub seats: usize,
     /// Only in this hall, by id or name.
     pub hall: Option<String>,
@@ -41,12 +38,9 @@ pub struct Seats {
     pub features: BTreeSet<Slug>,
 }
 
-/// What is suggested.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Suggested {
-    /// The space.
     pub space: Space,
-    /// When.
     pub interval: Interval,
     /// How many desks are free then.
     pub free: usize,
@@ -57,9 +51,7 @@ pub struct Suggested {
 /// Some desks of one hall that are free and near each other.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Suggestion {
-    /// The hall's name.
     pub hall: Name,
-    /// The desks.
     pub desks: Vec<Desk>,
     /// The sum of the distances between any two of them, in plan units.
     pub spread: u64,
@@ -69,7 +61,7 @@ impl Service {
     /// Some sets of free desks that are near each other.
     ///
     /// # Errors
-    /// Where there is no such space, the interval is none, or the state cannot be had that fresh.
+    /// Fails if there is no such space or the interval is none.
     pub async fn suggest(
         &self,
         caller: &Caller,

@@ -1,7 +1,7 @@
-//! The waiting list: joining, leaving, confirming, reading, and placing lists anew when schedules change.
+//! The waitlist: joining, leaving, confirming, reading, and re-resolving entries when a schedule changes.
 //!
 //! As with bookings, what an entry needs of local time is computed here and travels with the revision of the schedule by which
-//! it was computed. When that changes, the leader places the entries anew.
+//! it was computed. When that changes, the leader places the entries again.
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Outcome, Placement,
@@ -31,7 +31,6 @@ pub struct NewWait {
     pub wanted: Wish,
     /// Only those that have all of these.
     pub features: BTreeSet<Slug>,
-    /// From when.
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
@@ -42,7 +41,6 @@ pub struct NewWait {
 /// Which desks would do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Wish {
-    /// This one.
     Desk(DeskId),
     /// Any of a zone.
     Zone(ZoneId),
@@ -54,7 +52,7 @@ impl Service {
     /// Waits for a desk that is not free. The space need not be named; where it is, it must be that of what is wanted.
     ///
     /// # Errors
-    /// Where a desk is free, the rules say no to the interval or the user, or it could not be decided.
+    /// Fails if a desk is free, the rules say no to the interval or the user.
     pub async fn join_waitlist(
         &self,
         caller: &Caller,
@@ -125,14 +123,15 @@ impl Service {
             .map_err(|error| Failure::from(error).after())?;
         let seen = self.look(|view| query::waiting(view.store, wait));
         let value = seen.map_err(Failure::after)?.value;
-        let value = value.ok_or(Failure::Internal("a list's space is not there").after())?;
+        let value =
+            value.ok_or(Failure::Internal("a waitlist entry's space is missing").after())?;
         Ok(Indexed { value, index })
     }
 
     /// Waits no longer; what is held is given back.
     ///
     /// # Errors
-    /// Where there is no such entry that the caller may know of, or it could not be decided.
+    /// Fails if there is no such entry that the caller may know of.
     pub async fn leave_waitlist(
         &self,
         caller: &Caller,
@@ -147,7 +146,7 @@ impl Service {
     /// Takes what is held.
     ///
     /// # Errors
-    /// Where there is no such entry that the caller may know of, nothing is held for it, or it could not be decided.
+    /// Fails if there is no such entry that the caller may know of or nothing is held for it.
     pub async fn confirm_hold(
         &self,
         caller: &Caller,
@@ -161,9 +160,6 @@ impl Service {
     }
 
     /// What the caller waits for, oldest first.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn waitlist(
         &self,
         caller: &Caller,
@@ -178,7 +174,7 @@ impl Service {
     /// An entry of the caller's, or any of a space whose bookings are the caller's to manage: of whoever may end it.
     ///
     /// # Errors
-    /// Where there is none that the caller may know of.
+    /// Fails if there is none that the caller may know of.
     pub async fn waiting(
         &self,
         caller: &Caller,
@@ -194,18 +190,21 @@ impl Service {
         seen.await?.found_or(Failure::NotFound("waitlist entry"))
     }
 
-    /// Places the entries anew that rest on a schedule of before. For the leader, again and again.
+    /// Re-resolves the waitlist entries that rest on an outdated schedule. The leader calls this periodically.
     pub async fn place_lists_anew(&self) {
         for _ in 0..CATCH_UP_TRIES {
             let Some(command) = self.replacing() else {
                 return;
             };
-            let write = Write::unkeyed(&Context::new("waiting lists"));
+            let write = Write::unkeyed(&Context::new("waitlists"));
             let replaced = self.propose(Actor::System, &write, command);
             let index = match replaced.await {
                 Ok(proposed) => proposed.index,
                 Err(failure) => {
-                    tracing::debug!(?failure, "a waiting list was not placed anew now");
+                    tracing::debug!(
+                        ?failure,
+                        "re-resolving a waitlist failed; it will be retried"
+                    );
                     return;
                 }
             };
@@ -217,8 +216,8 @@ impl Service {
         }
     }
 
-    /// The next step of placing lists anew, if there is one that this node can take. A list that it cannot place now does not
-    /// keep the others from being placed.
+    /// The next command that re-resolves a waitlist, if this node can make one. A waitlist that it cannot resolve now does not
+    /// hold up the others.
     fn replacing(&self) -> Option<Command> {
         let seen = self.look(|view| {
             let mut spaces = query::outdated_lists(view.store).into_iter();
@@ -238,21 +237,21 @@ fn replacing_in(view: &ReadView<'_>, space: SpaceId) -> Option<Command> {
     };
     let waits: Vec<_> = waits.into_iter().filter_map(anew).collect();
     if waits.is_empty() && !is_done {
-        tracing::warn!(space = %space.id, "a waiting list cannot be placed by this node");
+        tracing::warn!(space = %space.id, "this node cannot re-resolve a waitlist");
         return None;
     }
     let space = space.id;
     Some(Command::ResolveWaitlist { space, waits })
 }
 
-/// What a try to place an entry anew settles: its placements, or for good that there are none. Nothing where only this node
-/// cannot tell: one of another release may know a time zone that this one does not, and must not be robbed of the entry.
+/// The result of re-resolving an entry: its placements, or that it definitely has none. `None` if only this node cannot tell: a
+/// node of another release may know the time zone, so the entry must not be dropped.
 fn settled(placed: Result<ZonePlacements, Failure>) -> Option<Option<ZonePlacements>> {
     match placed {
         Ok(placements) => Some(Some(placements)),
         Err(Failure::Fields(_)) => Some(None),
         Err(failure) => {
-            tracing::debug!(?failure, "an entry of a waiting list cannot be placed now");
+            tracing::debug!(?failure, "a waitlist entry cannot be resolved now");
             None
         }
     }

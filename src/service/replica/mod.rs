@@ -1,4 +1,4 @@
-//! What the service layer needs of a node, and nothing more.
+//! The interface between the service layer and a node: proposing, reading and cluster control.
 //!
 //! A [`Replica`] takes a command as bytes, has it replicated and decided, and gives the reply back; it lets the local
 //! state be read, and says how far and how fresh that state is. It is implemented over consensus by the node, and by
@@ -217,7 +217,6 @@ pub struct ClusterView {
     pub state: String,
     /// The leader as far as this node knows.
     pub leader: Option<u64>,
-    /// The current term.
     pub term: u64,
     /// The last log index of this node.
     pub last_log: u64,
@@ -283,7 +282,6 @@ impl Upgrade {
 /// One member of the cluster as another sees it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct NodeView {
-    /// The node's id.
     pub id: u64,
     /// `host:port` where it serves clients.
     pub http: String,
@@ -291,7 +289,6 @@ pub struct NodeView {
     pub peer: String,
     /// `leader`, `follower`, `candidate`, `learner`, `stopped`, or `unknown` where it did not answer.
     pub state: String,
-    /// Whether it votes.
     pub voter: bool,
     /// Whether it was heard of lately.
     pub up: bool,

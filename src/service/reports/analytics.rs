@@ -1,4 +1,4 @@
-//! What was booked of a space, month by month: occupancy by desk, zone, hour and weekday, lead times, no-shows, cancellations.
+//! Usage statistics of a space by month: occupancy by desk, zone, hour and weekday, lead times, no-shows, cancellations.
 //!
 //! The state machine has counted all of it, by desk and local month; here the records of the months asked for are added
 //! up, and set against the minutes for which the space could have been booked. Those are worked out from the opening hours
@@ -24,7 +24,6 @@ use crate::{
     spaces::schedule::Schedule,
 };
 
-/// What is asked for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Wanted {
     /// The first month.
@@ -40,7 +39,6 @@ pub struct Wanted {
 /// What was booked, of what could have been.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Use {
-    /// What was booked.
     pub counts: Counts,
     /// What could have been.
     pub open: OpenMinutes,
@@ -49,7 +47,6 @@ pub struct Use {
 /// Minutes for which desks could have been booked.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct OpenMinutes {
-    /// All of them.
     pub all: u64,
     /// The same by weekday, Monday first.
     pub by_weekday: [u64; 7],
@@ -60,39 +57,28 @@ pub struct OpenMinutes {
 /// A desk and its use.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeskUse {
-    /// The desk.
     pub desk: Desk,
-    /// Its use.
     pub usage: Use,
 }
 
 /// A zone, or what of a hall is in none, and its use.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ZoneUse {
-    /// The hall.
     pub hall: HallId,
-    /// What the hall is called.
     pub hall_name: Name,
     /// The zone's id and name; `None` for desks without one.
     pub zone: Option<(ZoneId, Name)>,
-    /// How many desks.
     pub desks: usize,
-    /// Its use.
     pub usage: Use,
 }
 
 /// The use of a space, or of a part of it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Analytics {
-    /// The space.
     pub space: Space,
-    /// From which month.
     pub from: Month,
-    /// To which.
     pub to: Month,
-    /// All together.
     pub total: Use,
-    /// By month.
     pub months: Vec<(Month, Use)>,
     /// By zone: halls in order of age, zones in order of theirs, what is in none last.
     pub zones: Vec<ZoneUse>,
@@ -123,7 +109,7 @@ impl Service {
     /// The use of a space, by id or slug, over some months.
     ///
     /// # Errors
-    /// Where there is no such space, the months are too many or none, or the state cannot be had that fresh.
+    /// Fails if there is no such space, the months are too many or none.
     pub async fn analytics(
         &self,
         admin: &Admin,
@@ -134,7 +120,7 @@ impl Service {
         let seen = self.read_as_admin_at(admin, consistency, |view| layout(view.store, space));
         let Indexed { value, index } = seen.await?;
         let mut material = value.ok_or(Failure::NotFound("space"))?;
-        // Commits wait for who looks at the state, so each month is a look of its own, never an older one than the last. A
+        // Commits wait for the viewer at the state, so each month is a look of its own, never an older one than the last. A
         // booking that is moved from one month to another in between may be counted in both, or in neither.
         for month in wanted.months() {
             let look =
@@ -152,7 +138,7 @@ impl Service {
 /// The use of a space as a store has it.
 ///
 /// # Errors
-/// Where there is no such space, or its time zone is not known.
+/// Fails if there is no such space, or its time zone is not known.
 pub fn analyse(store: &dyn Store, space: &str, wanted: &Wanted) -> Result<Analytics, Failure> {
     let mut material = layout(store, space).ok_or(Failure::NotFound("space"))?;
     for month in wanted.months() {

@@ -1,4 +1,4 @@
-//! Who did what when, and the proof that none of it was altered: for administrators.
+//! The audit log for administrators: listing ledger records and verifying their hash chain.
 
 use mesto_booking::{
     Actor,
@@ -23,7 +23,7 @@ pub struct AuditWanted {
     pub actor: Option<WantedActor>,
     /// About this booking.
     pub booking: Option<BookingId>,
-    /// About this account, by id or e-mail.
+    /// About this account, by id or email.
     pub account: Option<String>,
     /// Of this kind.
     pub kind: Option<String>,
@@ -33,14 +33,12 @@ pub struct AuditWanted {
     pub to: Option<u64>,
     /// The last one that was looked at for the page before.
     pub before: Option<Place>,
-    /// How many.
     pub limit: usize,
 }
 
-/// Who did it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum WantedActor {
-    /// A user, by id or e-mail.
+    /// A user, by id or email.
     User(String),
     /// Whoever held the operator's token.
     Operator,
@@ -51,7 +49,6 @@ pub enum WantedActor {
 /// A record, with what there is to show of it now.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownRecord {
-    /// The record.
     pub record: Record,
     /// Who did it, as the account is now.
     pub user: Option<User>,
@@ -82,7 +79,7 @@ impl Service {
     /// What was done, the newest first, and where the next page begins.
     ///
     /// # Errors
-    /// Where the space or the user is not known, or the state cannot be had that fresh.
+    /// Fails if the space or the user is not known.
     pub async fn audit(
         &self,
         admin: &Admin,
@@ -96,7 +93,7 @@ impl Service {
     /// Recomputes the chain from where a walk has come to, over a bounded number of records.
     ///
     /// # Errors
-    /// Where the state cannot be had that fresh. A broken chain is an answer.
+    /// Fails if the state is not available at that consistency. A broken chain is an answer.
     pub async fn prove(
         &self,
         admin: &Admin,

@@ -1,4 +1,4 @@
-//! Which desks of a space are free when, on one local day.
+//! Availability: the free desks and slots of a space on one local day, with a cache of responses.
 //!
 //! A slot that has started is not offered, and a desk without a free slot is left out. Nothing here promises that a
 //! free slot can be booked: that is decided when someone tries. Nor does it know who asks: a slot that the buffer around
@@ -31,7 +31,6 @@ use crate::{
     cache::{Basis, Cached, Text},
 };
 
-/// What is asked for.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Wanted {
     /// The local date.
@@ -48,7 +47,6 @@ pub struct Wanted {
     pub features: BTreeSet<Slug>,
 }
 
-/// What is free.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Availability {
     /// The space.
@@ -152,11 +150,11 @@ impl Wanted {
 }
 
 impl Service {
-    /// What is free in a space, named by id or slug, as `show` writes it. The answer is kept, so whoever asks must have it
-    /// written alike.
+    /// The availability of a space, by id or slug, as `show` serializes it. The bytes are cached, so every caller must pass the
+    /// same `show`.
     ///
     /// # Errors
-    /// Where there is no such space, hall or zone, or the state cannot be had that fresh.
+    /// Fails if there is no such space, hall or zone.
     pub async fn availability(
         &self,
         consistency: Consistency,
@@ -203,7 +201,7 @@ enum Found {
 /// A question: the space as it was named, and the rest.
 type Question = (String, Wanted);
 
-/// The answers that were given lately.
+/// Recent availability responses.
 pub(crate) struct Answers(Cache<Question, Cached, Cost>);
 
 impl Answers {
@@ -213,7 +211,7 @@ impl Answers {
     }
 }
 
-/// What an answer and its question take, in bytes; by and large.
+/// The approximate size of a cache entry, in bytes.
 #[derive(Clone)]
 struct Cost;
 
@@ -229,7 +227,7 @@ impl Weighter<Question, Cached> for Cost {
     }
 }
 
-/// What a desk's zone makes of the space.
+/// A space's slots and rules as they apply in one zone.
 pub(crate) struct Variant {
     /// The slots that its desks may be had for.
     pub(crate) slots: BTreeSet<Slot>,
@@ -251,7 +249,6 @@ pub(crate) struct Sheets<'a> {
 /// What keeps a slot of a desk from being had.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Hold {
-    /// Nothing.
     Free,
     /// The desk's zone has no such slot.
     NotOffered,

@@ -1,4 +1,4 @@
-//! Blocking desks for a while: making, listing, removing blocks. For administrators and the front desk of the space.
+//! Desk blocks: creating, listing and removing them. For administrators and the front desk of the space.
 
 use mesto_booking::{
     Command, Outcome,
@@ -16,7 +16,6 @@ use crate::{Consistency, Failure, Indexed, Proposed, Service, Staff, Write, fail
 /// A block to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewBlock {
-    /// Which desks, when, why.
     pub draft: BlockDraft,
     /// Whether bookings in the way are cancelled.
     pub cancel_bookings: bool,
@@ -25,9 +24,7 @@ pub struct NewBlock {
 /// A block, in its space's time zone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownBlock {
-    /// The block.
     pub block: Block,
-    /// The space's time zone.
     pub time_zone: TimeZoneName,
 }
 
@@ -35,8 +32,7 @@ impl Service {
     /// Blocks desks of a space, named by id or slug; answers how many bookings were cancelled for it.
     ///
     /// # Errors
-    /// Where bookings stand in the way that are not to be, or cannot be, cancelled; where the space or a desk is not
-    /// known; or where it could not be decided.
+    /// Fails if bookings stand in the way that are not to be, or cannot be, cancelled; if the space or a desk is not known.
     pub async fn create_block(
         &self,
         staff: &Staff,
@@ -88,7 +84,7 @@ impl Service {
     /// Removes a block; its desks can be booked again, as far as no other block holds them.
     ///
     /// # Errors
-    /// Where the space or the block is not known, or it could not be decided.
+    /// Fails if the space or the block is not known.
     pub async fn delete_block(
         &self,
         staff: &Staff,
@@ -108,9 +104,6 @@ impl Service {
     }
 
     /// The blocks of a space, oldest first, with those that ended not long ago, and where the next page begins.
-    ///
-    /// # Errors
-    /// Where there is no such space, or the state cannot be had that fresh.
     pub async fn blocks(
         &self,
         staff: &Staff,
@@ -131,9 +124,6 @@ impl Service {
     }
 
     /// The blocks of a space that have not ended, those that end first first, and where the next page begins.
-    ///
-    /// # Errors
-    /// Where there is no such space, or the state cannot be had that fresh.
     pub async fn blocks_to_end(
         &self,
         staff: &Staff,

@@ -1,7 +1,7 @@
-//! One local day of a space as people look at it: every desk, every slot, and what it is to them.
+//! The day view of a space: the state of every slot of every desk, for one viewer.
 //!
 //! This is the availability (whose judgement of a slot it shares) with what that leaves out: what is taken, blocked or
-//! over, and what is the looker's own. Like it, it promises nothing.
+//! over, and what is the viewer's own. Like it, it promises nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,21 +27,19 @@ use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
 /// How many days after the wanted one are looked through for one with a slot that has not started.
 const DAYS_LOOKED_AHEAD: usize = 14;
 
-/// Which day.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Which {
-    /// This one.
     On(LocalDate),
     /// The first from today on with a slot that can still be booked.
     Next,
 }
 
-/// What a slot of a desk is to whoever looks.
+/// What a slot of a desk is to the viewer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cell {
     /// It can be had, as far as this can tell.
     Free,
-    /// The looker has it.
+    /// The viewer has it.
     Mine(BookingId),
     /// Someone else has it.
     Taken,
@@ -56,17 +54,13 @@ pub enum Cell {
 /// A local day of a space.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Day {
-    /// The space.
     pub space: Space,
-    /// Its halls.
     pub halls: Vec<Hall>,
-    /// Which day this is.
     pub date: LocalDate,
     /// Today, in the space.
     pub today: LocalDate,
     /// The last day that can be booked, by the space's own rules.
     pub last: LocalDate,
-    /// Now.
     pub now: Instant,
     /// What starts earlier can be booked nowhere in the space any more.
     pub bookable: Instant,
@@ -100,9 +94,6 @@ impl Day {
 
 impl Service {
     /// A local day of a space, named by id or slug. What the booking `moving` has counts as free.
-    ///
-    /// # Errors
-    /// Where there is no such space, or the state cannot be had that fresh.
     pub async fn day(
         &self,
         caller: Option<&Caller>,

@@ -1,4 +1,4 @@
-//! Live changes of a space, without gaps.
+//! Event streams: the live changes of a space, without gaps.
 //!
 //! Apply writes what it does into one ledger, with the log index that brought it about. A stream first reads what is stored
 //! after the index where its client was, then follows what comes. For the second part there is one feeder a space,
@@ -39,11 +39,8 @@ const FEEDER_LOOK: Duration = Duration::from_secs(5);
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Item {
     /// The stream has begun; the client has seen everything up to this index.
-    Ready {
-        /// The index.
-        index: u64,
-    },
-    /// The client has missed more than is read again: it must look at everything anew.
+    Ready { index: u64 },
+    /// The client has missed more than is read again: it must look at everything again.
     Reset {
         /// The index from which on nothing will be missed.
         index: u64,
@@ -57,7 +54,6 @@ pub enum Item {
 pub struct Change {
     /// The log index.
     pub index: u64,
-    /// When.
     pub at: Instant,
     /// What, in order.
     pub kinds: Vec<EventKind>,
@@ -121,10 +117,10 @@ impl Events {
 
 impl Service {
     /// Follows a space, named by id or slug, from `after` on, or from now. Only what is linearizable can tell an index from
-    /// the future from one that this node has not reached; a local look takes it for the first, and the stream begins anew.
+    /// the future from one that this node has not reached; a local look takes it for the first, and the stream begins again.
     ///
     /// # Errors
-    /// Where there is no such space, too many streams are open, or the state cannot be read.
+    /// Fails if there is no such space or too many streams are open.
     pub async fn follow(
         self: &Arc<Self>,
         space: &str,

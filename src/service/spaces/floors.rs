@@ -1,4 +1,4 @@
-//! Halls with all that is in them, one at a time: what an editor of floor plans reads and saves.
+//! Editing a space in parts: its details, one hall's floor plan, or one desk.
 //!
 //! A floor is put in one step, all of it or nothing, and its version covers its desks: see the state machine's
 //! `PutFloor`.
@@ -18,15 +18,13 @@ use crate::{
     failure::unexpected, write::concluded,
 };
 
-/// How often a change of a space is tried anew because somebody else has changed it in between.
+/// How often a change of a space is tried again because somebody else has changed it in between.
 const ATTEMPTS: u8 = 8;
 
 /// A hall with its desks, and the rules of its zones that have some of their own.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Floor {
-    /// The hall.
     pub hall: Hall,
-    /// Its desks.
     pub desks: Vec<Desk>,
     /// The rules of zones, of this hall and of others.
     pub zone_rules: BTreeMap<ZoneId, ZoneRules>,
@@ -35,19 +33,13 @@ pub struct Floor {
 /// A space, and how much is in it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SpaceCounts {
-    /// The space.
     pub space: Space,
-    /// How many halls it has.
     pub halls: usize,
-    /// How many desks.
     pub desks: usize,
 }
 
 impl Service {
     /// Spaces with how much is in them, oldest first.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn counted_spaces(
         &self,
         admin: &Admin,
@@ -71,10 +63,10 @@ impl Service {
     }
 
     /// Changes some of what an administrator sets about a space, and leaves the rest as it is. Without an expected
-    /// revision it is tried anew where somebody else changes the space in between.
+    /// revision it is tried again where somebody else changes the space in between.
     ///
     /// # Errors
-    /// Where there is no such space, the change makes no sense, or it could not be decided.
+    /// Fails if there is no such space or the change makes no sense.
     pub async fn change_space(
         &self,
         admin: &Admin,
@@ -137,9 +129,6 @@ impl Service {
     }
 
     /// A whole space, by id or slug, for an administrator.
-    ///
-    /// # Errors
-    /// Where there is none, or the state cannot be had that fresh.
     pub async fn exported_space(
         &self,
         admin: &Admin,
@@ -153,9 +142,6 @@ impl Service {
     }
 
     /// A hall of a space with all that is in it, by id or name.
-    ///
-    /// # Errors
-    /// Where there is none, or the state cannot be had that fresh.
     pub async fn floor(
         &self,
         admin: &Admin,
@@ -176,7 +162,7 @@ impl Service {
     /// then.
     ///
     /// # Errors
-    /// Where the space or the hall is not known, the hall has another version, or it could not be decided.
+    /// Fails if the space or the hall is not known or the hall has another version.
     pub async fn put_floor(
         &self,
         admin: &Admin,
@@ -220,9 +206,6 @@ impl Service {
     }
 
     /// A desk.
-    ///
-    /// # Errors
-    /// Where there is none, or the state cannot be had that fresh.
     pub async fn desk(
         &self,
         admin: &Admin,
@@ -236,9 +219,6 @@ impl Service {
     }
 
     /// Switches a desk on or off; its bookings stay.
-    ///
-    /// # Errors
-    /// Where there is none, or it could not be decided.
     pub async fn switch_desk(
         &self,
         admin: &Admin,

@@ -1,4 +1,4 @@
-//! Local time becomes UTC here, and nowhere else.
+//! A space's schedule: time zones, opening hours and slots. Local time becomes UTC here, and nowhere else.
 //!
 //! A space's grid is a list of slots: from each opening of a local day onwards, one slot after another, each exactly as
 //! long as the space says, up to the closing. The walk is made in real time, between the instants that the two local
@@ -42,7 +42,6 @@ pub struct Schedule<'a> {
 /// One cell of the grid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Slot {
-    /// From when to when.
     pub interval: Interval,
     /// The local time at which it starts, in minutes after midnight.
     pub local_minute: u16,
@@ -82,7 +81,7 @@ impl<'a> Schedule<'a> {
     /// The schedule of a space.
     ///
     /// # Errors
-    /// Where the compiled-in data does not know its time zone.
+    /// Fails if the compiled-in data does not know its time zone.
     pub fn of(space: &'a Space) -> Result<Self, Failure> {
         let zone = TimeZone::get(space.details.time_zone.as_str());
         let unknown = |_| Failure::Internal("the space's time zone is not known to this node");

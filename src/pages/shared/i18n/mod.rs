@@ -1,7 +1,8 @@
-//! What the pages say, in every language: Fluent messages, compiled in.
+//! i18n: the translations of the pages, as Fluent messages that are compiled in.
 //!
-//! `words/en.ftl` and `words/ru.ftl` hold the same messages, as do those of the administrators' pages beside them; tests see to that, and that every message which the sources
-//! name exists, and none is idle. Plural forms, and what else differs between languages, are the messages' affair.
+//! `en.ftl` and `ru.ftl` hold the same messages, as do `admin-en.ftl` and `admin-ru.ftl`. Tests check that, and that every
+//! message that the sources name exists and none is unused. Plural forms and other differences between languages belong in the
+//! messages.
 
 use std::sync::LazyLock;
 
@@ -87,7 +88,7 @@ impl Locale {
         say(self.language, id, &[])
     }
 
-    /// A message about the reader, or about somebody else whose affair the reader sees to, where there are words for that.
+    /// A message, in its `-of-guest` variant if it is about another user and that variant exists.
     #[must_use]
     pub fn say_of(&self, id: &str, is_anothers: bool) -> String {
         let of_guest = is_anothers.then(|| format!("{id}-of-guest"));
@@ -95,7 +96,7 @@ impl Locale {
         of_guest.unwrap_or_else(|| self.say(id))
     }
 
-    /// A message with what it speaks of.
+    /// A message with arguments.
     #[must_use]
     pub fn say_with(&self, id: &str, with: &[(&str, FluentValue<'_>)]) -> String {
         say(self.language, id, with)

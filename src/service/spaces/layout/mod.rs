@@ -1,4 +1,4 @@
-//! Spaces as people read them; `putting.rs` is how administrators lay them out.
+//! Reading spaces with their halls and desks, through the layout cache. `put.rs` writes them.
 
 mod put;
 
@@ -20,7 +20,6 @@ use crate::{Consistency, Failure, Indexed, ReadView, Service, limits::LAYOUT_CAC
 /// A space with its halls and their desks.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WholeSpace {
-    /// The space.
     pub space: Space,
     /// Its halls, each with its desks.
     pub halls: Vec<(Hall, Vec<Desk>)>,
@@ -28,7 +27,7 @@ pub struct WholeSpace {
     pub zone_rules: BTreeMap<ZoneId, ZoneRules>,
 }
 
-/// What was looked at lately, each with the log index at which it was read.
+/// Recently read layouts, each with the log index at which it was read.
 pub(crate) struct Layouts {
     /// Behind one lock: a cache in shards keeps nothing that is larger than a shard.
     spaces: Mutex<Cache<SpaceId, (Arc<WholeSpace>, u64), Cost>>,
@@ -57,7 +56,7 @@ impl Cost {
     }
 }
 
-// The largest space fits, with room for others: one that did not would be read anew for each look and each refusal.
+// The largest space fits, with room for others: one that did not would be read again for each look and each refusal.
 const _: () = assert!(
     Cost::of(
         MAX_HALLS_PER_SPACE,
@@ -80,9 +79,6 @@ impl WholeSpace {
 
 impl Service {
     /// Spaces, oldest first.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn spaces(
         &self,
         consistency: Consistency,
@@ -96,10 +92,7 @@ impl Service {
     }
 
     /// Whether not all spaces keep the same time, as this node knows them. Pages ask that of each time that they show, so the
-    /// answer is kept like a layout.
-    ///
-    /// # Errors
-    /// Where the state cannot be read.
+    /// answer is cached like a layout.
     pub fn has_time_zones(&self) -> Result<bool, Failure> {
         let seen = self.look(|view| {
             let changed = query::layouts_changed_at(view.store);
@@ -117,9 +110,6 @@ impl Service {
     }
 
     /// A space, by id or slug.
-    ///
-    /// # Errors
-    /// Where there is none, or the state cannot be had that fresh.
     pub async fn space(
         &self,
         consistency: Consistency,
@@ -137,7 +127,7 @@ impl Service {
         })
     }
 
-    /// A space as this very state has it. It is kept, since a layout is looked at far more often than it changes.
+    /// A space with its halls and desks, from this view. It is cached, since a layout is read far more often than it changes.
     pub(crate) fn whole_space(&self, view: &ReadView<'_>, id: SpaceId) -> Option<Arc<WholeSpace>> {
         let changed = query::layouts_changed_at(view.store);
         if let Some((kept, index)) = self.layouts.spaces.lock().get(&id)

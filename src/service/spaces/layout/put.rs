@@ -1,11 +1,11 @@
-//! Making a space what a document says.
+//! Creating or updating a whole space from a document.
 //!
 //! A whole space is put in several commands: the space, each hall, the desks page by page. Each is a step towards what
 //! the document says and none undoes another, so a document that was interrupted is finished by putting it again; what
 //! is already as it should be is not proposed.
 //!
 //! That names are unique is for the state machine to keep, since what was read here may be old when a step is decided: a
-//! step that would make what someone else has just made is refused, and it is looked for and put anew. With a client's
+//! step that would make what someone else has just made is refused, and it is looked for and put again. With a client's
 //! key each step has a key derived from it, by what the step is and which attempt, so that a retry gets each step's
 //! first answer. A step that had nothing to do is not remembered.
 
@@ -26,13 +26,12 @@ use mesto_booking::{
 use super::{WholeSpace, whole};
 use crate::{Admin, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected};
 
-/// How often one step is put anew because someone else had just made what it was to make.
+/// How often one step is put again because someone else had just made what it was to make.
 const ATTEMPTS: u8 = 8;
 
 /// A space as it should be.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SpacePlan {
-    /// The space itself.
     pub details: SpaceDetails,
     /// What the plan does not say: of a space that is there already, it stays.
     pub left_out: BTreeSet<Setting>,
@@ -43,11 +42,9 @@ pub struct SpacePlan {
 /// What a plan of a space may leave out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Setting {
-    /// The length of a slot.
     SlotMinutes,
     /// Dates without opening.
     Closures,
-    /// The limits of booking.
     Rules,
     /// Whether it takes bookings at all.
     Open,
@@ -58,7 +55,6 @@ pub enum Setting {
 pub struct HallPlan {
     /// Unique in the space.
     pub name: Name,
-    /// Its floor plan.
     pub plan: Plan,
     /// Zones to make or change, by name.
     pub zones: Vec<ZonePlan>,
@@ -88,7 +84,6 @@ pub struct DeskPlan {
     pub rotation_degrees: u16,
     /// The name of its zone.
     pub zone: Option<Name>,
-    /// What it has.
     pub features: BTreeSet<Slug>,
     /// Whether it can be booked.
     pub active: bool,
@@ -115,9 +110,6 @@ impl SpacePlan {
 
 impl HallPlan {
     /// Checks the bounds that the fields' types do not.
-    ///
-    /// # Errors
-    /// The first that is broken.
     pub fn validate(&self) -> Result<(), Invalid> {
         self.draft(None, |_| ZoneRules::default()).validate()?;
         self.desks
