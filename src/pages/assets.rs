@@ -1,9 +1,9 @@
 //! Static assets, compiled in: styles, scripts, fonts and images.
 //!
-//! Each is served under a name that holds a hash of its bytes, so that a browser may keep it for a year and a new version
-//! has a new address, and compressed once for those who take it so. The few whose address is fixed by others (the manifest, the service worker, icons) are checked with
-//! their `ETag`. What one asset says of another by its plain name is replaced by the hashed one here, in the order in
-//! which they are built: what is named must be built before.
+//! Each is compressed once, and served under a name that holds a hash of its bytes, so that a browser may keep it for a year
+//! and a new version has a new URL. The few with a fixed URL (the manifest, the service worker, icons) are revalidated by their
+//! `ETag`. A reference from one asset to another is rewritten to the hashed name, so an asset must be listed after those that
+//! it names.
 
 use std::{
     collections::BTreeMap,
@@ -44,9 +44,9 @@ struct Asset {
     kind: &'static str,
     bytes: Bytes,
     /// The gzip form; `None` if that is no smaller.
-    packed: Option<Bytes>,
+    compressed: Option<Bytes>,
     /// A weak ETag, since the compressed and the plain form share it.
-    tag: HeaderValue,
+    etag: HeaderValue,
 }
 
 struct Assets {
@@ -100,18 +100,18 @@ static ASSETS: LazyLock<Assets> = LazyLock::new(|| {
         by_address: BTreeMap::new(),
     };
     for (name, kind, source) in SOURCES {
-        let bytes = assets.completed(name, kind, source);
+        let bytes = assets.link_assets(name, kind, source);
         let hash = blake3::hash(&bytes).to_hex();
         let (stem, ending) = name.rsplit_once('.').unwrap_or((name, ""));
         // Fonts and images are already compressed.
         let is_text = !matches!(*kind, FONT | PNG);
-        let packed = is_text.then(|| gzip(&bytes, Compression::best())).flatten();
+        let compressed = is_text.then(|| gzip(&bytes, Compression::best())).flatten();
         let asset = Arc::new(Asset {
             address: format!("/assets/{stem}-{}.{ending}", &hash[..10]),
             kind,
             bytes,
-            packed,
-            tag: HeaderValue::try_from(format!("W/\"{}\"", &hash[..20]))
+            compressed,
+            etag: HeaderValue::try_from(format!("W/\"{}\"", &hash[..20]))
                 .expect("a hash is visible ASCII"),
         });
         assets.by_name.insert(name, Arc::clone(&asset));
@@ -123,7 +123,7 @@ static ASSETS: LazyLock<Assets> = LazyLock::new(|| {
 impl Assets {
     /// The bytes, with the addresses of the assets that they name. The tokens of the dark theme stand in two places of the
     /// style: for devices that prefer it and for readers who chose it.
-    fn completed(&self, name: &str, kind: &str, source: &'static [u8]) -> Bytes {
+    fn link_assets(&self, name: &str, kind: &str, source: &'static [u8]) -> Bytes {
         let is_text = !matches!(kind, FONT | PNG);
         let Some(text) = std::str::from_utf8(source).ok().filter(|_| is_text) else {
             return Bytes::from_static(source);
@@ -135,7 +135,7 @@ impl Assets {
             text = text.replace("/* dark.css */", &String::from_utf8_lossy(&dark.bytes));
         }
         if kind == STYLE {
-            text = squeezed(&text);
+            text = minify(&text);
         }
         for (other, asset) in &self.by_name {
             text = text.replace(&format!("\"./{other}\""), &format!("\"{}\"", asset.address));
@@ -145,7 +145,7 @@ impl Assets {
 }
 
 /// A style without its comments, and with one space or line break where there were several: nobody waits for them.
-fn squeezed(style: &str) -> String {
+fn minify(style: &str) -> String {
     let mut out = String::with_capacity(style.len());
     let parts = style.split("/*").enumerate().map(|(number, part)| {
         let after = part.split_once("*/").map(|(_, after)| after);
@@ -206,27 +206,27 @@ async fn hashed(Path(name): Path<String>, headers: HeaderMap) -> Response<Body> 
 }
 
 fn serve(asset: &Asset, headers: &HeaderMap, cache: &'static str) -> Response<Body> {
-    let known = etag::is_known(headers, &asset.tag);
-    let packed = asset.packed.as_ref().filter(|_| takes_gzip(headers));
+    let known = etag::is_known(headers, &asset.etag);
+    let compressed = asset.compressed.as_ref().filter(|_| takes_gzip(headers));
     let (status, body) = if known {
         (StatusCode::NOT_MODIFIED, Bytes::new())
     } else {
-        (StatusCode::OK, packed.unwrap_or(&asset.bytes).clone())
+        (StatusCode::OK, compressed.unwrap_or(&asset.bytes).clone())
     };
     let mut response = Response::new(Body::from(body));
     *response.status_mut() = status;
     let headers = response.headers_mut();
-    if asset.packed.is_some() {
+    if asset.compressed.is_some() {
         let vary = HeaderValue::from_static("Accept-Encoding");
         headers.insert(header::VARY, vary);
     }
-    if packed.is_some() && !known {
+    if compressed.is_some() && !known {
         let encoding = HeaderValue::from_static("gzip");
         headers.insert(header::CONTENT_ENCODING, encoding);
     }
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(asset.kind));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(cache));
-    headers.insert(header::ETAG, asset.tag.clone());
+    headers.insert(header::ETAG, asset.etag.clone());
     headers.insert(
         header::X_CONTENT_TYPE_OPTIONS,
         HeaderValue::from_static("nosniff"),

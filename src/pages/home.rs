@@ -10,14 +10,14 @@ use mesto_service::{
 };
 
 use crate::{
-    Shown, bookings,
+    PageResult, bookings,
     shared::{
         calls::read,
         context::{Member, PageContext},
-        layout::{Page, Place, icon},
+        layout::{NavItem, Page, icon},
         links,
     },
-    spaces::{Ask, Chosen, DeskState, View, draw},
+    spaces::{DayParams, DeskState, TimeRange, View, draw},
 };
 
 /// So many desks are offered at once.
@@ -25,11 +25,11 @@ const OFFERED: usize = 3;
 /// So many spaces are looked at.
 const SPACES: usize = 4;
 
-pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let service = ctx.service();
     let spaces = read(|consistency| service.spaces(consistency, None, SPACES)).await?;
     let mut days = Vec::new();
-    for space in &spaces.seen.value.items {
+    for space in &spaces.indexed.value.items {
         let local = mesto_service::Consistency::LOCAL;
         let slug = space.details.slug.as_str();
         let day = service.day(ctx.caller(), local, slug, Which::Next, None);
@@ -38,25 +38,28 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let locale = &ctx.locale;
     let main = match ctx.member() {
         Ok(member) => member_main(&ctx, member, &days).await?,
-        Err(_) => stranger_main(&ctx, &days, query.as_deref() == Some("done=erased")),
+        Err(_) => anonymous_main(&ctx, &days, query.as_deref() == Some("done=erased")),
     };
-    let page = Page::new(locale.say("start-title"), Place::Elsewhere, main);
-    Ok(page.seen(spaces.seen.index, spaces.stale).wide().show(&ctx))
+    let page = Page::new(locale.t("start-title"), NavItem::Elsewhere, main);
+    Ok(page
+        .at_index(spaces.indexed.index, spaces.stale)
+        .wide()
+        .show(&ctx))
 }
 
-fn stranger_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
+fn anonymous_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
     let locale = &ctx.locale;
     html! {
-        @if erased { div.banner.done role="status" { strong { (locale.say("done-erased")) } } }
+        @if erased { div.banner.done role="status" { strong { (locale.t("done-erased")) } } }
         div.hero {
             section {
-                h1 { (locale.say("hero")) }
-                p.lead { (locale.say("hero-why")) }
+                h1 { (locale.t("hero")) }
+                p.lead { (locale.t("hero-why")) }
                 div.actions {
-                    a.button.main href="/register" { (locale.say("register")) }
-                    a.button href="/sign-in" { (locale.say("sign-in")) }
+                    a.button.main href="/register" { (locale.t("register")) }
+                    a.button href="/sign-in" { (locale.t("sign-in")) }
                 }
-                p { a href="/find" { (locale.say("just-look")) } }
+                p { a href="/find" { (locale.t("just-look")) } }
             }
             (right_now(ctx, days))
         }
@@ -66,15 +69,15 @@ fn stranger_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
 /// The first hall as it is, for the next hours.
 fn right_now(ctx: &PageContext, days: &[Day]) -> Markup {
     let locale = &ctx.locale;
-    let ask = Ask::default();
+    let params = DayParams::default();
     let Some(day) = days.first() else {
         return html! {};
     };
     let view = View {
         ctx,
         day,
-        ask: &ask,
-        chosen: Chosen::of(&ask, day),
+        params: &params,
+        chosen: TimeRange::of(&params, day),
         moving: None,
     };
     let Some(hall) = view.hall().filter(|_| view.chosen.is_some()) else {
@@ -95,7 +98,7 @@ fn right_now(ctx: &PageContext, days: &[Day]) -> Markup {
 }
 
 /// From when to when, by the clock of the space.
-fn when(ctx: &PageContext, day: &Day, time: Chosen) -> String {
+fn when(ctx: &PageContext, day: &Day, time: TimeRange) -> String {
     let span = Interval::new(time.from, time.to);
     span.map_or_else(
         |_| String::new(),
@@ -107,27 +110,27 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     let locale = &ctx.locale;
     let caller = &member.caller;
     let service = ctx.service();
-    let active = bookings::upcoming(ctx, caller).await?.seen.value;
+    let active = bookings::upcoming(ctx, caller).await?.indexed.value;
     let newest = Listing {
         status: None,
         before: None,
         limit: 20,
     };
     let recent = read(|consistency| service.placed_bookings(caller, consistency, newest));
-    let recent = recent.await?.seen.value.0;
+    let recent = recent.await?.indexed.value.0;
     let booked: Vec<Interval> = active
         .iter()
         .map(|placed| placed.shown.details.booking.interval)
         .collect();
     let now = Instant::from_ms(service.now_ms());
     Ok(html! {
-        h1 { (locale.say_with("hello", &[("name", member.name.clone().into())])) }
+        h1 { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
         div.start {
             section.next {
-                h2 { (locale.say(if active.is_empty() { "nothing-next" } else { "next" })) }
-                @if active.is_empty() { p { (locale.say("nothing-next-why")) } }
+                h2 { (locale.t(if active.is_empty() { "nothing-next" } else { "next" })) }
+                @if active.is_empty() { p { (locale.t("nothing-next-why")) } }
                 ol.bookings { @for placed in active.iter().take(2) { (bookings::row(ctx, placed, now)) } }
-                @if active.len() > 2 { p { a href="/bookings" { (locale.say_with("all-upcoming", &[("count", active.len().into())])) } } }
+                @if active.len() > 2 { p { a href="/bookings" { (locale.t_with("all-upcoming", &[("count", active.len().into())])) } } }
             }
             div.offers-of { @for day in days { (offer(ctx, day, &recent, &booked)) } }
             (right_now(ctx, days))
@@ -139,12 +142,12 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
 /// at two desks at a time, so it is for when the user has none.
 fn offer(ctx: &PageContext, day: &Day, recent: &[Placed], booked: &[Interval]) -> Markup {
     let locale = &ctx.locale;
-    let ask = Ask::default();
+    let params = DayParams::default();
     let view = View {
         ctx,
         day,
-        ask: &ask,
-        chosen: Chosen::beside(day, booked),
+        params: &params,
+        chosen: TimeRange::beside(day, booked),
         moving: None,
     };
     let name = day.space.details.name.as_str();
@@ -155,7 +158,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[Placed], booked: &[Interval]) -
         } else {
             "offer-booked"
         };
-        return html! { section.offer { h2 { (name) } p { (locale.say(why)) } a.button href=(path) { (locale.say("to-plan")) } } };
+        return html! { section.offer { h2 { (name) } p { (locale.t(why)) } a.button href=(path) { (locale.t("to-plan")) } } };
     };
     let rank = |desk: &Desk| {
         let before = recent.iter().filter(|placed| placed.desk.id == desk.id);
@@ -174,22 +177,22 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[Placed], booked: &[Interval]) -
             div.offer-head {
                 h2 { (name) }
                 p { (locale.near_date(day.date, day.today)) ", " (when(ctx, day, chosen)) " · "
-                    (locale.say_with("free-count", &[("count", all.into())])) }
+                    (locale.t_with("free-count", &[("count", all.into())])) }
             }
             ul.offers {
                 @for (desk, cells) in free.iter().take(OFFERED) {
-                    @let usual = recent.iter().any(|placed| placed.desk.id == desk.id).then(|| locale.say("usual"));
+                    @let usual = recent.iter().any(|placed| placed.desk.id == desk.id).then(|| locale.t("usual"));
                     @let zone = view.zone_name(desk.zone).map(str::to_owned);
-                    @let said: Vec<String> = usual.into_iter().chain(zone).collect();
+                    @let description: Vec<String> = usual.into_iter().chain(zone).collect();
                     li { a.offer-desk href=[view.book_link(desk, cells)] {
                         strong { (desk.label) }
-                        span { (said.join(" · ")) }
+                        span { (description.join(" · ")) }
                         span.feature-icons { @for feature in &desk.features { (icon(feature.as_str())) } }
-                        em { (locale.say("book")) }
+                        em { (locale.t("book")) }
                     } }
                 }
             }
-            p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (locale.say("to-plan")) } }
+            p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (locale.t("to-plan")) } }
         }
     }
 }

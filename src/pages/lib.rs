@@ -29,7 +29,7 @@ use axum::{
 };
 use mesto_api::{App, ErrorPage, Pages};
 
-pub use self::shared::{cookies::SecureCookies, errors::Stop};
+pub use self::shared::{cookies::SecureCookies, errors::PageError};
 
 /// The pages, as the API's router takes them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -49,4 +49,4 @@ impl Pages for Site {
 }
 
 /// The result of a page handler.
-pub type Shown = Result<Response<Body>, Stop>;
+pub type PageResult = Result<Response<Body>, PageError>;

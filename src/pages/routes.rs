@@ -38,7 +38,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             get(accounts::email_links::address_form).post(accounts::email_links::address),
         )
         // Finding a desk, and taking it.
-        .route("/find", get(spaces::anywhere))
+        .route("/find", get(spaces::choose_space))
         .route("/spaces/{space}", get(spaces::show))
         .route("/spaces/{space}/day.json", get(spaces::day))
         .route("/spaces/{space}/book", get(bookings::confirm))
@@ -113,16 +113,16 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .merge(admin::routes::routes())
         // The offline page and the 404 page.
         .route("/offline", get(shared::offline::show))
-        .fallback(nothing_here)
+        .fallback(not_found)
         .layer(middleware::from_fn_with_state(
             (Arc::clone(app), secure_cookies),
             shared::session::middleware,
         ))
-        .layer(middleware::from_fn(shared::compression::pack))
+        .layer(middleware::from_fn(shared::compression::compress))
         .merge(assets::routes())
 }
 
 /// There is nothing at this path.
-async fn nothing_here() -> Response<Body> {
+async fn not_found() -> Response<Body> {
     Problem::of_status(StatusCode::NOT_FOUND).into_response()
 }

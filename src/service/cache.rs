@@ -34,12 +34,12 @@ impl From<Vec<u8>> for Text {
 #[derive(Debug, Clone)]
 pub(super) struct Cached {
     pub(super) text: Text,
-    pub(super) basis: Basis,
+    pub(super) validity: Validity,
 }
 
 /// What a cached response about a space depends on.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Basis {
+pub(super) struct Validity {
     pub(super) space: SpaceId,
     /// The interval whose bookings were read.
     pub(super) around: Option<Interval>,
@@ -51,9 +51,9 @@ pub(super) struct Basis {
     pub(super) until: Option<Instant>,
 }
 
-impl Basis {
+impl Validity {
     /// Whether the answer would be the same now.
-    pub(super) fn holds(&self, view: &ReadView<'_>) -> bool {
+    pub(super) fn is_valid(&self, view: &ReadView<'_>) -> bool {
         view.now >= self.since
             && self.until.is_none_or(|until| view.now < until)
             && query::free_desks_changed_at(view.store, self.space, self.around)

@@ -41,7 +41,7 @@ pub use write::{IdempotencyKey, Proposed, Write};
 use self::{
     accounts::{
         passwords::{PasswordCost, Passwords},
-        tokens::KnownTokens,
+        tokens::TokenCache,
     },
     clock::Clock,
     concurrency_quota::ConcurrencyQuota,
@@ -54,7 +54,7 @@ use self::{
     network::Network,
     rate_limiter::RateLimiter,
     replica::Replica,
-    spaces::{availability::Answers, events::Events, layout::Layouts},
+    spaces::{availability::AvailabilityCache, events::Events, layout::LayoutCache},
 };
 
 /// The dependencies and settings of a [`Service`].
@@ -78,19 +78,19 @@ pub struct Service {
     entropy: Arc<dyn Entropy>,
     limits: Limits,
     passwords: Passwords,
-    by_account: RateLimiter,
-    by_account_anywhere: RateLimiter,
+    failures_by_account: RateLimiter,
+    failures_by_account_anywhere: RateLimiter,
     emails_unverified: RateLimiter,
-    passwords_asked: ConcurrencyQuota<String>,
-    by_address: RateLimiter,
+    password_quota: ConcurrencyQuota<String>,
+    failures_by_address: RateLimiter,
     emails_by_account: RateLimiter,
     emails_by_address: RateLimiter,
     postman: Arc<dyn Postman>,
     callable_networks: Vec<Network>,
     operator_token: RwLock<Option<[u8; 32]>>,
-    known_tokens: KnownTokens,
-    free: Answers,
-    layouts: Layouts,
+    token_cache: TokenCache,
+    availability_cache: AvailabilityCache,
+    layouts: LayoutCache,
     events: Events,
 }
 
@@ -126,12 +126,12 @@ impl Service {
         let window_ms = limits.failed_sign_ins_window_ms;
         let passwords = Passwords::new(password_cost, &limits, random(entropy.as_ref()));
         Arc::new(Self {
-            by_account: RateLimiter::new(
+            failures_by_account: RateLimiter::new(
                 limits.failed_sign_ins_per_account,
                 window_ms,
                 RATE_LIMITER_ENTRIES,
             ),
-            by_account_anywhere: RateLimiter::new(
+            failures_by_account_anywhere: RateLimiter::new(
                 limits
                     .failed_sign_ins_per_account
                     .saturating_mul(FAILURES_FROM_ANYWHERE),
@@ -143,8 +143,8 @@ impl Service {
                 window_ms,
                 RATE_LIMITER_ENTRIES,
             ),
-            passwords_asked: ConcurrencyQuota::new(PASSWORDS_OF_ONE_ACCOUNT),
-            by_address: RateLimiter::new(
+            password_quota: ConcurrencyQuota::new(PASSWORDS_OF_ONE_ACCOUNT),
+            failures_by_address: RateLimiter::new(
                 limits.failed_sign_ins_per_address,
                 window_ms,
                 RATE_LIMITER_ENTRIES,
@@ -162,9 +162,9 @@ impl Service {
             postman,
             callable_networks,
             operator_token: RwLock::new(operator_token.map(|token| token_digest(&token))),
-            known_tokens: KnownTokens::new(KNOWN_TOKENS),
-            free: Answers::new(AVAILABILITY_CACHE_BYTES),
-            layouts: Layouts::default(),
+            token_cache: TokenCache::new(KNOWN_TOKENS),
+            availability_cache: AvailabilityCache::new(AVAILABILITY_CACHE_BYTES),
+            layouts: LayoutCache::default(),
             events: Events::new(limits.event_streams),
             replica,
             clock,

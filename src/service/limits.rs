@@ -60,7 +60,7 @@ pub struct Limits {
 pub const OUTSIDE_HOURS_SCAN_MAX: usize = 10_000;
 /// How often the leader looks whether a timer is due, in milliseconds: what is due happens about so late while nobody
 /// writes.
-pub const TIMER_LOOK_MS: u64 = 250;
+pub const TIMER_POLL_MS: u64 = 250;
 /// How often a command is sent again because more timers are due than one log entry fires.
 pub const CATCH_UP_TRIES: usize = 256;
 

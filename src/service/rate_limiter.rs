@@ -129,48 +129,48 @@ mod tests {
 
     #[test]
     fn the_limit_holds_for_the_window_and_not_longer() {
-        let attempts = RateLimiter::new(2, 10_000, 8);
-        assert_eq!(attempts.check("a", 0), Ok(()));
-        attempts.failed("a", 0);
-        assert_eq!(attempts.check("a", 1), Ok(()));
-        attempts.failed("a", 4_000);
-        assert_eq!(attempts.check("a", 4_000), Err(6));
-        assert_eq!(attempts.check("a", 9_999), Err(1));
-        assert_eq!(attempts.check("b", 4_000), Ok(()));
-        assert_eq!(attempts.check("a", 10_000), Ok(()));
-        attempts.failed("a", 10_000);
+        let limiter = RateLimiter::new(2, 10_000, 8);
+        assert_eq!(limiter.check("a", 0), Ok(()));
+        limiter.failed("a", 0);
+        assert_eq!(limiter.check("a", 1), Ok(()));
+        limiter.failed("a", 4_000);
+        assert_eq!(limiter.check("a", 4_000), Err(6));
+        assert_eq!(limiter.check("a", 9_999), Err(1));
+        assert_eq!(limiter.check("b", 4_000), Ok(()));
+        assert_eq!(limiter.check("a", 10_000), Ok(()));
+        limiter.failed("a", 10_000);
         assert_eq!(
-            attempts.check("a", 10_001),
+            limiter.check("a", 10_001),
             Ok(()),
             "a new window counts from one"
         );
     }
 
     #[test]
-    fn a_success_forgets() {
-        let attempts = RateLimiter::new(1, 10_000, 8);
-        attempts.failed("a", 0);
-        assert!(attempts.check("a", 1).is_err());
-        attempts.succeeded("a");
-        assert_eq!(attempts.check("a", 1), Ok(()));
+    fn a_success_resets_the_count() {
+        let limiter = RateLimiter::new(1, 10_000, 8);
+        limiter.failed("a", 0);
+        assert!(limiter.check("a", 1).is_err());
+        limiter.succeeded("a");
+        assert_eq!(limiter.check("a", 1), Ok(()));
     }
 
     #[test]
     fn a_full_table_drops_its_oldest_entry() {
-        let attempts = RateLimiter::new(1, 10_000, 2);
-        attempts.failed("a", 0);
-        attempts.failed("b", 1);
-        attempts.failed("c", 2);
-        assert_eq!(attempts.check("a", 3), Ok(()));
-        assert!(attempts.check("b", 3).is_err());
-        assert!(attempts.check("c", 3).is_err());
-        assert_eq!(attempts.table.lock().by_age.len(), 2);
+        let limiter = RateLimiter::new(1, 10_000, 2);
+        limiter.failed("a", 0);
+        limiter.failed("b", 1);
+        limiter.failed("c", 2);
+        assert_eq!(limiter.check("a", 3), Ok(()));
+        assert!(limiter.check("b", 3).is_err());
+        assert!(limiter.check("c", 3).is_err());
+        assert_eq!(limiter.table.lock().by_age.len(), 2);
     }
 
     #[test]
     fn a_clock_that_is_set_back_locks_nobody_out() {
-        let attempts = RateLimiter::new(1, 10_000, 2);
-        attempts.failed("a", 1_000_000);
-        assert_eq!(attempts.check("a", 5), Ok(()));
+        let limiter = RateLimiter::new(1, 10_000, 2);
+        limiter.failed("a", 1_000_000);
+        assert_eq!(limiter.check("a", 5), Ok(()));
     }
 }

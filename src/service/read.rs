@@ -104,11 +104,11 @@ impl Service {
         consistency: Consistency,
         look: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        self.freshen(consistency).await?;
+        self.ensure_consistency(consistency).await?;
         let seen = self.look(|view| match caller {
             None => Some(look(view)),
             Some(caller) => {
-                let caller = view.admitted(caller.by)?;
+                let caller = view.caller_for(caller.by)?;
                 Some(look(&ReadView {
                     caller: Some(caller),
                     ..*view
@@ -119,7 +119,7 @@ impl Service {
     }
 
     /// Waits for, or checks, the freshness that `consistency` requires.
-    pub(crate) async fn freshen(&self, consistency: Consistency) -> Result<(), Failure> {
+    pub(crate) async fn ensure_consistency(&self, consistency: Consistency) -> Result<(), Failure> {
         match consistency {
             Consistency::Linearizable => {
                 self.replica.read_barrier(self.read_deadline()).await?;

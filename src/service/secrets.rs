@@ -5,7 +5,7 @@
 //!
 //! ```text
 //! a key that signs access tokens    in the state: nobody outside of the cluster has it
-//! a seed, drawn again for each try   in the envelope; that of the try which is decided is kept with its answer
+//! a seed, drawn afresh for each try  in the envelope; that of the try which is decided is kept with its answer
 //! the Idempotency-Key itself        with the client alone: the state has a hash of it
 //! ```
 //!
@@ -82,7 +82,7 @@ impl Service {
             Some(key) => {
                 let signing = self.newest_key(context).await?;
                 let seed = Seed::new(random(self.entropy()));
-                let secret = follow(&signing.secret, &seed, key, label);
+                let secret = derive_secret(&signing.secret, &seed, key, label);
                 let key = signing.id;
                 (Some(Draw { seed, key }), secret)
             }
@@ -135,11 +135,11 @@ impl Service {
             ));
         };
         let signing = self.find(index, |view| query::signing_key(view.store, signing));
-        Ok(follow(&signing.await?.secret, &seed, key, label))
+        Ok(derive_secret(&signing.await?.secret, &seed, key, label))
     }
 }
 
-fn follow<const N: usize>(
+fn derive_secret<const N: usize>(
     signing: &KeySecret,
     seed: &Seed,
     key: &IdempotencyKey,
@@ -161,11 +161,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_secret_follows_from_all_that_it_should() {
+    fn a_derived_secret_depends_on_every_input() {
         let of = |signing, seed, key: &str, label| {
             let key = IdempotencyKey::parse(key).expect("a key");
             let signing = KeySecret::new([signing; 32]);
-            follow::<20>(&signing, &Seed::new([seed; 16]), &key, label)
+            derive_secret::<20>(&signing, &Seed::new([seed; 16]), &key, label)
         };
         let first = of(1, 1, "k", "a");
         assert_eq!(first, of(1, 1, "k", "a"));

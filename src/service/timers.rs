@@ -10,17 +10,17 @@ use mesto_booking::{Actor, Command, Instant, query};
 
 use crate::{
     Context, ReadView, Service, Write,
-    limits::{CATCH_UP_TRIES, TIMER_LOOK_MS},
+    limits::{CATCH_UP_TRIES, TIMER_POLL_MS},
 };
 
 impl Service {
     /// Runs the timer loop until the future is dropped.
     pub async fn keep_time(self: Arc<Self>) {
         loop {
-            tokio::time::sleep(Duration::from_millis(TIMER_LOOK_MS)).await;
+            tokio::time::sleep(Duration::from_millis(TIMER_POLL_MS)).await;
             if self.replica.leads() {
                 self.do_what_is_due().await;
-                self.place_lists_anew().await;
+                self.resolve_waitlists().await;
             }
         }
     }

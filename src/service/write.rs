@@ -70,7 +70,7 @@ pub struct Proposed {
 /// What became of a command that rests on a schedule.
 pub(super) struct Scheduled<T> {
     /// What was prepared for the last proposal; `None` if nothing was proposed.
-    pub(super) laid: Option<T>,
+    pub(super) prepared: Option<T>,
     /// What was decided, or why nothing was.
     pub(super) decided: Result<Proposed, Failure>,
 }
@@ -188,7 +188,7 @@ impl Service {
         &self,
         actor: Actor,
         write: &Write,
-        lay_out: impl Fn() -> F,
+        prepare: impl Fn() -> F,
     ) -> Scheduled<T>
     where
         F: Future<Output = Result<(Command, T), Failure>>,
@@ -196,11 +196,11 @@ impl Service {
         let mut tries = 0;
         loop {
             tries += 1;
-            let (command, laid) = match lay_out().await {
-                Ok(laid) => laid,
+            let (command, prepared) = match prepare().await {
+                Ok(prepared) => prepared,
                 Err(failure) => {
                     return Scheduled {
-                        laid: None,
+                        prepared: None,
                         decided: self.original(actor, write, failure).await,
                     };
                 }
@@ -216,8 +216,8 @@ impl Service {
                     Err(late) => decided = Err(late.into()),
                 }
             }
-            let laid = Some(laid);
-            return Scheduled { laid, decided };
+            let prepared = Some(prepared);
+            return Scheduled { prepared, decided };
         }
     }
 
@@ -245,12 +245,12 @@ impl Service {
         if !failure.is_local() {
             return Err(failure);
         }
-        let given = self.remembered(dedup, fingerprint).await?;
+        let given = self.stored_reply(dedup, fingerprint).await?;
         given.ok_or(failure)
     }
 
     /// The answer that a client's key has already got, if it has got one.
-    pub(super) async fn remembered(
+    pub(super) async fn stored_reply(
         &self,
         dedup: DedupKey,
         fingerprint: Fingerprint,
@@ -264,7 +264,7 @@ impl Service {
 
     /// Replays a write that ended its caller's right to make it, such as a sign-out. Only an exact retry gets the outcome; any
     /// other request is unauthenticated.
-    pub(super) async fn done_before(
+    pub(super) async fn replay_after_sign_out(
         &self,
         user: UserId,
         write: &Write,
@@ -273,7 +273,7 @@ impl Service {
             return Err(Failure::Unauthenticated);
         }
         let dedup = write.dedup(self, Actor::Member(user));
-        let given = self.remembered(dedup, write.fingerprint).await?;
+        let given = self.stored_reply(dedup, write.fingerprint).await?;
         given
             .and_then(|reply| concluded(reply).ok())
             .ok_or(Failure::Unauthenticated)

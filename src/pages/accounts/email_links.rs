@@ -16,13 +16,13 @@ use mesto_service::{
 };
 
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::write,
         context::PageContext,
         form::Form,
         input::{Input, alert},
-        layout::{Page, Place},
+        layout::{NavItem, Page},
     },
 };
 
@@ -34,7 +34,7 @@ fn token_of(query: Option<&str>) -> Option<String> {
 }
 
 /// A forgotten password: whose it is, or, with an email's token, the new one.
-pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let token = token_of(query.as_deref());
     let main = match &token {
         None => forgotten(&ctx, "", None),
@@ -48,7 +48,7 @@ pub(crate) async fn password(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let key = form.write().key;
     if let Some(token) = form.optional("token") {
         let body = PasswordResetBody {
@@ -57,17 +57,17 @@ pub(crate) async fn password(
         };
         let set = match body.parse() {
             Ok((token, password)) => {
-                let ask = || {
+                let call = || {
                     let (context, password) = (&ctx.context, password.clone());
                     let service = ctx.service();
                     service.reset_password(context, address, key.as_ref(), &token, password)
                 };
-                write(ask).await.0
+                write(call).await.0
             }
             Err(failure) => Err(failure),
         };
         let again = |ctx: &PageContext, problem: &Problem| new_password(ctx, &token, Some(problem));
-        return concluded(&ctx, set, "password-reset-done", again);
+        return result_page(&ctx, set, "password-reset-done", again);
     }
     let email = form.text("email");
     let body = ForgottenBody {
@@ -75,20 +75,20 @@ pub(crate) async fn password(
     };
     let sent = match body.parse() {
         Ok(email) => {
-            let ask = || {
+            let call = || {
                 let service = ctx.service();
                 service.request_password_reset(&ctx.context, address, key.as_ref(), &email)
             };
-            write(ask).await.0
+            write(call).await.0
         }
         Err(failure) => Err(failure),
     };
     let again = |ctx: &PageContext, problem: &Problem| forgotten(ctx, &email, Some(problem));
-    concluded(&ctx, sent, "password-reset-sent", again)
+    result_page(&ctx, sent, "password-reset-sent", again)
 }
 
 /// An address to be verified, with an email's token.
-pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let token = token_of(query.as_deref()).unwrap_or_default();
     let main = verification(&ctx, &token, None);
     Ok(shown(&ctx, main, None))
@@ -98,39 +98,39 @@ pub(crate) async fn address(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let (token, keyed) = (form.text("token"), form.write());
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.verify_email(address, &keyed, &token)
     };
-    let verified = write(ask).await.0;
+    let verified = write(call).await.0;
     let again = |ctx: &PageContext, problem: &Problem| verification(ctx, &token, Some(problem));
-    concluded(&ctx, verified, "email-verification-done", again)
+    result_page(&ctx, verified, "email-verification-done", again)
 }
 
 /// Sends a verification email to the signed-in user.
-pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> PageResult {
     let (caller, keyed) = (ctx.member()?.caller, form.write());
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.request_email_verification(&caller, &keyed)
     };
-    let sent = write(ask).await.0;
+    let sent = write(call).await.0;
     let again = |ctx: &PageContext, problem: &Problem| {
-        html! { section.narrow { h1 { (ctx.locale.say("email-verify")) } (alert(ctx, Some(problem))) } }
+        html! { section.narrow { h1 { (ctx.locale.t("email-verify")) } (alert(ctx, Some(problem))) } }
     };
-    concluded(&ctx, sent, "email-verification-sent", again)
+    result_page(&ctx, sent, "email-verification-sent", again)
 }
 
-fn concluded(
+fn result_page(
     ctx: &PageContext,
     outcome: Result<u64, Failure>,
     done: &str,
     again: impl Fn(&PageContext, &Problem) -> Markup,
-) -> Shown {
+) -> PageResult {
     let problem = match outcome {
-        Ok(_) => return Ok(shown(ctx, told(ctx, done), None)),
+        Ok(_) => return Ok(shown(ctx, success_message(ctx, done), None)),
         Err(failure) => Problem::from(failure),
     };
     let is_about_the_form = matches!(
@@ -153,17 +153,17 @@ fn shown(
     problem: Option<&Problem>,
 ) -> axum::http::Response<axum::body::Body> {
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    let page = Page::new(ctx.locale.say("letters"), Place::SignIn, main);
+    let page = Page::new(ctx.locale.t("letters"), NavItem::SignIn, main);
     page.status(status).show(ctx)
 }
 
-fn told(ctx: &PageContext, message: &str) -> Markup {
+fn success_message(ctx: &PageContext, message: &str) -> Markup {
     let locale = &ctx.locale;
     html! {
         section.narrow {
-            h1 { (locale.say("letters-done")) }
-            p role="status" { (locale.say(message)) }
-            p { a.button href="/sign-in" { (locale.say("sign-in")) } }
+            h1 { (locale.t("letters-done")) }
+            p role="status" { (locale.t(message)) }
+            p { a.button href="/sign-in" { (locale.t("sign-in")) } }
         }
     }
 }
@@ -172,7 +172,7 @@ fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Marku
     let locale = &ctx.locale;
     let input = Input {
         name: "email",
-        label: locale.say("email"),
+        label: locale.t("email"),
         kind: "email",
         complete: "username",
         value: email.to_owned(),
@@ -181,13 +181,13 @@ fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Marku
     };
     html! {
         section.narrow {
-            h1 { (locale.say("password-forgotten")) }
+            h1 { (locale.t("password-forgotten")) }
             (alert(ctx, problem))
-            p { (locale.say("password-forgotten-why")) }
+            p { (locale.t("password-forgotten-why")) }
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 (input.show(ctx, problem))
-                button.main { (locale.say("letter-send")) }
+                button.main { (locale.t("letter-send")) }
             }
         }
     }
@@ -195,10 +195,10 @@ fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Marku
 
 fn new_password(ctx: &PageContext, token: &str, problem: Option<&Problem>) -> Markup {
     let locale = &ctx.locale;
-    let hint = locale.say_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
+    let hint = locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
     let input = Input {
         name: "password",
-        label: locale.say("password-new"),
+        label: locale.t("password-new"),
         kind: "password",
         complete: "new-password",
         value: String::new(),
@@ -207,15 +207,15 @@ fn new_password(ctx: &PageContext, token: &str, problem: Option<&Problem>) -> Ma
     };
     html! {
         section.narrow {
-            h1 { (locale.say("password-new")) }
+            h1 { (locale.t("password-new")) }
             (alert(ctx, problem))
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 input type="hidden" name="token" value=(token);
                 (input.show(ctx, problem))
-                button.main { (locale.say("save")) }
+                button.main { (locale.t("save")) }
             }
-            p { a href=(PASSWORD_RESET_PATH) { (locale.say("letter-again")) } }
+            p { a href=(PASSWORD_RESET_PATH) { (locale.t("letter-again")) } }
         }
     }
 }
@@ -224,12 +224,12 @@ fn verification(ctx: &PageContext, token: &str, problem: Option<&Problem>) -> Ma
     let locale = &ctx.locale;
     html! {
         section.narrow {
-            h1 { (locale.say("email-verify")) }
+            h1 { (locale.t("email-verify")) }
             (alert(ctx, problem))
             form.stack method="post" action=(EMAIL_VERIFICATION_PATH) {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 input type="hidden" name="token" value=(token);
-                button.main { (locale.say("email-verify")) }
+                button.main { (locale.t("email-verify")) }
             }
         }
     }

@@ -6,8 +6,8 @@ use maud::{Markup, html};
 use mesto_booking::mail::{Preferences, Topic};
 
 use crate::{
-    Shown, Stop,
-    shared::{calls::write, context::PageContext, form::Form, layout::go, locale::Language},
+    PageError, PageResult,
+    shared::{calls::write, context::PageContext, form::Form, layout::redirect, locale::Language},
 };
 
 /// The form, as a card of the profile.
@@ -16,34 +16,34 @@ pub(crate) fn card(ctx: &PageContext, now: &Preferences) -> Markup {
     let chosen = now.language.map(Language::from);
     html! {
         section.card {
-            h2 { (locale.say("notices")) }
+            h2 { (locale.t("notices")) }
             form.stack method="post" action="/profile/letters" data-send {
-                (ctx.hidden())
-                fieldset { legend { (locale.say("notices-about")) }
+                (ctx.hidden_fields())
+                fieldset { legend { (locale.t("notices-about")) }
                     @for topic in topics() {
                         label.check {
                             input type="checkbox" name="topic" value=(topic.name()) checked[!now.silent.contains(&topic)];
-                            span { (locale.say(&word(topic))) }
+                            span { (locale.t(&word(topic))) }
                         }
                     }
                 }
-                label.field { span { (locale.say("language")) }
+                label.field { span { (locale.t("language")) }
                     select name="language" {
-                        option value="" selected[chosen.is_none()] { (locale.say("notices-usual")) }
+                        option value="" selected[chosen.is_none()] { (locale.t("notices-usual")) }
                         @for language in Language::ALL {
                             option value=(language.tag()) lang=(language.tag()) selected[chosen == Some(language)] { (language.name()) }
                         }
                     }
                 }
-                label.field { span { (locale.say("notices-remind")) }
+                label.field { span { (locale.t("notices-remind")) }
                     select name="reminder_minutes" {
-                        option value="" selected[now.reminder_minutes.is_none()] { (locale.say("notices-remind-never")) }
+                        option value="" selected[now.reminder_minutes.is_none()] { (locale.t("notices-remind-never")) }
                         @for minutes in times(now.reminder_minutes) {
                             option value=(minutes) selected[now.reminder_minutes == Some(minutes)] { (ahead(ctx, minutes)) }
                         }
                     }
                 }
-                button { (locale.say("save")) }
+                button { (locale.t("save")) }
             }
         }
     }
@@ -65,9 +65,9 @@ fn times(now: Option<u16>) -> BTreeSet<u16> {
 fn ahead(ctx: &PageContext, minutes: u16) -> String {
     let locale = &ctx.locale;
     if minutes.is_multiple_of(60) {
-        locale.say_with("notices-remind-hours", &[("count", (minutes / 60).into())])
+        locale.t_with("notices-remind-hours", &[("count", (minutes / 60).into())])
     } else {
-        locale.say_with("notices-remind-minutes", &[("count", minutes.into())])
+        locale.t_with("notices-remind-minutes", &[("count", minutes.into())])
     }
 }
 
@@ -77,7 +77,7 @@ pub(crate) fn word(topic: Topic) -> String {
 }
 
 /// Keeps what was chosen.
-pub(crate) async fn save(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let wanted = form.all("topic");
     let is_silent = |topic: &Topic| !wanted.iter().any(|name| name == topic.name());
@@ -89,12 +89,12 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> Shown {
         reminder_minutes: form.text("reminder_minutes").parse().ok(),
     };
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.set_preferences(&caller, &keyed, preferences.clone())
     };
-    match write(ask).await.0 {
-        Ok(_) => Ok(go("/profile?done=name", Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }

@@ -16,14 +16,14 @@ use mesto_service::{Failure, accounts::sessions::Sessions, limits::PASSWORD_CHAR
 
 use super::notifications;
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
         input::{Input, alert},
-        layout::{Page, Place, go},
+        layout::{NavItem, Page, redirect},
     },
 };
 
@@ -38,7 +38,7 @@ struct Sent<'a> {
     calendar: Option<&'a str>,
 }
 
-pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let done = query
         .as_deref()
         .and_then(|query| query.strip_prefix("done="));
@@ -46,33 +46,33 @@ pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     page(&ctx, Sent::default(), done).await
 }
 
-async fn page(ctx: &PageContext, sent: Sent<'_>, done: Option<&str>) -> Shown {
+async fn page(ctx: &PageContext, sent: Sent<'_>, done: Option<&str>) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let user = read(|consistency| service.me(&caller, consistency)).await?;
     let sessions = read(|consistency| service.sessions(&caller, consistency)).await?;
-    let letters = read(|consistency| service.preferences(&caller, consistency)).await?;
+    let preferences = read(|consistency| service.preferences(&caller, consistency)).await?;
     let locale = &ctx.locale;
     let problem = sent.name.map(|(problem, _)| problem);
     let problem = problem.or(sent.password).or(sent.erase);
     let status = problem.map(|problem| problem.code().status());
     let main = html! {
-        h1 { (locale.say("nav-profile")) }
+        h1 { (locale.t("nav-profile")) }
         @if let Some(done) = done {
-            div.banner.done role="status" { strong { (locale.say(&format!("profile-done-{done}"))) } }
+            div.banner.done role="status" { strong { (locale.t(&format!("profile-done-{done}"))) } }
         }
         div.cards.flow {
-            (name_card(ctx, &user.seen.value, sent.name))
+            (name_card(ctx, &user.indexed.value, sent.name))
             (password_card(ctx, sent.password))
-            (sessions_card(ctx, &sessions.seen.value))
+            (sessions_card(ctx, &sessions.indexed.value))
             (calendar_card(ctx, sent.calendar))
-            (notifications::card(ctx, &letters.seen.value))
+            (notifications::card(ctx, &preferences.indexed.value))
             (data_card(ctx, sent.erase))
         }
     };
-    let page = Page::new(locale.say("nav-profile"), Place::Profile, main);
+    let page = Page::new(locale.t("nav-profile"), NavItem::Profile, main);
     let page = page.once(sent.calendar.is_some());
-    let page = page.seen(user.seen.index, user.stale);
+    let page = page.at_index(user.indexed.index, user.stale);
     Ok(page.status(status.unwrap_or_default()).show(ctx))
 }
 
@@ -82,29 +82,29 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
     let name = user.display_name.as_ref().map(ToString::to_string);
     let input = Input {
         name: "display_name",
-        label: locale.say("name"),
+        label: locale.t("name"),
         kind: "text",
         complete: "name",
         value: typed.map(str::to_owned).or(name).unwrap_or_default(),
-        hint: Some(locale.say("name-hint")),
+        hint: Some(locale.t("name-hint")),
         required: false,
     };
     html! {
         section.card {
-            h2 { (locale.say("profile-you")) }
+            h2 { (locale.t("profile-you")) }
             (alert(ctx, problem.filter(|problem| problem.code() != Code::InvalidFields)))
-            @if let Some(email) = &user.email { p { (locale.say("email")) ": " strong { (email) } } }
+            @if let Some(email) = &user.email { p { (locale.t("email")) ": " strong { (email) } } }
             @if user.email_verified_at.is_none() {
                 form method="post" action="/profile/verify-email" {
-                    (ctx.hidden())
-                    button.small { (locale.say("email-verify-ask")) }
+                    (ctx.hidden_fields())
+                    button.small { (locale.t("email-verify-ask")) }
                 }
             }
             form.stack method="post" action="/profile/name" data-send {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 input type="hidden" name="version" value=(user.version);
                 (input.show(ctx, problem))
-                button { (locale.say("save")) }
+                button { (locale.t("save")) }
             }
         }
     }
@@ -114,25 +114,25 @@ fn password_card(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     let locale = &ctx.locale;
     let input = |name, label: &str, complete, hint| Input {
         name,
-        label: locale.say(label),
+        label: locale.t(label),
         kind: "password",
         complete,
         value: String::new(),
         hint,
         required: true,
     };
-    let hint = locale.say_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
+    let hint = locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
     html! {
         section.card {
-            h2 { (locale.say("password")) }
+            h2 { (locale.t("password")) }
             (alert(ctx, problem))
             form.stack method="post" action="/profile/password" {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 (input("current_password", "password-current", "current-password", None).show(ctx, problem))
                 (input("new_password", "password-new", "new-password", Some(hint)).show(ctx, problem))
-                button { (locale.say("password-change")) }
+                button { (locale.t("password-change")) }
             }
-            p { a href="/profile/security" { (locale.say("security")) } }
+            p { a href="/profile/security" { (locale.t("security")) } }
         }
     }
 }
@@ -147,19 +147,19 @@ fn sessions_card(ctx: &PageContext, sessions: &Sessions) -> Markup {
     };
     html! {
         section.card {
-            h2 { (locale.say("sessions")) }
+            h2 { (locale.t("sessions")) }
             ul.sessions {
                 @for session in sessions.open.iter().rev().take(10) {
                     li {
-                        @if Some(session.id) == sessions.current { strong { (locale.say("session-this")) } }
-                        @else { span { (locale.say("session-other")) } }
-                        span.fine { (locale.say_with("session-since", &[("at", shown(session.created_at).into())])) }
+                        @if Some(session.id) == sessions.current { strong { (locale.t("session-this")) } }
+                        @else { span { (locale.t("session-other")) } }
+                        span.fine { (locale.t_with("session-since", &[("at", shown(session.created_at).into())])) }
                     }
                 }
             }
             div.actions {
-                form method="post" action="/sign-out" { (ctx.hidden()) button { (locale.say("sign-out")) } }
-                form method="post" action="/profile/sign-out-everywhere" { (ctx.hidden()) button.quiet { (locale.say("sign-out-everywhere")) } }
+                form method="post" action="/sign-out" { (ctx.hidden_fields()) button { (locale.t("sign-out")) } }
+                form method="post" action="/profile/sign-out-everywhere" { (ctx.hidden_fields()) button.quiet { (locale.t("sign-out-everywhere")) } }
             }
         }
     }
@@ -169,17 +169,17 @@ fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Markup {
     let locale = &ctx.locale;
     html! {
         section.card #calendar {
-            h2 { (locale.say("calendar")) }
-            p { (locale.say("calendar-why")) }
+            h2 { (locale.t("calendar")) }
+            p { (locale.t("calendar-why")) }
             @if let Some(address) = address {
                 div.banner.done role="status" {
-                    label.field { span { (locale.say("calendar-address")) } input type="text" readonly value=(address); }
-                    p { (locale.say("calendar-secret")) }
+                    label.field { span { (locale.t("calendar-address")) } input type="text" readonly value=(address); }
+                    p { (locale.t("calendar-secret")) }
                 }
             }
             div.actions {
-                form method="post" action="/profile/calendar" { (ctx.hidden()) button { (locale.say("calendar-open")) } }
-                form method="post" action="/profile/calendar/close" { (ctx.hidden()) button.quiet { (locale.say("calendar-close")) } }
+                form method="post" action="/profile/calendar" { (ctx.hidden_fields()) button { (locale.t("calendar-open")) } }
+                form method="post" action="/profile/calendar/close" { (ctx.hidden_fields()) button.quiet { (locale.t("calendar-close")) } }
             }
         }
     }
@@ -189,16 +189,16 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     let locale = &ctx.locale;
     html! {
         section.card {
-            h2 { (locale.say("my-data")) }
+            h2 { (locale.t("my-data")) }
             (alert(ctx, problem))
-            p { a.button href="/profile/export" download="mesto.json" { (locale.say("export")) } }
+            p { a.button href="/profile/export" download="mesto.json" { (locale.t("export")) } }
             details {
-                summary.grave { (locale.say("erase")) }
-                p { (locale.say("erase-why")) }
+                summary.grave { (locale.t("erase")) }
+                p { (locale.t("erase-why")) }
                 form.stack method="post" action="/profile/erase" {
-                    (ctx.hidden())
-                    label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.say("erase-sure")) } }
-                    button.danger { (locale.say("erase")) }
+                    (ctx.hidden_fields())
+                    label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("erase-sure")) } }
+                    button.danger { (locale.t("erase")) }
                 }
             }
         }
@@ -206,7 +206,7 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
 }
 
 /// Changes what the user is called.
-pub(crate) async fn rename(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let profile = Profile {
         display_name: Some(form.optional("display_name")),
@@ -225,18 +225,18 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> Shown {
     };
     let version = form.text("version").parse().ok();
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.rename(&caller, &keyed, name.clone(), version)
     };
-    match write(ask).await.0 {
-        Ok(_) => Ok(go("/profile?done=name", Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Changes the password.
-pub(crate) async fn change_password(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let change = PasswordChange {
         current_password: form.text("current_password"),
@@ -245,20 +245,20 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> Shown {
     let key = form.write().key;
     let changed = match change.parse() {
         Ok((current, new)) => {
-            let ask = || {
+            let call = || {
                 let (current, new) = (current.clone(), new.clone());
                 let service = ctx.service();
                 service.change_password(&ctx.context, &caller, key.as_ref(), current, new)
             };
-            write(ask).await.0
+            write(call).await.0
         }
         Err(failure) => Err(failure),
     };
     match changed {
         // Whoever changes a password may fear that somebody has a copy of this very browser's session.
         Ok(_) => {
-            let cookies = ctx.part_ways(key.as_ref()).await;
-            Ok(go("/profile?done=password", cookies))
+            let cookies = ctx.rotate_session(key.as_ref()).await;
+            Ok(redirect("/profile?done=password", cookies))
         }
         Err(failure) => {
             let problem = Problem::from(failure);
@@ -279,13 +279,13 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> Shown {
 }
 
 /// Makes an address for calendar programs, and shows it this once.
-pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let ask = || ctx.service().open_feed(&caller, &keyed);
-    match write(ask).await.0 {
-        Ok(seen) => {
-            let path = FeedBody::show(&seen.value).path;
+    let call = || ctx.service().open_feed(&caller, &keyed);
+    match write(call).await.0 {
+        Ok(indexed) => {
+            let path = FeedBody::show(&indexed.value).path;
             let address = format!("{}{path}", ctx.origin());
             let sent = Sent {
                 calendar: Some(&address),
@@ -293,40 +293,40 @@ pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> Shown {
             };
             page(&ctx, sent, None).await
         }
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Closes the calendar.
-pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let ask = || ctx.service().close_feed(&caller, &keyed);
-    match write(ask).await.0 {
-        Ok(_) => Ok(go("/profile?done=calendar", Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+    let call = || ctx.service().close_feed(&caller, &keyed);
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect("/profile?done=calendar", Vec::new())),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Closes every session of the user's.
-pub(crate) async fn sign_out_everywhere(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn sign_out_everywhere(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.sign_out_everywhere(&caller, &keyed)
     };
-    match write(ask).await.0 {
-        Ok(_) => Ok(go("/", ctx.close())),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect("/", ctx.sign_out_cookies())),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Everything that is stored about the user, as a file.
-pub(crate) async fn export(ctx: PageContext) -> Shown {
+pub(crate) async fn export(ctx: PageContext) -> PageResult {
     let caller = ctx.member()?.caller;
-    let seen = ctx.service().export(&caller, Default::default()).await?;
-    let mut response = axum::Json(ExportBody::show(&seen.value)).into_response();
+    let indexed = ctx.service().export(&caller, Default::default()).await?;
+    let mut response = axum::Json(ExportBody::show(&indexed.value)).into_response();
     response.headers_mut().insert(
         header::CONTENT_DISPOSITION,
         HeaderValue::from_static("attachment; filename=\"mesto.json\""),
@@ -335,7 +335,7 @@ pub(crate) async fn export(ctx: PageContext) -> Shown {
 }
 
 /// Erases the account.
-pub(crate) async fn erase(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     if form.optional("sure").is_none() {
         let problem = Problem::from(Failure::field("/sure", "missing_field", "it is needed"));
@@ -346,9 +346,9 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> Shown {
         return page(&ctx, sent, None).await;
     }
     let keyed = form.write();
-    let ask = || ctx.service().erase(&caller, &keyed);
-    match write(ask).await.0 {
-        Ok(_) => Ok(go("/?done=erased", ctx.close())),
+    let call = || ctx.service().erase(&caller, &keyed);
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect("/?done=erased", ctx.sign_out_cookies())),
         Err(Failure::Refused(refused)) if refused.refusal == Refusal::SignInTooOld => {
             let problem = Problem::from(Failure::Refused(refused));
             let sent = Sent {
@@ -357,6 +357,6 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> Shown {
             };
             page(&ctx, sent, None).await
         }
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }

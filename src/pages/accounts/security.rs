@@ -17,14 +17,14 @@ use mesto_service::{
 };
 
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
         input::{Input, alert},
-        layout::{Page, Place, go},
+        layout::{NavItem, Page, redirect},
     },
 };
 
@@ -33,7 +33,7 @@ const SCOPES: [(&str, ScopeBody); 2] = [("read", ScopeBody::Read), ("book", Scop
 
 /// The result of the form that was just submitted.
 #[derive(Default)]
-struct Told<'a> {
+struct FormResult<'a> {
     factor_problem: Option<&'a Problem>,
     token_problem: Option<&'a Problem>,
     /// The refused token form, whose values are shown again.
@@ -43,71 +43,71 @@ struct Told<'a> {
     token: Option<&'a Secret>,
 }
 
-pub(crate) async fn show(ctx: PageContext, RawQuery(_): RawQuery) -> Shown {
-    page(&ctx, Told::default()).await
+pub(crate) async fn show(ctx: PageContext, RawQuery(_): RawQuery) -> PageResult {
+    page(&ctx, FormResult::default()).await
 }
 
-async fn page(ctx: &PageContext, told: Told<'_>) -> Shown {
+async fn page(ctx: &PageContext, result: FormResult<'_>) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let factor = read(|consistency| service.second_factor(&caller, consistency)).await?;
     let tokens = read(|consistency| service.api_tokens(&caller, consistency)).await?;
     let locale = &ctx.locale;
-    let problem = told.factor_problem.or(told.token_problem);
+    let problem = result.factor_problem.or(result.token_problem);
     let status = problem.map(|problem| problem.code().status());
     let main = html! {
         div.page-head {
-            h1 { (locale.say("security")) }
-            a.button.small href="/profile" { (locale.say("nav-profile")) }
+            h1 { (locale.t("security")) }
+            a.button.small href="/profile" { (locale.t("nav-profile")) }
         }
         div.cards {
-            (factor_card(ctx, &TotpBody::show(factor.seen.value.as_ref()), &told))
-            (tokens_card(ctx, &tokens.seen.value, &told))
+            (factor_card(ctx, &TotpBody::show(factor.indexed.value.as_ref()), &result))
+            (tokens_card(ctx, &tokens.indexed.value, &result))
         }
     };
-    let secret = told.factor.is_some() || told.recovery.is_some() || told.token.is_some();
-    let page = Page::new(locale.say("security"), Place::Profile, main).once(secret);
-    let page = page.seen(factor.seen.index, factor.stale);
+    let secret = result.factor.is_some() || result.recovery.is_some() || result.token.is_some();
+    let page = Page::new(locale.t("security"), NavItem::Profile, main).once(secret);
+    let page = page.at_index(factor.indexed.index, factor.stale);
     Ok(page.status(status.unwrap_or_default()).show(ctx))
 }
 
-fn factor_card(ctx: &PageContext, factor: &TotpBody, told: &Told<'_>) -> Markup {
+fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -> Markup {
     let locale = &ctx.locale;
     html! {
         section.card {
-            h2 { (locale.say("factor")) }
-            (alert(ctx, told.factor_problem))
-            @if let Some(codes) = told.recovery {
+            h2 { (locale.t("factor")) }
+            (alert(ctx, result.factor_problem))
+            @if let Some(codes) = result.recovery {
                 div.banner.done role="status" {
-                    strong { (locale.say("factor-on-now")) }
-                    p { (locale.say("factor-recovery")) }
+                    strong { (locale.t("factor-on-now")) }
+                    p { (locale.t("factor-recovery")) }
                     ul.codes { @for code in codes { li { code { (code.reveal()) } } } }
                 }
             }
             @if factor.enabled {
-                p { (locale.say_with("factor-on", &[("count", factor.recovery_codes_left.into())])) }
-                form method="post" action="/profile/factor/remove" { (ctx.hidden()) button.quiet { (locale.say("factor-remove")) } }
+                p { (locale.t_with("factor-on", &[("count", factor.recovery_codes_left.into())])) }
+                form method="post" action="/profile/factor/remove" { (ctx.hidden_fields()) button.quiet { (locale.t("factor-remove")) } }
             } @else {
-                p { (locale.say("factor-why")) }
-                @if let Some(new) = told.factor {
-                    p { (locale.say("factor-secret")) }
+                p { (locale.t("factor-why")) }
+                @if let Some(new) = result.factor {
+                    p { (locale.t("factor-secret")) }
                     div.factor-key {
-                        div.qr role="img" aria-label=(locale.say("factor-qr")) { (PreEscaped(qr_svg(new.uri.reveal()))) }
+                        div.qr role="img" aria-label=(locale.t("factor-qr")) { (PreEscaped(qr_svg(new.uri.reveal()))) }
                         div {
                             p { code.secret { (in_fours(new.secret.reveal())) } }
-                            p { a href=(new.uri.reveal()) { (locale.say("factor-open-app")) } }
+                            p { a href=(new.uri.reveal()) { (locale.t("factor-open-app")) } }
                         }
                     }
                 }
-                @if told.factor.is_some() || factor.pending {
+                @if result.factor.is_some() || factor.pending {
                     form.stack method="post" action="/profile/factor/confirm" {
-                        (ctx.hidden())
-                        (code_input(ctx).show(ctx, told.factor_problem))
-                        button.main { (locale.say("factor-confirm")) }
+                        (ctx.hidden_fields())
+                        (code_input(ctx).show(ctx, result.factor_problem))
+                        button.main { (locale.t("factor-confirm")) }
                     }
                 }
-                form method="post" action="/profile/factor" { (ctx.hidden())
-                    button { (locale.say(if told.factor.is_some() { "factor-anew" } else { "factor-set-up" })) } }
+                form method="post" action="/profile/factor" { (ctx.hidden_fields())
+                    button { (locale.t(if result.factor.is_some() { "factor-anew" } else { "factor-set-up" })) } }
             }
         }
     }
@@ -115,20 +115,20 @@ fn factor_card(ctx: &PageContext, factor: &TotpBody, told: &Told<'_>) -> Markup 
 
 /// A key as people type it off: in groups of four. Apps leave the spaces out.
 fn in_fours(key: &str) -> String {
-    let mut said = String::with_capacity(key.len() * 5 / 4);
-    for (at, letter) in key.chars().enumerate() {
+    let mut grouped = String::with_capacity(key.len() * 5 / 4);
+    for (at, character) in key.chars().enumerate() {
         if at > 0 && at % 4 == 0 {
-            said.push(' ');
+            grouped.push(' ');
         }
-        said.push(letter);
+        grouped.push(character);
     }
-    said
+    grouped
 }
 
 fn code_input(ctx: &PageContext) -> Input<'static> {
     Input {
         name: "code",
-        label: ctx.locale.say("code"),
+        label: ctx.locale.t("code"),
         kind: "text",
         complete: "one-time-code",
         value: String::new(),
@@ -137,97 +137,97 @@ fn code_input(ctx: &PageContext) -> Input<'static> {
     }
 }
 
-fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], told: &Told<'_>) -> Markup {
+fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) -> Markup {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let name = Input {
         name: "name",
-        label: locale.say("token-name"),
+        label: locale.t("token-name"),
         kind: "text",
         complete: "off",
-        value: told
+        value: result
             .refused
             .map_or_else(String::new, |form| form.text("name")),
         hint: None,
         required: true,
     };
     let is_ticked = |scope: &str| {
-        let sent = told.refused.map(|form| form.all("scope"));
+        let sent = result.refused.map(|form| form.all("scope"));
         sent.is_none_or(|sent| sent.iter().any(|own| own == scope))
     };
     html! {
         section.card {
-            h2 { (locale.say("tokens")) }
-            p { (locale.say("tokens-why")) }
-            (alert(ctx, told.token_problem))
-            @if let Some(token) = told.token {
+            h2 { (locale.t("tokens")) }
+            p { (locale.t("tokens-why")) }
+            (alert(ctx, result.token_problem))
+            @if let Some(token) = result.token {
                 div.banner.done role="status" {
-                    label.field { span { (locale.say("token-new")) } input type="text" readonly value=(token.reveal()); }
-                    p { (locale.say("token-once")) }
+                    label.field { span { (locale.t("token-new")) } input type="text" readonly value=(token.reveal()); }
+                    p { (locale.t("token-once")) }
                 }
             }
             ul.sessions {
                 @for token in tokens {
                     li {
                         strong { (token.name) " …" (token.last_four.as_str()) }
-                        span.fine { (locale.say_with("token-until", &[("date", locale.short_date(dates::local_date(token.expires_at, &utc)).into())])) }
+                        span.fine { (locale.t_with("token-until", &[("date", locale.short_date(dates::local_date(token.expires_at, &utc)).into())])) }
                         form method="post" action={ "/profile/tokens/" (token.id) "/revoke" } {
-                            (ctx.hidden())
-                            button.quiet.small aria-label={ (locale.say("token-revoke")) " " (token.name) } { (locale.say("token-revoke")) }
+                            (ctx.hidden_fields())
+                            button.quiet.small aria-label={ (locale.t("token-revoke")) " " (token.name) } { (locale.t("token-revoke")) }
                         }
                     }
                 }
             }
             form.stack method="post" action="/profile/tokens" {
-                (ctx.hidden())
-                (name.show(ctx, told.token_problem))
-                fieldset { legend { (locale.say("token-scopes")) }
+                (ctx.hidden_fields())
+                (name.show(ctx, result.token_problem))
+                fieldset { legend { (locale.t("token-scopes")) }
                     @for (scope, _) in SCOPES {
-                        label.check { input type="checkbox" name="scope" value=(scope) checked[is_ticked(scope)]; span { (locale.say(&format!("scope-{scope}"))) } }
+                        label.check { input type="checkbox" name="scope" value=(scope) checked[is_ticked(scope)]; span { (locale.t(&format!("scope-{scope}"))) } }
                     }
                 }
-                button { (locale.say("token-make")) }
+                button { (locale.t("token-make")) }
             }
         }
     }
 }
 
 /// Sets a second factor up, and shows its secret.
-pub(crate) async fn set_up(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn set_up(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.set_up_second_factor(&caller, &keyed)
     };
-    match write(ask).await.0 {
-        Ok(seen) => {
-            let told = Told {
-                factor: Some(&seen.value),
-                ..Told::default()
+    match write(call).await.0 {
+        Ok(indexed) => {
+            let result = FormResult {
+                factor: Some(&indexed.value),
+                ..FormResult::default()
             };
-            page(&ctx, told).await
+            page(&ctx, result).await
         }
         Err(failure) => factor_failed(&ctx, &form, failure, None).await,
     }
 }
 
 /// Turns it on, and shows the recovery codes.
-pub(crate) async fn confirm(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (keyed, code) = (form.write(), form.text("code"));
     let code = code.trim();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.confirm_second_factor(&caller, &keyed, code)
     };
-    match write(ask).await.0 {
-        Ok(seen) => {
-            let told = Told {
-                recovery: Some(&seen.value),
-                ..Told::default()
+    match write(call).await.0 {
+        Ok(indexed) => {
+            let result = FormResult {
+                recovery: Some(&indexed.value),
+                ..FormResult::default()
             };
-            page(&ctx, told).await
+            page(&ctx, result).await
         }
         Err(failure) => {
             // Who has mistyped the code, or the key before it, still has the key before them. Where it cannot be told any more, it
@@ -240,15 +240,15 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> Shown {
 }
 
 /// Turns it off.
-pub(crate) async fn remove(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn remove(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.remove_second_factor(&caller, &keyed)
     };
-    match write(ask).await.0 {
-        Ok(_) => Ok(go("/profile/security", Vec::new())),
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect("/profile/security", Vec::new())),
         Err(failure) => factor_failed(&ctx, &form, failure, None).await,
     }
 }
@@ -258,21 +258,21 @@ async fn factor_failed(
     form: &Form,
     failure: Failure,
     factor: Option<&NewFactor>,
-) -> Shown {
+) -> PageResult {
     let problem = Problem::from(failure.clone());
     if problem.code().retryable() && problem.code() != Code::TooManyAttempts {
-        return Err(Stop::of_form(failure, ctx, form));
+        return Err(PageError::of_form(failure, ctx, form));
     }
-    let told = Told {
+    let result = FormResult {
         factor_problem: Some(&problem),
         factor,
-        ..Told::default()
+        ..FormResult::default()
     };
-    page(ctx, told).await
+    page(ctx, result).await
 }
 
 /// Makes a token for a program, and shows it.
-pub(crate) async fn make_token(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let scopes = form.all("scope").iter();
     let scopes = scopes.filter_map(|name| {
@@ -287,48 +287,52 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> Shown {
     let made = match wanted.parse() {
         Ok(wanted) => {
             let keyed = form.write();
-            let ask = || {
+            let call = || {
                 let service = ctx.service();
                 service.create_api_token(&caller, &keyed, wanted.clone())
             };
-            write(ask).await.0
+            write(call).await.0
         }
         Err(failure) => Err(failure),
     };
     match made {
-        Ok(seen) => {
-            let told = Told {
-                token: Some(&seen.value.1),
-                ..Told::default()
+        Ok(indexed) => {
+            let result = FormResult {
+                token: Some(&indexed.value.1),
+                ..FormResult::default()
             };
-            page(&ctx, told).await
+            page(&ctx, result).await
         }
         Err(failure) => {
             let problem = Problem::from(failure.clone());
             if problem.code().retryable() {
-                return Err(Stop::of_form(failure, &ctx, &form));
+                return Err(PageError::of_form(failure, &ctx, &form));
             }
-            let told = Told {
+            let result = FormResult {
                 token_problem: Some(&problem),
                 refused: Some(&form),
-                ..Told::default()
+                ..FormResult::default()
             };
-            page(&ctx, told).await
+            page(&ctx, result).await
         }
     }
 }
 
 /// Makes a token worthless.
-pub(crate) async fn revoke_token(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(crate) async fn revoke_token(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("token"))?;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.delete_api_token(&caller, &keyed, id)
     };
-    match write(ask).await.0 {
-        Ok(_) => Ok(go("/profile/security", Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect("/profile/security", Vec::new())),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }

@@ -21,13 +21,13 @@ use mesto_service::{
 };
 
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::write,
         context::PageContext,
         form::Form,
         input::{Input, alert},
-        layout::{Page, Place, go},
+        layout::{NavItem, Page, redirect},
         links,
     },
 };
@@ -44,10 +44,10 @@ fn next_of(query: Option<&str>) -> String {
 }
 
 /// The page to sign in.
-pub(crate) async fn sign_in_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn sign_in_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let next = next_of(query.as_deref());
     if ctx.caller().is_some() {
-        return Ok(go(&next, Vec::new()));
+        return Ok(redirect(&next, Vec::new()));
     }
     Ok(sign_in_page(&ctx, &next, "", None))
 }
@@ -61,7 +61,7 @@ fn sign_in_page(
     let locale = &ctx.locale;
     let input = |name, label: &str, kind, complete| Input {
         name,
-        label: locale.say(label),
+        label: locale.t(label),
         kind,
         complete,
         value: email.to_owned(),
@@ -73,29 +73,29 @@ fn sign_in_page(
     let known = html! {
         (input("email", "email", "email", "username").show(ctx, problem))
         (Input {
-            hint: code_wanted.then(|| locale.say("password-once-more")),
+            hint: code_wanted.then(|| locale.t("password-once-more")),
             ..input("password", "password", "password", "current-password")
         }.show_at(ctx, problem, code_wanted))
     };
     let main = html! {
         section.narrow {
-            h1 { (locale.say("sign-in")) }
+            h1 { (locale.t("sign-in")) }
             (alert(ctx, problem))
             form.stack method="post" action="/sign-in" data-send {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 input type="hidden" name="next" value=(next);
                 @if code_wanted { div.stack data-typed { (known) } } @else { (known) }
                 @if code_wanted {
-                    (Input { value: String::new(), hint: Some(locale.say("code-hint")), ..input("code", "code", "text", "one-time-code") }.show(ctx, problem))
+                    (Input { value: String::new(), hint: Some(locale.t("code-hint")), ..input("code", "code", "text", "one-time-code") }.show(ctx, problem))
                 }
-                button.main { (locale.say("sign-in")) }
+                button.main { (locale.t("sign-in")) }
             }
-            p { a href=(PASSWORD_RESET_PATH) { (locale.say("password-forgotten")) } }
-            p { (locale.say("no-account")) " " a href={ "/register?next=" (links::encoded(next)) } { (locale.say("register")) } }
+            p { a href=(PASSWORD_RESET_PATH) { (locale.t("password-forgotten")) } }
+            p { (locale.t("no-account")) " " a href={ "/register?next=" (links::encoded(next)) } { (locale.t("register")) } }
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Page::new(locale.say("sign-in"), Place::SignIn, main)
+    Page::new(locale.t("sign-in"), NavItem::SignIn, main)
         .status(status)
         .show(ctx)
 }
@@ -105,7 +105,7 @@ pub(crate) async fn sign_in(
     ClientAddress(address): ClientAddress,
     ClientName(label): ClientName,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let email = form.text("email");
     let next = form.text("next");
     let next = links::own(&next).unwrap_or("/");
@@ -117,11 +117,11 @@ pub(crate) async fn sign_in(
     let opened = match credentials.parse(label) {
         Ok(wanted) => {
             let key = form.write().key;
-            let ask = || {
+            let call = || {
                 let service = ctx.service();
                 service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone())
             };
-            write(ask).await.0
+            write(call).await.0
         }
         Err(failure) => Err(failure),
     };
@@ -143,8 +143,8 @@ fn opened_session(
     session: &SignedIn,
     next: &str,
 ) -> axum::http::Response<axum::body::Body> {
-    let cookies: Vec<HeaderValue> = ctx.open(session);
-    go(next, cookies)
+    let cookies: Vec<HeaderValue> = ctx.session_cookies(session);
+    redirect(next, cookies)
 }
 
 /// Whether a problem is best said above the form that was sent.
@@ -169,10 +169,10 @@ fn wants_code(code: Code) -> bool {
 }
 
 /// The page to register.
-pub(crate) async fn register_form(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn register_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let next = next_of(query.as_deref());
     if ctx.caller().is_some() {
-        return Ok(go(&next, Vec::new()));
+        return Ok(redirect(&next, Vec::new()));
     }
     Ok(register_page(&ctx, &next, ("", "", ""), None))
 }
@@ -186,7 +186,7 @@ fn register_page(
     let locale = &ctx.locale;
     let input = |name, label: &str, kind, complete, value: &str| Input {
         name,
-        label: locale.say(label),
+        label: locale.t(label),
         kind,
         complete,
         value: value.to_owned(),
@@ -195,34 +195,34 @@ fn register_page(
     };
     let name = Input {
         required: false,
-        hint: Some(locale.say("name-hint")),
+        hint: Some(locale.t("name-hint")),
         ..input("display_name", "name", "text", "name", name)
     };
     let password = Input {
-        hint: Some(locale.say_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())])),
+        hint: Some(locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())])),
         ..input("password", "password", "password", "new-password", "")
     };
     let main = html! {
         section.narrow {
-            h1 { (locale.say("register")) }
+            h1 { (locale.t("register")) }
             (alert(ctx, problem))
             form.stack method="post" action="/register" data-send {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 input type="hidden" name="next" value=(next);
                 (input("email", "email", "email", "email", email).show(ctx, problem))
                 (name.show(ctx, problem))
                 (password.show(ctx, problem))
                 details open[!invite.is_empty() || problem.is_some_and(|problem| wants_invitation(problem.code()))] {
-                    summary { (locale.say("invite-have")) }
+                    summary { (locale.t("invite-have")) }
                     (Input { required: false, ..input("invite", "invite", "text", "off", invite) }.show(ctx, problem))
                 }
-                button.main { (locale.say("register")) }
+                button.main { (locale.t("register")) }
             }
-            p { (locale.say("have-account")) " " a href={ "/sign-in?next=" (links::encoded(next)) } { (locale.say("sign-in")) } }
+            p { (locale.t("have-account")) " " a href={ "/sign-in?next=" (links::encoded(next)) } { (locale.t("sign-in")) } }
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Page::new(locale.say("register"), Place::SignIn, main)
+    Page::new(locale.t("register"), NavItem::SignIn, main)
         .status(status)
         .show(ctx)
 }
@@ -241,7 +241,7 @@ pub(crate) async fn register(
     ClientAddress(address): ClientAddress,
     ClientName(label): ClientName,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let (email, name) = (form.text("email"), form.text("display_name"));
     let invite = form.text("invite");
     let next = form.text("next");
@@ -256,11 +256,11 @@ pub(crate) async fn register(
                 label,
             };
             let key = form.write().key;
-            let ask = || {
+            let call = || {
                 let service = ctx.service();
                 service.sign_in(context, key.as_ref(), address, wanted.clone())
             };
-            let session = write(ask).await.0.map_err(Failure::after)?;
+            let session = write(call).await.0.map_err(Failure::after)?;
             Ok(opened_session(&ctx, &session.value, next))
         }
         Err(failure) => {
@@ -289,22 +289,22 @@ async fn registered(
     let account = account.parse()?;
     let (email, password) = (account.email.clone(), account.password.clone());
     let key = form.write().key;
-    let ask = || {
+    let call = || {
         ctx.service()
             .register(&ctx.context, key.as_ref(), address, account.clone())
     };
-    write(ask).await.0?;
+    write(call).await.0?;
     Ok((email, password))
 }
 
 /// Signs out. Where the cluster cannot be told, the browser forgets the session all the same.
-pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> PageResult {
     if let Some(caller) = ctx.caller() {
         let keyed = form.write();
-        let ask = || ctx.service().sign_out(caller, &keyed);
-        if let Err(failure) = write(ask).await.0 {
+        let call = || ctx.service().sign_out(caller, &keyed);
+        if let Err(failure) = write(call).await.0 {
             tracing::warn!(?failure, "a session was left open at sign-out");
         }
     }
-    Ok(go("/", ctx.close()))
+    Ok(redirect("/", ctx.sign_out_cookies()))
 }

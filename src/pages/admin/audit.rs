@@ -21,43 +21,45 @@ use super::{
     layout::{Section, page},
 };
 use crate::{
-    Shown,
-    shared::{calls::read, context::PageContext, dates, i18n, ignored_parameters::Unknown, links},
+    PageResult,
+    shared::{
+        calls::read, context::PageContext, dates, i18n, ignored_parameters::IgnoredParams, links,
+    },
 };
 
 const PAGE: usize = 50;
 /// The filters and cursor in the query string.
 #[derive(Default)]
-struct Looked {
+struct ListParams {
     actor: String,
     account: String,
     booking: Option<BookingId>,
     kind: String,
     before: Option<Place>,
-    unknown: Unknown,
+    ignored: IgnoredParams,
 }
 
-impl Looked {
+impl ListParams {
     fn parse(query: &str) -> Self {
-        let mut looked = Self::default();
+        let mut params = Self::default();
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             match &*name {
-                "actor" => looked.actor = value.trim().to_owned(),
-                "account" => looked.account = value.trim().to_owned(),
+                "actor" => params.actor = value.trim().to_owned(),
+                "account" => params.account = value.trim().to_owned(),
                 "booking" => {
                     let known: Option<BookingId> = value.trim().parse().ok();
-                    looked.booking = looked.unknown.known("audit-booking", &value, known);
+                    params.booking = params.ignored.known("audit-booking", &value, known);
                 }
                 "kind" => {
                     let known = EventKind::is_name(&value).then(|| value.to_string());
-                    let known = looked.unknown.known("audit-what", &value, known);
-                    looked.kind = known.unwrap_or_default();
+                    let known = params.ignored.known("audit-what", &value, known);
+                    params.kind = known.unwrap_or_default();
                 }
-                "before" => looked.before = value.parse().ok().map(|Cursor(place)| place),
+                "before" => params.before = value.parse().ok().map(|Cursor(place)| place),
                 _ => {}
             }
         }
-        looked
+        params
     }
 
     fn wanted(&self) -> AuditWanted {
@@ -95,45 +97,45 @@ impl Looked {
     }
 }
 
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let looked = Looked::parse(query.as_deref().unwrap_or(""));
-    let wanted = looked.wanted();
+    let params = ListParams::parse(query.as_deref().unwrap_or(""));
+    let wanted = params.wanted();
     let service = ctx.service();
     let proof = read(|consistency| service.prove(admin, consistency, Walked::START)).await?;
     let found = read(|consistency| service.audit(admin, consistency, &wanted)).await;
     let (records, next, nobody) = match found {
-        Ok(read) => (read.seen.value.items, read.seen.value.next, false),
+        Ok(read) => (read.indexed.value.items, read.indexed.value.next, false),
         Err(Failure::NotFound("user")) => (Vec::new(), None, true),
         Err(failure) => return Err(failure.into()),
     };
     let locale = &ctx.locale;
     let main = html! {
-        div.page-head { h1 { (locale.say("admin-audit")) } }
-        (chain(ctx, &proof.seen.value))
-        (filters(ctx, &looked))
-        (looked.unknown.show(locale))
-        @if records.is_empty() { p.lead { (locale.say(if nobody { "user-unknown" } else { "none-there" })) } }
+        div.page-head { h1 { (locale.t("admin-audit")) } }
+        (chain(ctx, &proof.indexed.value))
+        (filters(ctx, &params))
+        (params.ignored.show(locale))
+        @if records.is_empty() { p.lead { (locale.t(if nobody { "user-unknown" } else { "none-there" })) } }
         @else {
             div.scroll { table.list {
                 thead { tr {
-                    th scope="col" { (locale.say("audit-what")) } th scope="col" { (locale.say("audit-when")) } th scope="col" { (locale.say("audit-who")) }
-                    th scope="col" { (locale.say("audit-about")) } th scope="col" { (locale.say("audit-place")) } th scope="col" { (locale.say("audit-chain")) }
+                    th scope="col" { (locale.t("audit-what")) } th scope="col" { (locale.t("audit-when")) } th scope="col" { (locale.t("audit-who")) }
+                    th scope="col" { (locale.t("audit-about")) } th scope="col" { (locale.t("audit-place")) } th scope="col" { (locale.t("audit-chain")) }
                 } }
                 tbody { @for record in &records { (row(ctx, record)) } }
             } }
         }
-        @if let Some(next) = next { p.actions { a.button href=(looked.link(next)) { (locale.say("more")) } } }
+        @if let Some(next) = next { p.actions { a.button href=(params.link(next)) { (locale.t("more")) } } }
     };
-    Ok(page(ctx, Section::Audit, locale.say("admin-audit"), &main)
-        .seen(proof.seen.index, proof.stale)
+    Ok(page(ctx, Section::Audit, locale.t("admin-audit"), &main)
+        .at_index(proof.indexed.index, proof.stale)
         .show(ctx))
 }
 
 /// What a kind is called; one that has no word of ours is called by its name.
 fn kind(ctx: &PageContext, name: &str) -> String {
     let id = format!("kind-{}", name.replace('_', "-"));
-    i18n::say_if_known(ctx.locale.language, &id).unwrap_or_else(|| name.replace('_', " "))
+    i18n::translate_if_known(ctx.locale.language, &id).unwrap_or_else(|| name.replace('_', " "))
 }
 
 /// Where the chain ends, and whether what was recomputed of it holds.
@@ -147,24 +149,24 @@ fn chain(ctx: &PageContext, proof: &Proof) -> Markup {
     let with = [("count", records.into())];
     html! {
         div.verdict.bad[proof.walked.is_err()] {
-            strong { (locale.say_with(id, &with)) }
-            p { (locale.say("chain-head")) " " code.hash { (proof.head.chain) } }
-            p.fine { (locale.say("chain-why")) }
+            strong { (locale.t_with(id, &with)) }
+            p { (locale.t("chain-head")) " " code.hash { (proof.head.chain) } }
+            p.fine { (locale.t("chain-why")) }
         }
     }
 }
 
-fn filters(ctx: &PageContext, looked: &Looked) -> Markup {
+fn filters(ctx: &PageContext, params: &ListParams) -> Markup {
     let locale = &ctx.locale;
-    let any = std::iter::once((String::new(), locale.say("any")));
+    let any = std::iter::once((String::new(), locale.t("any")));
     let kinds = EventKind::names().map(|name| (name.to_owned(), kind(ctx, name)));
     html! {
         form.filter method="get" action="/admin/audit" {
-            (super::inputs::choice("kind", &locale.say("audit-what"), any.chain(kinds), &looked.kind))
-            label.field { span { (locale.say("audit-actor")) } input type="search" name="actor" value=(looked.actor) autocomplete="off"; }
-            label.field { span { (locale.say("audit-account")) } input type="search" name="account" value=(looked.account) autocomplete="off"; }
-            label.field { span { (locale.say("audit-booking")) } input type="search" name="booking" value=[looked.booking] autocomplete="off"; }
-            button { (locale.say("show")) }
+            (super::inputs::choice("kind", &locale.t("audit-what"), any.chain(kinds), &params.kind))
+            label.field { span { (locale.t("audit-actor")) } input type="search" name="actor" value=(params.actor) autocomplete="off"; }
+            label.field { span { (locale.t("audit-account")) } input type="search" name="account" value=(params.account) autocomplete="off"; }
+            label.field { span { (locale.t("audit-booking")) } input type="search" name="booking" value=[params.booking] autocomplete="off"; }
+            button { (locale.t("show")) }
         }
     }
 }
@@ -227,7 +229,7 @@ fn about(ctx: &PageContext, shown: &ShownRecord) -> Vec<Markup> {
     match kind {
         EventKind::Identity(Identity::SettingsChanged { version }) => {
             let with = [("version", version.to_string().into())];
-            let version = ctx.locale.say_with("audit-version", &with);
+            let version = ctx.locale.t_with("audit-version", &with);
             parts.push(link("/admin/settings".to_owned(), &version));
         }
         EventKind::Webhook(event) => {
@@ -245,14 +247,14 @@ fn row(ctx: &PageContext, shown: &ShownRecord) -> Markup {
     // Records of several spaces, and of none, stand in one list: by one clock.
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let who = match event.actor {
-        Actor::Operator => locale.say("audit-operator"),
+        Actor::Operator => locale.t("audit-operator"),
         Actor::System => match event
             .kind
             .account()
             .filter(|_| is_by_its_owner(&event.kind))
         {
             Some(id) => named(id, shown.account.as_ref()),
-            None => locale.say("audit-system"),
+            None => locale.t("audit-system"),
         },
         Actor::Member(id) => named(id, shown.user.as_ref()),
     };

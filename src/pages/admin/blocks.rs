@@ -23,18 +23,19 @@ use serde_json::Value;
 
 use super::{
     context::StaffContext,
-    inputs::{Line, trouble_with},
-    layout::{Section, done, page},
-    mendable, pressed,
+    form_problem,
+    inputs::{FormField, error_summary_with},
+    layout::{Section, page, success_banner},
+    write_and_redirect,
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
-        layout::go,
+        layout::redirect,
         links::{encoded, with_query},
     },
 };
@@ -46,7 +47,7 @@ pub(crate) async fn list(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     listed(&staff_ctx, &space, query.as_deref().unwrap_or(""), None).await
 }
 
@@ -55,7 +56,7 @@ async fn listed(
     space: &str,
     query: &str,
     sent: Option<(&Form, &Problem)>,
-) -> Shown {
+) -> PageResult {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let service = ctx.service();
     let whole = read(|consistency| service.space(consistency, space)).await?;
@@ -65,22 +66,26 @@ async fn listed(
     let after = after.map(|Cursor(place)| place);
     let blocks =
         read(|consistency| service.blocks_to_end(staff, consistency, space, after, PAGE)).await?;
-    let (locale, whole, shown) = (&ctx.locale, &whole.seen.value, &blocks.seen.value.items);
+    let (locale, whole, shown) = (
+        &ctx.locale,
+        &whole.indexed.value,
+        &blocks.indexed.value.items,
+    );
     let details = &whole.space.details;
-    let title = locale.say("blocks");
+    let title = locale.t("blocks");
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
-        (done(ctx, Some(query)))
+        (success_banner(ctx, Some(query)))
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        @if shown.is_empty() { p.lead { (locale.say("blocks-none")) } }
+        @if shown.is_empty() { p.lead { (locale.t("blocks-none")) } }
         @else {
             div.scroll { table.list {
-                thead { tr { th scope="col" { (locale.say("desk")) } th scope="col" { (locale.say("when")) } th scope="col" { (locale.say("reason")) } th scope="col" { (locale.say("action")) } } }
+                thead { tr { th scope="col" { (locale.t("desk")) } th scope="col" { (locale.t("when")) } th scope="col" { (locale.t("reason")) } th scope="col" { (locale.t("action")) } } }
                 tbody { @for block in shown { (row(ctx, whole, block)) } }
             } }
         }
-        @if let Some(next) = blocks.seen.value.next {
-            p.actions { a.button href=(with_query(&format!("/admin/spaces/{}/blocks", details.slug), [("after", Cursor(next).to_string())])) { (locale.say("more")) } }
+        @if let Some(next) = blocks.indexed.value.next {
+            p.actions { a.button href=(with_query(&format!("/admin/spaces/{}/blocks", details.slug), [("after", Cursor(next).to_string())])) { (locale.t("more")) } }
         }
         (new_form(ctx, whole, sent))
     };
@@ -90,7 +95,7 @@ async fn listed(
         _ => Section::Bookings,
     };
     Ok(page(ctx, section, title, &main)
-        .seen(blocks.seen.index, blocks.stale)
+        .at_index(blocks.indexed.index, blocks.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
@@ -119,8 +124,8 @@ fn row(ctx: &PageContext, whole: &WholeSpace, block: &Block) -> Markup {
             td { (moment(ctx, block.interval.starts(), zone)) " – " (moment(ctx, block.interval.ends(), zone)) }
             td { (block.reason.as_ref().map(ToString::to_string).unwrap_or_default()) }
             td { form method="post" action={ "/admin/spaces/" (slug) "/blocks/" (block.id) "/remove" } data-send {
-                (ctx.hidden())
-                button.small aria-label={ (locale.say("block-remove")) ": " (labels) } { (locale.say("block-remove")) }
+                (ctx.hidden_fields())
+                button.small aria-label={ (locale.t("block-remove")) ": " (labels) } { (locale.t("block-remove")) }
             } }
         }
     }
@@ -142,9 +147,9 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
     let chosen = sent.map_or(&[][..], |(form, _)| form.all("desks"));
     html! {
         form.card.stack method="post" action={ "/admin/spaces/" (details.slug) "/blocks" } data-send {
-            (ctx.hidden())
-            h2 { (locale.say("block-new")) }
-            (trouble_with(ctx, problem, &in_the_way(ctx, whole, problem)))
+            (ctx.hidden_fields())
+            h2 { (locale.t("block-new")) }
+            (error_summary_with(ctx, problem, &in_the_way(ctx, whole, problem)))
             (period(ctx, &today, sent))
             @for (hall, desks) in &whole.halls {
                 fieldset.chips { legend { (hall.name) }
@@ -153,9 +158,9 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
                     }
                 }
             }
-            (Line { name: "reason", label: locale.say("reason"), kind: "text", value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(), hint: Some(locale.say("block-reason-hint")), required: false }.show(ctx, problem))
-            label.check { input type="checkbox" name="cancel" value="yes" checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())]; span { (locale.say("block-cancel")) } }
-            button.main { (locale.say("block-make")) }
+            (FormField { name: "reason", label: locale.t("reason"), kind: "text", value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(), hint: Some(locale.t("block-reason-hint")), required: false }.show(ctx, problem))
+            label.check { input type="checkbox" name="cancel" value="yes" checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())]; span { (locale.t("block-cancel")) } }
+            button.main { (locale.t("block-make")) }
         }
     }
 }
@@ -179,7 +184,7 @@ fn in_the_way(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) 
         Some(html! {
             li {
                 a href={ "/bookings/" (text(found, "booking")) } { (label(&text(found, "desk"))) ", " (date) ", " (locale.span(interval, zone)) }
-                @if let Some(free) = free { ". " (locale.say_with("block-from", &[("at", free.into())])) }
+                @if let Some(free) = free { ". " (locale.t_with("block-from", &[("at", free.into())])) }
             }
         })
     };
@@ -195,9 +200,9 @@ fn in_the_way(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) 
 pub(super) fn period(ctx: &PageContext, today: &str, sent: Option<(&Form, &Problem)>) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let line = |name, label: &str, kind, otherwise: &str| Line {
+    let line = |name, label: &str, kind, otherwise: &str| FormField {
         name,
-        label: locale.say(label),
+        label: locale.t(label),
         kind,
         value: sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name)),
         hint: None,
@@ -231,7 +236,7 @@ pub(crate) async fn create(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let made = async {
         let service = ctx.service();
@@ -247,19 +252,19 @@ pub(crate) async fn create(
         };
         let wanted = request.parse()?;
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.create_block(staff, &keyed, &space, wanted.clone())
         };
-        write(ask).await.0
+        write(call).await.0
     };
     match made.await {
-        Ok(_) => Ok(go(
+        Ok(_) => Ok(redirect(
             &format!("/admin/spaces/{}/blocks?done=blocked", encoded(&space)),
             Vec::new(),
         )),
         Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
+            let problem = form_problem(failure, ctx, &form)?;
             listed(&staff_ctx, &space, "", Some((&form, &problem))).await
         }
     }
@@ -270,14 +275,14 @@ pub(crate) async fn remove(
     staff_ctx: StaffContext,
     Path((space, block)): Path<(String, String)>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let block: BlockId = block.parse().map_err(|_| Failure::NotFound("block"))?;
     let keyed = form.write();
     let to = format!("/admin/spaces/{}/blocks?done=removed", encoded(&space));
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.delete_block(staff, &keyed, &space, block)
     };
-    pressed(ctx, &form, to, ask).await
+    write_and_redirect(ctx, &form, to, call).await
 }

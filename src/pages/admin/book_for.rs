@@ -13,25 +13,25 @@ use mesto_service::{
 use super::{
     blocks::place,
     context::StaffContext,
-    inputs::{Line, choice, trouble},
+    form_problem,
+    inputs::{FormField, choice, error_summary},
     layout::{Section, page},
-    mendable,
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
-        layout::go,
+        layout::redirect,
         links,
     },
 };
 
 /// The values of the form.
 #[derive(Default)]
-struct Wish {
+struct FormValues {
     user: String,
     date: Option<LocalDate>,
     desk: String,
@@ -39,17 +39,17 @@ struct Wish {
     ends_at: String,
 }
 
-impl Wish {
+impl FormValues {
     fn of_query(query: &str) -> Self {
-        let mut wish = Self::default();
+        let mut values = Self::default();
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             match &*name {
-                "user" => wish.user = value.into_owned(),
-                "date" => wish.date = value.parse().ok(),
+                "user" => values.user = value.into_owned(),
+                "date" => values.date = value.parse().ok(),
                 _ => {}
             }
         }
-        wish
+        values
     }
 
     fn of_form(form: &Form) -> Self {
@@ -68,43 +68,43 @@ pub(crate) async fn form(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
-    let wish = Wish::of_query(query.as_deref().unwrap_or(""));
-    on_behalf(&staff_ctx, &space, &wish, None).await
+) -> PageResult {
+    let values = FormValues::of_query(query.as_deref().unwrap_or(""));
+    on_behalf(&staff_ctx, &space, &values, None).await
 }
 
 async fn on_behalf(
     staff_ctx: &StaffContext,
     space: &str,
-    wish: &Wish,
+    values: &FormValues,
     problem: Option<&Problem>,
-) -> Shown {
+) -> PageResult {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let service = ctx.service();
-    let which = wish.date.map_or(Which::Next, Which::On);
+    let which = values.date.map_or(Which::Next, Which::On);
     let read =
         read(|consistency| service.day(Some(caller), consistency, space, which, None)).await?;
-    let day = &read.seen.value;
+    let day = &read.indexed.value;
     if !staff_ctx.manages(&day.space) {
         return Err(Failure::Forbidden.into());
     }
     let locale = &ctx.locale;
-    let title = locale.say("book-for");
+    let title = locale.t("book-for");
     let details = &day.space.details;
     let path = format!("/admin/spaces/{}/book", details.slug);
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
         form.filter method="get" action=(path) {
-            input type="hidden" name="user" value=(wish.user);
-            label.field { span { (locale.say("date")) } input type="date" name="date" value=(day.date) min=(day.today); }
-            button { (locale.say("show")) }
+            input type="hidden" name="user" value=(values.user);
+            label.field { span { (locale.t("date")) } input type="date" name="date" value=(day.date) min=(day.today); }
+            button { (locale.t("show")) }
         }
-        @if day.slots.is_empty() { p.lead { (locale.say("shut-why")) } }
-        @else { (booking_form(ctx, day, &path, wish, problem)) }
+        @if day.slots.is_empty() { p.lead { (locale.t("shut-why")) } }
+        @else { (booking_form(ctx, day, &path, values, problem)) }
     };
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Bookings, title, &main)
-        .seen(read.seen.index, read.stale)
+        .at_index(read.indexed.index, read.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
@@ -113,7 +113,7 @@ fn booking_form(
     ctx: &PageContext,
     day: &Day,
     path: &str,
-    wish: &Wish,
+    values: &FormValues,
     problem: Option<&Problem>,
 ) -> Markup {
     let locale = &ctx.locale;
@@ -121,7 +121,7 @@ fn booking_form(
     let desks = day.desks.iter().filter(|(_, cells)| free(cells) > 0);
     let desks = desks.map(|(desk, cells)| {
         let with = [("free", free(cells).into()), ("all", cells.len().into())];
-        let free = locale.say_with("desk-free-slots", &with);
+        let free = locale.t_with("desk-free-slots", &with);
         (desk.id.to_string(), format!("{} · {free}", desk.label))
     });
     let coming = day
@@ -141,16 +141,16 @@ fn booking_form(
     });
     html! {
         form.card.stack method="post" action=(path) data-send {
-            (ctx.hidden())
-            (trouble(ctx, problem))
+            (ctx.hidden_fields())
+            (error_summary(ctx, problem))
             input type="hidden" name="date" value=(day.date);
-            (Line { name: "user", label: locale.say("who-email"), kind: "email", value: wish.user.clone(), hint: Some(locale.say("book-for-hint")), required: true }.show(ctx, problem))
+            (FormField { name: "user", label: locale.t("who-email"), kind: "email", value: values.user.clone(), hint: Some(locale.t("book-for-hint")), required: true }.show(ctx, problem))
             div.columns {
-                (choice("desk", &locale.say("desk"), desks, &wish.desk))
-                (choice("starts_at", &locale.say("from"), starts, &wish.starts_at))
-                (choice("ends_at", &locale.say("to"), ends, &wish.ends_at))
+                (choice("desk", &locale.t("desk"), desks, &values.desk))
+                (choice("starts_at", &locale.t("from"), starts, &values.starts_at))
+                (choice("ends_at", &locale.t("to"), ends, &values.ends_at))
             }
-            button.main { (locale.say("book-for-do")) }
+            button.main { (locale.t("book-for-do")) }
         }
     }
 }
@@ -160,12 +160,12 @@ pub(crate) async fn create(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let StaffContext { ctx, caller, staff } = &staff_ctx;
-    let wish = Wish::of_form(&form);
+    let values = FormValues::of_form(&form);
     let booked = async {
         let service = ctx.service();
-        let user = match service.booked_for(staff, &space, &wish.user).await {
+        let user = match service.booked_for(staff, &space, &values.user).await {
             Err(Failure::NotFound("user")) => {
                 let why = "nobody has this address";
                 return Err(Failure::field("/user", "unknown_user", why));
@@ -177,12 +177,12 @@ pub(crate) async fn create(
         };
         let wanted = NewBooking {
             user: Some(user),
-            desk: wish
+            desk: values
                 .desk
                 .parse()
                 .map_err(|_| Failure::field("/desk", "missing_field", "name a desk"))?,
-            starts_at: moment("starts_at", &wish.starts_at)?,
-            ends_at: Some(moment("ends_at", &wish.ends_at)?),
+            starts_at: moment("starts_at", &values.starts_at)?,
+            ends_at: Some(moment("ends_at", &values.ends_at)?),
         };
         if wanted
             .ends_at
@@ -195,20 +195,23 @@ pub(crate) async fn create(
             ));
         }
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.book(caller, &keyed, wanted)
         };
-        write(ask).await.0
+        write(call).await.0
     };
     match booked.await {
         Ok(_) => {
             let pairs = [("space", space), ("done", "booked".to_owned())];
-            Ok(go(&links::with_query("/admin/bookings", pairs), Vec::new()))
+            Ok(redirect(
+                &links::with_query("/admin/bookings", pairs),
+                Vec::new(),
+            ))
         }
         Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
-            on_behalf(&staff_ctx, &space, &wish, Some(&problem)).await
+            let problem = form_problem(failure, ctx, &form)?;
+            on_behalf(&staff_ctx, &space, &values, Some(&problem)).await
         }
     }
 }

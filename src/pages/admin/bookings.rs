@@ -21,14 +21,15 @@ use mesto_service::{
 use super::{
     context::StaffContext,
     inputs::choice,
-    layout::{Section, done, page},
-    pressed,
+    layout::{Section, page, success_banner},
+    write_and_redirect,
 };
 use crate::{
-    Shown,
+    PageResult,
     bookings::whose,
     shared::{
-        calls::read, context::PageContext, dates, form::Form, ignored_parameters::Unknown, links,
+        calls::read, context::PageContext, dates, form::Form, ignored_parameters::IgnoredParams,
+        links,
     },
 };
 
@@ -36,7 +37,7 @@ const PAGE: usize = 50;
 
 /// The filters and cursor in the query string.
 #[derive(Default)]
-struct Looked {
+struct ListParams {
     space: String,
     user: String,
     status: String,
@@ -46,36 +47,36 @@ struct Looked {
     to: Option<LocalDate>,
     newest: bool,
     after: String,
-    unknown: Unknown,
+    ignored: IgnoredParams,
 }
 
-impl Looked {
+impl ListParams {
     fn parse(query: &str) -> Self {
-        let mut looked = Self::default();
+        let mut params = Self::default();
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             match &*name {
-                "space" => looked.space = value.into_owned(),
-                "user" => looked.user = value.trim().to_owned(),
+                "space" => params.space = value.into_owned(),
+                "user" => params.user = value.trim().to_owned(),
                 "status" => {
                     let known = parse_status(&value).map(|_| value.to_string());
-                    let known = looked.unknown.known("state", &value, known);
-                    looked.status = known.unwrap_or_default();
-                    looked.names_state = true;
+                    let known = params.ignored.known("state", &value, known);
+                    params.status = known.unwrap_or_default();
+                    params.names_state = true;
                 }
                 "from" => {
-                    looked.from = looked.unknown.known("from-day", &value, value.parse().ok());
+                    params.from = params.ignored.known("from-day", &value, value.parse().ok());
                 }
-                "to" => looked.to = looked.unknown.known("to-day", &value, value.parse().ok()),
+                "to" => params.to = params.ignored.known("to-day", &value, value.parse().ok()),
                 "order" => {
                     let known = matches!(&*value, "start" | "newest").then_some(());
-                    looked.unknown.known("order", &value, known);
-                    looked.newest = value == "newest";
+                    params.ignored.known("order", &value, known);
+                    params.newest = value == "newest";
                 }
-                "after" => looked.after = value.into_owned(),
+                "after" => params.after = value.into_owned(),
                 _ => {}
             }
         }
-        looked
+        params
     }
 
     /// In which order: by start only within one space, and only of those that hold a desk.
@@ -87,7 +88,7 @@ impl Looked {
         !self.space.is_empty() && self.status == "active"
     }
 
-    fn overview(&self, zone: &TimeZoneName) -> BookingList {
+    fn booking_list(&self, zone: &TimeZoneName) -> BookingList {
         let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
         let midnight = |date: Option<LocalDate>| at_clock(zone, date?, 0);
         let order = if self.by_start() {
@@ -120,42 +121,42 @@ impl Looked {
             ("order", if self.newest { "newest" } else { "" }.to_owned()),
             ("after", after),
         ];
-        let is_said = |name: &str| name == "status" && self.names_state;
+        let is_explicit = |name: &str| name == "status" && self.names_state;
         let given = pairs.into_iter();
-        let given = given.filter(|(name, value)| !value.is_empty() || is_said(name));
+        let given = given.filter(|(name, value)| !value.is_empty() || is_explicit(name));
         links::with_query("/admin/bookings", given)
     }
 }
 
-pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let service = ctx.service();
     let spaces = staff_ctx.spaces().await?;
     let spaces = spaces.as_slice();
-    let mut looked = Looked::parse(query.as_deref().unwrap_or(""));
+    let mut params = ListParams::parse(query.as_deref().unwrap_or(""));
     let is_it = |space: &&Space| {
         let details = &space.details;
-        details.slug.as_str() == looked.space || space.id.to_string() == looked.space
+        details.slug.as_str() == params.space || space.id.to_string() == params.space
     };
     if spaces.iter().find(is_it).is_none() {
-        let wanted = std::mem::take(&mut looked.space);
-        looked.unknown.note("space", &wanted);
+        let wanted = std::mem::take(&mut params.space);
+        params.ignored.note("space", &wanted);
     }
     let only = spaces.first().filter(|_| spaces.len() == 1);
-    if let Some(only) = only.filter(|_| looked.space.is_empty()) {
-        looked.space = only.details.slug.to_string();
+    if let Some(only) = only.filter(|_| params.space.is_empty()) {
+        params.space = only.details.slug.to_string();
     }
     // Who opens the list of a space wants to know who comes. Who asks for any state gets them all.
-    if !looked.names_state && looked.user.is_empty() && !looked.space.is_empty() {
-        looked.status = "active".to_owned();
+    if !params.names_state && params.user.is_empty() && !params.space.is_empty() {
+        params.status = "active".to_owned();
     }
-    let zone = zone_of(spaces, &looked.space);
-    let wanted = looked.overview(&zone);
+    let zone = zone_of(spaces, &params.space);
+    let wanted = params.booking_list(&zone);
     let found = read(|consistency| service.every_booking(staff, consistency, &wanted)).await;
     let (listed, next, index, stale, nobody) = match found {
         Ok(read) => {
-            let (listed, next) = read.seen.value;
-            (listed, next, Some(read.seen.index), read.stale, false)
+            let (listed, next) = read.indexed.value;
+            (listed, next, Some(read.indexed.index), read.stale, false)
         }
         // A name that nobody has is an empty list, not a broken page.
         Err(Failure::NotFound("user")) => (Vec::new(), None, None, false, true),
@@ -167,32 +168,32 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         Next::Newest(id) => id.to_string(),
         Next::Start(place) => Cursor(place).to_string(),
     });
-    let several = looked.space.is_empty().then_some(spaces);
+    let several = params.space.is_empty().then_some(spaces);
     let main = html! {
-        (done(ctx, query.as_deref()))
+        (success_banner(ctx, query.as_deref()))
         div.page-head {
-            h1 { (locale.say("admin-bookings")) }
-            @if !looked.space.is_empty() {
-                nav.tabs aria-label=(locale.say("action")) {
-                    a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/book" } { (locale.say("book-for")) }
-                    @if staff_ctx.caller.role != Role::Admin { a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/blocks" } { (locale.say("blocks")) } }
-                    a href={ "/admin/spaces/" (links::encoded(&looked.space)) "/clear" } { (locale.say("clear")) }
+            h1 { (locale.t("admin-bookings")) }
+            @if !params.space.is_empty() {
+                nav.tabs aria-label=(locale.t("action")) {
+                    a href={ "/admin/spaces/" (links::encoded(&params.space)) "/book" } { (locale.t("book-for")) }
+                    @if staff_ctx.caller.role != Role::Admin { a href={ "/admin/spaces/" (links::encoded(&params.space)) "/blocks" } { (locale.t("blocks")) } }
+                    a href={ "/admin/spaces/" (links::encoded(&params.space)) "/clear" } { (locale.t("clear")) }
                 }
             }
         }
-        (filters(ctx, &looked, spaces))
-        (looked.unknown.show(locale))
-        @if listed.is_empty() { p.lead { (locale.say(if nobody { "user-unknown" } else { "none-there" })) } }
+        (filters(ctx, &params, spaces))
+        (params.ignored.show(locale))
+        @if listed.is_empty() { p.lead { (locale.t(if nobody { "user-unknown" } else { "none-there" })) } }
         @else {
             div.scroll { table.list {
-                thead { tr { th scope="col" { (locale.say("desk")) } @if several.is_some() { th scope="col" { (locale.say("space")) } } th scope="col" { (locale.say("when")) } th scope="col" { (locale.say("who")) } th scope="col" { (locale.say("state")) } th scope="col" { (locale.say("action")) } } }
+                thead { tr { th scope="col" { (locale.t("desk")) } @if several.is_some() { th scope="col" { (locale.t("space")) } } th scope="col" { (locale.t("when")) } th scope="col" { (locale.t("who")) } th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("action")) } } }
                 tbody { @for listed in &listed { (row(ctx, listed, now, several)) } }
             } }
         }
-        @if let Some(next) = next { p.actions { a.button href=(looked.link(next)) { (locale.say("more")) } } }
+        @if let Some(next) = next { p.actions { a.button href=(params.link(next)) { (locale.t("more")) } } }
     };
-    let page = page(ctx, Section::Bookings, locale.say("admin-bookings"), &main);
-    Ok(page.seen(index.unwrap_or_default(), stale).show(ctx))
+    let page = page(ctx, Section::Bookings, locale.t("admin-bookings"), &main);
+    Ok(page.at_index(index.unwrap_or_default(), stale).show(ctx))
 }
 
 fn zone_of(spaces: &[Space], name: &str) -> TimeZoneName {
@@ -203,38 +204,38 @@ fn zone_of(spaces: &[Space], name: &str) -> TimeZoneName {
     space.map_or_else(utc, |space| space.details.time_zone.clone())
 }
 
-fn filters(ctx: &PageContext, looked: &Looked, spaces: &[Space]) -> Markup {
+fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
     let locale = &ctx.locale;
-    let any = || (String::new(), locale.say("any"));
+    let any = || (String::new(), locale.t("any"));
     let named = |space: &Space| {
         let details = &space.details;
         (details.slug.to_string(), details.name.to_string())
     };
     let places = spaces.iter().map(named);
     let states = ["active", "past", "cancelled"]
-        .map(|name| (name.to_owned(), locale.say(&format!("show-{name}"))));
-    let by_start = ("start".to_owned(), locale.say("order-start"));
-    let order = match (looked.newest, looked.by_start()) {
+        .map(|name| (name.to_owned(), locale.t(&format!("show-{name}"))));
+    let by_start = ("start".to_owned(), locale.t("order-start"));
+    let order = match (params.newest, params.by_start()) {
         (true, _) => "newest",
         (false, true) => "start",
         // The default order, not an explicit choice: it ends as soon as the filters allow another.
         (false, false) => "",
     };
     let newest = if order.is_empty() { "" } else { "newest" };
-    let newest = (newest.to_owned(), locale.say("order-newest"));
-    let orders = looked.can_be_by_start().then_some(by_start);
+    let newest = (newest.to_owned(), locale.t("order-newest"));
+    let orders = params.can_be_by_start().then_some(by_start);
     let orders = orders.into_iter().chain([newest]);
     html! {
         form.filter method="get" action="/admin/bookings" {
-            (choice("space", &locale.say("space"), std::iter::once(any()).chain(places), &looked.space))
-            label.field { span { (locale.say("who-email")) } input type="search" name="user" value=(looked.user) autocomplete="off"; }
-            (choice("status", &locale.say("state"), std::iter::once(any()).chain(states), &looked.status))
-            label.field { span { (locale.say("from-day")) } input type="date" name="from" value=[looked.from]; }
-            label.field { span { (locale.say("to-day")) } input type="date" name="to" value=[looked.to]; }
-            (choice("order", &locale.say("order"), orders, order))
-            button { (locale.say("show")) }
+            (choice("space", &locale.t("space"), std::iter::once(any()).chain(places), &params.space))
+            label.field { span { (locale.t("who-email")) } input type="search" name="user" value=(params.user) autocomplete="off"; }
+            (choice("status", &locale.t("state"), std::iter::once(any()).chain(states), &params.status))
+            label.field { span { (locale.t("from-day")) } input type="date" name="from" value=[params.from]; }
+            label.field { span { (locale.t("to-day")) } input type="date" name="to" value=[params.to]; }
+            (choice("order", &locale.t("order"), orders, order))
+            button { (locale.t("show")) }
         }
-        @if !looked.can_be_by_start() { p.fine { (locale.say("order-why")) } }
+        @if !params.can_be_by_start() { p.fine { (locale.t("order-why")) } }
     }
 }
 
@@ -260,13 +261,13 @@ fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]
             @if let Some(spaces) = spaces { td { (space(spaces).unwrap_or_default()) } }
             td { (locale.short_date(dates::local_date(booking.interval.starts(), zone))) ", " (locale.span(booking.interval, zone)) }
             td { (whose(user)) }
-            td { span.tag.free[status == "active"].mine[status == "now"] { (locale.say(&format!("status-{status}"))) } }
+            td { span.tag.free[status == "active"].mine[status == "now"] { (locale.t(&format!("status-{status}"))) } }
             td { @if status == "active" {
                 form method="post" action={ "/admin/bookings/" (booking.id) "/cancel" } data-send {
-                    (ctx.hidden())
+                    (ctx.hidden_fields())
                     input type="hidden" name="version" value=(booking.version);
                     input type="hidden" name="back" value=(locale.here);
-                    button.small.danger aria-label={ (locale.say("cancel")) ": " (details.desk_label) ", " (email.as_deref().unwrap_or("")) } { (locale.say("cancel")) }
+                    button.small.danger aria-label={ (locale.t("cancel")) ": " (details.desk_label) ", " (email.as_deref().unwrap_or("")) } { (locale.t("cancel")) }
                 }
             } }
         }
@@ -274,22 +275,26 @@ fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]
 }
 
 /// Cancels somebody's booking.
-pub(crate) async fn cancel(staff_ctx: StaffContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(crate) async fn cancel(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let id: BookingId = id.parse().map_err(|_| Failure::NotFound("booking"))?;
     let version = form.text("version").parse().ok();
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.cancel(caller, &keyed, id, version)
     };
     let back = form.text("back");
     let back = links::own(&back).filter(|path| path.starts_with("/admin/bookings"));
     let back = back.unwrap_or("/admin/bookings");
-    pressed(ctx, &form, and_done(back, "cancelled"), ask).await
+    write_and_redirect(ctx, &form, and_done(back, "cancelled"), call).await
 }
 
-/// The same URL, with `done` set to `word`.
+/// The same URL, with `success_banner` set to `word`.
 fn and_done(here: &str, word: &str) -> String {
     let (path, query) = here.split_once('?').unwrap_or((here, ""));
     let pairs = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name != "done");

@@ -9,12 +9,12 @@ use mesto_service::{Consistency, Failure, bookings::booking_list::BulkCancelled}
 use super::{
     blocks::{moment, moment_of, period, place},
     context::StaffContext,
-    inputs::{Line, choice, trouble},
+    form_problem,
+    inputs::{FormField, choice, error_summary},
     layout::{Section, page},
-    mendable,
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -29,7 +29,7 @@ pub(crate) async fn form(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let query = query.unwrap_or_default();
     let mut days = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "date");
     let day = days.next().and_then(|(_, day)| day.parse().ok());
@@ -41,18 +41,18 @@ async fn bulk_cancel_page(
     space: &str,
     day: Option<LocalDate>,
     sent: Option<(&Form, &Problem)>,
-    cleared: Option<(&Form, &BulkCancelled)>,
-) -> Shown {
+    cancelled: Option<(&Form, &BulkCancelled)>,
+) -> PageResult {
     let ctx = &staff_ctx.ctx;
     let service = ctx.service();
     let read = read(|consistency| service.space(consistency, space)).await?;
-    let whole = &read.seen.value;
+    let whole = &read.indexed.value;
     if !staff_ctx.manages(&whole.space) {
         return Err(Failure::Forbidden.into());
     }
     let details = &whole.space.details;
     let locale = &ctx.locale;
-    let title = locale.say("clear");
+    let title = locale.t("clear");
     let problem = sent.map(|(_, problem)| problem);
     let now = Instant::from_ms(service.now_ms());
     let tomorrow = dates::local_date(Instant::from_ms(now.as_ms() + DAY_MS), &details.time_zone);
@@ -61,42 +61,42 @@ async fn bulk_cancel_page(
         .halls
         .iter()
         .map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
-    let halls = std::iter::once((String::new(), locale.say("hall-any"))).chain(halls);
+    let halls = std::iter::once((String::new(), locale.t("hall-any"))).chain(halls);
     let hall = sent.map(|(form, _)| form.text("hall")).unwrap_or_default();
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        @if let Some((form, cleared)) = cleared { (outcome(ctx, &path, form, cleared)) }
+        @if let Some((form, cancelled)) = cancelled { (outcome(ctx, &path, form, cancelled)) }
         form.card.stack method="post" action=(path) data-send {
-            (ctx.hidden())
-            (trouble(ctx, problem))
-            p { (locale.say("clear-why")) }
+            (ctx.hidden_fields())
+            (error_summary(ctx, problem))
+            p { (locale.t("clear-why")) }
             (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent))
-            (choice("hall", &locale.say("clear-hall"), halls, &hall))
-            (Line { name: "notice", label: locale.say("clear-notice"), kind: "text", value: sent.map(|(form, _)| form.text("notice")).unwrap_or_default(), hint: Some(locale.say("clear-notice-hint")), required: false }.show(ctx, problem))
-            label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.say("clear-sure")) } }
-            button.danger { (locale.say("clear-do")) }
+            (choice("hall", &locale.t("clear-hall"), halls, &hall))
+            (FormField { name: "notice", label: locale.t("clear-notice"), kind: "text", value: sent.map(|(form, _)| form.text("notice")).unwrap_or_default(), hint: Some(locale.t("clear-notice-hint")), required: false }.show(ctx, problem))
+            label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("clear-sure")) } }
+            button.danger { (locale.t("clear-do")) }
         }
     };
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Bookings, title, &main)
-        .seen(read.seen.index, read.stale)
+        .at_index(read.indexed.index, read.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
 
 /// What became of it. One entry of the log cancels a bounded number; where there are more, a button goes on from there.
-fn outcome(ctx: &PageContext, path: &str, form: &Form, cleared: &BulkCancelled) -> Markup {
+fn outcome(ctx: &PageContext, path: &str, form: &Form, cancelled: &BulkCancelled) -> Markup {
     let locale = &ctx.locale;
     html! {
         div.banner.done role="status" {
-            strong { (locale.say_with("cleared", &[("count", cleared.cancelled.into())])) }
-            @if let Some(at) = cleared.resume_at {
+            strong { (locale.t_with("cleared", &[("count", cancelled.cancelled.into())])) }
+            @if let Some(at) = cancelled.resume_at {
                 form method="post" action=(path) data-send {
-                    (ctx.hidden())
+                    (ctx.hidden_fields())
                     @for name in ["ends_at", "ends_time", "hall", "notice"] { input type="hidden" name=(name) value=(form.text(name)); }
                     input type="hidden" name="sure" value="yes";
                     input type="hidden" name="resume_at" value=(links::instant(at));
-                    button.main { (locale.say_with("clear-on", &[("at", moment(ctx, at, &cleared.time_zone).into())])) }
+                    button.main { (locale.t_with("clear-on", &[("at", moment(ctx, at, &cancelled.time_zone).into())])) }
                 }
             }
         }
@@ -108,9 +108,9 @@ pub(crate) async fn submit(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let cleared = async {
+    let cancelled = async {
         if form.optional("sure").is_none() {
             return Err(Failure::field("/sure", "missing_field", "it is needed"));
         }
@@ -130,18 +130,25 @@ pub(crate) async fn submit(
         };
         let wanted = request.parse()?;
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.clear(staff, &keyed, wanted.clone())
         };
-        write(ask).await.0
+        write(call).await.0
     };
-    match cleared.await {
-        Ok(seen) => {
-            bulk_cancel_page(&staff_ctx, &space, None, None, Some((&form, &seen.value))).await
+    match cancelled.await {
+        Ok(indexed) => {
+            bulk_cancel_page(
+                &staff_ctx,
+                &space,
+                None,
+                None,
+                Some((&form, &indexed.value)),
+            )
+            .await
         }
         Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
+            let problem = form_problem(failure, ctx, &form)?;
             bulk_cancel_page(&staff_ctx, &space, None, Some((&form, &problem)), None).await
         }
     }

@@ -16,24 +16,24 @@ use mesto_service::{
 
 use super::{
     context::AdminContext,
-    layout::{Section, done, page},
-    pressed,
+    layout::{Section, page, success_banner},
+    write_and_redirect,
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{context::PageContext, form::Form},
 };
 
 /// How many entries a node may be behind before that is worth a word.
-const LAG_WORTH_A_WORD: u64 = 1_000;
+const LAG_WARNING_ENTRIES: u64 = 1_000;
 
 /// Something that an operator should know, and what to do about it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Verdict {
     /// All is as it should be.
-    Well { survives: usize },
+    Healthy { survives: usize },
     /// There is no cluster yet.
-    NotMade,
+    NotInitialized,
     /// Nobody leads.
     NoLeader,
     /// So few nodes answer that nothing can be decided.
@@ -43,7 +43,7 @@ enum Verdict {
     /// A node is far behind.
     Behind { node: u64, lag: u64 },
     /// Two nodes have come equally far to different states, which must never be.
-    Differ { one: u64, other: u64 },
+    Diverged { one: u64, other: u64 },
     /// There is one node only, or two: none may fail.
     Alone,
     /// A node knows why it is not ready.
@@ -54,15 +54,15 @@ enum Verdict {
 
 impl Verdict {
     const fn is_bad(&self) -> bool {
-        !matches!(self, Self::Well { .. } | Self::Alone | Self::Upgrade(_))
+        !matches!(self, Self::Healthy { .. } | Self::Alone | Self::Upgrade(_))
     }
 
     /// The message, whose reason is the one with `-why`, and what it speaks of.
-    fn said(&self) -> (&'static str, Vec<(&'static str, u64)>) {
+    fn message(&self) -> (&'static str, Vec<(&'static str, u64)>) {
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
         match *self {
-            Self::Well { survives } => ("verdict-well", vec![("count", count(survives))]),
-            Self::NotMade => ("verdict-not-made", Vec::new()),
+            Self::Healthy { survives } => ("verdict-well", vec![("count", count(survives))]),
+            Self::NotInitialized => ("verdict-not-made", Vec::new()),
             Self::NoLeader => ("verdict-no-leader", Vec::new()),
             Self::NoMajority { up, needed } => (
                 "verdict-no-majority",
@@ -72,7 +72,7 @@ impl Verdict {
                 ("verdict-down", vec![("min", node), ("count", count(more))])
             }
             Self::Behind { node, lag } => ("verdict-behind", vec![("min", node), ("count", lag)]),
-            Self::Differ { one, other } => ("verdict-differ", vec![("min", one), ("max", other)]),
+            Self::Diverged { one, other } => ("verdict-differ", vec![("min", one), ("max", other)]),
             Self::Alone => ("verdict-alone", Vec::new()),
             Self::NotReady { node, .. } => ("verdict-not-ready", vec![("min", node)]),
             Self::Upgrade(Upgrade::Rolling) => ("verdict-upgrade-rolling", Vec::new()),
@@ -84,7 +84,7 @@ impl Verdict {
 /// What there is to say of a cluster, the worst first.
 fn judge(view: &ClusterView) -> Vec<Verdict> {
     if view.cluster.is_none() {
-        return vec![Verdict::NotMade];
+        return vec![Verdict::NotInitialized];
     }
     let voters: Vec<&NodeView> = view.nodes.iter().filter(|node| node.voter).collect();
     let up = voters.iter().filter(|node| node.up).count();
@@ -101,7 +101,7 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
             && other.digest.is_some()
             && one.digest != other.digest
         {
-            verdicts.push(Verdict::Differ {
+            verdicts.push(Verdict::Diverged {
                 one: one.id,
                 other: other.id,
             });
@@ -119,7 +119,7 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
         });
     }
     for node in view.nodes.iter().filter(|node| node.up) {
-        if let Some(lag) = node.lag.filter(|lag| *lag > LAG_WORTH_A_WORD) {
+        if let Some(lag) = node.lag.filter(|lag| *lag > LAG_WARNING_ENTRIES) {
             verdicts.push(Verdict::Behind { node: node.id, lag });
         }
     }
@@ -135,7 +135,7 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
         verdicts.push(Verdict::Alone);
     }
     if verdicts.is_empty() {
-        verdicts.push(Verdict::Well {
+        verdicts.push(Verdict::Healthy {
             survives: voters.len() - needed,
         });
     }
@@ -147,19 +147,19 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
     verdicts
 }
 
-pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
     let view = ctx.service().replica().cluster();
     let main = html! {
-        (done(ctx, query.as_deref()))
-        div.page-head { h1 { (locale.say("admin-cluster")) } p.fine #cluster-live role="status" {} }
+        (success_banner(ctx, query.as_deref()))
+        div.page-head { h1 { (locale.t("admin-cluster")) } p.fine #cluster-live role="status" {} }
         (now(ctx, &view))
         (charts(ctx))
         (actions(ctx, &view))
     };
     Ok(
-        page(ctx, Section::Cluster, locale.say("admin-cluster"), &main)
+        page(ctx, Section::Cluster, locale.t("admin-cluster"), &main)
             .scripts(&["cluster.js"])
             .show(ctx),
     )
@@ -168,47 +168,47 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 /// The part of the page that the script polls.
 fn now(ctx: &PageContext, view: &ClusterView) -> Markup {
     let locale = &ctx.locale;
-    let fact = |id: &str, value: String| html! { div { dt { (locale.say(id)) } dd { (value) } } };
+    let fact = |id: &str, value: String| html! { div { dt { (locale.t(id)) } dd { (value) } } };
     let or_none =
         |value: Option<u64>| value.map_or_else(|| "–".to_owned(), |value| value.to_string());
     html! {
         div #cluster-now data-leader=(or_none(view.leader)) data-term=(view.term) data-node=(view.node) {
             ul.verdicts {
                 @for verdict in judge(view) {
-                    @let (id, with) = verdict.said();
+                    @let (id, with) = verdict.message();
                     @let with: Vec<_> = with.into_iter().map(|(name, value)| (name, value.into())).collect();
                     li.verdict.bad[verdict.is_bad()] {
-                        strong { (locale.say_with(id, &with)) }
-                        p { (locale.say_with(&format!("{id}-why"), &with)) }
+                        strong { (locale.t_with(id, &with)) }
+                        p { (locale.t_with(&format!("{id}-why"), &with)) }
                         @if let Verdict::NotReady { cause, .. } = &verdict { p lang="en" { samp { (cause) } } }
                     }
                 }
             }
             dl.facts.strip {
-                (fact("cluster-leader", view.leader.map_or_else(|| "–".to_owned(), |leader| locale.say_with("cluster-node", &[("node", leader.to_string().into())]))))
+                (fact("cluster-leader", view.leader.map_or_else(|| "–".to_owned(), |leader| locale.t_with("cluster-node", &[("node", leader.to_string().into())]))))
                 (fact("cluster-term", view.term.to_string()))
                 (fact("cluster-format", view.format.to_string()))
                 (fact("cluster-commit", view.commit.to_string()))
                 (fact("cluster-snapshot", or_none(view.snapshot)))
                 (fact("cluster-log", (view.last_log - view.purged.unwrap_or(0).min(view.last_log)).to_string()))
-                (fact("cluster-age", view.staleness_ms.map_or_else(|| "–".to_owned(), |age| format!("{age}\u{a0}{}", locale.say("unit-ms")))))
+                (fact("cluster-age", view.staleness_ms.map_or_else(|| "–".to_owned(), |age| format!("{age}\u{a0}{}", locale.t("unit-ms")))))
             }
             div.scroll { table.list.nodes {
-                caption { (locale.say_with("cluster-seen-by", &[("node", view.node.to_string().into())])) }
+                caption { (locale.t_with("cluster-seen-by", &[("node", view.node.to_string().into())])) }
                 thead { tr {
-                    th scope="col" { (locale.say("cluster-name")) } th scope="col" { (locale.say("state")) } th scope="col" { (locale.say("cluster-address")) }
-                    th scope="col" { (locale.say("cluster-applied")) } th scope="col" { (locale.say("cluster-lag")) } th scope="col" { (locale.say("cluster-digest")) }
-                    th scope="col" { (locale.say("cluster-version")) }
+                    th scope="col" { (locale.t("cluster-name")) } th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("cluster-address")) }
+                    th scope="col" { (locale.t("cluster-applied")) } th scope="col" { (locale.t("cluster-lag")) } th scope="col" { (locale.t("cluster-digest")) }
+                    th scope="col" { (locale.t("cluster-version")) }
                 } }
                 tbody { @for node in &view.nodes {
                     tr data-id=(node.id) data-lag=[node.lag] {
-                        th scope="row" { (locale.say_with("cluster-node", &[("node", node.id.to_string().into())])) }
+                        th scope="row" { (locale.t_with("cluster-node", &[("node", node.id.to_string().into())])) }
                         td { span.tag.free[node.up] { (state(ctx, node)) } }
                         td { code { (node.http) } }
-                        td data-word=(locale.say("cluster-applied")) { (or_none(node.applied)) }
-                        td data-word=(locale.say("cluster-lag")) { (or_none(node.lag)) }
-                        td data-word=(locale.say("cluster-digest")) { code { (node.digest.as_deref().map_or("–", |digest| digest.get(..12).unwrap_or(digest))) } }
-                        td data-word=(locale.say("cluster-version")) { (node.version.as_deref().unwrap_or("–")) }
+                        td data-word=(locale.t("cluster-applied")) { (or_none(node.applied)) }
+                        td data-word=(locale.t("cluster-lag")) { (or_none(node.lag)) }
+                        td data-word=(locale.t("cluster-digest")) { code { (node.digest.as_deref().map_or("–", |digest| digest.get(..12).unwrap_or(digest))) } }
+                        td data-word=(locale.t("cluster-version")) { (node.version.as_deref().unwrap_or("–")) }
                     }
                 } }
             } }
@@ -221,8 +221,7 @@ fn state(ctx: &PageContext, node: &NodeView) -> String {
     let name = known
         .into_iter()
         .find(|name| node.up && *name == node.state);
-    ctx.locale
-        .say(&format!("node-{}", name.unwrap_or("unknown")))
+    ctx.locale.t(&format!("node-{}", name.unwrap_or("unknown")))
 }
 
 /// Where the script draws: rates and latencies of this node, how far each node is behind, what happened while one looks.
@@ -230,23 +229,23 @@ fn charts(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     let chart = |id: &str, unit: &str| {
         html! {
-            figure.spark id={ "chart-" (id) } data-unit=[(!unit.is_empty()).then(|| locale.say(unit))] {
-                figcaption { (locale.say(&format!("chart-{id}"))) }
+            figure.spark id={ "chart-" (id) } data-unit=[(!unit.is_empty()).then(|| locale.t(unit))] {
+                figcaption { (locale.t(&format!("chart-{id}"))) }
                 strong { "–" }
-                svg viewBox="0 0 240 56" preserveAspectRatio="none" role="img" aria-label=(locale.say(&format!("chart-{id}"))) {}
+                svg viewBox="0 0 240 56" preserveAspectRatio="none" role="img" aria-label=(locale.t(&format!("chart-{id}"))) {}
             }
         }
     };
     html! {
-        section.sparks #sparks hidden data-elected=(locale.say("cluster-elected")) data-lost=(locale.say("cluster-lost")) data-live=(locale.say("js-live")) data-not-live=(locale.say("js-not-live")) {
-            h2 { (locale.say("cluster-charts")) }
-            p.fine { (locale.say("cluster-charts-why")) }
+        section.sparks #sparks hidden data-elected=(locale.t("cluster-elected")) data-lost=(locale.t("cluster-lost")) data-live=(locale.t("js-live")) data-not-live=(locale.t("js-not-live")) {
+            h2 { (locale.t("cluster-charts")) }
+            p.fine { (locale.t("cluster-charts-why")) }
             div.cards {
                 (chart("requests", "unit-per-second")) (chart("failures", "unit-per-second")) (chart("half", "unit-ms")) (chart("slow", "unit-ms"))
                 (chart("commits", "unit-per-second")) (chart("lag", "")) (chart("disk", "unit-mb"))
             }
-            h2 { (locale.say("cluster-history")) }
-            ol.history #history { li.fine { (locale.say("cluster-history-none")) } }
+            h2 { (locale.t("cluster-history")) }
+            ol.history #history { li.fine { (locale.t("cluster-history-none")) } }
         }
     }
 }
@@ -256,22 +255,22 @@ fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
     let locale = &ctx.locale;
     html! {
         section.card.actions {
-            h2 { (locale.say("cluster-do")) }
+            h2 { (locale.t("cluster-do")) }
             form.actions method="post" action="/admin/cluster/transfer" {
-                (ctx.hidden())
-                label.field { span { (locale.say("cluster-transfer-to")) }
+                (ctx.hidden_fields())
+                label.field { span { (locale.t("cluster-transfer-to")) }
                     select name="to" {
-                        option value="" { (locale.say("cluster-transfer-any")) }
+                        option value="" { (locale.t("cluster-transfer-any")) }
                         @for node in view.nodes.iter().filter(|node| node.voter && Some(node.id) != view.leader) {
-                            option value=(node.id) { (locale.say_with("cluster-node", &[("node", node.id.to_string().into())])) }
+                            option value=(node.id) { (locale.t_with("cluster-node", &[("node", node.id.to_string().into())])) }
                         }
                     }
                 }
-                button.main { (locale.say("cluster-transfer")) }
+                button.main { (locale.t("cluster-transfer")) }
             }
-            p.hint { (locale.say("cluster-transfer-why")) }
-            form.actions method="post" action="/admin/cluster/snapshot" { (ctx.hidden()) button { (locale.say("cluster-take-snapshot")) } }
-            p.hint { (locale.say("cluster-snapshot-why")) }
+            p.hint { (locale.t("cluster-transfer-why")) }
+            form.actions method="post" action="/admin/cluster/snapshot" { (ctx.hidden_fields()) button { (locale.t("cluster-take-snapshot")) } }
+            p.hint { (locale.t("cluster-snapshot-why")) }
         }
     }
 }
@@ -281,12 +280,12 @@ pub(crate) async fn transfer(
     State(app): State<Arc<App>>,
     admin_ctx: AdminContext,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let control = control(&app)?;
     let to = form.optional("to").and_then(|to| to.parse().ok());
-    let ask = || async { control.transfer_leader(to).await.map_err(Failure::Control) };
-    pressed(ctx, &form, "/admin/cluster?done=handed".to_owned(), ask).await
+    let call = || async { control.transfer_leader(to).await.map_err(Failure::Control) };
+    write_and_redirect(ctx, &form, "/admin/cluster?done=handed".to_owned(), call).await
 }
 
 /// Takes a snapshot on this node.
@@ -294,11 +293,11 @@ pub(crate) async fn snapshot(
     State(app): State<Arc<App>>,
     admin_ctx: AdminContext,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let control = control(&app)?;
-    let ask = || async { control.snapshot().await.map_err(Failure::Control) };
-    pressed(ctx, &form, "/admin/cluster?done=saved".to_owned(), ask).await
+    let call = || async { control.snapshot().await.map_err(Failure::Control) };
+    write_and_redirect(ctx, &form, "/admin/cluster?done=saved".to_owned(), call).await
 }
 
 #[cfg(test)]
@@ -345,10 +344,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_said_and_nothing_else() {
+    fn verdicts_list_exactly_what_is_wrong() {
         let three =
             |second: bool, third: bool| view(vec![node(1, true), node(2, second), node(3, third)]);
-        assert_eq!(judge(&three(true, true)), [Verdict::Well { survives: 1 }]);
+        assert_eq!(
+            judge(&three(true, true)),
+            [Verdict::Healthy { survives: 1 }]
+        );
         assert_eq!(
             judge(&three(true, false)),
             [Verdict::Down { node: 3, more: 0 }]
@@ -371,10 +373,10 @@ mod tests {
         );
         let mut torn = three(true, true);
         torn.nodes[2].digest = Some("other".to_owned());
-        assert!(judge(&torn).contains(&Verdict::Differ { one: 1, other: 3 }));
+        assert!(judge(&torn).contains(&Verdict::Diverged { one: 1, other: 3 }));
         // States at different places of the log are expected to differ.
         torn.nodes[2].applied = Some(9);
-        assert_eq!(judge(&torn), [Verdict::Well { survives: 1 }]);
+        assert_eq!(judge(&torn), [Verdict::Healthy { survives: 1 }]);
         assert_eq!(judge(&view(vec![node(1, true)])), [Verdict::Alone]);
         let mut upgrading = three(true, true);
         upgrading.format = 6;
@@ -387,6 +389,6 @@ mod tests {
         assert_eq!(judge(&skewed), [Verdict::NotReady { node: 2, cause }]);
         let mut nothing = three(true, true);
         nothing.cluster = None;
-        assert_eq!(judge(&nothing), [Verdict::NotMade]);
+        assert_eq!(judge(&nothing), [Verdict::NotInitialized]);
     }
 }

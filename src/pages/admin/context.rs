@@ -8,7 +8,7 @@ use mesto_booking::{accounts::account::Role, spaces::layout::Space};
 use mesto_service::{Admin, Caller, Failure, Staff};
 
 use crate::{
-    Stop,
+    PageError,
     shared::{
         calls::{all_spaces, read},
         context::PageContext,
@@ -38,18 +38,18 @@ impl StaffContext {
     /// The spaces that they manage.
     pub(super) async fn spaces(&self) -> Result<Vec<Space>, Failure> {
         let Role::FrontDesk(space) = self.caller.role else {
-            return Ok(all_spaces(&self.ctx).await?.seen.value);
+            return Ok(all_spaces(&self.ctx).await?.indexed.value);
         };
         let (service, space) = (self.ctx.service(), space.to_string());
         let whole = read(|consistency| service.space(consistency, &space)).await?;
-        Ok(vec![whole.seen.value.space])
+        Ok(vec![whole.indexed.value.space])
     }
 }
 
 impl FromRequestParts<Arc<App>> for StaffContext {
-    type Rejection = Stop;
+    type Rejection = PageError;
 
-    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Stop> {
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, PageError> {
         let ctx = PageContext::from_request_parts(parts, app).await?;
         let caller = ctx.staff()?.caller;
         Ok(Self {
@@ -61,9 +61,9 @@ impl FromRequestParts<Arc<App>> for StaffContext {
 }
 
 impl FromRequestParts<Arc<App>> for AdminContext {
-    type Rejection = Stop;
+    type Rejection = PageError;
 
-    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Stop> {
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, PageError> {
         let ctx = PageContext::from_request_parts(parts, app).await?;
         let caller = ctx.admin()?.caller;
         Ok(Self {

@@ -11,7 +11,7 @@ use super::{
     layout::{Section, page},
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{calls::read, context::PageContext},
 };
 
@@ -20,11 +20,11 @@ pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let read = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
-    let whole = &read.seen.value;
+    let whole = &read.indexed.value;
     let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
     let wanted = pairs.find(|(name, _)| name == "hall").map(|(_, id)| id);
     let is_wanted = |id: String| wanted.as_deref() == Some(id.as_str());
@@ -44,34 +44,34 @@ pub(crate) async fn show(
         sheet.push((desk, qr_svg(&format!("{}{path}", ctx.origin()))));
     }
     let (locale, details) = (&ctx.locale, &whole.space.details);
-    let title = locale.say("codes");
+    let title = locale.t("codes");
     let main = html! {
         div.page-head {
             h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } }
-            nav.tabs aria-label=(locale.say("halls")) {
+            nav.tabs aria-label=(locale.t("halls")) {
                 @for (other, _) in &whole.halls {
                     a href={ "/admin/spaces/" (details.slug) "/codes?hall=" (other.id) } aria-current=[(hall.is_some_and(|(hall, _)| hall.id == other.id)).then_some("true")] { (other.name) }
                 }
             }
         }
-        p.hint { (locale.say("codes-why")) }
-        @if sheet.is_empty() { p.lead { (locale.say("none-there")) } }
+        p.hint { (locale.t("codes-why")) }
+        @if sheet.is_empty() { p.lead { (locale.t("none-there")) } }
         ul.codes-sheet { @for (desk, picture) in &sheet { (card(ctx, desk, picture)) } }
     };
     Ok(page(ctx, Section::Spaces, title, &main)
-        .seen(read.seen.index, read.stale)
+        .at_index(read.indexed.index, read.stale)
         .show(ctx))
 }
 
 fn card(ctx: &PageContext, desk: &Desk, picture: &str) -> Markup {
     let label = ctx
         .locale
-        .say_with("codes-of", &[("desk", desk.label.to_string().into())]);
+        .t_with("codes-of", &[("desk", desk.label.to_string().into())]);
     html! {
         li {
             div role="img" aria-label=(label) { (PreEscaped(picture)) }
             strong { (desk.label) }
-            span { (ctx.locale.say("codes-scan")) }
+            span { (ctx.locale.t("codes-scan")) }
         }
     }
 }

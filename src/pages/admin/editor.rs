@@ -29,19 +29,20 @@ use serde_json::json;
 use super::{
     context::AdminContext,
     editor_tools,
-    layout::{Section, done, page},
-    pressed,
+    layout::{Section, page, success_banner},
+    write_and_redirect,
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
-        calls::read, context::PageContext, csrf::check_call, errors, form::Form, links::encoded,
+        calls::read, context::PageContext, csrf::check_script_request, errors, form::Form,
+        links::encoded,
     },
     spaces::feature_name,
 };
 
 /// The messages that the editor's scripts show; they fill in the words in brackets.
-const WORDS: [&str; 34] = [
+const SCRIPT_MESSAGES: [&str; 34] = [
     "ed-desk",
     "ed-off",
     "ed-wall",
@@ -95,34 +96,34 @@ pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path((space, hall)): Path<(String, String)>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let found = read(|consistency| service.floor(admin, consistency, &space, &hall)).await?;
     let whole = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
-    let floor = &found.seen.value;
+    let floor = &found.indexed.value;
     let body = HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules);
     let name = floor.hall.name.to_string();
     let main = html! {
-        (done(ctx, query.as_deref()))
-        (head(ctx, &whole.seen.value, Some(&name)))
+        (success_banner(ctx, query.as_deref()))
+        (head(ctx, &whole.indexed.value, Some(&name)))
         (editor(ctx, &space, Some(floor), &json!(body)))
         (table(ctx, &space, floor))
     };
     Ok(page(ctx, Section::Spaces, name, &main)
         .scripts(&["editor.js"])
-        .seen(found.seen.index, found.stale)
+        .at_index(found.indexed.index, found.stale)
         .show(ctx))
 }
 
 /// The editor of a hall that is to be.
-pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) -> Shown {
+pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let whole = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
     let locale = &ctx.locale;
-    let halls = whole.seen.value.halls.len();
-    let name = locale.say_with(
+    let halls = whole.indexed.value.halls.len();
+    let name = locale.t_with(
         "hall-new-name",
         &[("number", (halls + 1).to_string().into())],
     );
@@ -136,14 +137,14 @@ pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) ->
             ],
         },
     });
-    let title = locale.say("hall-new");
+    let title = locale.t("hall-new");
     let main = html! {
-        (head(ctx, &whole.seen.value, None))
+        (head(ctx, &whole.indexed.value, None))
         (editor(ctx, &space, None, &empty))
     };
     Ok(page(ctx, Section::Spaces, title, &main)
         .scripts(&["editor.js"])
-        .seen(whole.seen.index, whole.stale)
+        .at_index(whole.indexed.index, whole.stale)
         .show(ctx))
 }
 
@@ -151,7 +152,7 @@ pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) ->
 pub(crate) async fn floor(
     admin_ctx: AdminContext,
     Path((space, hall)): Path<(String, String)>,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let found = service
@@ -194,7 +195,7 @@ async fn put(
 ) -> Response {
     let ctx = &admin_ctx.ctx;
     let saved = async {
-        check_call(ctx, headers)?;
+        check_script_request(ctx, headers)?;
         let expected = if_match(headers)?;
         let draft = request.value.parse()?;
         let service = ctx.service();
@@ -205,12 +206,12 @@ async fn put(
         Ok(floor) => {
             Json(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)).into_response()
         }
-        Err(problem) => told(ctx, &problem),
+        Err(problem) => problem_json(ctx, &problem),
     }
 }
 
 /// A problem in the reader's language, for a script to show.
-fn told(ctx: &PageContext, problem: &Problem) -> Response {
+fn problem_json(ctx: &PageContext, problem: &Problem) -> Response {
     let locale = &ctx.locale;
     let wrong = problem
         .errors()
@@ -218,7 +219,7 @@ fn told(ctx: &PageContext, problem: &Problem) -> Response {
         .map(|error| json!({"pointer": error.pointer, "said": errors::field(locale, error)}));
     let body = json!({
         "code": problem.code().as_str(), "title": errors::title(locale, problem),
-        "why": errors::explained(locale, problem), "retry": problem.code().retryable(),
+        "why": errors::explanation(locale, problem), "retry": problem.code().retryable(),
         "errors": wrong.collect::<Vec<_>>(),
     });
     let mut response = (problem.code().status(), Json(body)).into_response();
@@ -232,17 +233,17 @@ pub(crate) async fn switch(
     admin_ctx: AdminContext,
     Path((space, hall, desk)): Path<(String, String, String)>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let active = form.text("active") == "yes";
     let keyed = form.write();
     let to = format!("{}#desks", hall_path(&space, &hall));
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.switch_desk(admin, &keyed, desk, active)
     };
-    pressed(ctx, &form, to, ask).await
+    write_and_redirect(ctx, &form, to, call).await
 }
 
 fn hall_path(space: &str, hall: &str) -> String {
@@ -255,13 +256,13 @@ fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
     let slug = &whole.space.details.slug;
     html! {
         div.page-head {
-            h1 { (here.map_or_else(|| locale.say("hall-new"), str::to_owned))
+            h1 { (here.map_or_else(|| locale.t("hall-new"), str::to_owned))
                 " " small { a href={ "/admin/spaces/" (slug) } { (whole.space.details.name) } } }
-            nav.tabs aria-label=(locale.say("halls")) {
+            nav.tabs aria-label=(locale.t("halls")) {
                 @for (hall, _) in &whole.halls {
                     a href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } aria-current=[(Some(hall.name.as_str()) == here).then_some("page")] { (hall.name) }
                 }
-                a href={ "/admin/spaces/" (slug) "/new-hall" } aria-current=[here.is_none().then_some("page")] { "+ " (locale.say("hall-new")) }
+                a href={ "/admin/spaces/" (slug) "/new-hall" } aria-current=[here.is_none().then_some("page")] { "+ " (locale.t("hall-new")) }
             }
         }
     }
@@ -282,20 +283,15 @@ fn editor(
         ),
         None => format!("/admin/spaces/{}/floor.json", encoded(space)),
     };
-    let words: serde_json::Map<_, _> = WORDS
+    let messages: serde_json::Map<_, _> = SCRIPT_MESSAGES
         .iter()
-        .map(|id| {
-            (
-                id.trim_start_matches("ed-").to_owned(),
-                locale.say(id).into(),
-            )
-        })
+        .map(|id| (id.trim_start_matches("ed-").to_owned(), locale.t(id).into()))
         .collect();
     html! {
-        noscript { p.banner { (locale.say("editor-noscript")) } }
-        section.editor #editor hidden data-floor=(body.to_string()) data-save=(save) data-form=(ctx.form_token())
+        noscript { p.banner { (locale.t("editor-noscript")) } }
+        section.editor #editor hidden data-floor=(body.to_string()) data-save=(save) data-form=(ctx.csrf_token())
             data-halls={ "/admin/spaces/" (encoded(space)) "/halls/" }
-            data-say=(serde_json::Value::Object(words).to_string()) {
+            data-say=(serde_json::Value::Object(messages).to_string()) {
             (editor_tools::bar(locale))
             (editor_tools::clash(locale))
             div.drawing {
@@ -319,24 +315,24 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
     };
     html! {
         details.card #desks open[floor.desks.len() <= 12] {
-            summary { (locale.say_with("editor-table", &[("count", floor.desks.len().into())])) }
-            div.scroll tabindex="0" role="region" aria-label=(locale.say("editor-table-label")) {
+            summary { (locale.t_with("editor-table", &[("count", floor.desks.len().into())])) }
+            div.scroll tabindex="0" role="region" aria-label=(locale.t("editor-table-label")) {
                 table.list {
                     thead { tr {
-                        th scope="col" { (locale.say("desk")) } th scope="col" { (locale.say("zone")) }
-                        th scope="col" { (locale.say("editor-at")) } th scope="col" { (locale.say("with-features")) }
-                        th scope="col" { (locale.say("state")) } th scope="col" { (locale.say("action")) }
+                        th scope="col" { (locale.t("desk")) } th scope="col" { (locale.t("zone")) }
+                        th scope="col" { (locale.t("editor-at")) } th scope="col" { (locale.t("with-features")) }
+                        th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("action")) }
                     } }
                     tbody { @for desk in &floor.desks { tr {
                         th scope="row" { (desk.label) } td { (zone_of(desk)) }
                         td { (desk.at.x) ", " (desk.at.y) @if desk.rotation_degrees > 0 { ", " (desk.rotation_degrees) "°" } }
                         td { (desk.features.iter().map(|feature| feature_name(ctx, feature)).collect::<Vec<_>>().join(", ")) }
-                        td { (locale.say(if desk.active { "desk-on" } else { "desk-off" })) }
+                        td { (locale.t(if desk.active { "desk-on" } else { "desk-off" })) }
                         td { form method="post" action={ (hall_path(space, &hall)) "/desks/" (desk.id) } data-send {
-                            (ctx.hidden())
+                            (ctx.hidden_fields())
                             input type="hidden" name="active" value=(if desk.active { "no" } else { "yes" });
-                            button.small aria-label={ (locale.say(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) } {
-                                (locale.say(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) }
+                            button.small aria-label={ (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) } {
+                                (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) }
                         } }
                     } } }
                 }

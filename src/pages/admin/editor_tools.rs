@@ -17,28 +17,28 @@ use crate::{
 pub(super) fn bar(locale: &Locale) -> Markup {
     let tool = |name: &str, key: &str, picture: &str| {
         html! {
-            button type="button" data-tool=(name) aria-pressed="false" aria-keyshortcuts=(key) title=(format!("{} ({key})", locale.say(&format!("tool-{name}")))) {
-                (icon(picture)) span { (locale.say(&format!("tool-{name}"))) }
+            button type="button" data-tool=(name) aria-pressed="false" aria-keyshortcuts=(key) title=(format!("{} ({key})", locale.t(&format!("tool-{name}")))) {
+                (icon(picture)) span { (locale.t(&format!("tool-{name}"))) }
             }
         }
     };
     let act = |name: &str, keys: &str, picture: &str| {
-        let label = locale.say(&format!("act-{name}"));
+        let label = locale.t(&format!("act-{name}"));
         html! {
             button type="button" data-act=(name) aria-label=(label) title=(format!("{label} ({keys})")) { (icon(picture)) }
         }
     };
     html! {
-        div.tools role="toolbar" aria-label=(locale.say("editor-tools")) {
+        div.tools role="toolbar" aria-label=(locale.t("editor-tools")) {
             div.group {
                 (tool("select", "V", "arrow")) (tool("desk", "D", "desk")) (tool("wall", "W", "wall")) (tool("word", "T", "letter"))
             }
             div.group { (act("undo", "Ctrl+Z", "undo")) (act("redo", "Ctrl+Y", "redo")) }
             div.group { (act("smaller", "-", "minus")) (act("larger", "+", "plus")) }
-            label.check { input #several type="checkbox"; span { (locale.say("editor-several")) } }
+            label.check { input #several type="checkbox"; span { (locale.t("editor-several")) } }
             div.group.save {
                 span.fine #editor-state {}
-                button.main type="button" data-act="save" aria-keyshortcuts="Control+S" { (icon("check")) (locale.say("save")) }
+                button.main type="button" data-act="save" aria-keyshortcuts="Control+S" { (icon("check")) (locale.t("save")) }
             }
         }
     }
@@ -52,8 +52,8 @@ pub(super) fn clash(locale: &Locale) -> Markup {
             p #editor-trouble-why {}
             ul #editor-trouble-list {}
             div.actions #editor-clash hidden {
-                button.main type="button" data-act="merge" { (locale.say("editor-merge")) }
-                button type="button" data-act="theirs" { (locale.say("editor-theirs")) }
+                button.main type="button" data-act="merge" { (locale.t("editor-merge")) }
+                button type="button" data-act="theirs" { (locale.t("editor-theirs")) }
             }
         }
     }
@@ -65,7 +65,7 @@ pub(super) fn sheet(locale: &Locale) -> Markup {
         div.plan.sheet tabindex="-1" {
             div.layers #layers {
                 canvas #trace hidden aria-hidden="true" {}
-                svg #canvas .hall tabindex="0" role="application" aria-label=(locale.say("editor-canvas")) aria-describedby="editor-help" {}
+                svg #canvas .hall tabindex="0" role="application" aria-label=(locale.t("editor-canvas")) aria-describedby="editor-help" {}
             }
         }
     }
@@ -75,7 +75,7 @@ pub(super) fn sheet(locale: &Locale) -> Markup {
 pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup {
     let locale = &ctx.locale;
     html! {
-        aside.inspector aria-label=(locale.say("editor-panel")) {
+        aside.inspector aria-label=(locale.t("editor-panel")) {
             (of_hall(locale))
             (of_desks(ctx, floor, known))
             (of_wall(locale))
@@ -95,36 +95,36 @@ fn button(act: &str, label: &str) -> Markup {
 fn of_hall(locale: &Locale) -> Markup {
     html! {
         div data-of="hall" {
-            h2 { (locale.say("editor-hall")) }
-            label.field { span { (locale.say("place-name")) } input #hall-name maxlength="60" autocomplete="off"; }
+            h2 { (locale.t("editor-hall")) }
+            label.field { span { (locale.t("place-name")) } input #hall-name maxlength="60" autocomplete="off"; }
             div.pair {
-                (number("hall-width", &locale.say("editor-width"), 1, 10_000))
-                (number("hall-height", &locale.say("editor-height"), 1, 10_000))
+                (number("hall-width", &locale.t("editor-width"), 1, 10_000))
+                (number("hall-height", &locale.t("editor-height"), 1, 10_000))
             }
             div.pair {
-                label.field { span { (locale.say("editor-grid")) }
+                label.field { span { (locale.t("editor-grid")) }
                     select #grid { @for step in [5, 10, 20, 25, 50] { option value=(step) selected[step == 10] { (step) } } } }
-                label.check { input #snap type="checkbox" checked; span { (locale.say("editor-snap")) } }
+                label.check { input #snap type="checkbox" checked; span { (locale.t("editor-snap")) } }
             }
-            h3 { (locale.say("editor-zones")) }
+            h3 { (locale.t("editor-zones")) }
             ul.zones #zones {}
             template #zone-line { li {
-                input.zone-name maxlength="60" autocomplete="off" aria-label=(locale.say("editor-zone-name"));
-                input.zone-kind maxlength="40" autocomplete="off" pattern="[a-z][a-z0-9]*(-[a-z0-9]+)*" aria-label=(locale.say("editor-zone-kind"));
-                button.small type="button" aria-label=(locale.say("editor-zone-remove")) { (icon("cross")) }
+                input.zone-name maxlength="60" autocomplete="off" aria-label=(locale.t("editor-zone-name"));
+                input.zone-kind maxlength="40" autocomplete="off" pattern="[a-z][a-z0-9]*(-[a-z0-9]+)*" aria-label=(locale.t("editor-zone-kind"));
+                button.small type="button" aria-label=(locale.t("editor-zone-remove")) { (icon("cross")) }
             } }
-            (button("zone", &locale.say("editor-zone-add")))
-            h3 { (locale.say("editor-picture")) }
-            p.hint { (locale.say("editor-picture-why")) }
-            label.field { span { (locale.say("editor-picture-file")) } input #picture type="file" accept="image/*"; }
+            (button("zone", &locale.t("editor-zone-add")))
+            h3 { (locale.t("editor-picture")) }
+            p.hint { (locale.t("editor-picture-why")) }
+            label.field { span { (locale.t("editor-picture-file")) } input #picture type="file" accept="image/*"; }
             div #picture-knobs hidden {
                 @for (id, label, least, most, now) in [
                     ("picture-opacity", "editor-picture-opacity", 5, 100, 50), ("picture-width", "editor-picture-width", 10, 300, 100),
                     ("picture-x", "editor-picture-x", -100, 100, 0), ("picture-y", "editor-picture-y", -100, 100, 0),
                 ] {
-                    label.field { span { (locale.say(label)) } input id=(id) type="range" min=(least) max=(most) value=(now); }
+                    label.field { span { (locale.t(label)) } input id=(id) type="range" min=(least) max=(most) value=(now); }
                 }
-                (button("picture-off", &locale.say("editor-picture-off")))
+                (button("picture-off", &locale.t("editor-picture-off")))
             }
         }
     }
@@ -140,32 +140,32 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
         div data-of="desk" hidden {
             h2 #desk-title {}
             div #one-desk {
-                label.field { span { (locale.say("editor-label")) } input #desk-label maxlength="24" autocomplete="off"; }
+                label.field { span { (locale.t("editor-label")) } input #desk-label maxlength="24" autocomplete="off"; }
                 div.three {
                     (number("desk-x", "x", 0, 10_000)) (number("desk-y", "y", 0, 10_000))
-                    (number("desk-turn", &locale.say("editor-turn"), 0, 359))
+                    (number("desk-turn", &locale.t("editor-turn"), 0, 359))
                 }
             }
             fieldset.numbering #number-desks {
-                legend { (locale.say("editor-number")) }
+                legend { (locale.t("editor-number")) }
                 div.pair {
-                    label.field { span { (locale.say("editor-number-first")) } input #number-first maxlength="24" placeholder="A-1" autocomplete="off"; }
-                    (button("number", &locale.say("editor-number-do")))
+                    label.field { span { (locale.t("editor-number-first")) } input #number-first maxlength="24" placeholder="A-1" autocomplete="off"; }
+                    (button("number", &locale.t("editor-number-do")))
                 }
             }
-            label.field { span { (locale.say("zone")) } select #desk-zone {} }
-            fieldset.chips { legend { (locale.say("with-features")) }
+            label.field { span { (locale.t("zone")) } select #desk-zone {} }
+            fieldset.chips { legend { (locale.t("with-features")) }
                 @for feature in &features {
                     label.chip { input type="checkbox" data-feature=(feature); span { (icon(feature.as_str())) (feature_name(ctx, feature)) } }
                 }
             }
-            label.check { input #desk-active type="checkbox"; span { (locale.say("editor-active")) } }
+            label.check { input #desk-active type="checkbox"; span { (locale.t("editor-active")) } }
             div.buttons {
-                (button("turn-left", &locale.say("act-turn-left"))) (button("turn-right", &locale.say("act-turn-right")))
-                (button("double", &locale.say("act-double"))) (button("remove", &locale.say("act-remove")))
+                (button("turn-left", &locale.t("act-turn-left"))) (button("turn-right", &locale.t("act-turn-right")))
+                (button("double", &locale.t("act-double"))) (button("remove", &locale.t("act-remove")))
             }
             div.buttons #line-up {
-                (button("row", &locale.say("act-row"))) (button("column", &locale.say("act-column"))) (button("spread", &locale.say("act-spread")))
+                (button("row", &locale.t("act-row"))) (button("column", &locale.t("act-column"))) (button("spread", &locale.t("act-spread")))
             }
         }
     }
@@ -174,10 +174,10 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
 fn of_wall(locale: &Locale) -> Markup {
     html! {
         div data-of="wall" hidden {
-            h2 { (locale.say("tool-wall")) }
+            h2 { (locale.t("tool-wall")) }
             div.pair { (number("wall-x1", "x₁", 0, 10_000)) (number("wall-y1", "y₁", 0, 10_000)) }
             div.pair { (number("wall-x2", "x₂", 0, 10_000)) (number("wall-y2", "y₂", 0, 10_000)) }
-            div.buttons { (button("remove", &locale.say("act-remove"))) }
+            div.buttons { (button("remove", &locale.t("act-remove"))) }
         }
     }
 }
@@ -185,10 +185,10 @@ fn of_wall(locale: &Locale) -> Markup {
 fn of_word(locale: &Locale) -> Markup {
     html! {
         div data-of="word" hidden {
-            h2 { (locale.say("tool-word")) }
-            label.field { span { (locale.say("editor-text")) } input #word-text maxlength="24" autocomplete="off"; }
+            h2 { (locale.t("tool-word")) }
+            label.field { span { (locale.t("editor-text")) } input #word-text maxlength="24" autocomplete="off"; }
             div.pair { (number("word-x", "x", 0, 10_000)) (number("word-y", "y", 0, 10_000)) }
-            div.buttons { (button("remove", &locale.say("act-remove"))) }
+            div.buttons { (button("remove", &locale.t("act-remove"))) }
         }
     }
 }
@@ -197,10 +197,10 @@ fn of_word(locale: &Locale) -> Markup {
 pub(super) fn help(locale: &Locale) -> Markup {
     html! {
         details.help {
-            summary { (locale.say("editor-help")) }
+            summary { (locale.t("editor-help")) }
             div #editor-help {
-                p { (locale.say("editor-help-mouse")) }
-                p { (locale.say("editor-help-keys")) }
+                p { (locale.t("editor-help-mouse")) }
+                p { (locale.t("editor-help-keys")) }
             }
             dl.keys {
                 @for (keys, id) in [
@@ -208,7 +208,7 @@ pub(super) fn help(locale: &Locale) -> Markup {
                     ("Enter", "keys-enter"), ("R", "keys-turn"), ("Ctrl+D", "keys-double"), ("Delete", "keys-delete"),
                     ("Ctrl+A", "keys-all"), ("Ctrl+Z, Ctrl+Y", "keys-undo"), ("Ctrl+S", "keys-save"), ("Esc", "keys-escape"),
                 ] {
-                    div { dt { kbd { (keys) } } dd { (locale.say(id)) } }
+                    div { dt { kbd { (keys) } } dd { (locale.t(id)) } }
                 }
             }
         }

@@ -6,7 +6,7 @@ use mesto_service::{Failure, FieldError};
 
 use crate::shared::{
     context::PageContext,
-    errors::{explained, field, title},
+    errors::{explanation, field, title},
     form::Form,
     i18n,
     locale::Locale,
@@ -16,7 +16,7 @@ use crate::shared::{
 pub(super) const DAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
 /// One line of a form.
-pub(super) struct Line<'a> {
+pub(super) struct FormField<'a> {
     /// The name of the field; a JSON pointer without its first slash, so that problems find it.
     pub name: &'a str,
     /// The message that names it.
@@ -28,7 +28,7 @@ pub(super) struct Line<'a> {
     pub required: bool,
 }
 
-impl Line<'_> {
+impl FormField<'_> {
     /// The line, with what is wrong at its pointer or below.
     pub(super) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
         let wrong = wrong(ctx, problem, self.name);
@@ -61,28 +61,28 @@ fn wrong(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<Str
     let mut errors = problem?.errors().iter();
     let error =
         errors.find(|error| error.pointer == at || error.pointer.starts_with(below.as_str()))?;
-    Some(said(&ctx.locale, error))
+    Some(error_text(&ctx.locale, error))
 }
 
 /// What is wrong, in the words for such a field where there are some, with the line where it has several.
-fn said(locale: &Locale, error: &FieldError) -> String {
+fn error_text(locale: &Locale, error: &FieldError) -> String {
     let mut steps = error.pointer.trim_start_matches('/').split('/');
     let first = steps.next().unwrap_or_default();
     let of_field = format!("field-{first}-{}", error.code).replace('_', "-");
-    let what = i18n::say_if_known(locale.language, &of_field);
+    let what = i18n::translate_if_known(locale.language, &of_field);
     let what = what.unwrap_or_else(|| field(locale, error));
     let line = steps.next().and_then(|step| step.parse::<u64>().ok());
     match line.filter(|_| first == "closures") {
         Some(line) => {
             let with = [("line", (line + 1).into()), ("what", what.into())];
-            locale.say_with("field-in-line", &with)
+            locale.t_with("field-in-line", &with)
         }
         None => what,
     }
 }
 
 /// What people call the field of a pointer; nothing where no form has such a field.
-fn called(locale: &Locale, pointer: &str) -> Option<String> {
+fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
     let path = pointer.trim_start_matches('/');
     let (first, rest) = path.split_once('/').unwrap_or((path, ""));
     let id = match first {
@@ -94,12 +94,12 @@ fn called(locale: &Locale, pointer: &str) -> Option<String> {
         "opening_hours" => {
             let day = rest.split('/').next().unwrap_or_default();
             let day = DAYS.iter().position(|name| *name == day);
-            let day = day.map(|day| locale.say(&format!("weekday-{}", day + 1)));
-            return Some(day.unwrap_or_else(|| locale.say("space-hours")));
+            let day = day.map(|day| locale.t(&format!("weekday-{}", day + 1)));
+            return Some(day.unwrap_or_else(|| locale.t("space-hours")));
         }
         "rules" => {
             let id = format!("rule-{}", rest.replace(['_', '/'], "-"));
-            return i18n::say_if_known(locale.language, &id);
+            return i18n::translate_if_known(locale.language, &id);
         }
         "user" => "who-email",
         "email" => "email",
@@ -119,24 +119,28 @@ fn called(locale: &Locale, pointer: &str) -> Option<String> {
         "from_index" => "webhook-from",
         _ => return None,
     };
-    Some(locale.say(id))
+    Some(locale.t(id))
 }
 
 /// What went wrong with a form as a whole, above it.
-pub(super) fn trouble(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
-    trouble_with(ctx, problem, &html! {})
+pub(super) fn error_summary(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+    error_summary_with(ctx, problem, &html! {})
 }
 
 /// The same, with what else there is to say of it.
-pub(super) fn trouble_with(ctx: &PageContext, problem: Option<&Problem>, more: &Markup) -> Markup {
+pub(super) fn error_summary_with(
+    ctx: &PageContext,
+    problem: Option<&Problem>,
+    more: &Markup,
+) -> Markup {
     let locale = &ctx.locale;
     html! {
         @if let Some(problem) = problem {
             div.alert role="alert" {
                 strong { (title(locale, problem)) }
-                p { (explained(locale, problem)) @if problem.code() == Code::VersionMismatch { " " (locale.say("clash-kept")) } }
+                p { (explanation(locale, problem)) @if problem.code() == Code::VersionMismatch { " " (locale.t("clash-kept")) } }
                 @if problem.code() == Code::InvalidFields {
-                    ul { @for error in problem.errors() { li { @if let Some(name) = called(locale, &error.pointer) { (name) ": " } (said(locale, error)) } } }
+                    ul { @for error in problem.errors() { li { @if let Some(name) = field_label(locale, &error.pointer) { (name) ": " } (error_text(locale, error)) } } }
                 }
                 (more)
             }
@@ -210,8 +214,8 @@ impl<'a> Draft<'a> {
         let is_theirs = !is_same(now, &form.text(&first(name)));
         let locale = &self.ctx.locale;
         let theirs = match word {
-            "" => locale.say("clash-nothing"),
-            word => locale.say_with("clash-now", &[("value", word.to_owned().into())]),
+            "" => locale.t("clash-nothing"),
+            word => locale.t_with("clash-now", &[("value", word.to_owned().into())]),
         };
         (is_theirs && !is_same(&self.value(name, now), now)).then_some(theirs)
     }
@@ -281,7 +285,7 @@ pub(super) fn number<T: std::str::FromStr>(
 }
 
 /// Nothing, or all that is wrong.
-pub(super) fn all_good(wrong: Vec<FieldError>) -> Result<(), Failure> {
+pub(super) fn require_valid(wrong: Vec<FieldError>) -> Result<(), Failure> {
     if wrong.is_empty() {
         Ok(())
     } else {

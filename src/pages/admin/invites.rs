@@ -15,13 +15,14 @@ use mesto_service::{Failure, accounts::sessions::Secret, limits::INVITE_DAYS_DEF
 
 use super::{
     context::AdminContext,
-    inputs::{Line, all_good, choice, number, trouble},
-    layout::{Section, done, page},
-    mendable, pressed,
+    form_problem,
+    inputs::{FormField, choice, error_summary, number, require_valid},
+    layout::{Section, page, success_banner},
     users::role,
+    write_and_redirect,
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::{all_spaces, read, write},
         context::PageContext,
@@ -35,54 +36,58 @@ const PAGE: usize = 50;
 
 /// The result of the form that was just submitted.
 #[derive(Default)]
-struct Told<'a> {
+struct FormResult<'a> {
     token: Option<&'a Secret>,
     sent: Option<(&'a Form, &'a Problem)>,
 }
 
 /// The list, and the form of a new one.
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
-    listed(&admin_ctx, query.as_deref(), &Told::default()).await
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    listed(&admin_ctx, query.as_deref(), &FormResult::default()).await
 }
 
-async fn listed(admin_ctx: &AdminContext, query: Option<&str>, told: &Told<'_>) -> Shown {
+async fn listed(
+    admin_ctx: &AdminContext,
+    query: Option<&str>,
+    result: &FormResult<'_>,
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let mut pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
     let after = pairs.find(|(name, _)| name == "after");
     let after: Option<InviteId> = after.and_then(|(_, id)| id.parse().ok());
     let invites = read(|consistency| service.invites(admin, consistency, after, PAGE)).await?;
-    let spaces = all_spaces(ctx).await?.seen.value;
+    let spaces = all_spaces(ctx).await?.indexed.value;
     let now = Instant::from_ms(service.now_ms());
-    let (locale, shown) = (&ctx.locale, &invites.seen.value);
+    let (locale, shown) = (&ctx.locale, &invites.indexed.value);
     let main = html! {
-        (done(ctx, query))
-        div.page-head { h1 { (locale.say("invites")) } a.button.small href="/admin/users" { (locale.say("admin-users")) } }
-        @if let Some(token) = told.token {
+        (success_banner(ctx, query))
+        div.page-head { h1 { (locale.t("invites")) } a.button.small href="/admin/users" { (locale.t("admin-users")) } }
+        @if let Some(token) = result.token {
             div.banner.done role="status" {
-                label.field { span { (locale.say("invite-new")) } input type="text" readonly value=(token.reveal()); }
-                p { (locale.say("invite-once")) }
+                label.field { span { (locale.t("invite-new")) } input type="text" readonly value=(token.reveal()); }
+                p { (locale.t("invite-once")) }
             }
         }
-        (new_form(ctx, &spaces, told.sent))
-        @if shown.items.is_empty() { p.lead { (locale.say("invites-none")) } }
+        (new_form(ctx, &spaces, result.sent))
+        @if shown.items.is_empty() { p.lead { (locale.t("invites-none")) } }
         @else {
             div.scroll { table.list {
                 thead { tr {
-                    th scope="col" { (locale.say("email")) } th scope="col" { (locale.say("user-role")) }
-                    th scope="col" { (locale.say("state")) } th scope="col" { (locale.say("invite-until")) } th scope="col" { (locale.say("action")) }
+                    th scope="col" { (locale.t("email")) } th scope="col" { (locale.t("user-role")) }
+                    th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("invite-until")) } th scope="col" { (locale.t("action")) }
                 } }
                 tbody { @for invite in &shown.items { (row(ctx, invite, &spaces, now)) } }
             } }
         }
         @if let Some(next) = shown.next {
-            p.actions { a.button href=(links::with_query("/admin/invites", [("after", next.to_string())])) { (locale.say("more")) } }
+            p.actions { a.button href=(links::with_query("/admin/invites", [("after", next.to_string())])) { (locale.t("more")) } }
         }
     };
-    let status = told.sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, Section::Users, locale.say("invites"), &main)
-        .once(told.token.is_some())
-        .seen(invites.seen.index, invites.stale)
+    let status = result.sent.map(|(_, problem)| problem.code().status());
+    Ok(page(ctx, Section::Users, locale.t("invites"), &main)
+        .once(result.token.is_some())
+        .at_index(invites.indexed.index, invites.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
@@ -91,7 +96,7 @@ fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Ma
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let email = invite.email.as_ref().map(ToString::to_string);
-    let email = email.unwrap_or_else(|| locale.say("invite-anyone"));
+    let email = email.unwrap_or_else(|| locale.t("invite-anyone"));
     let state = match invite.used {
         Some(_) => "used",
         None if invite.is_open(now) => "open",
@@ -102,11 +107,11 @@ fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Ma
         tr {
             th scope="row" { (email) }
             td { (role(ctx, invite.role, spaces)) }
-            td { span.tag.free[state == "open"] { (locale.say(&format!("invite-{state}"))) } }
+            td { span.tag.free[state == "open"] { (locale.t(&format!("invite-{state}"))) } }
             td { time datetime=(until) { (locale.short_date(until)) } }
             td { form method="post" action={ "/admin/invites/" (invite.id) "/remove" } data-send {
-                (ctx.hidden())
-                button.small aria-label={ (locale.say("block-remove")) ": " (email) } { (locale.say("block-remove")) }
+                (ctx.hidden_fields())
+                button.small aria-label={ (locale.t("block-remove")) ": " (email) } { (locale.t("block-remove")) }
             } }
         }
     }
@@ -118,63 +123,63 @@ fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>
     let text = |name: &str, otherwise: &str| {
         sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name))
     };
-    let line = |name, label: &str, kind, value: String, hint: &str| Line {
+    let line = |name, label: &str, kind, value: String, hint: &str| FormField {
         name,
-        label: locale.say(label),
+        label: locale.t(label),
         kind,
         value,
-        hint: Some(locale.say(hint)),
+        hint: Some(locale.t(hint)),
         required: false,
     };
     let plain =
-        ["member", "admin"].map(|name| (name.to_owned(), locale.say(&format!("role-{name}"))));
+        ["member", "admin"].map(|name| (name.to_owned(), locale.t(&format!("role-{name}"))));
     let desks = spaces.iter().map(|space| {
-        let word = format!("{}: {}", locale.say("role-front-desk"), space.details.name);
+        let word = format!("{}: {}", locale.t("role-front-desk"), space.details.name);
         (format!("front_desk:{}", space.id), word)
     });
     let days = INVITE_DAYS_DEFAULT.to_string();
     html! {
         form.card.stack method="post" action="/admin/invites" data-send {
-            (ctx.hidden())
-            h2 { (locale.say("invite-make-title")) }
-            (trouble(ctx, problem))
+            (ctx.hidden_fields())
+            h2 { (locale.t("invite-make-title")) }
+            (error_summary(ctx, problem))
             div.columns {
                 (line("email", "email", "email", text("email", ""), "invite-email-hint").show(ctx, problem))
-                (choice("role", &locale.say("user-role"), plain.into_iter().chain(desks), &text("role", "member")))
+                (choice("role", &locale.t("user-role"), plain.into_iter().chain(desks), &text("role", "member")))
                 (line("expires_in_days", "invite-days", "number", text("expires_in_days", &days), "invite-days-hint").show(ctx, problem))
             }
-            button.main { (locale.say("invite-make")) }
+            button.main { (locale.t("invite-make")) }
         }
     }
 }
 
 /// Makes one, and shows its token.
-pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
         let wanted = request_of(&form)?.parse()?;
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.create_invite(admin, &keyed, wanted.clone())
         };
-        write(ask).await.0
+        write(call).await.0
     };
     match made.await {
-        Ok(seen) => {
-            let told = Told {
-                token: Some(&seen.value.1),
+        Ok(indexed) => {
+            let result = FormResult {
+                token: Some(&indexed.value.1),
                 sent: None,
             };
-            listed(&admin_ctx, None, &told).await
+            listed(&admin_ctx, None, &result).await
         }
         Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
-            let told = Told {
+            let problem = form_problem(failure, ctx, &form)?;
+            let result = FormResult {
                 token: None,
                 sent: Some((&form, &problem)),
             };
-            listed(&admin_ctx, None, &told).await
+            listed(&admin_ctx, None, &result).await
         }
     }
 }
@@ -182,7 +187,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
 fn request_of(form: &Form) -> Result<NewInviteBody, Failure> {
     let mut wrong = Vec::new();
     let days = number(form, "expires_in_days", &mut wrong);
-    all_good(wrong)?;
+    require_valid(wrong)?;
     let sent = form.text("role");
     let (role, space) = match sent.split_once(':') {
         Some((_, space)) => (RoleBody::FrontDesk, Some(space.to_owned())),
@@ -202,15 +207,15 @@ pub(crate) async fn remove(
     admin_ctx: AdminContext,
     Path(invite): Path<String>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: InviteId = invite
         .parse()
         .map_err(|_| Failure::NotFound("invitation"))?;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.delete_invite(admin, &keyed, id)
     };
-    pressed(ctx, &form, "/admin/invites?done=removed".to_owned(), ask).await
+    write_and_redirect(ctx, &form, "/admin/invites?done=removed".to_owned(), call).await
 }

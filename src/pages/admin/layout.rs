@@ -5,7 +5,7 @@ use mesto_booking::accounts::account::Role;
 
 use crate::shared::{
     context::PageContext,
-    layout::{Page, Place},
+    layout::{NavItem, Page},
 };
 
 /// A part of these pages.
@@ -14,7 +14,7 @@ pub(super) enum Section {
     Spaces,
     Bookings,
     Users,
-    Letters,
+    Emails,
     Webhooks,
     Audit,
     Cluster,
@@ -26,7 +26,7 @@ impl Section {
         Self::Spaces,
         Self::Bookings,
         Self::Users,
-        Self::Letters,
+        Self::Emails,
         Self::Webhooks,
         Self::Audit,
         Self::Cluster,
@@ -47,7 +47,7 @@ impl Section {
             Self::Spaces => "/admin/spaces",
             Self::Bookings => "/admin/bookings",
             Self::Users => "/admin/users",
-            Self::Letters => "/admin/letters",
+            Self::Emails => "/admin/letters",
             Self::Webhooks => "/admin/webhooks",
             Self::Settings => "/admin/settings",
             Self::Audit => "/admin/audit",
@@ -60,7 +60,7 @@ impl Section {
             Self::Spaces => "admin-spaces",
             Self::Bookings => "admin-bookings",
             Self::Users => "admin-users",
-            Self::Letters => "letters",
+            Self::Emails => "letters",
             Self::Webhooks => "webhooks",
             Self::Settings => "admin-settings",
             Self::Audit => "admin-audit",
@@ -80,19 +80,19 @@ pub(super) fn page(
     let sections = Section::of(ctx.caller().map_or(Role::Member, |caller| caller.role));
     let main = html! {
         @if sections.len() > 1 {
-            nav.tabs.sections aria-label=(locale.say("nav-admin")) {
+            nav.tabs.sections aria-label=(locale.t("nav-admin")) {
                 @for other in sections {
-                    a href=(other.path()) aria-current=[(*other == section).then_some("page")] { (locale.say(other.name())) }
+                    a href=(other.path()) aria-current=[(*other == section).then_some("page")] { (locale.t(other.name())) }
                 }
             }
         }
         (main)
     };
-    Page::new(title, Place::Admin, main).wide()
+    Page::new(title, NavItem::Admin, main).wide()
 }
 
-/// The success banner that the `done` query parameter names; nothing for an unknown value.
-pub(super) fn done(ctx: &PageContext, query: Option<&str>) -> Markup {
+/// The success banner that the `success_banner` query parameter names; nothing for an unknown value.
+pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
     const DONE: [&str; 16] = [
         "saved",
         "cancelled",
@@ -117,7 +117,7 @@ pub(super) fn done(ctx: &PageContext, query: Option<&str>) -> Markup {
     let word = word.filter(|word| DONE.contains(&word.as_str()));
     html! {
         @if let Some(word) = word {
-            div.banner.done role="status" { strong { (ctx.locale.say(&format!("admin-done-{word}"))) } }
+            div.banner.done role="status" { strong { (ctx.locale.t(&format!("admin-done-{word}"))) } }
         }
     }
 }

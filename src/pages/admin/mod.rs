@@ -30,12 +30,12 @@ use mesto_api::problem::{Code, Problem};
 use mesto_service::Failure;
 
 use crate::{
-    Stop,
-    shared::{calls::write, context::PageContext, form::Form, layout::go},
+    PageError,
+    shared::{calls::write, context::PageContext, form::Form, layout::redirect},
 };
 
 /// The problem to show above a form, if its user can fix it. Any other failure becomes an error page.
-fn mendable(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem, Stop> {
+fn form_problem(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem, PageError> {
     let again = failure.clone();
     let problem = Problem::from(failure);
     let status = problem.code().status().as_u16();
@@ -43,22 +43,22 @@ fn mendable(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem,
     if (400..500).contains(&status) && !its_own && !problem.code().retryable() {
         Ok(problem)
     } else {
-        Err(Stop::of_form(again, ctx, form))
+        Err(PageError::of_form(again, ctx, form))
     }
 }
 
 /// Runs a button's write, and redirects to `to` on success.
-async fn pressed<T, F>(
+async fn write_and_redirect<T, F>(
     ctx: &PageContext,
     form: &Form,
     to: String,
-    ask: impl Fn() -> F,
-) -> Result<Response<Body>, Stop>
+    call: impl Fn() -> F,
+) -> Result<Response<Body>, PageError>
 where
     F: Future<Output = Result<T, Failure>>,
 {
-    match write(ask).await.0 {
-        Ok(_) => Ok(go(&to, Vec::new()).into_response()),
-        Err(failure) => Err(Stop::of_form(failure, ctx, form)),
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect(&to, Vec::new()).into_response()),
+        Err(failure) => Err(PageError::of_form(failure, ctx, form)),
     }
 }

@@ -13,52 +13,52 @@ use mesto_service::{Failure, mail::outbox::ShownEmail};
 use super::{
     blocks::moment,
     context::AdminContext,
-    layout::{Section, done, page},
-    pressed,
+    layout::{Section, page, success_banner},
+    write_and_redirect,
 };
 use crate::{
-    Shown,
+    PageResult,
     accounts::notifications::word,
     shared::{calls::read, context::PageContext, form::Form, links},
 };
 
 const PAGE: usize = 50;
 
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
     let after = pairs.find(|(name, _)| name == "after");
     let after: Option<EmailId> = after.and_then(|(_, id)| id.parse().ok());
     let read = read(|consistency| service.mail_state(admin, consistency, after, PAGE)).await?;
-    let state = &read.seen.value;
+    let state = &read.indexed.value;
     let body = OutboxBody::show(state);
     let locale = &ctx.locale;
     let main = html! {
-        (done(ctx, query.as_deref()))
-        div.page-head { h1 { (locale.say("letters")) } }
-        p { (locale.say("outbox-why")) }
+        (success_banner(ctx, query.as_deref()))
+        div.page-head { h1 { (locale.t("letters")) } }
+        p { (locale.t("outbox-why")) }
         dl.strip {
-            div { dt { (locale.say("outbox-worked-off")) } dd { (body.worked_off) } }
-            div { dt { (locale.say("outbox-waiting")) } dd { (body.waiting) } }
-            div { dt { (locale.say("outbox-dead")) } dd { (body.dead) } }
+            div { dt { (locale.t("outbox-worked-off")) } dd { (body.worked_off) } }
+            div { dt { (locale.t("outbox-waiting")) } dd { (body.waiting) } }
+            div { dt { (locale.t("outbox-dead")) } dd { (body.dead) } }
         }
-        @if state.stuck.items.is_empty() { p.lead { (locale.say("outbox-none")) } }
+        @if state.stuck.items.is_empty() { p.lead { (locale.t("outbox-none")) } }
         @else {
             div.scroll { table.list {
                 thead { tr {
-                    th scope="col" { (locale.say("outbox-about")) } th scope="col" { (locale.say("outbox-trouble")) }
-                    th scope="col" { (locale.say("outbox-tried")) } th scope="col" { (locale.say("outbox-again")) } th scope="col" { (locale.say("action")) }
+                    th scope="col" { (locale.t("outbox-about")) } th scope="col" { (locale.t("outbox-trouble")) }
+                    th scope="col" { (locale.t("outbox-tried")) } th scope="col" { (locale.t("outbox-again")) } th scope="col" { (locale.t("action")) }
                 } }
-                tbody { @for letter in &state.stuck.items { (row(ctx, letter)) } }
+                tbody { @for email in &state.stuck.items { (row(ctx, email)) } }
             } }
         }
         @if let Some(next) = state.stuck.next {
-            p.actions { a.button href=(links::with_query("/admin/letters", [("after", next.to_string())])) { (locale.say("more")) } }
+            p.actions { a.button href=(links::with_query("/admin/letters", [("after", next.to_string())])) { (locale.t("more")) } }
         }
     };
-    Ok(page(ctx, Section::Letters, locale.say("letters"), &main)
-        .seen(read.seen.index, read.stale)
+    Ok(page(ctx, Section::Emails, locale.t("letters"), &main)
+        .at_index(read.indexed.index, read.stale)
         .show(ctx))
 }
 
@@ -69,22 +69,22 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     let about = shown.event.as_ref().and_then(|event| subject(&event.kind));
     let topic = about.map_or_else(
         || stuck.letter.to_string(),
-        |(topic, _)| locale.say(&word(topic)),
+        |(topic, _)| locale.t(&word(topic)),
     );
-    let trouble = match stuck.trouble {
+    let reason = match stuck.trouble {
         Trouble::Postponed { code } => {
-            locale.say_with("trouble-postponed", &[("code", code.to_string().into())])
+            locale.t_with("trouble-postponed", &[("code", code.to_string().into())])
         }
         Trouble::Refused { code } => {
-            locale.say_with("trouble-refused", &[("code", code.to_string().into())])
+            locale.t_with("trouble-refused", &[("code", code.to_string().into())])
         }
-        Trouble::Malformed => locale.say("trouble-malformed"),
+        Trouble::Malformed => locale.t("trouble-malformed"),
     };
     let button = |action: &str| {
-        let word = locale.say(&format!("outbox-{action}"));
+        let word = locale.t(&format!("outbox-{action}"));
         html! {
             form method="post" action={ "/admin/letters/" (stuck.letter) "/" (action) } data-send {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 button.small.danger[action == "drop"] aria-label={ (word) ": " (topic) } { (word) }
             }
         }
@@ -92,11 +92,11 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     html! {
         tr {
             th scope="row" { (topic) @if let Some((_, Subject::Booking(booking))) = about { " " a.fine href={ "/bookings/" (booking) } { (booking) } } }
-            td { (trouble) }
-            td { (locale.say_with("outbox-times", &[("count", stuck.attempts.into())])) ", " (moment(ctx, stuck.tried_at, &utc)) " UTC" }
+            td { (reason) }
+            td { (locale.t_with("outbox-times", &[("count", stuck.attempts.into())])) ", " (moment(ctx, stuck.tried_at, &utc)) " UTC" }
             td { @match stuck.retry_at {
                 Some(at) => { (moment(ctx, at, &utc)) " UTC" },
-                None => span.tag { (locale.say("outbox-given-up")) },
+                None => span.tag { (locale.t("outbox-given-up")) },
             } }
             td { div.row-do { (button("retry")) (button("drop")) } }
         }
@@ -106,20 +106,20 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
 /// Tries one again at once, or gives it up.
 pub(crate) async fn decide(
     admin_ctx: AdminContext,
-    Path((letter, action)): Path<(String, String)>,
+    Path((email, action)): Path<(String, String)>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let id: EmailId = letter.parse().map_err(|_| Failure::NotFound("letter"))?;
+    let id: EmailId = email.parse().map_err(|_| Failure::NotFound("letter"))?;
     let (retry, word) = match action.as_str() {
         "retry" => (true, "retried"),
         "drop" => (false, "dropped"),
         _ => return Err(Failure::NotFound("page").into()),
     };
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.decide_email(admin, &keyed, id, retry)
     };
-    pressed(ctx, &form, format!("/admin/letters?done={word}"), ask).await
+    write_and_redirect(ctx, &form, format!("/admin/letters?done={word}"), call).await
 }

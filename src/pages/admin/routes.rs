@@ -14,7 +14,7 @@ use super::{
     audit, blocks, book_for, bookings, bulk_cancel, cluster, context::StaffContext, desk_codes,
     editor, invites, layout::Section, outbox, settings, spaces, statistics, users, webhooks,
 };
-use crate::shared::layout::go;
+use crate::shared::layout::redirect;
 
 /// The route table of these pages.
 pub(crate) fn routes() -> Router<Arc<App>> {
@@ -100,5 +100,5 @@ pub(crate) fn routes() -> Router<Arc<App>> {
 
 async fn home(staff_ctx: StaffContext) -> Response<Body> {
     let first = Section::of(staff_ctx.caller.role).first();
-    go(first.map_or("/", |section| section.path()), Vec::new())
+    redirect(first.map_or("/", |section| section.path()), Vec::new())
 }

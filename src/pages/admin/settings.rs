@@ -12,17 +12,17 @@ use mesto_booking::settings::Settings;
 
 use super::{
     context::AdminContext,
-    inputs::{Draft, Line, trouble},
-    layout::{Section, done, page},
-    mendable,
+    form_problem,
+    inputs::{Draft, FormField, error_summary},
+    layout::{Section, page, success_banner},
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         form::Form,
-        layout::go,
+        layout::redirect,
         locale::Language,
     },
 };
@@ -34,7 +34,7 @@ const POLICIES: [(&str, PolicyBody); 3] = [
     ("domains", PolicyBody::Domains),
 ];
 
-pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     shown(&admin_ctx, query.as_deref(), None).await
 }
 
@@ -42,20 +42,20 @@ async fn shown(
     admin_ctx: &AdminContext,
     query: Option<&str>,
     sent: Option<(&Form, &Problem)>,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let read = read(|consistency| service.settings(admin, consistency)).await?;
     let locale = &ctx.locale;
     let main = html! {
-        (done(ctx, query))
-        div.page-head { h1 { (locale.say("admin-settings")) } }
-        (settings_form(ctx, &read.seen.value, sent))
+        (success_banner(ctx, query))
+        div.page-head { h1 { (locale.t("admin-settings")) } }
+        (settings_form(ctx, &read.indexed.value, sent))
     };
     let status = sent.map(|(_, problem)| problem.code().status());
     Ok(
-        page(ctx, Section::Settings, locale.say("admin-settings"), &main)
-            .seen(read.seen.index, read.stale)
+        page(ctx, Section::Settings, locale.t("admin-settings"), &main)
+            .at_index(read.indexed.index, read.stale)
             .status(status.unwrap_or_default())
             .show(ctx),
     )
@@ -72,58 +72,58 @@ fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Proble
     let policy = policy.map_or("", |(name, _)| name);
     let verify = draft.ticked("verify_email", "yes", body.verify_email);
     let policies = POLICIES.iter().map(|(name, _)| {
-        let word = locale.say(&format!("registration-{name}"));
+        let word = locale.t(&format!("registration-{name}"));
         ((*name).to_owned(), word)
     });
     let languages = Language::ALL
         .into_iter()
         .map(|language| (language.tag().to_owned(), language.name().to_owned()));
     let named = body.registration.domains.join("\n");
-    let domains = Line {
+    let domains = FormField {
         name: "registration/domains",
-        label: locale.say("registration-which"),
+        label: locale.t("registration-which"),
         kind: "textarea",
         hint: draft
             .clash("registration/domains", &named, &named)
-            .or_else(|| Some(locale.say("registration-which-hint"))),
+            .or_else(|| Some(locale.t("registration-which-hint"))),
         value: draft.value("registration/domains", &named),
         required: false,
     };
     html! {
         form.card.stack.settings method="post" action="/admin/settings" data-send {
-            (ctx.hidden())
+            (ctx.hidden_fields())
             (draft.version("version", body.version))
-            (trouble(ctx, problem))
-            (draft.choice("policy", &locale.say("registration"), policies, policy))
+            (error_summary(ctx, problem))
+            (draft.choice("policy", &locale.t("registration"), policies, policy))
             (domains.show(ctx, problem))
             (draft.shown("registration/domains", [named.as_str()]))
-            p.fine { (locale.say("registration-invited")) " " a href="/admin/invites" { (locale.say("invites")) } }
-            label.check { input type="checkbox" name="verify_email" value="yes" checked[verify]; span { (locale.say("settings-verify")) } }
+            p.fine { (locale.t("registration-invited")) " " a href="/admin/invites" { (locale.t("invites")) } }
+            label.check { input type="checkbox" name="verify_email" value="yes" checked[verify]; span { (locale.t("settings-verify")) } }
             (draft.shown("verify_email", body.verify_email.then_some("yes")))
-            (draft.choice("language", &locale.say("settings-language"), languages, language.tag()))
-            button.main { (locale.say("save")) }
+            (draft.choice("language", &locale.t("settings-language"), languages, language.tag()))
+            button.main { (locale.t("save")) }
         }
     }
 }
 
 /// Changes what is set, under the version that was seen.
-pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> Shown {
+pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let changed = match patch_of(&form).parse(form.text("version").parse().ok()) {
         Ok(change) => {
             let keyed = form.write();
-            let ask = || {
+            let call = || {
                 let service = ctx.service();
                 service.change_settings(admin, &keyed, change.clone())
             };
-            write(ask).await.0
+            write(call).await.0
         }
         Err(failure) => Err(failure),
     };
     match changed {
-        Ok(_) => Ok(go("/admin/settings?done=saved", Vec::new())),
+        Ok(_) => Ok(redirect("/admin/settings?done=saved", Vec::new())),
         Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
+            let problem = form_problem(failure, ctx, &form)?;
             shown(&admin_ctx, None, Some((&form, &problem))).await
         }
     }

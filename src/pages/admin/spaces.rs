@@ -23,17 +23,17 @@ use mesto_service::{
 
 use super::{
     context::AdminContext,
-    inputs::{DAYS, Draft, Line, all_good, number, trouble},
-    layout::{Section, done, page},
-    mendable,
+    form_problem,
+    inputs::{DAYS, Draft, FormField, error_summary, number, require_valid},
+    layout::{Section, page, success_banner},
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         form::Form,
-        layout::go,
+        layout::redirect,
         links::{encoded, with_query},
     },
 };
@@ -59,7 +59,7 @@ const OPTIONAL: [&str; 6] = [
 ];
 
 /// All spaces, and the form of a new one.
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
     let after = pairs.find(|(name, _)| name == "after");
     let after = after.and_then(|(_, id)| id.parse().ok());
@@ -70,32 +70,30 @@ async fn listed(
     admin_ctx: &AdminContext,
     after: Option<SpaceId>,
     sent: Option<(&Form, &Problem)>,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let read = read(|consistency| service.counted_spaces(admin, consistency, after, PAGE)).await?;
     let locale = &ctx.locale;
-    let spaces = &read.seen.value.items;
+    let spaces = &read.indexed.value.items;
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
-        div.page-head { h1 { (locale.say("admin-spaces")) } }
+        div.page-head { h1 { (locale.t("admin-spaces")) } }
         div.cards.spaces { @for counts in spaces { (card(ctx, counts)) } }
-        @if let Some(next) = read.seen.value.next {
-            p.actions { a.button href=(with_query("/admin/spaces", [("after", next.to_string())])) { (locale.say("more")) } }
+        @if let Some(next) = read.indexed.value.next {
+            p.actions { a.button href=(with_query("/admin/spaces", [("after", next.to_string())])) { (locale.t("more")) } }
         }
         details.card.new open[spaces.is_empty() || sent.is_some()] {
-            summary { (locale.say("space-new")) }
-            (trouble(ctx, problem))
+            summary { (locale.t("space-new")) }
+            (error_summary(ctx, problem))
             (new_form(ctx, sent))
         }
     };
     let status = problem.map(|problem| problem.code().status());
-    Ok(
-        page(ctx, Section::Spaces, locale.say("admin-spaces"), &main)
-            .seen(read.seen.index, read.stale)
-            .status(status.unwrap_or_default())
-            .show(ctx),
-    )
+    Ok(page(ctx, Section::Spaces, locale.t("admin-spaces"), &main)
+        .at_index(read.indexed.index, read.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
 }
 
 fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
@@ -108,9 +106,9 @@ fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
     html! {
         a.card.link href={ "/admin/spaces/" (details.slug) } {
             h2 { (details.name) }
-            p { (locale.say_with("space-counts", &with)) }
+            p { (locale.t_with("space-counts", &with)) }
             p.fine { (details.time_zone) }
-            p { span.tag.free[details.open] { (locale.say(if details.open { "space-open" } else { "space-shut" })) } }
+            p { span.tag.free[details.open] { (locale.t(if details.open { "space-open" } else { "space-shut" })) } }
         }
     }
 }
@@ -118,40 +116,40 @@ fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
 fn new_form(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let line = |name, label: &str, otherwise: &str, hint: Option<&str>| Line {
+    let line = |name, label: &str, otherwise: &str, hint: Option<&str>| FormField {
         name,
-        label: locale.say(label),
+        label: locale.t(label),
         kind: if name == "slot_minutes" {
             "number"
         } else {
             "text"
         },
         value: sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name)),
-        hint: hint.map(|id| locale.say(id)),
+        hint: hint.map(|id| locale.t(id)),
         required: true,
     };
     html! {
         form.stack method="post" action="/admin/spaces" data-send {
-            (ctx.hidden())
+            (ctx.hidden_fields())
             div.columns {
                 (line("name", "place-name", "", None).show(ctx, problem))
                 (line("slug", "space-slug", "", Some("space-slug-hint")).show(ctx, problem))
                 (line("time_zone", "space-time-zone", "Europe/Moscow", Some("space-time-zone-hint")).show(ctx, problem))
                 (line("slot_minutes", "space-slot", "60", Some("space-slot-hint")).show(ctx, problem))
             }
-            p.hint { (locale.say("space-new-why")) }
-            button.main { (locale.say("space-make")) }
+            p.hint { (locale.t("space-new-why")) }
+            button.main { (locale.t("space-make")) }
         }
     }
 }
 
 /// Makes a space: open on working days, and without a hall yet.
-pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
         let mut wrong = Vec::new();
         let slot_minutes = number(&form, "slot_minutes", &mut wrong);
-        all_good(wrong)?;
+        require_valid(wrong)?;
         let working = DAYS[..5].iter();
         let hours = [["08:00".to_owned(), "20:00".to_owned()]];
         let hours = working.map(|day| ((*day).to_owned(), hours.to_vec()));
@@ -168,19 +166,22 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
         };
         let plan = document.parse()?;
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.create_space(admin, &keyed, plan.clone())
         };
-        write(ask).await.0
+        write(call).await.0
     };
     match made.await {
         Ok(space) => {
             let slug = &space.value.space.details.slug;
-            Ok(go(&format!("/admin/spaces/{slug}/new-hall"), Vec::new()))
+            Ok(redirect(
+                &format!("/admin/spaces/{slug}/new-hall"),
+                Vec::new(),
+            ))
         }
         Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
+            let problem = form_problem(failure, ctx, &form)?;
             listed(&admin_ctx, None, Some((&form, &problem))).await
         }
     }
@@ -191,7 +192,7 @@ pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     shown(&admin_ctx, &space, query.as_deref(), None).await
 }
 
@@ -200,45 +201,45 @@ async fn shown(
     space: &str,
     query: Option<&str>,
     sent: Option<(&Form, &Problem)>,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
     let service = ctx.service();
     let read = read(|consistency| service.exported_space(admin, consistency, space)).await?;
-    let whole = &read.seen.value;
+    let whole = &read.indexed.value;
     let staff = Staff::User(*caller);
     let left = self::read(|consistency| service.outside_hours(&staff, consistency, space));
-    let left = left.await?.seen.value;
+    let left = left.await?.indexed.value;
     let body = SpaceBody::show(whole);
     let name = whole.space.details.name.to_string();
     let problem = sent.map(|(_, problem)| problem);
     let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
     let main = html! {
-        (done(ctx, query))
+        (success_banner(ctx, query))
         div.page-head {
             h1 { (name) }
             nav.tabs aria-label=(name) {
-                a href={ "/spaces/" (slug) } { (locale.say("space-as-member")) }
-                a href={ "/admin/spaces/" (slug) "/book" } { (locale.say("book-for")) }
-                a href={ "/admin/spaces/" (slug) "/statistics" } { (locale.say("statistics")) }
-                a href={ "/admin/spaces/" (slug) "/blocks" } { (locale.say("blocks")) }
-                a href={ "/admin/spaces/" (slug) "/codes" } { (locale.say("codes")) }
-                a href={ "/admin/spaces/" (slug) "/clear" } { (locale.say("clear")) }
+                a href={ "/spaces/" (slug) } { (locale.t("space-as-member")) }
+                a href={ "/admin/spaces/" (slug) "/book" } { (locale.t("book-for")) }
+                a href={ "/admin/spaces/" (slug) "/statistics" } { (locale.t("statistics")) }
+                a href={ "/admin/spaces/" (slug) "/blocks" } { (locale.t("blocks")) }
+                a href={ "/admin/spaces/" (slug) "/codes" } { (locale.t("codes")) }
+                a href={ "/admin/spaces/" (slug) "/clear" } { (locale.t("clear")) }
             }
         }
         (outside_hours(ctx, slug, &left))
         (halls(ctx, whole))
         form.card.stack.settings method="post" action={ "/admin/spaces/" (slug) } data-send {
-            (ctx.hidden())
+            (ctx.hidden_fields())
             (Draft::new(ctx, sent).version("revision", whole.space.schedule_revision))
-            (trouble(ctx, problem))
+            (error_summary(ctx, problem))
             (settings(ctx, &body, sent))
-            button.main { (locale.say("save")) }
+            button.main { (locale.t("save")) }
         }
     };
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Spaces, name, &main)
-        .seen(read.seen.index, read.stale)
+        .at_index(read.indexed.index, read.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
@@ -265,13 +266,13 @@ fn outside_hours(ctx: &PageContext, slug: &Slug, left: &OutsideHours) -> Markup 
     html! {
         @if !left.days.is_empty() {
             div.verdict.bad role="status" {
-                strong { (locale.say_with(id, &with)) }
-                p { (locale.say("stranded-why")) }
+                strong { (locale.t_with(id, &with)) }
+                p { (locale.t("stranded-why")) }
                 ul {
                     @for (date, day) in left.days.iter().take(OUTSIDE_HOURS_DAYS) {
                         li {
-                            a href=(of_day(date)) { (locale.short_date(*date)) ": " (locale.say_with("stranded-of-day", &[("count", day.bookings.into())])) }
-                            @if day.closed { " · " a href={ "/admin/spaces/" (slug) "/clear?date=" (date) } { (locale.say("clear")) } }
+                            a href=(of_day(date)) { (locale.short_date(*date)) ": " (locale.t_with("stranded-of-day", &[("count", day.bookings.into())])) }
+                            @if day.closed { " · " a href={ "/admin/spaces/" (slug) "/clear?date=" (date) } { (locale.t("clear")) } }
                         }
                     }
                     @if left.days.len() > OUTSIDE_HOURS_DAYS { li { "…" } }
@@ -285,16 +286,16 @@ fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
     let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
     html! {
-        h2 { (locale.say("halls")) }
+        h2 { (locale.t("halls")) }
         div.cards.spaces {
             @for (hall, desks) in &whole.halls {
                 a.card.link href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } {
                     h3 { (hall.name) }
-                    p { (locale.say_with("hall-counts", &[("desks", desks.len().into())])) }
-                    p.fine { (locale.say("hall-edit")) }
+                    p { (locale.t_with("hall-counts", &[("desks", desks.len().into())])) }
+                    p.fine { (locale.t("hall-edit")) }
                 }
             }
-            a.card.link.add href={ "/admin/spaces/" (slug) "/new-hall" } { h3 { "+ " (locale.say("hall-new")) } p.fine { (locale.say("hall-new-why")) } }
+            a.card.link.add href={ "/admin/spaces/" (slug) "/new-hall" } { h3 { "+ " (locale.t("hall-new")) } p.fine { (locale.t("hall-new-why")) } }
         }
     }
 }
@@ -305,11 +306,11 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
     let draft = Draft::new(ctx, sent);
     let line = |name: &str, label: String, kind: &'static str, now: String, hint: Option<&str>| {
         let clash = draft.clash(name, &now, &now);
-        let line = Line {
+        let line = FormField {
             name,
             label,
             kind,
-            hint: clash.or_else(|| hint.map(|id| locale.say(id))),
+            hint: clash.or_else(|| hint.map(|id| locale.t(id))),
             value: draft.value(name, &now),
             required: false,
         };
@@ -322,29 +323,29 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
         _ => String::new(),
     };
     html! {
-        h2 { (locale.say("space-settings")) }
-        label.check { input type="checkbox" name="open" value="yes" checked[open]; span { (locale.say("space-takes-bookings")) } }
+        h2 { (locale.t("space-settings")) }
+        label.check { input type="checkbox" name="open" value="yes" checked[open]; span { (locale.t("space-takes-bookings")) } }
         (draft.shown("open", body.summary.open.then_some("yes")))
         div.columns {
-            (line("name", locale.say("place-name"), "text", body.summary.name.clone(), None))
-            (line("slug", locale.say("space-slug"), "text", body.summary.slug.clone(), Some("space-slug-hint")))
-            (line("time_zone", locale.say("space-time-zone"), "text", body.summary.time_zone.clone(), Some("space-time-zone-hint")))
-            (line("slot_minutes", locale.say("space-slot"), "number", body.summary.slot_minutes.to_string(), Some("space-slot-hint")))
+            (line("name", locale.t("place-name"), "text", body.summary.name.clone(), None))
+            (line("slug", locale.t("space-slug"), "text", body.summary.slug.clone(), Some("space-slug-hint")))
+            (line("time_zone", locale.t("space-time-zone"), "text", body.summary.time_zone.clone(), Some("space-time-zone-hint")))
+            (line("slot_minutes", locale.t("space-slot"), "number", body.summary.slot_minutes.to_string(), Some("space-slot-hint")))
         }
-        fieldset { legend { h3 { (locale.say("space-hours")) } }
-            p.hint { (locale.say("space-hours-hint")) }
+        fieldset { legend { h3 { (locale.t("space-hours")) } }
+            p.hint { (locale.t("space-hours-hint")) }
             div.columns.hours {
                 @for (number, day) in DAYS.iter().enumerate() {
-                    (line(&format!("opening_hours/{day}"), locale.say(&format!("weekday-{}", number + 1)), "text", show_hours(body.opening_hours.get(*day)), None))
+                    (line(&format!("opening_hours/{day}"), locale.t(&format!("weekday-{}", number + 1)), "text", show_hours(body.opening_hours.get(*day)), None))
                 }
             }
         }
-        (line("closures", locale.say("space-closures"), "textarea", show_closures(&body.closures), Some("space-closures-hint")))
-        fieldset { legend { h3 { (locale.say("space-rules")) } }
-            p.hint { (locale.say("space-rules-hint")) }
+        (line("closures", locale.t("space-closures"), "textarea", show_closures(&body.closures), Some("space-closures-hint")))
+        fieldset { legend { h3 { (locale.t("space-rules")) } }
+            p.hint { (locale.t("space-rules-hint")) }
             div.columns {
-                @for (name, _) in LIMITS { (line(&format!("rules/{name}"), locale.say(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
-                @for name in OPTIONAL { (line(&format!("rules/{name}"), locale.say(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
+                @for (name, _) in LIMITS { (line(&format!("rules/{name}"), locale.t(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
+                @for name in OPTIONAL { (line(&format!("rules/{name}"), locale.t(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
             }
         }
     }
@@ -432,7 +433,7 @@ fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
         }),
     };
     let slot_minutes = number(form, "slot_minutes", &mut wrong);
-    all_good(wrong)?;
+    require_valid(wrong)?;
     Ok(SpaceChange {
         slug: Some(form.text("slug").trim().to_owned()),
         name: Some(form.text("name")),
@@ -450,27 +451,30 @@ pub(crate) async fn change(
     admin_ctx: AdminContext,
     Path(space): Path<String>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let changed = async {
         let change = change_of(&form)?.parse()?;
         let revision = form.text("revision").parse().ok();
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.change_space(admin, &keyed, &space, revision, |details| {
                 change.apply(details)
             })
         };
-        write(ask).await.0
+        write(call).await.0
     };
     match changed.await {
         Ok(space) => {
             let slug = encoded(space.value.space.details.slug.as_str());
-            Ok(go(&format!("/admin/spaces/{slug}?done=saved"), Vec::new()))
+            Ok(redirect(
+                &format!("/admin/spaces/{slug}?done=saved"),
+                Vec::new(),
+            ))
         }
         Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
+            let problem = form_problem(failure, ctx, &form)?;
             shown(&admin_ctx, &space, None, Some((&form, &problem))).await
         }
     }

@@ -23,9 +23,9 @@ use super::{
     layout::{Section, page},
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
-        calls::read, context::PageContext, dates, i18n, ignored_parameters::Unknown, links,
+        calls::read, context::PageContext, dates, i18n, ignored_parameters::IgnoredParams, links,
         locale::Locale,
     },
 };
@@ -43,17 +43,17 @@ struct Bar {
     name: String,
     under: Option<String>,
     value: u64,
-    said: String,
+    formatted: String,
 }
 
 /// Which months a URL asks for; what makes no sense is the last half year.
-fn wanted(query: &str, this: Month) -> (Wanted, Table, Unknown) {
+fn wanted(query: &str, this: Month) -> (Wanted, Table, IgnoredParams) {
     let (mut from, mut to, mut table) = (None, None, Table::Desks);
-    let mut unknown = Unknown::default();
+    let mut ignored = IgnoredParams::default();
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
         match &*name {
-            "from" => from = unknown.known("month-from", &value, value.parse().ok()),
-            "to" => to = unknown.known("month-to", &value, value.parse().ok()),
+            "from" => from = ignored.known("month-from", &value, value.parse().ok()),
+            "to" => to = ignored.known("month-to", &value, value.parse().ok()),
             "table" => table = Table::named(&value).unwrap_or(Table::Desks),
             _ => {}
         }
@@ -70,7 +70,7 @@ fn wanted(query: &str, this: Month) -> (Wanted, Table, Unknown) {
         hall: None,
         zone: None,
     };
-    (wanted, table, unknown)
+    (wanted, table, ignored)
 }
 
 fn this_month(ctx: &PageContext) -> Month {
@@ -83,30 +83,30 @@ pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (wanted, _, unknown) = wanted(query.as_deref().unwrap_or(""), this_month(ctx));
+    let (wanted, _, ignored) = wanted(query.as_deref().unwrap_or(""), this_month(ctx));
     let service = ctx.service();
     let read = read(|consistency| service.analytics(admin, consistency, &space, &wanted)).await?;
-    let analytics = &read.seen.value;
+    let analytics = &read.indexed.value;
     let locale = &ctx.locale;
-    let title = locale.say("statistics");
+    let title = locale.t("statistics");
     let details = &analytics.space.details;
     let path = format!("/admin/spaces/{}/statistics", details.slug);
     let main = html! {
         div.page-head { h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } } }
         form.filter method="get" action=(path) {
-            label.field { span { (locale.say("month-from")) } input type="month" name="from" value=(wanted.from) required pattern="[0-9]{4}-[0-9]{2}"; }
-            label.field { span { (locale.say("month-to")) } input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}"; }
-            button { (locale.say("show")) }
+            label.field { span { (locale.t("month-from")) } input type="month" name="from" value=(wanted.from) required pattern="[0-9]{4}-[0-9]{2}"; }
+            label.field { span { (locale.t("month-to")) } input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}"; }
+            button { (locale.t("show")) }
         }
-        (unknown.show(locale))
+        (ignored.show(locale))
         (totals(locale, &analytics.total))
         (charts(locale, analytics, &path))
-        p.hint { (locale.say("statistics-how")) }
+        p.hint { (locale.t("statistics-how")) }
     };
     Ok(page(ctx, Section::Spaces, title, &main)
-        .seen(read.seen.index, read.stale)
+        .at_index(read.indexed.index, read.stale)
         .show(ctx))
 }
 
@@ -117,7 +117,7 @@ fn percent(locale: &Locale, share: Option<u64>) -> String {
         |permille| {
             let (whole, tenths) = (permille / 10, permille % 10);
             let (whole, tenths) = (whole.to_string(), tenths.to_string());
-            locale.say_with(
+            locale.t_with(
                 "percent",
                 &[("whole", whole.into()), ("tenths", tenths.into())],
             )
@@ -132,15 +132,15 @@ fn month_name(locale: &Locale, month: Month, first: bool) -> (String, Option<Str
     let number = number.trim_start_matches('0');
     let under = (first || number == "1").then(|| year.to_owned());
     // Some months are called otherwise where no day goes before them.
-    let alone = i18n::say_if_known(locale.language, &format!("month-{number}-alone"));
-    let name = alone.unwrap_or_else(|| locale.say(&format!("month-{number}-short")));
+    let alone = i18n::translate_if_known(locale.language, &format!("month-{number}-alone"));
+    let name = alone.unwrap_or_else(|| locale.t(&format!("month-{number}-short")));
     (name, under)
 }
 
 /// A bar for a share. It is as tall as the share is to a millionth, so that a little is not nothing.
 fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
     let rounded = permille(part, whole);
-    let said = match rounded {
+    let formatted = match rounded {
         Some(0) if part > 0 => format!("< {}", percent(locale, Some(1))),
         rounded => percent(locale, rounded),
     };
@@ -150,12 +150,12 @@ fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
         name,
         under: None,
         value: value.unwrap_or(0).max(part.min(1)),
-        said,
+        formatted,
     }
 }
 
 fn totals(locale: &Locale, total: &Use) -> Markup {
-    let fact = |id: &str, value: String| html! { div { dt { (locale.say(id)) } dd { (value) } } };
+    let fact = |id: &str, value: String| html! { div { dt { (locale.t(id)) } dd { (value) } } };
     html! {
         dl.facts.strip {
             (fact("stat-bookings", total.counts.bookings.to_string()))
@@ -177,7 +177,7 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
     });
     let total = &analytics.total;
     let weekdays = (0..7).map(|day| {
-        let name = locale.say(&format!("weekday-{}-short", day + 1));
+        let name = locale.t(&format!("weekday-{}-short", day + 1));
         share(
             name,
             total.counts.by_weekday[day],
@@ -202,7 +202,7 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
             name: lead(locale, number),
             under: None,
             value: u64::from(*count),
-            said: count.to_string(),
+            formatted: count.to_string(),
         });
     let zones = analytics.zones.iter().map(|zone| {
         let name = match &zone.zone {
@@ -243,11 +243,11 @@ fn desks(locale: &Locale, analytics: &Analytics) -> impl Iterator<Item = Bar> {
 /// What a bucket of lead time is called.
 fn lead(locale: &Locale, number: usize) -> String {
     let length = |hours: u64| match hours {
-        hours if hours < 48 => format!("{hours} {}", locale.say("unit-hour")),
-        hours => format!("{} {}", hours / 24, locale.say("unit-day")),
+        hours if hours < 48 => format!("{hours} {}", locale.t("unit-hour")),
+        hours => format!("{} {}", hours / 24, locale.t("unit-day")),
     };
     match number {
-        0 => locale.say("lead-after"),
+        0 => locale.t("lead-after"),
         number if number <= LEAD_HOURS.len() => format!("< {}", length(LEAD_HOURS[number - 1])),
         _ => format!("≥ {}", length(LEAD_HOURS[LEAD_HOURS.len() - 1])),
     }
@@ -258,26 +258,26 @@ fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
     let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
     let width = STEP * bars.len().max(10);
     if bars.iter().all(|bar| bar.value == 0) {
-        return html! { section.card { h2 { (locale.say(id)) } p.fine { (locale.say("stat-none")) } } };
+        return html! { section.card { h2 { (locale.t(id)) } p.fine { (locale.t("stat-none")) } } };
     }
     html! {
         figure.card.chart {
-            figcaption { h2 { (locale.say(id)) } }
+            figcaption { h2 { (locale.t(id)) } }
             div.bars tabindex="0" {
-                svg viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img" aria-label={ (locale.say(id)) ". " (locale.say("stat-table-below")) } {
+                svg viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img" aria-label={ (locale.t(id)) ". " (locale.t("stat-table-below")) } {
                     line x1="0" x2=(width) y1=(TALL + 20) y2=(TALL + 20) {}
                     @for (number, bar) in bars.iter().enumerate() {
                         @let tall = bar.value * TALL / tallest;
                         @let middle = number * STEP + STEP / 2;
                         rect x=(middle - 15) y=(TALL + 20 - tall) width="30" height=(tall) rx="4" {}
                         // A number on each empty place would be all that one sees.
-                        @if bar.value > 0 { text x=(middle) y=(TALL + 14 - tall) { (bar.said.trim_end_matches(['%', '\u{a0}'])) } }
+                        @if bar.value > 0 { text x=(middle) y=(TALL + 14 - tall) { (bar.formatted.trim_end_matches(['%', '\u{a0}'])) } }
                         text x=(middle) y=(TALL + 37) { (bar.name) }
                         @if let Some(under) = &bar.under { text.year x=(middle) y=(TALL + 52) { (under) } }
                     }
                 }
             }
-            details { summary { (locale.say("stat-as-table")) } (rows(locale, id, bars)) }
+            details { summary { (locale.t("stat-as-table")) } (rows(locale, id, bars)) }
             p.actions { a.button.small href=(csv) download { "CSV" } }
         }
     }
@@ -287,8 +287,8 @@ fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
 fn listed(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
     html! {
         section.card.lying {
-            h2 { (locale.say(id)) }
-            @if bars.is_empty() { p { (locale.say("none-there")) } } @else { (rows(locale, id, bars)) }
+            h2 { (locale.t(id)) }
+            @if bars.is_empty() { p { (locale.t("none-there")) } } @else { (rows(locale, id, bars)) }
             p.actions { a.button.small href=(csv) download { "CSV" } }
         }
     }
@@ -297,11 +297,11 @@ fn listed(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
 fn rows(locale: &Locale, id: &str, bars: &[Bar]) -> Markup {
     let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
     html! {
-        table.list { caption.vh { (locale.say(id)) } tbody {
+        table.list { caption.vh { (locale.t(id)) } tbody {
             @for bar in bars {
                 tr {
                     th scope="row" { (bar.name) @if let Some(under) = &bar.under { " " (under) } }
-                    td { (bar.said) }
+                    td { (bar.formatted) }
                     td aria-hidden="true" { svg.lie viewBox="0 0 100 8" preserveAspectRatio="none" { rect width=(bar.value * 100 / tallest) height="8" rx="2" {} } }
                 }
             }
@@ -314,16 +314,16 @@ pub(crate) async fn file(
     admin_ctx: AdminContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (wanted, table, _) = wanted(query.as_deref().unwrap_or(""), this_month(ctx));
     let service = ctx.service();
-    let seen = service
+    let indexed = service
         .analytics(admin, Consistency::Linearizable, &space, &wanted)
         .await?;
-    let slug = &seen.value.space.details.slug;
+    let slug = &indexed.value.space.details.slug;
     let name = format!("{slug}-{}-{}-{}.csv", table.name(), wanted.from, wanted.to);
-    let mut response = csv(&seen.value, table).into_response();
+    let mut response = csv(&indexed.value, table).into_response();
     let headers = response.headers_mut();
     headers.insert(
         header::CONTENT_TYPE,
@@ -366,11 +366,11 @@ mod tests {
     }
 
     #[test]
-    fn a_little_is_not_nothing() {
+    fn a_tiny_share_still_has_a_bar() {
         let locale = Locale::of(&HeaderMap::new(), &Uri::from_static("/"));
         let bar = |part, whole| {
             let bar = share(&locale, String::new(), part, whole);
-            (bar.value > 0, bar.said)
+            (bar.value > 0, bar.formatted)
         };
         assert_eq!(bar(0, 60_000), (false, "0.0%".to_owned()));
         assert_eq!(bar(20, 60_000), (true, "< 0.1%".to_owned()));

@@ -21,17 +21,17 @@ use mesto_service::{
 use super::{
     context::AdminContext,
     inputs::choice,
-    layout::{Section, done, page},
-    pressed,
+    layout::{Section, page, success_banner},
+    write_and_redirect,
 };
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::{all_spaces, read},
         context::PageContext,
         dates,
         form::Form,
-        ignored_parameters::Unknown,
+        ignored_parameters::IgnoredParams,
         links,
     },
 };
@@ -42,35 +42,35 @@ const CHOICES: usize = 10_000;
 
 /// The filters and cursor in the query string.
 #[derive(Default)]
-struct Looked {
+struct ListParams {
     email: String,
     role: String,
     status: String,
     after: Option<UserCursor>,
-    unknown: Unknown,
+    ignored: IgnoredParams,
 }
 
-impl Looked {
+impl ListParams {
     fn parse(query: &str) -> Self {
-        let mut looked = Self::default();
+        let mut params = Self::default();
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             match &*name {
-                "email" => looked.email = value.trim().to_lowercase(),
+                "email" => params.email = value.trim().to_lowercase(),
                 "role" => {
                     let known = parse_role(&value).map(|_| value.to_string());
-                    let known = looked.unknown.known("user-role", &value, known);
-                    looked.role = known.unwrap_or_default();
+                    let known = params.ignored.known("user-role", &value, known);
+                    params.role = known.unwrap_or_default();
                 }
                 "status" => {
                     let known = parse_user_status(&value).map(|_| value.to_string());
-                    let known = looked.unknown.known("state", &value, known);
-                    looked.status = known.unwrap_or_default();
+                    let known = params.ignored.known("state", &value, known);
+                    params.status = known.unwrap_or_default();
                 }
-                "after" => looked.after = value.parse().ok().map(|Cursor(after)| after),
+                "after" => params.after = value.parse().ok().map(|Cursor(after)| after),
                 _ => {}
             }
         }
-        looked
+        params
     }
 
     fn filter(&self) -> UserFilter {
@@ -93,65 +93,65 @@ impl Looked {
     }
 }
 
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext {
         ctx, admin, caller, ..
     } = &admin_ctx;
-    let looked = Looked::parse(query.as_deref().unwrap_or(""));
-    let filter = looked.filter();
+    let params = ListParams::parse(query.as_deref().unwrap_or(""));
+    let filter = params.filter();
     let service = ctx.service();
-    let spaces = all_spaces(ctx).await?.seen.value;
+    let spaces = all_spaces(ctx).await?.indexed.value;
     let roles = roles(ctx, &spaces);
     let limit = (CHOICES / roles.len()).min(PAGE);
-    let after = looked.after.as_ref();
+    let after = params.after.as_ref();
     let read = read(|consistency| service.users(admin, consistency, &filter, after, limit)).await?;
-    let users = &read.seen.value;
+    let users = &read.indexed.value;
     let ids: Vec<UserId> = users.items.iter().map(|user| user.id).collect();
     let factors = self::read(|consistency| service.with_second_factor(admin, consistency, &ids));
-    let factors = factors.await?.seen.value;
+    let factors = factors.await?.indexed.value;
     let locale = &ctx.locale;
     let main = html! {
-        (done(ctx, query.as_deref()))
-        div.page-head { h1 { (locale.say("admin-users")) } a.button.small href="/admin/invites" { (locale.say("invites")) } }
-        (filters(ctx, &looked))
-        (looked.unknown.show(locale))
+        (success_banner(ctx, query.as_deref()))
+        div.page-head { h1 { (locale.t("admin-users")) } a.button.small href="/admin/invites" { (locale.t("invites")) } }
+        (filters(ctx, &params))
+        (params.ignored.show(locale))
         @if users.items.is_empty() {
-            p.lead { (locale.say("none-there")) }
+            p.lead { (locale.t("none-there")) }
         } @else {
             div.scroll { table.list.people {
                 thead { tr {
-                    th scope="col" { (locale.say("name")) } th scope="col" { (locale.say("email")) }
-                    th scope="col" { (locale.say("user-role")) } th scope="col" { (locale.say("state")) }
-                    th scope="col" { (locale.say("user-since")) } th scope="col" { (locale.say("action")) }
+                    th scope="col" { (locale.t("name")) } th scope="col" { (locale.t("email")) }
+                    th scope="col" { (locale.t("user-role")) } th scope="col" { (locale.t("state")) }
+                    th scope="col" { (locale.t("user-since")) } th scope="col" { (locale.t("action")) }
                 } }
                 tbody { @for user in &users.items { (row(ctx, user, (user.id == caller.user, factors.contains(&user.id)), &roles)) } }
             } }
         }
-        @if let Some(next) = &users.next { p.actions { a.button href=(looked.link(next)) { (locale.say("more")) } } }
+        @if let Some(next) = &users.next { p.actions { a.button href=(params.link(next)) { (locale.t("more")) } } }
     };
-    Ok(page(ctx, Section::Users, locale.say("admin-users"), &main)
-        .seen(read.seen.index, read.stale)
+    Ok(page(ctx, Section::Users, locale.t("admin-users"), &main)
+        .at_index(read.indexed.index, read.stale)
         .show(ctx))
 }
 
-fn filters(ctx: &PageContext, looked: &Looked) -> Markup {
+fn filters(ctx: &PageContext, params: &ListParams) -> Markup {
     let locale = &ctx.locale;
     let options = |family: &str, names: &[&str]| {
-        let any = (String::new(), locale.say("any"));
+        let any = (String::new(), locale.t("any"));
         let each = names.iter().map(|name| {
             (
                 (*name).to_owned(),
-                locale.say(&format!("{family}-{}", name.replace('_', "-"))),
+                locale.t(&format!("{family}-{}", name.replace('_', "-"))),
             )
         });
         std::iter::once(any).chain(each.collect::<Vec<_>>())
     };
     html! {
         form.filter method="get" action="/admin/users" {
-            label.field { span { (locale.say("email-begins")) } input type="search" name="email" value=(looked.email) autocomplete="off"; }
-            (choice("role", &locale.say("user-role"), options("role", &["member", "front_desk", "admin"]), &looked.role))
-            (choice("status", &locale.say("state"), options("account", &["active", "disabled", "erased"]), &looked.status))
-            button { (locale.say("show")) }
+            label.field { span { (locale.t("email-begins")) } input type="search" name="email" value=(params.email) autocomplete="off"; }
+            (choice("role", &locale.t("user-role"), options("role", &["member", "front_desk", "admin"]), &params.role))
+            (choice("status", &locale.t("state"), options("account", &["active", "disabled", "erased"]), &params.status))
+            button { (locale.t("show")) }
         }
     }
 }
@@ -160,7 +160,7 @@ fn row(
     ctx: &PageContext,
     user: &User,
     (is_self, has_factor): (bool, bool),
-    roles: &[Given],
+    roles: &[RoleOption],
 ) -> Markup {
     let locale = &ctx.locale;
     let name = user.display_name.as_ref().map(ToString::to_string);
@@ -175,7 +175,7 @@ fn row(
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let since = dates::local_date(user.created_at, &utc);
     // A space may be newer than the list of them. Its front desk is shown all the same, or who changes nothing takes it away.
-    let newer = Given::new(ctx, user.role, &[]);
+    let newer = RoleOption::new(ctx, user.role, &[]);
     let own = roles.iter().find(|given| given.role == user.role);
     let own = own.unwrap_or(&newer);
     html! {
@@ -183,15 +183,15 @@ fn row(
             th scope="row" { (name.as_deref().unwrap_or("–")) }
             td {
                 (email.as_deref().unwrap_or("–"))
-                @if email.is_some() && user.email_verified_at.is_none() { br; span.fine { (locale.say("user-unproven")) } }
+                @if email.is_some() && user.email_verified_at.is_none() { br; span.fine { (locale.t("user-unproven")) } }
             }
             td { span.tag.mine[user.role != Role::Member] { (own.word) } }
-            td { span.tag.free[status == "active"] { (locale.say(&format!("account-{status}"))) } }
+            td { span.tag.free[status == "active"] { (locale.t(&format!("account-{status}"))) } }
             td { time datetime=(since) { (since) } }
             td {
                 div.row-do {
                     @if is_self {
-                        span.fine { (locale.say("user-self")) }
+                        span.fine { (locale.t("user-self")) }
                     } @else if user.status != UserStatus::Erased {
                         (role_form(ctx, user, &called, (own, roles)))
                         @if user.status == UserStatus::Active { (suspend_form(ctx, user, &called, "disabled", "user-bar")) }
@@ -208,25 +208,25 @@ fn row(
 pub(super) fn role(ctx: &PageContext, role: Role, spaces: &[Space]) -> String {
     let locale = &ctx.locale;
     match role {
-        Role::Member => locale.say("role-member"),
-        Role::Admin => locale.say("role-admin"),
+        Role::Member => locale.t("role-member"),
+        Role::Admin => locale.t("role-admin"),
         Role::FrontDesk(id) => {
             let mut named = spaces.iter().filter(|space| space.id == id);
             let name = named.next().map(|space| space.details.name.to_string());
             let name = name.unwrap_or_else(|| id.to_string());
-            format!("{}: {name}", locale.say("role-front-desk"))
+            format!("{}: {name}", locale.t("role-front-desk"))
         }
     }
 }
 
 /// A role that can be given: what is sent for it, and what it is called.
-struct Given {
+struct RoleOption {
     role: Role,
     value: String,
     word: String,
 }
 
-impl Given {
+impl RoleOption {
     /// A front desk is sent as its name with its space behind a colon.
     fn new(ctx: &PageContext, own: Role, spaces: &[Space]) -> Self {
         let value = match own {
@@ -242,39 +242,41 @@ impl Given {
     }
 }
 
-fn roles(ctx: &PageContext, spaces: &[Space]) -> Vec<Given> {
+fn roles(ctx: &PageContext, spaces: &[Space]) -> Vec<RoleOption> {
     let desks = spaces.iter().map(|space| Role::FrontDesk(space.id));
     let roles = [Role::Member, Role::Admin].into_iter().chain(desks);
-    roles.map(|role| Given::new(ctx, role, spaces)).collect()
+    roles
+        .map(|role| RoleOption::new(ctx, role, spaces))
+        .collect()
 }
 
 fn role_form(
     ctx: &PageContext,
     user: &User,
     called: &str,
-    (own, roles): (&Given, &[Given]),
+    (own, roles): (&RoleOption, &[RoleOption]),
 ) -> Markup {
     let locale = &ctx.locale;
     html! {
         form method="post" action={ "/admin/users/" (user.id) } data-send {
-            (ctx.hidden())
+            (ctx.hidden_fields())
             input type="hidden" name="version" value=(user.version);
-            select name="role" aria-label={ (locale.say("user-role")) ": " (called) } {
+            select name="role" aria-label={ (locale.t("user-role")) ": " (called) } {
                 @if roles.iter().all(|given| given.role != own.role) { option value=(own.value) selected { (own.word) } }
                 @for given in roles {
                     option value=(given.value) selected[given.role == own.role] { (given.word) }
                 }
             }
-            button.small aria-label={ (locale.say("user-give-role")) ": " (called) } { (locale.say("user-give-role")) }
+            button.small aria-label={ (locale.t("user-give-role")) ": " (called) } { (locale.t("user-give-role")) }
         }
     }
 }
 
 fn suspend_form(ctx: &PageContext, user: &User, called: &str, status: &str, id: &str) -> Markup {
-    let word = ctx.locale.say(id);
+    let word = ctx.locale.t(id);
     html! {
         form method="post" action={ "/admin/users/" (user.id) } data-send {
-            (ctx.hidden())
+            (ctx.hidden_fields())
             input type="hidden" name="version" value=(user.version);
             input type="hidden" name="status" value=(status);
             button.small.danger[status == "disabled"] aria-label={ (word) ": " (called) } { (word) }
@@ -286,14 +288,14 @@ fn suspend_form(ctx: &PageContext, user: &User, called: &str, status: &str, id: 
 /// has the password.
 fn factor_form(ctx: &PageContext, user: &User, called: &str) -> Markup {
     let locale = &ctx.locale;
-    let word = locale.say("user-factor-off");
+    let word = locale.t("user-factor-off");
     html! {
         details.sure {
             summary.grave aria-label={ (word) ": " (called) } { (word) "…" }
-            p.hint { (locale.say("user-factor-why")) }
+            p.hint { (locale.t("user-factor-why")) }
             form method="post" action={ "/admin/users/" (user.id) "/second-factor" } data-send {
-                (ctx.hidden())
-                button.small.danger aria-label={ (locale.say("user-factor-sure")) ": " (called) } { (locale.say("user-factor-sure")) }
+                (ctx.hidden_fields())
+                button.small.danger aria-label={ (locale.t("user-factor-sure")) ": " (called) } { (locale.t("user-factor-sure")) }
             }
         }
     }
@@ -304,15 +306,15 @@ pub(crate) async fn remove_factor(
     admin_ctx: AdminContext,
     Path(user): Path<String>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: UserId = user.parse().map_err(|_| Failure::NotFound("user"))?;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.remove_second_factor_of(admin, &keyed, id)
     };
-    pressed(ctx, &form, "/admin/users?done=factor".to_owned(), ask).await
+    write_and_redirect(ctx, &form, "/admin/users?done=factor".to_owned(), call).await
 }
 
 fn role_of(text: &str) -> Option<RoleWish> {
@@ -325,7 +327,11 @@ fn role_of(text: &str) -> Option<RoleWish> {
 }
 
 /// Changes a role, or suspends somebody, under the version that was seen.
-pub(crate) async fn change(admin_ctx: AdminContext, Path(user): Path<String>, form: Form) -> Shown {
+pub(crate) async fn change(
+    admin_ctx: AdminContext,
+    Path(user): Path<String>,
+    form: Form,
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let status = form.text("status");
     let change = UserChange {
@@ -343,9 +349,9 @@ pub(crate) async fn change(admin_ctx: AdminContext, Path(user): Path<String>, fo
         (None, _) => "admitted",
     };
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.change_user(admin, &keyed, &user, change.clone())
     };
-    pressed(ctx, &form, format!("/admin/users?done={word}"), ask).await
+    write_and_redirect(ctx, &form, format!("/admin/users?done={word}"), call).await
 }

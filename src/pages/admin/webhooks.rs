@@ -21,17 +21,18 @@ use mesto_service::{
 use super::{
     blocks::moment,
     context::AdminContext,
-    inputs::{Draft, Line, all_good, choice, number, trouble},
-    layout::{Section, done, page},
-    mendable, pressed,
+    form_problem,
+    inputs::{Draft, FormField, choice, error_summary, number, require_valid},
+    layout::{Section, page, success_banner},
+    write_and_redirect,
 };
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     shared::{
         calls::{all_spaces, read, write},
         context::PageContext,
         form::Form,
-        layout::{go, icon},
+        layout::{icon, redirect},
     },
 };
 
@@ -45,7 +46,7 @@ enum Health {
     /// Nothing was delivered yet, and nothing went wrong: nobody knows whether it works.
     Untried,
     /// The last delivery went well.
-    Well,
+    Healthy,
     /// The last tries were in vain; it goes on trying.
     Failing,
     /// An administrator has switched it off.
@@ -61,7 +62,7 @@ impl Health {
             State::Disabled => Self::GaveUp,
             State::Active if hook.failing.is_some() => Self::Failing,
             State::Active if hook.delivered == 0 => Self::Untried,
-            State::Active => Self::Well,
+            State::Active => Self::Healthy,
         }
     }
 
@@ -69,7 +70,7 @@ impl Health {
     const fn shown(self) -> (&'static str, &'static str) {
         match self {
             Self::Untried => ("webhook-untried", "tag"),
-            Self::Well => ("webhook-well", "tag free"),
+            Self::Healthy => ("webhook-well", "tag free"),
             Self::Failing => ("webhook-failing", "tag bad"),
             Self::Paused => ("webhook-paused", "tag"),
             Self::GaveUp => ("webhook-gave-up", "tag bad"),
@@ -79,12 +80,12 @@ impl Health {
 
 /// The result of the form that was just submitted.
 #[derive(Default, Clone, Copy)]
-struct Told<'a> {
+struct FormResult<'a> {
     secret: Option<&'a str>,
     sent: Option<(&'a Form, &'a Problem)>,
 }
 
-impl<'a> Told<'a> {
+impl<'a> FormResult<'a> {
     fn secret(secret: &'a str) -> Self {
         Self {
             secret: Some(secret),
@@ -113,58 +114,62 @@ impl<'a> Told<'a> {
 /// The names of spaces, by id.
 type Spaces = Vec<(SpaceId, String)>;
 
-async fn spaces(ctx: &PageContext) -> Result<Spaces, Stop> {
+async fn spaces(ctx: &PageContext) -> Result<Spaces, PageError> {
     let read = all_spaces(ctx).await?;
-    let spaces = read.seen.value.iter();
+    let spaces = read.indexed.value.iter();
     Ok(spaces
         .map(|space| (space.id, space.details.name.to_string()))
         .collect())
 }
 
 /// The list, and the form of a new one.
-pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> Shown {
-    listed(&admin_ctx, query.as_deref(), Told::default()).await
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    listed(&admin_ctx, query.as_deref(), FormResult::default()).await
 }
 
-async fn listed(admin_ctx: &AdminContext, query: Option<&str>, told: Told<'_>) -> Shown {
+async fn listed(
+    admin_ctx: &AdminContext,
+    query: Option<&str>,
+    result: FormResult<'_>,
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let hooks = read(|consistency| service.webhooks(admin, consistency, None, PAGE)).await?;
     let spaces = spaces(ctx).await?;
-    let (locale, shown) = (&ctx.locale, &hooks.seen.value.items);
+    let (locale, shown) = (&ctx.locale, &hooks.indexed.value.items);
     let main = html! {
-        (done(ctx, query))
-        div.page-head { h1 { (locale.say("webhooks")) } }
-        p.lead { (locale.say("webhooks-why")) }
+        (success_banner(ctx, query))
+        div.page-head { h1 { (locale.t("webhooks")) } }
+        p.lead { (locale.t("webhooks-why")) }
         @if !shown.is_empty() {
             div.scroll { table.list {
                 thead { tr {
-                    th scope="col" { (locale.say("webhook-url")) } th scope="col" { (locale.say("state")) }
-                    th scope="col" { (locale.say("webhook-of")) } th scope="col" { (locale.say("webhook-last")) }
+                    th scope="col" { (locale.t("webhook-url")) } th scope="col" { (locale.t("state")) }
+                    th scope="col" { (locale.t("webhook-of")) } th scope="col" { (locale.t("webhook-last")) }
                 } }
                 tbody { @for hook in shown { (row(ctx, hook, &spaces)) } }
             } }
         }
-        details.card.new open[shown.is_empty() || told.sent.is_some()] {
-            summary { (locale.say("webhook-new")) }
+        details.card.new open[shown.is_empty() || result.sent.is_some()] {
+            summary { (locale.t("webhook-new")) }
             form.stack method="post" action=(HOME) data-send {
-                (ctx.hidden())
-                (trouble(ctx, told.by(HOME).map(|(_, problem)| problem)))
-                (fields(ctx, None, &spaces, told.by(HOME)))
-                button.main { (locale.say("webhook-make")) }
+                (ctx.hidden_fields())
+                (error_summary(ctx, result.by(HOME).map(|(_, problem)| problem)))
+                (fields(ctx, None, &spaces, result.by(HOME)))
+                button.main { (locale.t("webhook-make")) }
             }
         }
     };
-    Ok(page(ctx, Section::Webhooks, locale.say("webhooks"), &main)
-        .seen(hooks.seen.index, hooks.stale)
-        .status(told.status())
+    Ok(page(ctx, Section::Webhooks, locale.t("webhooks"), &main)
+        .at_index(hooks.indexed.index, hooks.stale)
+        .status(result.status())
         .show(ctx))
 }
 
 fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
     let locale = &ctx.locale;
     let last = hook.delivered_at.map_or_else(
-        || locale.say("webhook-never"),
+        || locale.t("webhook-never"),
         |at| format!("{} UTC", utc(ctx, at)),
     );
     html! {
@@ -179,7 +184,7 @@ fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
 
 fn tag(ctx: &PageContext, hook: &Webhook) -> Markup {
     let (word, class) = Health::of(hook).shown();
-    html! { span class=(class) { (ctx.locale.say(word)) } }
+    html! { span class=(class) { (ctx.locale.t(word)) } }
 }
 
 fn path(id: WebhookId) -> String {
@@ -193,7 +198,7 @@ fn utc(ctx: &PageContext, at: Instant) -> String {
 
 fn space_name(ctx: &PageContext, space: Option<SpaceId>, spaces: &Spaces) -> String {
     let Some(space) = space else {
-        return ctx.locale.say("webhook-everywhere");
+        return ctx.locale.t("webhook-everywhere");
     };
     let name = spaces.iter().find(|(id, _)| *id == space);
     name.map_or_else(|| space.to_string(), |(_, name)| name.clone())
@@ -201,11 +206,11 @@ fn space_name(ctx: &PageContext, space: Option<SpaceId>, spaces: &Spaces) -> Str
 
 fn kinds_in_short(ctx: &PageContext, kinds: Option<Kinds>) -> String {
     match kinds {
-        None => ctx.locale.say("webhook-everything"),
+        None => ctx.locale.t("webhook-everything"),
         Some(kinds) => {
             let count = kinds.names().count();
             let count = [("count", count.into())];
-            ctx.locale.say_with("webhook-kinds", &count)
+            ctx.locale.t_with("webhook-kinds", &count)
         }
     }
 }
@@ -221,22 +226,22 @@ fn fields(
     let problem = sent.map(|(_, problem)| problem);
     let draft = Draft::new(ctx, sent);
     let now = hook.map_or("", |hook| hook.url.as_str());
-    let address = Line {
+    let address = FormField {
         name: "url",
-        label: locale.say("webhook-url"),
+        label: locale.t("webhook-url"),
         kind: "url",
         value: draft.value("url", now),
         hint: draft
             .clash("url", now, now)
-            .or_else(|| Some(locale.say("webhook-url-hint"))),
+            .or_else(|| Some(locale.t("webhook-url-hint"))),
         required: true,
     };
     let kinds = hook.and_then(|hook| hook.kinds);
     let which = if kinds.is_some() { "some" } else { "all" };
     let chosen = |name: &str| kinds.is_some_and(|kinds| kinds.contains(name));
     let all = [("all", "webhook-everything"), ("some", "webhook-some")]
-        .map(|(value, word)| (value.to_owned(), locale.say(word)));
-    let everywhere = (String::new(), locale.say("webhook-everywhere"));
+        .map(|(value, word)| (value.to_owned(), locale.t(word)));
+    let everywhere = (String::new(), locale.t("webhook-everywhere"));
     let named = spaces
         .iter()
         .map(|(id, name)| (id.to_string(), name.clone()));
@@ -245,15 +250,15 @@ fn fields(
             (address.show(ctx, problem))
             (draft.shown("url", [now]))
             @if hook.is_none() {
-                (choice("space", &locale.say("space"), std::iter::once(everywhere).chain(named), &draft.value("space", "")))
+                (choice("space", &locale.t("space"), std::iter::once(everywhere).chain(named), &draft.value("space", "")))
             }
-            (draft.choice("which", &locale.say("webhook-of"), all, which))
+            (draft.choice("which", &locale.t("webhook-of"), all, which))
         }
-        fieldset.chips.kinds { legend { (locale.say("webhook-which")) }
+        fieldset.chips.kinds { legend { (locale.t("webhook-which")) }
             @for name in Kinds::NAMES {
                 label.chip {
                     input type="checkbox" name="events" value=(name) checked[draft.ticked("events", name, chosen(name))];
-                    span { (locale.say(&format!("kind-{}", name.replace('_', "-")))) }
+                    span { (locale.t(&format!("kind-{}", name.replace('_', "-")))) }
                 }
             }
             (draft.shown("events", Kinds::NAMES.iter().copied().filter(|name| chosen(name))))
@@ -267,7 +272,7 @@ fn events_of(form: &Form) -> Option<Vec<String>> {
 }
 
 /// Makes one, and shows its secret.
-pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
         let body = NewWebhookBody {
@@ -277,25 +282,25 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> Shown {
         };
         let wanted = body.parse()?;
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.create_webhook(admin, &keyed, wanted.clone())
         };
-        write(ask).await.0
+        write(call).await.0
     };
     match made.await {
-        Ok(seen) => one_with_secret(&admin_ctx, &seen.value).await,
+        Ok(indexed) => one_with_secret(&admin_ctx, &indexed.value).await,
         Err(failure) => {
-            let problem = mendable(failure, ctx, &form)?;
-            listed(&admin_ctx, None, Told::wrong(&form, &problem)).await
+            let problem = form_problem(failure, ctx, &form)?;
+            listed(&admin_ctx, None, FormResult::wrong(&form, &problem)).await
         }
     }
 }
 
-async fn one_with_secret(admin_ctx: &AdminContext, made: &(Webhook, SigningSecret)) -> Shown {
+async fn one_with_secret(admin_ctx: &AdminContext, made: &(Webhook, SigningSecret)) -> PageResult {
     let (hook, secret) = made;
     let secret = MadeWebhookBody::show(hook, secret).secret;
-    shown(admin_ctx, hook.id, None, Told::secret(&secret)).await
+    shown(admin_ctx, hook.id, None, FormResult::secret(&secret)).await
 }
 
 fn id_of(text: &str) -> Result<WebhookId, Failure> {
@@ -307,50 +312,56 @@ pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(hook): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
-    shown(&admin_ctx, id_of(&hook)?, query.as_deref(), Told::default()).await
+) -> PageResult {
+    shown(
+        &admin_ctx,
+        id_of(&hook)?,
+        query.as_deref(),
+        FormResult::default(),
+    )
+    .await
 }
 
 async fn shown(
     admin_ctx: &AdminContext,
     id: WebhookId,
     query: Option<&str>,
-    told: Told<'_>,
-) -> Shown {
+    result: FormResult<'_>,
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let read = read(|consistency| service.webhook(admin, consistency, id)).await?;
     let spaces = spaces(ctx).await?;
-    let (locale, hook) = (&ctx.locale, &read.seen.value);
+    let (locale, hook) = (&ctx.locale, &read.indexed.value);
     let own = path(id);
-    let sent = told.by(&own);
+    let sent = result.by(&own);
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
-        (done(ctx, query))
-        @if let Some(secret) = told.secret {
+        (success_banner(ctx, query))
+        @if let Some(secret) = result.secret {
             div.banner.done role="status" {
-                label.field { span { (locale.say("webhook-secret")) } input type="text" readonly value=(secret); }
-                p { (locale.say("webhook-secret-once")) }
+                label.field { span { (locale.t("webhook-secret")) } input type="text" readonly value=(secret); }
+                p { (locale.t("webhook-secret-once")) }
             }
         }
-        p { a href=(HOME) { (icon("left")) " " (locale.say("webhooks")) } }
+        p { a href=(HOME) { (icon("left")) " " (locale.t("webhooks")) } }
         div.page-head { h1.address { (hook.url.as_str()) } (tag(ctx, hook)) }
         (health(ctx, hook, &spaces))
         form.card.stack.settings method="post" action=(own) data-send {
-            (ctx.hidden())
+            (ctx.hidden_fields())
             (Draft::new(ctx, sent).version("version", hook.version))
-            h2 { (locale.say("webhook-change")) }
-            (trouble(ctx, problem))
+            h2 { (locale.t("webhook-change")) }
+            (error_summary(ctx, problem))
             (fields(ctx, Some(hook), &spaces, sent))
-            button.main { (locale.say("save")) }
+            button.main { (locale.t("save")) }
         }
-        (actions(ctx, hook, told))
+        (actions(ctx, hook, result))
     };
-    let title = locale.say("webhooks");
+    let title = locale.t("webhooks");
     Ok(page(ctx, Section::Webhooks, title, &main)
-        .once(told.secret.is_some())
-        .seen(read.seen.index, read.stale)
-        .status(told.status())
+        .once(result.secret.is_some())
+        .at_index(read.indexed.index, read.stale)
+        .status(result.status())
         .show(ctx))
 }
 
@@ -363,77 +374,78 @@ fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
     let (id, _) = health.shown();
     html! {
         div.verdict.bad[bad] {
-            strong { (locale.say_with(&format!("{id}-title"), &[("since", since.into())])) }
-            p { (locale.say(&format!("{id}-why"))) }
+            strong { (locale.t_with(&format!("{id}-title"), &[("since", since.into())])) }
+            p { (locale.t(&format!("{id}-why"))) }
             @if let Some(failing) = &hook.failing {
                 p {
-                    (what_is_wrong(ctx, failing.trouble)) " · "
-                    (locale.say_with("webhook-tries", &[("count", failing.attempts.into()), ("at", utc(ctx, failing.tried_at).into())]))
+                    (failure_reason(ctx, failing.trouble)) " · "
+                    (locale.t_with("webhook-tries", &[("count", failing.attempts.into()), ("at", utc(ctx, failing.tried_at).into())]))
                     @if let Some(at) = failing.retry_at.filter(|_| hook.state == State::Active) {
-                        " · " (locale.say_with("webhook-next", &[("at", utc(ctx, at).into())]))
+                        " · " (locale.t_with("webhook-next", &[("at", utc(ctx, at).into())]))
                     }
                 }
             }
         }
         dl.strip {
-            div { dt { (locale.say("webhook-delivered")) } dd { (hook.delivered) } }
-            div { dt { (locale.say("webhook-worked-off")) } dd { (mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0) } }
-            div { dt { (locale.say("space")) } dd { (space_name(ctx, hook.space, spaces)) } }
+            div { dt { (locale.t("webhook-delivered")) } dd { (hook.delivered) } }
+            div { dt { (locale.t("webhook-worked-off")) } dd { (mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0) } }
+            div { dt { (locale.t("space")) } dd { (space_name(ctx, hook.space, spaces)) } }
             @if let Some(until) = hook.old_secret_until {
-                div { dt { (locale.say("webhook-old-secret")) } dd { (utc(ctx, until)) } }
+                div { dt { (locale.t("webhook-old-secret")) } dd { (utc(ctx, until)) } }
             }
         }
     }
 }
 
-fn what_is_wrong(ctx: &PageContext, trouble: Trouble) -> String {
+fn failure_reason(ctx: &PageContext, failure: Trouble) -> String {
     let locale = &ctx.locale;
-    match trouble {
+    match failure {
         Trouble::Answered { status } => {
-            locale.say_with("webhook-answered", &[("status", status.to_string().into())])
+            locale.t_with("webhook-answered", &[("status", status.to_string().into())])
         }
-        Trouble::Unresolved => locale.say("webhook-unresolved"),
-        Trouble::Forbidden => locale.say("webhook-forbidden"),
-        Trouble::Unreachable => locale.say("webhook-unreachable"),
-        Trouble::Tls => locale.say("webhook-tls"),
-        Trouble::TimedOut => locale.say("webhook-timed-out"),
+        Trouble::Unresolved => locale.t("webhook-unresolved"),
+        Trouble::Forbidden => locale.t("webhook-forbidden"),
+        Trouble::Unreachable => locale.t("webhook-unreachable"),
+        Trouble::Tls => locale.t("webhook-tls"),
+        Trouble::TimedOut => locale.t("webhook-timed-out"),
     }
 }
 
 /// What can be done about it besides changing it.
-fn actions(ctx: &PageContext, hook: &Webhook, told: Told<'_>) -> Markup {
+fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup {
     let locale = &ctx.locale;
     let own = path(hook.id);
     let press = |action: &str, word: &str, class: &str| {
         html! {
             form method="post" action=(format!("{own}/{action}")) data-send {
-                (ctx.hidden())
-                button class=(class) { (locale.say(word)) }
+                (ctx.hidden_fields())
+                button class=(class) { (locale.t(word)) }
             }
         }
     };
-    let asked = |action: &str, name, label: &str, otherwise: String, hint: &str, word: &str| {
-        let path = format!("{own}/{action}");
-        let sent = told.by(&path);
-        let problem = sent.map(|(_, problem)| problem);
-        let line = Line {
-            name,
-            label: locale.say(label),
-            kind: "number",
-            value: sent.map_or(otherwise, |(form, _)| form.text(name)),
-            hint: Some(locale.say(hint)),
-            required: true,
+    let number_form =
+        |action: &str, name, label: &str, otherwise: String, hint: &str, word: &str| {
+            let path = format!("{own}/{action}");
+            let sent = result.by(&path);
+            let problem = sent.map(|(_, problem)| problem);
+            let line = FormField {
+                name,
+                label: locale.t(label),
+                kind: "number",
+                value: sent.map_or(otherwise, |(form, _)| form.text(name)),
+                hint: Some(locale.t(hint)),
+                required: true,
+            };
+            html! {
+                form.card.stack method="post" action=(path) data-send {
+                    (ctx.hidden_fields())
+                    h2 { (locale.t(&format!("webhook-{action}"))) }
+                    (error_summary(ctx, problem))
+                    (line.show(ctx, problem))
+                    button { (locale.t(word)) }
+                }
+            }
         };
-        html! {
-            form.card.stack method="post" action=(path) data-send {
-                (ctx.hidden())
-                h2 { (locale.say(&format!("webhook-{action}"))) }
-                (trouble(ctx, problem))
-                (line.show(ctx, problem))
-                button { (locale.say(word)) }
-            }
-        }
-    };
     let hours = WEBHOOK_OVERLAP_HOURS_DEFAULT.to_string();
     let index = mesto_booking::ids::MessageId::from_number(hook.cursor)
         .origin()
@@ -446,37 +458,41 @@ fn actions(ctx: &PageContext, hook: &Webhook, told: Told<'_>) -> Markup {
             } @else {
                 (press("on", "webhook-on", "main"))
             }
-            details.sure { summary.grave { (locale.say("webhook-remove")) }
-                p.hint { (locale.say("webhook-remove-why")) }
+            details.sure { summary.grave { (locale.t("webhook-remove")) }
+                p.hint { (locale.t("webhook-remove-why")) }
                 (press("remove", "webhook-remove-sure", "danger"))
             }
         }
         div.cards {
-            (asked("rotate", "overlap_hours", "webhook-overlap", hours, "webhook-overlap-hint", "webhook-rotate-do"))
-            (asked("replay", "from_index", "webhook-from", index.to_string(), "webhook-from-hint", "webhook-replay-do"))
+            (number_form("rotate", "overlap_hours", "webhook-overlap", hours, "webhook-overlap-hint", "webhook-rotate-do"))
+            (number_form("replay", "from_index", "webhook-from", index.to_string(), "webhook-from-hint", "webhook-replay-do"))
         }
     }
 }
 
 /// What came of a form of one webhook's page: another page, or this one with what is wrong.
-async fn settled<T>(
+async fn result_page<T>(
     admin_ctx: &AdminContext,
     id: WebhookId,
     form: &Form,
     outcome: Result<T, Failure>,
     word: &str,
-) -> Shown {
+) -> PageResult {
     match outcome {
-        Ok(_) => Ok(go(&format!("{}?done={word}", path(id)), Vec::new())),
+        Ok(_) => Ok(redirect(&format!("{}?done={word}", path(id)), Vec::new())),
         Err(failure) => {
-            let problem = mendable(failure, &admin_ctx.ctx, form)?;
-            shown(admin_ctx, id, None, Told::wrong(form, &problem)).await
+            let problem = form_problem(failure, &admin_ctx.ctx, form)?;
+            shown(admin_ctx, id, None, FormResult::wrong(form, &problem)).await
         }
     }
 }
 
 /// Changes one, if it is as it was when the form was shown.
-pub(crate) async fn change(admin_ctx: AdminContext, Path(hook): Path<String>, form: Form) -> Shown {
+pub(crate) async fn change(
+    admin_ctx: AdminContext,
+    Path(hook): Path<String>,
+    form: Form,
+) -> PageResult {
     let id = id_of(&hook)?;
     let patch = WebhookPatch {
         url: Some(form.text("url").trim().to_owned()),
@@ -487,7 +503,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, Path(hook): Path<String>, fo
         Ok(change) => apply(&admin_ctx, id, &form, &change).await,
         Err(failure) => Err(failure),
     };
-    settled(&admin_ctx, id, &form, changed, "saved").await
+    result_page(&admin_ctx, id, &form, changed, "saved").await
 }
 
 async fn apply(
@@ -498,54 +514,62 @@ async fn apply(
 ) -> Result<(), Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.change_webhook(admin, &keyed, id, change.clone())
     };
-    write(ask).await.0.map(|_| ())
+    write(call).await.0.map(|_| ())
 }
 
 /// Gives one a new secret, and shows it.
-pub(crate) async fn rotate(admin_ctx: AdminContext, Path(hook): Path<String>, form: Form) -> Shown {
+pub(crate) async fn rotate(
+    admin_ctx: AdminContext,
+    Path(hook): Path<String>,
+    form: Form,
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
     let rotated = async {
         let mut wrong = Vec::new();
         let overlap_hours = number(&form, "overlap_hours", &mut wrong);
-        all_good(wrong)?;
+        require_valid(wrong)?;
         let hours = RotateBody { overlap_hours }.parse()?;
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.rotate_webhook_secret(admin, &keyed, id, hours)
         };
-        write(ask).await.0
+        write(call).await.0
     };
     match rotated.await {
-        Ok(seen) => one_with_secret(&admin_ctx, &seen.value).await,
-        Err(failure) => settled::<()>(&admin_ctx, id, &form, Err(failure), "").await,
+        Ok(indexed) => one_with_secret(&admin_ctx, &indexed.value).await,
+        Err(failure) => result_page::<()>(&admin_ctx, id, &form, Err(failure), "").await,
     }
 }
 
 /// Has one go on from a log index.
-pub(crate) async fn replay(admin_ctx: AdminContext, Path(hook): Path<String>, form: Form) -> Shown {
+pub(crate) async fn replay(
+    admin_ctx: AdminContext,
+    Path(hook): Path<String>,
+    form: Form,
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
     let replayed = async {
         let mut wrong = Vec::new();
         let from_index = number(&form, "from_index", &mut wrong);
-        all_good(wrong)?;
+        require_valid(wrong)?;
         let missing = || Failure::field("/from_index", "missing", "say from where on");
         let from_index = from_index.ok_or_else(missing)?;
         let index = ReplayBody { from_index }.parse()?;
         let keyed = form.write();
-        let ask = || {
+        let call = || {
             let service = ctx.service();
             service.replay_webhook(admin, &keyed, id, index)
         };
-        write(ask).await.0
+        write(call).await.0
     };
-    settled(&admin_ctx, id, &form, replayed.await, "replayed").await
+    result_page(&admin_ctx, id, &form, replayed.await, "replayed").await
 }
 
 /// What has a button of its own: on, off, a try, and away.
@@ -553,7 +577,7 @@ pub(crate) async fn decide(
     admin_ctx: AdminContext,
     Path((hook, action)): Path<(String, String)>,
     form: Form,
-) -> Shown {
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = id_of(&hook)?;
     let (service, keyed) = (ctx.service(), form.write());
@@ -568,19 +592,19 @@ pub(crate) async fn decide(
                 expected_version: None,
             };
             let word = if enabled { "on" } else { "off" };
-            pressed(ctx, &form, own(word), || {
+            write_and_redirect(ctx, &form, own(word), || {
                 service.change_webhook(admin, &keyed, id, change.clone())
             })
             .await
         }
         "ping" => {
-            pressed(ctx, &form, own("pinged"), || {
+            write_and_redirect(ctx, &form, own("pinged"), || {
                 service.ping_webhook(admin, &keyed, id)
             })
             .await
         }
         "remove" => {
-            pressed(ctx, &form, format!("{HOME}?done=removed"), || {
+            write_and_redirect(ctx, &form, format!("{HOME}?done=removed"), || {
                 service.delete_webhook(admin, &keyed, id)
             })
             .await

@@ -29,23 +29,24 @@ use mesto_service::{
 
 use super::waitlist;
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates,
-        errors::{explained, title},
+        errors::{explanation, title},
         form::Form,
-        layout::{Page, Place, go, icon},
+        layout::{NavItem, Page, icon, redirect},
         links,
     },
     spaces::{
-        Ask, Chosen, DeskState, Drawing, Shape, Spot, another_desk, booking_id, draw, features,
+        DayParams, DeskState, Drawing, DrawnDesk, TimeRange, ViewMode, another_desk, booking_id,
+        draw, features,
     },
 };
 
 /// A desk and a time that somebody is about to take.
-struct Wish {
+struct Selection {
     desk: DeskId,
     from: Instant,
     to: Instant,
@@ -57,7 +58,7 @@ struct Wish {
 /// What is wrong with a choice on the timeline, as a message.
 struct BadChoice(&'static str);
 
-impl Wish {
+impl Selection {
     /// Parses a query: a desk with both ends, or cells of the timeline.
     fn parse(query: &str) -> Result<Self, BadChoice> {
         let (mut desk, mut from, mut to, mut moving) = (None, None, None, None);
@@ -125,32 +126,32 @@ pub(crate) async fn confirm(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let caller = ctx.member()?.caller;
     let query = query.unwrap_or_default();
-    let mut wish = match Wish::parse(&query) {
-        Ok(wish) => wish,
+    let mut selection = match Selection::parse(&query) {
+        Ok(selection) => selection,
         Err(bad) => return Ok(bad_choice(&ctx, &space, &query, &bad)),
     };
     let service = ctx.service();
     let whole = read(|consistency| service.space(consistency, &space)).await?;
-    let zone = whole.seen.value.space.details.time_zone.clone();
-    let date = dates::local_date(wish.from, &zone);
+    let zone = whole.indexed.value.space.details.time_zone.clone();
+    let date = dates::local_date(selection.from, &zone);
     let read = read(|consistency| {
         let which = Which::On(date);
-        service.day(Some(&caller), consistency, &space, which, wish.moving)
+        service.day(Some(&caller), consistency, &space, which, selection.moving)
     })
     .await?;
-    let day = &read.seen.value;
-    if let Err(bad) = wish.complete(day) {
+    let day = &read.indexed.value;
+    if let Err(bad) = selection.complete(day) {
         return Ok(bad_choice(&ctx, &space, &query, &bad));
     }
-    let found = day.desks.iter().find(|(desk, _)| desk.id == wish.desk);
+    let found = day.desks.iter().find(|(desk, _)| desk.id == selection.desk);
     let (desk, _) = found.ok_or(Failure::NotFound("desk"))?;
     let hall = day.halls.iter().find(|hall| hall.id == desk.hall);
     let hall = hall.ok_or(Failure::NotFound("hall"))?;
-    let objection = objection(&ctx, &wish).await;
-    let moving = match wish.moving {
+    let refusal_preview = refusal_preview(&ctx, &selection).await;
+    let moving = match selection.moving {
         None => None,
         Some(booking) => {
             let moving = service.booking(&caller, Default::default(), booking);
@@ -161,24 +162,24 @@ pub(crate) async fn confirm(
         &ctx,
         day,
         (hall, desk),
-        &wish,
-        (objection.as_ref(), moving.as_ref()),
+        &selection,
+        (refusal_preview.as_ref(), moving.as_ref()),
     );
-    let page = Page::new(ctx.locale.say("confirm-title"), Place::Find, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
+    let page = Page::new(ctx.locale.t("confirm-title"), NavItem::Find, main);
+    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
 /// What the rules would say, so that nobody is asked to confirm what will be refused.
-async fn objection(ctx: &PageContext, wish: &Wish) -> Option<Problem> {
+async fn refusal_preview(ctx: &PageContext, selection: &Selection) -> Option<Problem> {
     let caller = ctx.caller()?;
-    let asked = Checking {
+    let dry_run = Checking {
         user: None,
-        moving: wish.moving,
-        desk: Some(wish.desk),
-        spans: vec![(wish.from, Some(wish.to))],
+        moving: selection.moving,
+        desk: Some(selection.desk),
+        spans: vec![(selection.from, Some(selection.to))],
     };
     let local = mesto_service::Consistency::LOCAL;
-    let checked = match ctx.service().check(caller, local, &asked).await {
+    let checked = match ctx.service().check(caller, local, &dry_run).await {
         Ok(checked) => checked.value,
         Err(failure @ (Failure::Refused(_) | Failure::Fields(_))) => return Some(failure.into()),
         // Whether it goes is then seen when it is tried.
@@ -197,18 +198,18 @@ async fn objection(ctx: &PageContext, wish: &Wish) -> Option<Problem> {
 
 fn bad_choice(ctx: &PageContext, space: &str, query: &str, bad: &BadChoice) -> Response<Body> {
     let locale = &ctx.locale;
-    let timeline = Ask {
-        shape: Shape::Timeline,
-        ..Ask::parse(query)
+    let timeline = DayParams {
+        shape: ViewMode::Timeline,
+        ..DayParams::parse(query)
     };
     let main = html! {
         section.narrow {
-            h1 { (locale.say("picked-title")) }
-            p.lead { (locale.say(bad.0)) }
-            a.button.main href=(timeline.link(&format!("/spaces/{space}"))) { (locale.say("back")) }
+            h1 { (locale.t("picked-title")) }
+            p.lead { (locale.t(bad.0)) }
+            a.button.main href=(timeline.link(&format!("/spaces/{space}"))) { (locale.t("back")) }
         }
     };
-    Page::new(locale.say("picked-title"), Place::Find, main)
+    Page::new(locale.t("picked-title"), NavItem::Find, main)
         .status(StatusCode::UNPROCESSABLE_ENTITY)
         .show(ctx)
 }
@@ -219,10 +220,10 @@ pub(crate) fn picture(
     day: &Day,
     hall: &Hall,
     shown: &[DeskId],
-    time: Chosen,
+    time: TimeRange,
 ) -> Markup {
     let here = day.desks.iter().filter(|(desk, _)| desk.hall == hall.id);
-    let spots = here.map(|(one, cells)| Spot {
+    let spots = here.map(|(one, cells)| DrawnDesk {
         desk: one,
         state: if shown.contains(&one.id) {
             DeskState::Free
@@ -235,7 +236,7 @@ pub(crate) fn picture(
         cells: String::new(),
         link: None,
         when: None,
-        said: String::new(),
+        description: String::new(),
         times: String::new(),
         dim: !shown.contains(&one.id),
         selected: shown.contains(&one.id),
@@ -243,7 +244,7 @@ pub(crate) fn picture(
     let drawing = Drawing {
         hall,
         spots: spots.collect(),
-        label: ctx.locale.say("picture-label"),
+        label: ctx.locale.t("picture-label"),
         live: false,
     };
     html! { div.plan.picture { (draw(&drawing)) } }
@@ -253,26 +254,26 @@ fn confirm_main(
     ctx: &PageContext,
     day: &Day,
     (hall, desk): (&Hall, &Desk),
-    wish: &Wish,
-    (objection, moving): (Option<&Problem>, Option<&Booking>),
+    selection: &Selection,
+    (refusal_preview, moving): (Option<&Problem>, Option<&Booking>),
 ) -> Markup {
     let locale = &ctx.locale;
     let question = match moving {
-        None => locale.say("confirm-title"),
+        None => locale.t("confirm-title"),
         Some(booking) => {
             let caller = ctx.caller().map(|caller| caller.user);
-            locale.say_of("confirm-move-title", caller != Some(booking.user))
+            locale.t_for("confirm-move-title", caller != Some(booking.user))
         }
     };
     let zone = &day.space.details.time_zone;
-    let span = Interval::new(wish.from, wish.to).map(|span| ctx.span(span, zone));
-    let (action, verb) = match wish.moving {
+    let span = Interval::new(selection.from, selection.to).map(|span| ctx.span(span, zone));
+    let (action, verb) = match selection.moving {
         Some(booking) => (format!("/bookings/{booking}/move"), "move-confirm"),
         None => ("/bookings".to_owned(), "book-confirm"),
     };
-    let time = Chosen {
-        from: wish.from,
-        to: wish.to,
+    let time = TimeRange {
+        from: selection.from,
+        to: selection.to,
     };
     html! {
         div.confirm {
@@ -280,40 +281,40 @@ fn confirm_main(
                 p.eyebrow { (question) }
                 h1 { (desk.label) }
                 dl.facts {
-                    dt { (locale.say("when")) }
+                    dt { (locale.t("when")) }
                     dd { strong { (locale.near_date(day.date, day.today)) ", " (span.unwrap_or_default()) } }
                     @if let Some(moving) = moving {
-                        dt { (locale.say("instead-of")) }
+                        dt { (locale.t("instead-of")) }
                         dd { (locale.near_date(dates::local_date(moving.interval.starts(), zone), day.today)) ", " (ctx.span(moving.interval, zone)) }
                     }
-                    dt { (locale.say("where")) }
+                    dt { (locale.t("where")) }
                     dd { (day.space.details.name) ", " (hall.name)
                         @if let Some(name) = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone) { ", " (name.name) } }
                     @if !desk.features.is_empty() {
-                        dt { (locale.say("has")) }
+                        dt { (locale.t("has")) }
                         dd { (features(ctx, &desk.features).join(", ")) }
                     }
                 }
-                @if let Some(problem) = objection {
+                @if let Some(problem) = refusal_preview {
                     div.alert role="alert" {
                         strong { (title(locale, problem)) }
-                        p { (explained(locale, problem)) }
-                        @if let Some(own) = own_booking(problem) { p { a href={ "/bookings/" (own) } { (locale.say("see-that-booking")) } } }
+                        p { (explanation(locale, problem)) }
+                        @if let Some(own) = own_booking(problem) { p { a href={ "/bookings/" (own) } { (locale.t("see-that-booking")) } } }
                     }
                 } @else {
                     form method="post" action=(action) data-send {
-                        (ctx.hidden())
+                        (ctx.hidden_fields())
                         input type="hidden" name="desk" value=(desk.id);
-                        input type="hidden" name="starts_at" value=(links::instant(wish.from));
-                        input type="hidden" name="ends_at" value=(links::instant(wish.to));
+                        input type="hidden" name="starts_at" value=(links::instant(selection.from));
+                        input type="hidden" name="ends_at" value=(links::instant(selection.to));
                         @if let Some(moving) = moving { input type="hidden" name="version" value=(moving.version); }
-                        button.main autofocus { (icon("check")) span { (locale.say(verb)) } }
+                        button.main autofocus { (icon("check")) span { (locale.t(verb)) } }
                     }
                 }
                 p.links {
-                    @if wish.moving.is_none() && objection.is_none() { a href=(again_link(day, wish)) { (locale.say("series-title")) } }
-                    @if let (None, Some(problem)) = (wish.moving, objection) { (wait_way(ctx, &day.space.details.slug, problem, &wish.named())) }
-                    a href=(another_desk(&day.space, time, Some(hall.id), wish.moving)) { (locale.say("another-desk")) }
+                    @if selection.moving.is_none() && refusal_preview.is_none() { a href=(series_link(day, selection)) { (locale.t("series-title")) } }
+                    @if let (None, Some(problem)) = (selection.moving, refusal_preview) { (waitlist_button(ctx, &day.space.details.slug, problem, &selection.named())) }
+                    a href=(another_desk(&day.space, time, Some(hall.id), selection.moving)) { (locale.t("another-desk")) }
                 }
             }
             (picture(ctx, day, hall, &[desk.id], time))
@@ -329,8 +330,8 @@ fn own_booking(problem: &Problem) -> Option<&str> {
 }
 
 /// The URL of the form that makes it a recurring booking.
-fn again_link(day: &Day, wish: &Wish) -> String {
-    let (desk, from, to) = wish.named();
+fn series_link(day: &Day, selection: &Selection) -> String {
+    let (desk, from, to) = selection.named();
     let path = format!("/spaces/{}/again", day.space.details.slug);
     links::with_query(
         &path,
@@ -339,7 +340,7 @@ fn again_link(day: &Day, wish: &Wish) -> String {
 }
 
 /// The way to the waitlist, where waiting may help.
-fn wait_way(
+fn waitlist_button(
     ctx: &PageContext,
     slug: &Slug,
     problem: &Problem,
@@ -353,12 +354,12 @@ fn wait_way(
             Code::SlotTaken | Code::BufferRequired | Code::DeskBlocked
         );
     html! {
-        @if helps { a.button href=(waitlist::wait_link(slug, desk, from, to)) { (icon("clock")) (ctx.locale.say("wait-title")) } }
+        @if helps { a.button href=(waitlist::wait_link(slug, desk, from, to)) { (icon("clock")) (ctx.locale.t("wait-title")) } }
     }
 }
 
 /// Takes a desk.
-pub(crate) async fn create(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let request = BookingRequest {
         desk: form.text("desk"),
@@ -368,16 +369,16 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> Shown {
     };
     let wanted = request.parse()?;
     let keyed = form.write();
-    let ask = || ctx.service().book(&caller, &keyed, wanted);
-    let (booked, waited) = write(ask).await;
+    let call = || ctx.service().book(&caller, &keyed, wanted);
+    let (booked, waited) = write(call).await;
     match booked {
-        Ok(seen) => Ok(done(seen.value.details.booking.id, "booked", waited)),
-        Err(failure) => not_had(&ctx, &form, failure, &wanted_of(&request), None).await,
+        Ok(indexed) => Ok(done(indexed.value.details.booking.id, "booked", waited)),
+        Err(failure) => conflict_page(&ctx, &form, failure, &wanted_of(&request), None).await,
     }
 }
 
 /// Moves a booking.
-pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let request = BookingRequest {
@@ -393,17 +394,17 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
     };
     let wanted = change.parse(id, form.text("version").parse().ok())?;
     let keyed = form.write();
-    let ask = || ctx.service().move_booking(&caller, &keyed, wanted);
-    let (moved, waited) = write(ask).await;
+    let call = || ctx.service().move_booking(&caller, &keyed, wanted);
+    let (moved, waited) = write(call).await;
     match moved {
         Ok(_) => Ok(done(id, "moved", waited)),
-        Err(failure) => not_had(&ctx, &form, failure, &wanted_of(&request), Some(id)).await,
+        Err(failure) => conflict_page(&ctx, &form, failure, &wanted_of(&request), Some(id)).await,
     }
 }
 
 pub(super) fn done(id: BookingId, what: &str, waited: bool) -> Response<Body> {
     let waited = if waited { "&waited=1" } else { "" };
-    go(&format!("/bookings/{id}?done={what}{waited}"), Vec::new())
+    redirect(&format!("/bookings/{id}?done={what}{waited}"), Vec::new())
 }
 
 fn wanted_of(request: &BookingRequest) -> (String, String, String) {
@@ -413,16 +414,16 @@ fn wanted_of(request: &BookingRequest) -> (String, String, String) {
 
 /// The conflict page: why the desk was refused, the nearest alternatives, and a link to the waitlist. A user who wanted to wait
 /// while a desk is free is offered that desk. `moving` is the booking that was to be moved.
-pub(crate) async fn not_had(
+pub(crate) async fn conflict_page(
     ctx: &PageContext,
     form: &Form,
     failure: Failure,
     wanted: &(String, String, String),
     moving: Option<BookingId>,
-) -> Shown {
+) -> PageResult {
     let (desk, from, to) = wanted;
     let Failure::Refused(refused) = &failure else {
-        return Err(Stop::of_form(failure, ctx, form));
+        return Err(PageError::of_form(failure, ctx, form));
     };
     let (alternatives, index) = (refused.alternatives.clone(), refused.index);
     let problem = Problem::from(failure);
@@ -431,7 +432,7 @@ pub(crate) async fn not_had(
     let place = place_of(ctx, free.unwrap_or(desk)).await;
     let stay = own_booking(&problem);
     let time = parse_instant(from).ok().zip(parse_instant(to).ok());
-    let time = time.map(|(from, to)| Chosen { from, to });
+    let time = time.map(|(from, to)| TimeRange { from, to });
     let others = place.as_ref().zip(time).map_or_else(
         || "/find".to_owned(),
         |((desk, space), time)| another_desk(space, time, Some(desk.hall), moving),
@@ -440,44 +441,44 @@ pub(crate) async fn not_had(
         section.conflict {
             p.eyebrow { @if let Some((desk, _)) = &place { (desk.label) } }
             h1 { (title(locale, &problem)) }
-            p.lead { (explained(locale, &problem)) }
+            p.lead { (explanation(locale, &problem)) }
             @if let Some(free) = free {
                 form method="post" action="/bookings" data-send {
-                    (ctx.hidden())
+                    (ctx.hidden_fields())
                     input type="hidden" name="desk" value=(free);
                     input type="hidden" name="starts_at" value=(from);
                     input type="hidden" name="ends_at" value=(to);
-                    button.main { (icon("check")) span { (locale.say("book")) @if let Some((desk, _)) = &place { " " (desk.label) } } }
+                    button.main { (icon("check")) span { (locale.t("book")) @if let Some((desk, _)) = &place { " " (desk.label) } } }
                 }
             }
             @if !alternatives.is_empty() {
-                h2 { (locale.say("alternatives")) }
+                h2 { (locale.t("alternatives")) }
                 ul.alternatives {
                     @for (desk, label) in &alternatives {
                         li {
                             form method="post" action=(form.path()) data-send {
-                                (ctx.hidden())
+                                (ctx.hidden_fields())
                                 input type="hidden" name="desk" value=(desk);
                                 input type="hidden" name="starts_at" value=(from);
                                 input type="hidden" name="ends_at" value=(to);
                                 @if let Some(version) = form.optional("version") { input type="hidden" name="version" value=(version); }
-                                button { (icon("check")) span { (locale.say_with("book-instead", &[("desk", label.clone().into())])) } }
+                                button { (icon("check")) span { (locale.t_with("book-instead", &[("desk", label.clone().into())])) } }
                             }
                         }
                     }
                 }
             }
             div.actions {
-                @if let Some(stay) = stay { a.button.main href={ "/bookings/" (stay) } { (locale.say("see-that-booking")) } }
-                @if problem.code() == Code::VersionMismatch { a.button.main href="/bookings" { (locale.say("nav-bookings")) } }
-                @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (locale.say("waitlist")) } }
-                @if let (Some((_, space)), None) = (&place, moving) { (wait_way(ctx, &space.details.slug, &problem, wanted)) }
-                a.button href=(others) { (locale.say("another-desk")) }
+                @if let Some(stay) = stay { a.button.main href={ "/bookings/" (stay) } { (locale.t("see-that-booking")) } }
+                @if problem.code() == Code::VersionMismatch { a.button.main href="/bookings" { (locale.t("nav-bookings")) } }
+                @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (locale.t("waitlist")) } }
+                @if let (Some((_, space)), None) = (&place, moving) { (waitlist_button(ctx, &space.details.slug, &problem, wanted)) }
+                a.button href=(others) { (locale.t("another-desk")) }
             }
         }
     };
-    let page = Page::new(title(locale, &problem), Place::Find, main);
-    let page = page.status(problem.code().status()).seen(index, false);
+    let page = Page::new(title(locale, &problem), NavItem::Find, main);
+    let page = page.status(problem.code().status()).at_index(index, false);
     Ok(page.show(ctx))
 }
 

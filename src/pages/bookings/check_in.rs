@@ -7,25 +7,25 @@ use mesto_booking::ids::DeskId;
 use mesto_service::Failure;
 
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     shared::{
         calls::write,
         context::PageContext,
         form::Form,
-        layout::{Page, Place, go, icon},
+        layout::{NavItem, Page, icon, redirect},
     },
     spaces::booking_id,
 };
 
 /// Checks in to a booking.
-pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let keyed = form.write();
-    let ask = || ctx.service().check_in(&caller, &keyed, id);
-    match write(ask).await.0 {
-        Ok(_) => Ok(go(&format!("/bookings/{id}?done=here"), Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+    let call = || ctx.service().check_in(&caller, &keyed, id);
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect(&format!("/bookings/{id}?done=here"), Vec::new())),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 
@@ -34,7 +34,7 @@ pub(crate) async fn at_desk(
     ctx: PageContext,
     Path(desk): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     ctx.member()?;
     let desk = desk_id(&desk)?;
     let label = ctx.service().desk_label(desk).await?;
@@ -46,20 +46,20 @@ pub(crate) async fn at_desk(
     let locale = &ctx.locale;
     let main = html! {
         section.narrow {
-            p.eyebrow { (locale.say("check-in")) }
+            p.eyebrow { (locale.t("check-in")) }
             h1 { (label) }
             form.stack method="post" action={ "/desks/" (desk) "/check-in" } data-send {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 input type="hidden" name="code" value=(code);
-                button.main { (icon("check")) (locale.say("check-in-here")) }
+                button.main { (icon("check")) (locale.t("check-in-here")) }
             }
         }
     };
-    Ok(Page::new(locale.say("check-in"), Place::Bookings, main).show(&ctx))
+    Ok(Page::new(locale.t("check-in"), NavItem::Bookings, main).show(&ctx))
 }
 
 /// Checks in by the code of a desk.
-pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Form) -> Shown {
+pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let desk = desk_id(&desk)?;
     let request = DeskCheckInRequest {
@@ -67,16 +67,19 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
     };
     let code = request.parse()?;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.check_in_at_desk(&caller, &keyed, desk, code)
     };
-    match write(ask).await.0 {
-        Ok(seen) => {
-            let booking = seen.value.details.booking.id;
-            Ok(go(&format!("/bookings/{booking}?done=here"), Vec::new()))
+    match write(call).await.0 {
+        Ok(indexed) => {
+            let booking = indexed.value.details.booking.id;
+            Ok(redirect(
+                &format!("/bookings/{booking}?done=here"),
+                Vec::new(),
+            ))
         }
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 

@@ -26,19 +26,19 @@ use mesto_service::{
     bookings::{groups::ShownGroup, my_bookings::Placed, suggestions::Suggestion},
 };
 
-use super::{picture, status_word};
+use super::{picture, status_label};
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates, errors,
         form::Form,
         input::alert,
-        layout::{Page, Place, go, icon},
+        layout::{NavItem, Page, icon, redirect},
         links,
     },
-    spaces::{Ask, DeskState, View, When, when},
+    spaces::{DayParams, DeskState, SelectedTime, View, when},
 };
 
 /// How many seats are looked for if nobody says.
@@ -62,11 +62,11 @@ pub(crate) async fn show(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let caller = ctx.member()?.caller;
     let query = query.unwrap_or_default();
     let when = when(&ctx, &space, &query).await?;
-    let (seats, picked) = asked(&query);
+    let (seats, picked) = parse_seats(&query);
     let desks = when.day.desks.iter().map(|(desk, _)| desk);
     let lines: Vec<SeatLine> = desks
         .filter(|desk| picked.contains(&desk.id))
@@ -84,16 +84,16 @@ pub(crate) async fn show(
         starts_at: links::instant(when.time.from),
         ends_at: Some(links::instant(when.time.to)),
         seats,
-        hall: when.ask.hall.clone(),
-        zone: when.ask.zone.clone(),
-        features: when.ask.features.clone(),
+        hall: when.params.hall.clone(),
+        zone: when.params.zone.clone(),
+        features: when.params.features.clone(),
     };
     let wanted = request.parse()?;
     let suggested = read(|consistency| ctx.service().suggest(&caller, consistency, &wanted));
-    let suggested = suggested.await?.seen.value;
+    let suggested = suggested.await?.indexed.value;
     let main = suggestions(&ctx, &when, seats, &suggested.suggestions);
-    let page = Page::new(ctx.locale.say("together"), Place::Find, main);
-    Ok(page.seen(when.index, when.stale).show(&ctx))
+    let page = Page::new(ctx.locale.t("together"), NavItem::Find, main);
+    Ok(page.at_index(when.index, when.stale).show(&ctx))
 }
 
 fn line(desk: &Desk) -> DeskLine {
@@ -101,7 +101,7 @@ fn line(desk: &Desk) -> DeskLine {
 }
 
 /// How many seats a URL asks for, and which desks it has picked.
-fn asked(query: &str) -> (usize, BTreeSet<DeskId>) {
+fn parse_seats(query: &str) -> (usize, BTreeSet<DeskId>) {
     let (mut seats, mut picked) = (SEATS_OFFERED, BTreeSet::new());
     for (name, value) in form_urlencoded::parse(query.as_bytes()).take(256) {
         match &*name {
@@ -113,12 +113,12 @@ fn asked(query: &str) -> (usize, BTreeSet<DeskId>) {
     (seats, picked)
 }
 
-fn path(when: &When) -> String {
+fn path(when: &SelectedTime) -> String {
     format!("/spaces/{}/together", when.day.space.details.slug)
 }
 
 /// The URL of the page that says who sits at these desks.
-fn taken_link<'a>(when: &When, desks: impl Iterator<Item = &'a Desk>) -> String {
+fn taken_link<'a>(when: &SelectedTime, desks: impl Iterator<Item = &'a Desk>) -> String {
     let mut pairs = vec![
         ("starts_at", links::instant(when.time.from)),
         ("ends_at", links::instant(when.time.to)),
@@ -127,17 +127,22 @@ fn taken_link<'a>(when: &When, desks: impl Iterator<Item = &'a Desk>) -> String 
     links::with_query(&path(when), pairs)
 }
 
-fn suggestions(ctx: &PageContext, when: &When, seats: usize, found: &[Suggestion]) -> Markup {
+fn suggestions(
+    ctx: &PageContext,
+    when: &SelectedTime,
+    seats: usize,
+    found: &[Suggestion],
+) -> Markup {
     let (locale, day) = (&ctx.locale, &when.day);
     let count = |seats: usize| [("count", seats.into())];
     html! {
-        div.find-head { h1 { (locale.say("together")) " " small { (day.space.details.name) } }
+        div.find-head { h1 { (locale.t("together")) " " small { (day.space.details.name) } }
             strong { (locale.near_date(day.date, day.today)) ", " (when.time.span(locale, day)) } }
         (wanted_form(ctx, when, seats))
         @if found.is_empty() {
-            section.empty { p.lead { (locale.say_with("together-none", &count(seats))) } }
+            section.empty { p.lead { (locale.t_with("together-none", &count(seats))) } }
         } @else {
-            h2 { (locale.say("together-near")) }
+            h2 { (locale.t("together-near")) }
             ol.bookings {
                 @for suggestion in found {
                     @let labels: Vec<&str> = suggestion.desks.iter().map(|desk| desk.label.as_str()).collect();
@@ -145,8 +150,8 @@ fn suggestions(ctx: &PageContext, when: &When, seats: usize, found: &[Suggestion
                     li.booking {
                         div.booking-what { h3 { (labels) } p { (suggestion.hall) } }
                         div.booking-do {
-                            a.button href=(taken_link(when, suggestion.desks.iter())) aria-label={ (locale.say("together-take")) ": " (labels) } {
-                                (icon("check")) (locale.say("together-take")) }
+                            a.button href=(taken_link(when, suggestion.desks.iter())) aria-label={ (locale.t("together-take")) ": " (labels) } {
+                                (icon("check")) (locale.t("together-take")) }
                         }
                     }
                 }
@@ -156,40 +161,40 @@ fn suggestions(ctx: &PageContext, when: &When, seats: usize, found: &[Suggestion
     }
 }
 
-fn wanted_form(ctx: &PageContext, when: &When, seats: usize) -> Markup {
-    let (locale, day, ask) = (&ctx.locale, &when.day, &when.ask);
+fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
+    let (locale, day, params) = (&ctx.locale, &when.day, &when.params);
     let view = View {
         ctx,
         day,
-        ask,
+        params,
         chosen: Some(when.time),
         moving: None,
     };
     html! {
         form.filter method="get" action=(path(when)) {
-            label.field { span { (locale.say("date")) }
+            label.field { span { (locale.t("date")) }
                 input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
             (view.times())
-            label.field.time { span { (locale.say("together-seats")) }
+            label.field.time { span { (locale.t("together-seats")) }
                 input type="number" name="seats" value=(seats) min="1" max=(MAX_SEATS) required; }
-            @for (name, value) in [("hall", &ask.hall), ("zone", &ask.zone)] {
+            @for (name, value) in [("hall", &params.hall), ("zone", &params.zone)] {
                 @if let Some(value) = value { input type="hidden" name=(name) value=(value); }
             }
-            @for feature in &ask.features { input type="hidden" name="feature" value=(feature); }
-            button { (locale.say("show")) }
+            @for feature in &params.features { input type="hidden" name="feature" value=(feature); }
+            button { (locale.t("show")) }
         }
     }
 }
 
 /// Every free desk, to pick by hand.
-fn pick_form(ctx: &PageContext, when: &When) -> Markup {
+fn pick_form(ctx: &PageContext, when: &SelectedTime) -> Markup {
     let day = &when.day;
     let is_free = |cells: &[_]| when.time.state(day, cells) == DeskState::Free;
     let free = day.desks.iter().filter(|(_, cells)| is_free(cells));
     let free: Vec<&Desk> = free.map(|(desk, _)| desk).collect();
     html! {
         @if !free.is_empty() {
-            details.card { summary { (ctx.locale.say("together-pick")) }
+            details.card { summary { (ctx.locale.t("together-pick")) }
                 form.stack method="get" action=(path(when)) {
                     input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                     input type="hidden" name="ends_at" value=(links::instant(when.time.to));
@@ -200,7 +205,7 @@ fn pick_form(ctx: &PageContext, when: &When) -> Markup {
                             }
                         }
                     }
-                    button { (ctx.locale.say("go-on")) }
+                    button { (ctx.locale.t("go-on")) }
                 }
             }
         }
@@ -209,7 +214,7 @@ fn pick_form(ctx: &PageContext, when: &When) -> Markup {
 
 fn seats_page(
     ctx: &PageContext,
-    when: &When,
+    when: &SelectedTime,
     seats: &[SeatLine],
     problem: Option<&Problem>,
 ) -> Response<Body> {
@@ -224,31 +229,31 @@ fn seats_page(
         .find(|(desk, _)| ids.first() == Some(&desk.id));
     let hall = first.and_then(|(desk, _)| day.halls.iter().find(|hall| hall.id == desk.hall));
     let count = [("count", seats.len().into())];
-    let others = Ask::at(when.time, &day.space.details.time_zone).link(&path(when));
+    let others = DayParams::at(when.time, &day.space.details.time_zone).link(&path(when));
     let main = html! {
         div.confirm {
             section.card {
                 p.eyebrow { (day.space.details.name) " · " (locale.near_date(day.date, day.today)) ", " (when.time.span(locale, day)) }
-                h1 { (locale.say("together-who")) }
+                h1 { (locale.t("together-who")) }
                 (alert(ctx, problem))
-                p { (locale.say("together-who-why")) }
+                p { (locale.t("together-who-why")) }
                 form.stack method="post" action="/groups" data-send {
-                    (ctx.hidden())
+                    (ctx.hidden_fields())
                     input type="hidden" name="space" value=(day.space.details.slug);
                     input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                     input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                     @for (number, seat) in seats.iter().enumerate() { (seat_line(ctx, number, seat)) }
-                    button.main { (icon("check")) (locale.say_with("together-book", &count)) }
+                    button.main { (icon("check")) (locale.t_with("together-book", &count)) }
                 }
-                p { a href={ (others) "&seats=" (seats.len()) } { (locale.say("another-desk")) } }
+                p { a href={ (others) "&seats=" (seats.len()) } { (locale.t("another-desk")) } }
             }
             @if let Some(hall) = hall { (picture(ctx, day, hall, &ids, when.time)) }
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Page::new(locale.say("together"), Place::Find, main)
+    Page::new(locale.t("together"), NavItem::Find, main)
         .status(status)
-        .seen(when.index, when.stale)
+        .at_index(when.index, when.stale)
         .show(ctx)
 }
 
@@ -262,13 +267,13 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
                 input type="hidden" name="desk" value=(id);
                 strong { (label) }
             } @else {
-                select name="desk" aria-label=(locale.say_with("together-instead", &[("desk", label.clone().into())])) {
+                select name="desk" aria-label=(locale.t_with("together-instead", &[("desk", label.clone().into())])) {
                     option value=(id) selected { (label) }
                     @for (id, label) in &seat.others { option value=(id) { (label) } }
                 }
             }
-            label.field { span.vh { (locale.say_with("together-email", &[("desk", label.clone().into())])) }
-                input type="email" name="email" value=(seat.email) autocomplete="off" placeholder=(locale.say("together-self"))
+            label.field { span.vh { (locale.t_with("together-email", &[("desk", label.clone().into())])) }
+                input type="email" name="email" value=(seat.email) autocomplete="off" placeholder=(locale.t("together-self"))
                     aria-invalid=[seat.wrong.is_some().then_some("true")] aria-describedby=[seat.wrong.is_some().then_some(wrong_id.as_str())]; }
             @if let Some(wrong) = &seat.wrong { p.wrong id=(wrong_id) { (wrong) } }
         }
@@ -276,7 +281,7 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
 }
 
 /// Books all of them, or none.
-pub(crate) async fn create(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let request = GroupRequest {
         starts_at: form.text("starts_at"),
@@ -286,20 +291,20 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> Shown {
     let keyed = form.write();
     let booked = match request.parse() {
         Ok(wanted) => {
-            let ask = || {
+            let call = || {
                 let service = ctx.service();
                 service.book_group(&caller, &keyed, &wanted)
             };
-            write(ask).await.0
+            write(call).await.0
         }
         Err(failure) => Err(failure),
     };
     match booked {
-        Ok(seen) => Ok(go(
-            &format!("/groups/{}?done=booked", seen.value.group.id),
+        Ok(indexed) => Ok(redirect(
+            &format!("/groups/{}?done=booked", indexed.value.group.id),
             Vec::new(),
         )),
-        Err(failure) => not_all(&ctx, &form, &request, failure).await,
+        Err(failure) => conflicts_page(&ctx, &form, &request, failure).await,
     }
 }
 
@@ -317,16 +322,16 @@ fn seats_of(form: &Form) -> Vec<SeatRequest> {
 }
 
 /// The form again, with what stands in the way beside each seat.
-async fn not_all(
+async fn conflicts_page(
     ctx: &PageContext,
     form: &Form,
     request: &GroupRequest,
     failure: Failure,
-) -> Shown {
+) -> PageResult {
     let parts = match &failure {
         Failure::Refused(refused) => refused.parts.clone(),
         Failure::Fields(_) => Vec::new(),
-        _ => return Err(Stop::of_form(failure, ctx, form)),
+        _ => return Err(PageError::of_form(failure, ctx, form)),
     };
     let problem = Problem::from(failure);
     if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
@@ -353,7 +358,7 @@ async fn not_all(
             email: seat.email.clone().unwrap_or_default(),
             wrong: part
                 .map(|part| errors::of_part(&ctx.locale, part))
-                .or_else(|| error.map(|_| ctx.locale.say("field-email-malformed"))),
+                .or_else(|| error.map(|_| ctx.locale.t("field-email-malformed"))),
             others: part
                 .map(|part| part.alternatives.clone())
                 .unwrap_or_default(),
@@ -368,23 +373,23 @@ pub(crate) async fn group(
     ctx: PageContext,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = group_id(&id)?;
     let service = ctx.service();
     let read = read(|consistency| service.group(&caller, consistency, id)).await?;
     let ShownGroup {
         group, bookings, ..
-    } = read.seen.value;
+    } = read.indexed.value;
     let placed = service.with_places(bookings).await?;
     let people = service.named_in_group(&caller, &group)?;
     let whose = |placed: &Placed| {
         let user = placed.shown.details.booking.user;
         if user == caller.user {
-            return ctx.locale.say("seat-own");
+            return ctx.locale.t("seat-own");
         }
         let named = people.get(&user).map(|email| email.as_str().to_owned());
-        named.unwrap_or_else(|| ctx.locale.say("seat-others"))
+        named.unwrap_or_else(|| ctx.locale.t("seat-others"))
     };
     let now = Instant::from_ms(service.now_ms());
     let locale = &ctx.locale;
@@ -397,7 +402,7 @@ pub(crate) async fn group(
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.say(&format!("done-group-{note}"))) } }
+            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-group-{note}"))) } }
         }
         @if let Some(first) = placed.first() {
             @let booking = &first.shown.details.booking;
@@ -405,21 +410,21 @@ pub(crate) async fn group(
             @let date = dates::local_date(booking.interval.starts(), zone);
             p.eyebrow { (first.space.details.name) }
             h1 { (locale.near_date(date, dates::local_date(now, zone))) ", " (ctx.span(booking.interval, zone)) }
-            p.lead { (locale.say_with("group-size", &[("count", placed.len().into())])) }
+            p.lead { (locale.t_with("group-size", &[("count", placed.len().into())])) }
         }
         ol.bookings { @for placed in &placed { (seat_row(&ctx, placed, now, &whose(placed), placed.shown.details.booking.user == caller.user)) } }
         div.actions {
             @if open > 0 {
                 form method="post" action={ "/groups/" (group.id) "/cancel" } data-send {
-                    (ctx.hidden())
-                    button.danger { (locale.say_with("group-cancel", &[("count", open.into())])) }
+                    (ctx.hidden_fields())
+                    button.danger { (locale.t_with("group-cancel", &[("count", open.into())])) }
                 }
             }
-            a.button href="/bookings" { (locale.say("all-bookings")) }
+            a.button href="/bookings" { (locale.t("all-bookings")) }
         }
     };
-    let page = Page::new(locale.say("group"), Place::Bookings, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
+    let page = Page::new(locale.t("group"), NavItem::Bookings, main);
+    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
 /// Whether a booking is to come.
@@ -436,24 +441,27 @@ fn seat_row(ctx: &PageContext, placed: &Placed, now: Instant, whose: &str, is_ow
             div.booking-what {
                 h2 { (placed.desk.label) }
                 p { (placed.hall.name) " · " (whose)
-                    @if !is_open(placed, now) { " · " (status_word(ctx, placed, now)) } }
+                    @if !is_open(placed, now) { " · " (status_label(ctx, placed, now)) } }
             }
-            @if is_own { div.booking-do { a.button.small href={ "/bookings/" (booking.id) } { (locale.say("see-that-booking")) } } }
+            @if is_own { div.booking-do { a.button.small href={ "/bookings/" (booking.id) } { (locale.t("see-that-booking")) } } }
         }
     }
 }
 
 /// Cancels what of it can still be given up.
-pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (id, keyed) = (group_id(&id)?, form.write());
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.cancel_group(&caller, &keyed, id)
     };
-    match write(ask).await.0 {
-        Ok(_) => Ok(go(&format!("/groups/{id}?done=cancelled"), Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect(
+            &format!("/groups/{id}?done=cancelled"),
+            Vec::new(),
+        )),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 

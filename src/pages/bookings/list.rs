@@ -14,15 +14,15 @@ use mesto_service::{
     bookings::{booking::Listing, my_bookings::Placed},
 };
 
-use super::{actions, status_word, waitlist::held_until};
+use super::{actions, status_label, waitlist::held_until};
 use crate::{
-    Shown,
+    PageResult,
     shared::{
         calls::{Read, read},
         context::PageContext,
         dates,
-        ignored_parameters::Unknown,
-        layout::{Page, Place, icon},
+        ignored_parameters::IgnoredParams,
+        layout::{NavItem, Page, icon},
         links,
     },
 };
@@ -32,33 +32,33 @@ const PAGE: usize = 20;
 const UPCOMING_MAX: usize = 2_000;
 
 /// Which part of the bookings is looked at.
-struct Looked {
+struct ListParams {
     /// None for what is to come; a status, or all, of the history.
     history: Option<Option<BookingStatus>>,
     before: Option<BookingId>,
-    unknown: Unknown,
+    ignored: IgnoredParams,
 }
 
-impl Looked {
+impl ListParams {
     fn parse(query: &str) -> Self {
-        let mut looked = Self {
+        let mut params = Self {
             history: None,
             before: None,
-            unknown: Unknown::default(),
+            ignored: IgnoredParams::default(),
         };
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             match &*name {
-                "show" if value == "all" => looked.history = Some(None),
-                "show" if value == "upcoming" => looked.history = None,
+                "show" if value == "all" => params.history = Some(None),
+                "show" if value == "upcoming" => params.history = None,
                 "show" => {
-                    let status = looked.unknown.known("state", &value, parse_status(&value));
-                    looked.history = status.map(Some);
+                    let status = params.ignored.known("state", &value, parse_status(&value));
+                    params.history = status.map(Some);
                 }
-                "before" => looked.before = value.parse().ok(),
+                "before" => params.before = value.parse().ok(),
                 _ => {}
             }
         }
-        looked
+        params
     }
 
     fn name(&self) -> &'static str {
@@ -86,67 +86,67 @@ pub(crate) async fn upcoming(
         };
         let service = ctx.service();
         let look = |consistency| service.placed_bookings(caller, consistency, listing);
-        let Read { seen, stale } = read(look).await?;
-        let (placed, next) = seen.value;
+        let Read { indexed, stale } = read(look).await?;
+        let (placed, next) = indexed.value;
         all.extend(placed);
         before = next;
         if before.is_none() || all.len() >= UPCOMING_MAX {
             all.sort_by_key(|placed| placed.shown.details.booking.interval);
-            let index = seen.index;
-            let seen = Indexed { value: all, index };
-            return Ok(Read { seen, stale });
+            let index = indexed.index;
+            let indexed = Indexed { value: all, index };
+            return Ok(Read { indexed, stale });
         }
     }
 }
 
-pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let caller = ctx.member()?.caller;
-    let looked = Looked::parse(query.as_deref().unwrap_or(""));
-    let (placed, next, index, stale) = match looked.history {
+    let params = ListParams::parse(query.as_deref().unwrap_or(""));
+    let (placed, next, index, stale) = match params.history {
         None => {
-            let Read { seen, stale } = upcoming(&ctx, &caller).await?;
-            (seen.value, None, seen.index, stale)
+            let Read { indexed, stale } = upcoming(&ctx, &caller).await?;
+            (indexed.value, None, indexed.index, stale)
         }
         Some(status) => {
             let listing = Listing {
                 status,
-                before: looked.before,
+                before: params.before,
                 limit: PAGE,
             };
             let service = ctx.service();
             let look = |consistency| service.placed_bookings(&caller, consistency, listing);
-            let Read { seen, stale } = read(look).await?;
-            let (placed, next) = seen.value;
-            (placed, next, seen.index, stale)
+            let Read { indexed, stale } = read(look).await?;
+            let (placed, next) = indexed.value;
+            (placed, next, indexed.index, stale)
         }
     };
     let now = Instant::from_ms(ctx.service().now_ms());
     let locale = &ctx.locale;
-    let (shown, folded) = fold(&placed, looked.history.is_none());
+    let (shown, folded) = fold(&placed, params.history.is_none());
     let main = html! {
-        div.page-head { h1 { (locale.say("nav-bookings")) } (tabs(&ctx, looked.name())) }
-        (looked.unknown.show(locale))
+        div.page-head { h1 { (locale.t("nav-bookings")) } (tabs(&ctx, params.name())) }
+        (params.ignored.show(locale))
         @if placed.is_empty() {
             section.empty {
-                p.lead { (locale.say(if looked.history.is_none() { "none-upcoming" } else { "none-there" })) }
-                a.button.main href="/find" { (locale.say("nav-find")) }
+                p.lead { (locale.t(if params.history.is_none() { "none-upcoming" } else { "none-there" })) }
+                a.button.main href="/find" { (locale.t("nav-find")) }
             }
         }
         ol.bookings {
             @for placed in shown {
                 (row(&ctx, placed, now))
                 @if let Some((series, more)) = folded.iter().find(|(series, _)| placed.shown.details.booking.series == Some(*series)) {
-                    li.more { a href={ "/series/" (series) } { (icon("repeat")) (locale.say_with("series-more", &[("count", (*more).into())])) } }
+                    li.more { a href={ "/series/" (series) } { (icon("repeat")) (locale.t_with("series-more", &[("count", (*more).into())])) } }
                 }
             }
         }
         @if let Some(next) = next {
-            p { a.button href=(links::with_query("/bookings", [("show", looked.name().to_owned()), ("before", next.to_string())])) {
-                (locale.say("more")) } }
+            p { a.button href=(links::with_query("/bookings", [("show", params.name().to_owned()), ("before", next.to_string())])) {
+                (locale.t("more")) } }
         }
     };
-    let page = Page::new(locale.say("nav-bookings"), Place::Bookings, main);
-    Ok(page.seen(index, stale).show(&ctx))
+    let page = Page::new(locale.t("nav-bookings"), NavItem::Bookings, main);
+    Ok(page.at_index(index, stale).show(&ctx))
 }
 
 /// The ways to the parts of this section.
@@ -158,9 +158,9 @@ pub(crate) fn tabs(ctx: &PageContext, here: &str) -> Markup {
         name => format!("/bookings?show={name}"),
     };
     html! {
-        nav.tabs aria-label=(locale.say("nav-bookings")) {
+        nav.tabs aria-label=(locale.t("nav-bookings")) {
             @for name in ["upcoming", "waiting", "past", "cancelled", "all"] {
-                a href=(link(name)) aria-current=[(name == here).then_some("true")] { (locale.say(&format!("show-{name}"))) }
+                a href=(link(name)) aria-current=[(name == here).then_some("true")] { (locale.t(&format!("show-{name}"))) }
             }
         }
     }
@@ -196,7 +196,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &Placed, now: Instant) -> Markup {
     html! {
         li.booking.now[started].gone[placed.shown.status == BookingStatus::Cancelled] {
             div.booking-date aria-hidden="true" {
-                b { (date.day()) } span { (locale.say(&format!("month-{}-short", date.month()))) }
+                b { (date.day()) } span { (locale.t(&format!("month-{}-short", date.month()))) }
             }
             div.booking-what {
                 h2 { a href={ "/bookings/" (booking.id) } {
@@ -205,7 +205,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &Placed, now: Instant) -> Markup {
                     @if let Some(name) = placed.zone_name() { " · " (name) }
                     " · " (placed.space.details.name) }
                 @if let (Some(hold), true) = (booking.hold, open) { p { (held_until(ctx, placed, hold.until)) } }
-                @if !open { p.fine { (status_word(ctx, placed, now)) } }
+                @if !open { p.fine { (status_label(ctx, placed, now)) } }
             }
             @if open {
                 div.booking-do { (actions(ctx, placed)) }

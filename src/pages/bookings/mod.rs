@@ -11,21 +11,21 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 
 pub(super) use self::{
-    book::{change, confirm, create, not_had, picture},
+    book::{change, confirm, conflict_page, create, picture},
     list::{list, row, tabs, upcoming},
 };
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     bookings::book::done,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
-        layout::{Page, Place, go, icon},
+        layout::{NavItem, Page, icon, redirect},
         links,
     },
-    spaces::{Chosen, another_desk, booking_id, features},
+    spaces::{TimeRange, another_desk, booking_id, features},
 };
 use mesto_booking::{
     Instant, accounts::account::User, bookings::booking::BookingStatus, ids::BookingId,
@@ -41,11 +41,11 @@ pub(super) async fn show(
     ctx: PageContext,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let read = read(|consistency| ctx.service().placed_booking(&caller, consistency, id)).await?;
-    let placed = &read.seen.value;
+    let placed = &read.indexed.value;
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
     let date = dates::local_date(booking.interval.starts(), zone);
@@ -56,7 +56,7 @@ pub(super) async fn show(
         .day(Some(&caller), local, slug, Which::On(date), None);
     let day = day.await?.value;
     let query = query.unwrap_or_default();
-    let said = |name: &str| {
+    let param = |name: &str| {
         let mut pairs = form_urlencoded::parse(query.as_bytes());
         pairs
             .find(|(own, _)| own == name)
@@ -64,29 +64,32 @@ pub(super) async fn show(
     };
     let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
     // Whoever comes back to this URL later is told only what still holds.
-    let note = said("done").filter(|what| match what.as_str() {
+    let note = param("done").filter(|what| match what.as_str() {
         "cancelled" => is_cancelled,
         "booked" | "moved" | "back" | "here" => !is_cancelled,
         _ => false,
     });
-    let bonds = bonds(&ctx, &caller, placed).await;
+    let related_links = related_links(&ctx, &caller, placed).await;
     let main = booking_main(
         &ctx,
         placed,
         &day,
-        (note.as_deref(), said("waited").is_some()),
-        (&bonds, ctx.service().whose(&caller, booking)?.as_ref()),
+        (note.as_deref(), param("waited").is_some()),
+        (
+            &related_links,
+            ctx.service().whose(&caller, booking)?.as_ref(),
+        ),
     );
-    let title = ctx.locale.say_with(
+    let title = ctx.locale.t_with(
         "booking-title",
         &[("desk", placed.desk.label.to_string().into())],
     );
-    let page = Page::new(title, Place::Bookings, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
+    let page = Page::new(title, NavItem::Bookings, main);
+    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
 /// What a booking belongs to: links to its series, and to its group for whoever made that.
-async fn bonds(ctx: &PageContext, caller: &Caller, placed: &Placed) -> Markup {
+async fn related_links(ctx: &PageContext, caller: &Caller, placed: &Placed) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let local = mesto_service::Consistency::LOCAL;
@@ -98,10 +101,10 @@ async fn bonds(ctx: &PageContext, caller: &Caller, placed: &Placed) -> Markup {
         None => None,
     };
     html! {
-        @if let Some(series) = booking.series { p { (icon("repeat")) " " a href={ "/series/" (series) } { (locale.say("series")) } } }
+        @if let Some(series) = booking.series { p { (icon("repeat")) " " a href={ "/series/" (series) } { (locale.t("series")) } } }
         @match group {
-            Some((group, true)) => p { (icon("people")) " " a href={ "/groups/" (group) } { (locale.say("group")) } },
-            Some((_, false)) => p { (icon("people")) " " (locale.say("group")) },
+            Some((group, true)) => p { (icon("people")) " " a href={ "/groups/" (group) } { (locale.t("group")) } },
+            Some((_, false)) => p { (icon("people")) " " (locale.t("group")) },
             None => {},
         }
     }
@@ -126,17 +129,17 @@ fn booking_main(
     placed: &Placed,
     day: &Day,
     (note, waited): (Option<&str>, bool),
-    (bonds, holder): (&Markup, Option<&User>),
+    (related_links, holder): (&Markup, Option<&User>),
 ) -> Markup {
     let locale = &ctx.locale;
     let is_anothers = is_anothers(ctx, placed);
     // Who sees to somebody else's booking is not spoken to as if it were theirs.
-    let say = |id: &str| locale.say_of(id, is_anothers);
+    let say = |id: &str| locale.t_for(id, is_anothers);
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
     let status = placed.shown.status;
     let upcoming = status == BookingStatus::Active && booking.interval.starts() > day.now;
-    let time = Chosen {
+    let time = TimeRange {
         from: booking.interval.starts(),
         to: booking.interval.ends(),
     };
@@ -146,50 +149,50 @@ fn booking_main(
                 (icon(if note == "cancelled" { "cross" } else { "check" }))
                 div {
                     strong { (say(&format!("done-{note}"))) }
-                    @if waited { p { (locale.say("done-waited")) } }
+                    @if waited { p { (locale.t("done-waited")) } }
                 }
                 @if note == "cancelled" && booking.interval.starts() > day.now {
                     form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
-                        (ctx.hidden())
-                        button.small { (locale.say("undo")) }
+                        (ctx.hidden_fields())
+                        button.small { (locale.t("undo")) }
                     }
                 }
             }
         }
         div.confirm {
             section.ticket {
-                p.eyebrow { (status_word(ctx, placed, day.now)) }
+                p.eyebrow { (status_label(ctx, placed, day.now)) }
                 h1 { (placed.desk.label) }
                 dl.facts {
-                    @if is_anothers { dt { (locale.say("who")) } dd.who { (whose(holder)) } }
-                    dt { (locale.say("when")) }
+                    @if is_anothers { dt { (locale.t("who")) } dd.who { (whose(holder)) } }
+                    dt { (locale.t("when")) }
                     dd { strong { (locale.near_date(day.date, day.today)) ", " (ctx.span(booking.interval, zone)) }
                         br; (locale.length(booking.interval.length_ms())) }
-                    dt { (locale.say("where")) }
+                    dt { (locale.t("where")) }
                     dd { (placed.space.details.name) ", " (placed.hall.name)
                         @if let Some(name) = placed.zone_name() { ", " (name) } }
                     @if !placed.desk.features.is_empty() {
-                        dt { (locale.say("has")) }
+                        dt { (locale.t("has")) }
                         dd { (features(ctx, &placed.desk.features).join(", ")) }
                     }
                 }
                 @if booking.check_in.is_some_and(|window| window.contains(day.now)) && booking.checked_in_at.is_none() && status == BookingStatus::Active {
                     form method="post" action={ "/bookings/" (booking.id) "/check-in" } data-send {
-                        (ctx.hidden())
+                        (ctx.hidden_fields())
                         button.main { (icon("check")) span { (say("check-in-here")) } }
                     }
                 }
                 @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
-                @if booking.released_at.is_some() { p.fine { (locale.say("released")) } }
+                @if booking.released_at.is_some() { p.fine { (locale.t("released")) } }
                 @if let Some(notice) = &placed.shown.details.notice { p.alert { (notice) } }
-                (bonds)
+                (related_links)
                 @if upcoming {
                     @if let Some(hold) = booking.hold { p { (waitlist::held_until(ctx, placed, hold.until)) } }
                     div.actions { (actions(ctx, placed))
-                        @if let Some(id) = booking.series { (series::cancel_form(ctx, id, Some(booking.interval.starts()), &locale.say("series-cancel-from"))) } }
+                        @if let Some(id) = booking.series { (series::cancel_form(ctx, id, Some(booking.interval.starts()), &locale.t("series-cancel-from"))) } }
                 }
-                @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (locale.say("admin-bookings")) } } }
-                @else { p { a href="/bookings" { (locale.say("all-bookings")) } } }
+                @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (locale.t("admin-bookings")) } } }
+                @else { p { a href="/bookings" { (locale.t("all-bookings")) } } }
             }
             (picture(ctx, day, &placed.hall, &[placed.desk.id], time))
         }
@@ -206,7 +209,7 @@ fn actions(ctx: &PageContext, placed: &Placed) -> Markup {
             (waitlist::leave_form(ctx, hold.wait, "wait-give-back"))
         } @else {
             a.button.small href={ "/bookings/" (booking.id) "/move" }
-                aria-label={ (locale.say("move")) " " (placed.desk.label) } { (icon("clock")) (locale.say("move")) }
+                aria-label={ (locale.t("move")) " " (placed.desk.label) } { (icon("clock")) (locale.t("move")) }
             (cancel_form(ctx, booking.id, booking.version))
         }
     }
@@ -216,16 +219,16 @@ fn actions(ctx: &PageContext, placed: &Placed) -> Markup {
 fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
     html! {
         form method="post" action={ "/bookings/" (id) "/cancel" } data-send {
-            (ctx.hidden())
+            (ctx.hidden_fields())
             input type="hidden" name="version" value=(version);
-            button.quiet { (ctx.locale.say("cancel")) }
+            button.quiet { (ctx.locale.t("cancel")) }
         }
     }
 }
 
-pub(super) fn status_word(ctx: &PageContext, placed: &Placed, now: Instant) -> String {
+pub(super) fn status_label(ctx: &PageContext, placed: &Placed, now: Instant) -> String {
     let started = placed.shown.details.booking.interval.starts() <= now;
-    ctx.locale.say(match placed.shown.status {
+    ctx.locale.t(match placed.shown.status {
         BookingStatus::Active if started => "status-now",
         BookingStatus::Active => "status-active",
         BookingStatus::Past => "status-past",
@@ -233,20 +236,20 @@ pub(super) fn status_word(ctx: &PageContext, placed: &Placed, now: Instant) -> S
     })
 }
 
-pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let version = form.text("version").parse().ok();
     let keyed = form.write();
-    let ask = || ctx.service().cancel(&caller, &keyed, id, version);
-    match write(ask).await {
+    let call = || ctx.service().cancel(&caller, &keyed, id, version);
+    match write(call).await {
         (Ok(_), waited) => Ok(done(id, "cancelled", waited)),
-        (Err(failure), _) => Err(Stop::of_form(failure, &ctx, &form)),
+        (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Takes the desk of a cancelled booking again, if it is still to be had.
-pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let first = ctx
@@ -261,16 +264,16 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
         ends_at: Some(booking.interval.ends()),
     };
     let keyed = form.write();
-    let ask = || ctx.service().book(&caller, &keyed, wanted);
-    match write(ask).await {
-        (Ok(seen), waited) => Ok(done(seen.value.details.booking.id, "back", waited)),
+    let call = || ctx.service().book(&caller, &keyed, wanted);
+    match write(call).await {
+        (Ok(indexed), waited) => Ok(done(indexed.value.details.booking.id, "back", waited)),
         // What is offered instead would be booked for the viewer, and not for whose booking it was.
-        (Err(failure), _) if wanted.user.is_some() => Err(Stop::of_form(failure, &ctx, &form)),
+        (Err(failure), _) if wanted.user.is_some() => Err(PageError::of_form(failure, &ctx, &form)),
         (Err(failure), _) => {
             let ends = [booking.interval.starts(), booking.interval.ends()].map(links::instant);
             let [from, to] = ends;
             let form = form.to("/bookings");
-            not_had(
+            conflict_page(
                 &ctx,
                 &form,
                 failure,
@@ -283,16 +286,16 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
 }
 
 /// Redirects to the plan of a booking's day and time, to choose where to move it.
-pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> Shown {
+pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let read = read(|consistency| ctx.service().placed_booking(&caller, consistency, id)).await?;
-    let placed = &read.seen.value;
+    let placed = &read.indexed.value;
     let booking = &placed.shown.details.booking;
-    let time = Chosen {
+    let time = TimeRange {
         from: booking.interval.starts(),
         to: booking.interval.ends(),
     };
     let plan = another_desk(&placed.space, time, Some(booking.hall), Some(id));
-    Ok(go(&plan, Vec::new()))
+    Ok(redirect(&plan, Vec::new()))
 }

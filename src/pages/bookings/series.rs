@@ -22,23 +22,23 @@ use mesto_service::{Failure, RefusedPart, bookings::series::ShownSeries};
 
 use super::{groups::is_open, row};
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates, errors,
         form::Form,
         input::{Input, alert},
-        layout::{Page, Place, go, icon},
+        layout::{NavItem, Page, icon, redirect},
         links,
         locale::Locale,
     },
-    spaces::{When, another_desk, when},
+    spaces::{SelectedTime, another_desk, when},
 };
 
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 /// What is offered, by the names in forms and messages: how often, and every how many.
-const RHYTHMS: [(&str, &str, u8); 3] = [
+const FREQUENCIES: [(&str, &str, u8); 3] = [
     ("week", "week", 1),
     ("fortnight", "week", 2),
     ("day", "day", 1),
@@ -75,7 +75,7 @@ pub(crate) async fn form(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     ctx.member()?;
     let query = query.unwrap_or_default();
     let when = when(&ctx, &space, &query).await?;
@@ -85,7 +85,7 @@ pub(crate) async fn form(
     form_page(&ctx, &when, &desk, &Sent::default())
 }
 
-fn form_page(ctx: &PageContext, when: &When, desk: &str, sent: &Sent<'_>) -> Shown {
+fn form_page(ctx: &PageContext, when: &SelectedTime, desk: &str, sent: &Sent<'_>) -> PageResult {
     let id: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
     let desk = desks.find(|desk| desk.id == id);
@@ -94,23 +94,23 @@ fn form_page(ctx: &PageContext, when: &When, desk: &str, sent: &Sent<'_>) -> Sho
     let status = sent
         .problem
         .map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(Page::new(ctx.locale.say("series-title"), Place::Find, main)
+    Ok(Page::new(ctx.locale.t("series-title"), NavItem::Find, main)
         .status(status)
-        .seen(when.index, when.stale)
+        .at_index(when.index, when.stale)
         .show(ctx))
 }
 
-fn form_main(ctx: &PageContext, when: &When, desk: &Desk, sent: &Sent<'_>) -> Markup {
+fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_>) -> Markup {
     let (locale, day) = (&ctx.locale, &when.day);
     let until =
         dates::plus_days(day.date, DAYS_OFFERED).map_or(day.last, |date| date.min(day.last));
     let until = Input {
         name: "until",
-        label: locale.say("series-until"),
+        label: locale.t("series-until"),
         kind: "date",
         complete: "off",
         value: sent.text("until").unwrap_or_else(|| until.to_string()),
-        hint: Some(locale.say_with("series-until-hint", &[("max", MAX_OCCURRENCES.into())])),
+        hint: Some(locale.t_with("series-until-hint", &[("max", MAX_OCCURRENCES.into())])),
         required: true,
     };
     let is_refused = !sent.parts.is_empty();
@@ -121,24 +121,24 @@ fn form_main(ctx: &PageContext, when: &When, desk: &Desk, sent: &Sent<'_>) -> Ma
             (alert(ctx, sent.problem))
             (in_the_way(ctx, sent.parts))
             form.stack method="post" action="/series" data-send {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 input type="hidden" name="space" value=(day.space.details.slug);
                 input type="hidden" name="desk" value=(desk.id);
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                 @for date in sent.except() { input type="hidden" name="except" value=(date); }
-                p { (locale.say_with("series-first", &[("date", locale.date(day.date).into())])) }
-                (rhythm(ctx, when, sent))
+                p { (locale.t_with("series-first", &[("date", locale.date(day.date).into())])) }
+                (frequency(ctx, when, sent))
                 (until.show(ctx, sent.problem))
-                button.main { (icon("check")) (locale.say(if is_refused { "series-without" } else { "series-book" })) }
+                button.main { (icon("check")) (locale.t(if is_refused { "series-without" } else { "series-book" })) }
             }
-            p { a href=(another_desk(&day.space, when.time, Some(desk.hall), None)) { (locale.say("another-desk")) } }
+            p { a href=(another_desk(&day.space, when.time, Some(desk.hall), None)) { (locale.t("another-desk")) } }
         }
     }
 }
 
 /// How often, and on which days of the week.
-fn rhythm(ctx: &PageContext, when: &When, sent: &Sent<'_>) -> Markup {
+fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup {
     let (locale, day) = (&ctx.locale, &when.day);
     let chosen = sent.text("every");
     let chosen = chosen.as_deref().unwrap_or("week");
@@ -152,20 +152,20 @@ fn rhythm(ctx: &PageContext, when: &When, sent: &Sent<'_>) -> Markup {
     let closures = details.closures.iter().map(|closure| closure.date);
     let closures = closures.filter(|date| (day.date..=day.last).contains(date));
     html! {
-        label.field { span { (locale.say("series-every")) }
+        label.field { span { (locale.t("series-every")) }
             select name="every" {
-                @for (name, ..) in RHYTHMS {
-                    option value=(name) selected[name == chosen] { (locale.say(&format!("series-every-{name}"))) }
+                @for (name, ..) in FREQUENCIES {
+                    option value=(name) selected[name == chosen] { (locale.t(&format!("series-every-{name}"))) }
                 }
             }
         }
         @for date in closures { input type="hidden" name="closed" value=(date); }
-        fieldset.chips { legend { (locale.say("series-weekdays")) }
+        fieldset.chips { legend { (locale.t("series-weekdays")) }
             @for (number, name) in WEEKDAYS.iter().enumerate() {
                 @if !hours.of_weekday(number).is_empty() { input type="hidden" name="open" value=(name); }
                 label.chip {
                     input type="checkbox" name="weekday" value=(name) checked[is_checked(number, name)];
-                    span { (locale.say(&format!("weekday-{}-short", number + 1))) }
+                    span { (locale.t(&format!("weekday-{}-short", number + 1))) }
                 }
             }
         }
@@ -186,7 +186,7 @@ fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
                         (errors::of_part(locale, part))
                         @if !part.alternatives.is_empty() {
                             @let labels: Vec<&str> = part.alternatives.iter().map(|(_, label)| label.as_str()).collect();
-                            span.fine { " " (locale.say_with("series-free-then", &[("desks", labels.join(", ").into())])) }
+                            span.fine { " " (locale.t_with("series-free-then", &[("desks", labels.join(", ").into())])) }
                         }
                     }
                 }
@@ -196,31 +196,31 @@ fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
 }
 
 /// Books it for every time, or for none.
-pub(crate) async fn create(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
     let booked = match request_of(&form).parse() {
         Ok(wanted) => {
-            let ask = || {
+            let call = || {
                 let service = ctx.service();
                 service.book_series(&caller, &keyed, &wanted)
             };
-            write(ask).await.0
+            write(call).await.0
         }
         Err(failure) => Err(failure),
     };
     match booked {
-        Ok(seen) => Ok(go(
-            &format!("/series/{}?done=booked", seen.value.series.id),
+        Ok(indexed) => Ok(redirect(
+            &format!("/series/{}?done=booked", indexed.value.series.id),
             Vec::new(),
         )),
-        Err(failure) => not_all(&ctx, &form, failure).await,
+        Err(failure) => conflicts_page(&ctx, &form, failure).await,
     }
 }
 
 fn request_of(form: &Form) -> SeriesRequest {
     let every = form.text("every");
-    let rhythm = RHYTHMS.iter().find(|(name, ..)| *name == every);
+    let frequency = FREQUENCIES.iter().find(|(name, ..)| *name == every);
     // "Each day" is each on which the space opens, as the page found it.
     let (weekdays, closed) = match every.as_str() {
         "day" => (form.all("open"), form.all("closed")),
@@ -234,8 +234,8 @@ fn request_of(form: &Form) -> SeriesRequest {
         desk: form.text("desk"),
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
-        every: rhythm.map(|(_, unit, _)| (*unit).to_owned()),
-        interval: rhythm.map(|(.., interval)| *interval),
+        every: frequency.map(|(_, unit, _)| (*unit).to_owned()),
+        interval: frequency.map(|(.., interval)| *interval),
         weekdays: (!weekdays.is_empty()).then(|| weekdays.to_vec()),
         rrule: None,
         except: form.all("except").iter().cloned().chain(closed).collect(),
@@ -245,11 +245,11 @@ fn request_of(form: &Form) -> SeriesRequest {
 }
 
 /// The form again, with every time that stands in the way.
-async fn not_all(ctx: &PageContext, form: &Form, failure: Failure) -> Shown {
+async fn conflicts_page(ctx: &PageContext, form: &Form, failure: Failure) -> PageResult {
     let parts = match &failure {
         Failure::Refused(refused) => refused.parts.clone(),
         Failure::Fields(_) => Vec::new(),
-        _ => return Err(Stop::of_form(failure, ctx, form)),
+        _ => return Err(PageError::of_form(failure, ctx, form)),
     };
     let problem = Problem::from(failure);
     if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
@@ -271,14 +271,14 @@ pub(crate) async fn show(
     ctx: PageContext,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = series_id(&id)?;
     let service = ctx.service();
     let read = read(|consistency| service.series(&caller, consistency, id)).await?;
     let ShownSeries {
         series, bookings, ..
-    } = read.seen.value;
+    } = read.indexed.value;
     let placed = service.with_places(bookings).await?;
     let now = Instant::from_ms(service.now_ms());
     let locale = &ctx.locale;
@@ -290,33 +290,33 @@ pub(crate) async fn show(
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.say(&format!("done-series-{note}"))) } }
+            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-series-{note}"))) } }
         }
-        p.eyebrow { (locale.say("series")) }
-        h1 { (in_words(locale, &series.rule)) }
+        p.eyebrow { (locale.t("series")) }
+        h1 { (describe_rule(locale, &series.rule)) }
         ol.bookings { @for placed in &placed { (row(&ctx, placed, now)) } }
         div.actions {
-            @if open > 0 { (cancel_form(&ctx, id, None, &locale.say_with("series-cancel", &[("count", open.into())]))) }
-            a.button href="/bookings" { (locale.say("all-bookings")) }
+            @if open > 0 { (cancel_form(&ctx, id, None, &locale.t_with("series-cancel", &[("count", open.into())]))) }
+            a.button href="/bookings" { (locale.t("all-bookings")) }
         }
     };
-    let page = Page::new(locale.say("series"), Place::Bookings, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
+    let page = Page::new(locale.t("series"), NavItem::Bookings, main);
+    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
 /// When it repeats, in words.
-fn in_words(locale: &Locale, rule: &Recurrence) -> String {
+fn describe_rule(locale: &Locale, rule: &Recurrence) -> String {
     let days = rule
         .weekdays
         .iter()
-        .map(|day| locale.say(&format!("weekday-{}-short", day + 1)));
+        .map(|day| locale.t(&format!("weekday-{}-short", day + 1)));
     let days: Vec<String> = days.collect();
     let every = match (rule.frequency, rule.weekdays == Weekdays::ALL) {
         (Frequency::Weekly, _) => "series-weekly",
         (Frequency::Daily, true) => "series-daily",
         (Frequency::Daily, false) => "series-daily-on",
     };
-    locale.say_with(
+    locale.t_with(
         every,
         &[
             ("count", rule.interval.into()),
@@ -335,7 +335,7 @@ pub(crate) fn cancel_form(
 ) -> Markup {
     html! {
         form method="post" action={ "/series/" (id) "/cancel" } data-send {
-            (ctx.hidden())
+            (ctx.hidden_fields())
             @if let Some(from) = from { input type="hidden" name="from" value=(links::instant(from)); }
             button.quiet { (word) }
         }
@@ -343,19 +343,22 @@ pub(crate) fn cancel_form(
 }
 
 /// Cancels what of it can still be given up, or what of that starts at a moment or later.
-pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let request = SeriesCancelRequest {
         from: form.optional("from"),
     };
     let (id, from, keyed) = (series_id(&id)?, request.parse()?, form.write());
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.cancel_series(&caller, &keyed, id, from)
     };
-    match write(ask).await.0 {
-        Ok(_) => Ok(go(&format!("/series/{id}?done=cancelled"), Vec::new())),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect(
+            &format!("/series/{id}?done=cancelled"),
+            Vec::new(),
+        )),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 

@@ -20,18 +20,18 @@ use mesto_service::{
     bookings::my_bookings::{Placed, PlacedWait},
 };
 
-use super::{is_anothers, not_had, tabs};
+use super::{conflict_page, is_anothers, tabs};
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     shared::{
         calls::{read, write},
         context::PageContext,
         dates,
         form::Form,
-        layout::{Page, Place, go, icon},
+        layout::{NavItem, Page, icon, redirect},
         links,
     },
-    spaces::{When, another_desk, feature_name, features, when},
+    spaces::{SelectedTime, another_desk, feature_name, features, when},
 };
 
 /// The URL of the page that joins the list, for one desk and a time.
@@ -46,7 +46,7 @@ pub(crate) async fn join_form(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     ctx.member()?;
     let query = query.unwrap_or_default();
     let when = when(&ctx, &space, &query).await?;
@@ -56,59 +56,59 @@ pub(crate) async fn join_form(
     let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
     let desk = desks.find(|own| Some(own.id) == desk);
     let main = join_main(&ctx, &when, desk);
-    let page = Page::new(ctx.locale.say("wait-title"), Place::Find, main);
-    Ok(page.seen(when.index, when.stale).show(&ctx))
+    let page = Page::new(ctx.locale.t("wait-title"), NavItem::Find, main);
+    Ok(page.at_index(when.index, when.stale).show(&ctx))
 }
 
-fn join_main(ctx: &PageContext, when: &When, desk: Option<&Desk>) -> Markup {
+fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Markup {
     let (locale, day) = (&ctx.locale, &when.day);
     let details = &day.space.details;
     let hall = desk.map(|desk| desk.hall);
-    let hall = hall.or_else(|| when.ask.hall.as_ref()?.parse().ok());
+    let hall = hall.or_else(|| when.params.hall.as_ref()?.parse().ok());
     html! {
         section.narrow {
-            h1 { (locale.say("wait-title")) }
-            p { (locale.say("wait-why")) }
+            h1 { (locale.t("wait-title")) }
+            p { (locale.t("wait-why")) }
             dl.facts {
-                dt { (locale.say("when")) }
+                dt { (locale.t("when")) }
                 dd { strong { (locale.near_date(day.date, day.today)) ", " (when.time.span(locale, day)) } }
-                dt { (locale.say("where")) }
+                dt { (locale.t("where")) }
                 dd { (details.name) }
             }
             form.stack method="post" action="/waitlist" data-send {
-                (ctx.hidden())
+                (ctx.hidden_fields())
                 input type="hidden" name="space" value=(details.slug);
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
-                label.field { span { (locale.say("wait-which")) }
+                label.field { span { (locale.t("wait-which")) }
                     select name="where" {
                         @if let Some(desk) = desk {
-                            option value={ "desk:" (desk.id) } selected { (locale.say_with("wait-desk", &[("desk", desk.label.to_string().into())])) }
+                            option value={ "desk:" (desk.id) } selected { (locale.t_with("wait-desk", &[("desk", desk.label.to_string().into())])) }
                         }
                         @for hall in &day.halls { (places(ctx, when, hall)) }
                     }
                 }
                 (with_features(ctx, when, desk))
-                fieldset { legend { (locale.say("wait-how")) }
-                    label.check { input type="radio" name="how" value="book" checked; span { (locale.say("wait-book")) } }
-                    label.check { input type="radio" name="how" value="hold"; span { (locale.say("wait-hold")) } }
+                fieldset { legend { (locale.t("wait-how")) }
+                    label.check { input type="radio" name="how" value="book" checked; span { (locale.t("wait-book")) } }
+                    label.check { input type="radio" name="how" value="hold"; span { (locale.t("wait-hold")) } }
                 }
-                button.main { (icon("clock")) (locale.say("wait-join")) }
+                button.main { (icon("clock")) (locale.t("wait-join")) }
             }
-            p { a href=(another_desk(&day.space, when.time, hall, None)) { (locale.say("another-desk")) } }
+            p { a href=(another_desk(&day.space, when.time, hall, None)) { (locale.t("another-desk")) } }
         }
     }
 }
 
 /// A hall and its zones, as what may be waited for.
-fn places(ctx: &PageContext, when: &When, hall: &Hall) -> Markup {
+fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall) -> Markup {
     let locale = &ctx.locale;
     let is_asked = |asked: &Option<String>, id: String| asked.as_deref() == Some(id.as_str());
-    let any = |place: &str| locale.say_with("wait-any", &[("place", place.to_owned().into())]);
+    let any = |place: &str| locale.t_with("wait-any", &[("place", place.to_owned().into())]);
     html! {
-        option value={ "hall:" (hall.id) } selected[is_asked(&when.ask.hall, hall.id.to_string())] { (any(hall.name.as_str())) }
+        option value={ "hall:" (hall.id) } selected[is_asked(&when.params.hall, hall.id.to_string())] { (any(hall.name.as_str())) }
         @for zone in &hall.zones {
-            option value={ "zone:" (zone.id) } selected[is_asked(&when.ask.zone, zone.id.to_string())] {
+            option value={ "zone:" (zone.id) } selected[is_asked(&when.params.zone, zone.id.to_string())] {
                 (any(&format!("{}, {}", zone.name, hall.name)))
             }
         }
@@ -116,15 +116,15 @@ fn places(ctx: &PageContext, when: &When, hall: &Hall) -> Markup {
 }
 
 /// What a desk must have; of one desk that is settled.
-fn with_features(ctx: &PageContext, when: &When, desk: Option<&Desk>) -> Markup {
+fn with_features(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Markup {
     let desks = when.day.desks.iter().map(|(desk, _)| desk);
     let all: BTreeSet<&Slug> = desks.flat_map(|desk| &desk.features).collect();
     html! {
         @if desk.is_none() && !all.is_empty() {
-            fieldset.chips { legend { (ctx.locale.say("features")) }
+            fieldset.chips { legend { (ctx.locale.t("features")) }
                 @for feature in all {
                     label.chip {
-                        input type="checkbox" name="feature" value=(feature) checked[when.ask.features.contains(&feature.to_string())];
+                        input type="checkbox" name="feature" value=(feature) checked[when.params.features.contains(&feature.to_string())];
                         span { (icon(feature.as_str())) (feature_name(ctx, feature)) }
                     }
                 }
@@ -134,7 +134,7 @@ fn with_features(ctx: &PageContext, when: &When, desk: Option<&Desk>) -> Markup 
 }
 
 /// Joins the list.
-pub(crate) async fn join(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let place = form.text("where");
     let of_kind = |kind: &str| {
@@ -154,30 +154,30 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> Shown {
     };
     let wanted = request.parse()?;
     let keyed = form.write();
-    let ask = || {
+    let call = || {
         let (service, space) = (ctx.service(), request.space.as_deref());
         service.join_waitlist(&caller, &keyed, space, &wanted)
     };
-    match write(ask).await.0 {
+    match write(call).await.0 {
         Ok(_) => Ok(done("joined")),
         Err(failure) => {
             let desk = request.desk.unwrap_or_default();
             let (from, to) = (request.starts_at, request.ends_at.unwrap_or_default());
-            not_had(&ctx, &form, failure, &(desk, from, to), None).await
+            conflict_page(&ctx, &form, failure, &(desk, from, to), None).await
         }
     }
 }
 
 fn done(what: &str) -> Response<Body> {
-    go(&format!("/waitlist?done={what}"), Vec::new())
+    redirect(&format!("/waitlist?done={what}"), Vec::new())
 }
 
 /// What I wait for.
-pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
+pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let read = read(|consistency| service.placed_waits(&caller, consistency)).await?;
-    let waits = &read.seen.value;
+    let waits = &read.indexed.value;
     let now = Instant::from_ms(service.now_ms());
     let locale = &ctx.locale;
     let note = query
@@ -186,19 +186,19 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> Shown {
     let note = note.filter(|what| matches!(*what, "joined" | "left"));
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.say(&format!("done-{note}"))) } }
+            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-{note}"))) } }
         }
-        div.page-head { h1 { (locale.say("waitlist")) } (tabs(&ctx, "waiting")) }
+        div.page-head { h1 { (locale.t("waitlist")) } (tabs(&ctx, "waiting")) }
         @if waits.is_empty() {
             section.empty {
-                p.lead { (locale.say("waitlist-empty")) }
-                a.button.main href="/find" { (locale.say("nav-find")) }
+                p.lead { (locale.t("waitlist-empty")) }
+                a.button.main href="/find" { (locale.t("nav-find")) }
             }
         }
         ol.bookings { @for wait in waits { (row(&ctx, wait, now)) } }
     };
-    let page = Page::new(locale.say("waitlist"), Place::Bookings, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
+    let page = Page::new(locale.t("waitlist"), NavItem::Bookings, main);
+    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
 fn row(ctx: &PageContext, placed: &PlacedWait, now: Instant) -> Markup {
@@ -211,7 +211,7 @@ fn row(ctx: &PageContext, placed: &PlacedWait, now: Instant) -> Markup {
     html! {
         li.booking.now[placed.held.is_some()] {
             div.booking-date aria-hidden="true" {
-                b { (date.day()) } span { (locale.say(&format!("month-{}-short", date.month()))) }
+                b { (date.day()) } span { (locale.t(&format!("month-{}-short", date.month()))) }
             }
             div.booking-what {
                 h2 { (locale.near_date(date, dates::local_date(now, zone))) ", " (ctx.span(interval, zone)) }
@@ -219,8 +219,8 @@ fn row(ctx: &PageContext, placed: &PlacedWait, now: Instant) -> Markup {
                     @if !wanted.is_empty() { " · " (features(ctx, &wanted).join(", ")) } }
                 @match (&placed.held, wait.held) {
                     (Some(held), Some(until)) => p { (held_until(ctx, held, until.until)) },
-                    _ => p.fine { (locale.say_with("wait-place", &[("count", placed.waiting.position.into())]))
-                        " · " (locale.say(if wait.hold { "wait-will-hold" } else { "wait-will-book" })) },
+                    _ => p.fine { (locale.t_with("wait-place", &[("count", placed.waiting.position.into())]))
+                        " · " (locale.t(if wait.hold { "wait-will-hold" } else { "wait-will-book" })) },
                 }
             }
             div.booking-do {
@@ -242,7 +242,7 @@ fn place(ctx: &PageContext, placed: &PlacedWait) -> String {
     let place = own
         .next()
         .map_or(hall.to_owned(), |zone| format!("{}, {hall}", zone.name));
-    ctx.locale.say_with("wait-any", &[("place", place.into())])
+    ctx.locale.t_with("wait-any", &[("place", place.into())])
 }
 
 /// Which desk is held, and until when.
@@ -255,15 +255,15 @@ pub(crate) fn held_until(ctx: &PageContext, placed: &Placed, until: Instant) -> 
     } else {
         "wait-held"
     };
-    locale.say_with(id, &[("desk", desk.into()), ("time", time.into())])
+    locale.t_with(id, &[("desk", desk.into()), ("time", time.into())])
 }
 
 /// The button that takes what is held.
 pub(crate) fn confirm_form(ctx: &PageContext, wait: WaitId) -> Markup {
     html! {
         form method="post" action={ "/waitlist/" (wait) "/confirm" } data-send {
-            (ctx.hidden())
-            button.main.small { (icon("check")) (ctx.locale.say("wait-confirm")) }
+            (ctx.hidden_fields())
+            button.main.small { (icon("check")) (ctx.locale.t("wait-confirm")) }
         }
     }
 }
@@ -272,40 +272,43 @@ pub(crate) fn confirm_form(ctx: &PageContext, wait: WaitId) -> Markup {
 pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, word: &str) -> Markup {
     html! {
         form method="post" action={ "/waitlist/" (wait) "/leave" } data-send {
-            (ctx.hidden())
-            button.quiet { (ctx.locale.say(word)) }
+            (ctx.hidden_fields())
+            button.quiet { (ctx.locale.t(word)) }
         }
     }
 }
 
 /// Waits no longer.
-pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (id, keyed) = (wait_id(&id)?, form.write());
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.leave_waitlist(&caller, &keyed, id)
     };
-    match write(ask).await.0 {
+    match write(call).await.0 {
         Ok(_) => Ok(done("left")),
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 
 /// Takes what is held.
-pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> Shown {
+pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (id, keyed) = (wait_id(&id)?, form.write());
-    let ask = || {
+    let call = || {
         let service = ctx.service();
         service.confirm_hold(&caller, &keyed, id)
     };
-    match write(ask).await.0 {
-        Ok(seen) => {
-            let booking = seen.value.details.booking.id;
-            Ok(go(&format!("/bookings/{booking}?done=booked"), Vec::new()))
+    match write(call).await.0 {
+        Ok(indexed) => {
+            let booking = indexed.value.details.booking.id;
+            Ok(redirect(
+                &format!("/bookings/{booking}?done=booked"),
+                Vec::new(),
+            ))
         }
-        Err(failure) => Err(Stop::of_form(failure, &ctx, &form)),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 

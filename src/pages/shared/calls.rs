@@ -10,7 +10,7 @@ use super::context::PageContext;
 
 /// What was read, and whether it may be old.
 pub struct Read<T> {
-    pub seen: Indexed<T>,
+    pub indexed: Indexed<T>,
     /// Whether nobody vouches for its freshness, because nobody leads at present.
     pub stale: bool,
 }
@@ -23,11 +23,14 @@ where
     match look(Consistency::Linearizable).await {
         Err(Failure::Read(ReadError::NoLeader)) => {
             let local = Consistency::LOCAL;
-            let seen = look(local).await?;
-            Ok(Read { seen, stale: true })
+            let indexed = look(local).await?;
+            Ok(Read {
+                indexed,
+                stale: true,
+            })
         }
-        seen => Ok(Read {
-            seen: seen?,
+        indexed => Ok(Read {
+            indexed: indexed?,
             stale: false,
         }),
     }
@@ -39,32 +42,32 @@ pub(crate) async fn all_spaces(ctx: &PageContext) -> Result<Read<Vec<Space>>, Fa
     let (mut all, mut after) = (Vec::new(), None);
     loop {
         let look = |consistency| service.spaces(consistency, after, MAX_PAGE_ITEMS);
-        let Read { seen, stale } = read(look).await?;
-        all.extend(seen.value.items);
-        after = seen.value.next;
+        let Read { indexed, stale } = read(look).await?;
+        all.extend(indexed.value.items);
+        after = indexed.value.next;
         if after.is_none() {
-            let index = seen.index;
-            let seen = Indexed { value: all, index };
-            return Ok(Read { seen, stale });
+            let index = indexed.index;
+            let indexed = Indexed { value: all, index };
+            return Ok(Read { indexed, stale });
         }
     }
 }
 
 /// How long a write is retried before the user is asked to retry.
-const PATIENCE: std::time::Duration = std::time::Duration::from_secs(12);
+const WRITE_RETRY_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(12);
 
 /// A wait longer than this is explained on the next page.
-const NOTICEABLE: std::time::Duration = std::time::Duration::from_millis(350);
+const SLOW_WRITE: std::time::Duration = std::time::Duration::from_millis(350);
 
 /// Runs a write, and retries it under the same key if there is no leader or the reply was lost. Also returns whether that took
 /// so long that the page should explain it.
-pub async fn write<T, F>(ask: impl Fn() -> F) -> (Result<T, Failure>, bool)
+pub async fn write<T, F>(call: impl Fn() -> F) -> (Result<T, Failure>, bool)
 where
     F: Future<Output = Result<T, Failure>>,
 {
     let began = tokio::time::Instant::now();
     loop {
-        let outcome = ask().await;
+        let outcome = call().await;
         let lost = matches!(
             outcome,
             Err(
@@ -72,8 +75,8 @@ where
                     | Failure::Read(ReadError::NoLeader)
             )
         ) || matches!(&outcome, Err(Failure::After(cause)) if matches!(**cause, Failure::Propose(_) | Failure::Read(_)));
-        if !lost || began.elapsed() > PATIENCE {
-            return (outcome, began.elapsed() > NOTICEABLE);
+        if !lost || began.elapsed() > WRITE_RETRY_TIMEOUT {
+            return (outcome, began.elapsed() > SLOW_WRITE);
         }
         tokio::time::sleep(std::time::Duration::from_millis(100)).await;
     }

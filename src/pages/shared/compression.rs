@@ -19,7 +19,7 @@ use mesto_api::middleware::compression::{gzip, takes_gzip};
 const WORTHWHILE_BYTES: u64 = 1_000;
 
 /// The middleware that compresses responses.
-pub(crate) async fn pack(request: Request, next: Next) -> Response<Body> {
+pub(crate) async fn compress(request: Request, next: Next) -> Response<Body> {
     let wanted = request.method() == Method::GET && takes_gzip(request.headers());
     let response = next.run(request).await;
     let size = response.body().size_hint().exact().unwrap_or(0);
@@ -32,13 +32,13 @@ pub(crate) async fn pack(request: Request, next: Next) -> Response<Body> {
         return Response::from_parts(head, Body::empty());
     };
     let whole = whole.to_bytes();
-    let Some(packed) = gzip(&whole, Compression::new(4)) else {
+    let Some(compressed) = gzip(&whole, Compression::new(4)) else {
         return Response::from_parts(head, Body::from(whole));
     };
     head.headers.remove(header::CONTENT_LENGTH);
     head.headers
         .insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
-    Response::from_parts(head, Body::from(packed))
+    Response::from_parts(head, Body::from(compressed))
 }
 
 fn is_text(headers: &HeaderMap) -> bool {

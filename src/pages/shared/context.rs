@@ -13,7 +13,7 @@ use mesto_booking::{Interval, accounts::account::Role, text::TimeZoneName};
 use mesto_service::{Caller, Context, Failure, entropy::random};
 
 use super::{cookies, links, locale::Locale};
-use crate::Stop;
+use crate::PageError;
 
 /// How long choices and the form secret are remembered: a year.
 pub(crate) const YEAR_S: u64 = 365 * 24 * 60 * 60;
@@ -27,7 +27,7 @@ pub struct PageContext {
     pub(super) app: Arc<App>,
     /// What this browser continues its session with, if it has one.
     pub(super) refresh_token: Option<Arc<str>>,
-    pub(super) form_secret: [u8; 32],
+    pub(super) csrf_secret: [u8; 32],
     pub(super) secure: bool,
     pub(super) host: String,
     /// Whether the request only reads, so that its address is one to come back to.
@@ -39,7 +39,7 @@ pub struct PageContext {
 /// Whether the visitor is signed in.
 #[derive(Debug, Clone)]
 pub enum Visitor {
-    Stranger,
+    Anonymous,
     /// Signed in.
     Member(Member),
     /// The session could not be looked up at present.
@@ -59,16 +59,16 @@ impl PageContext {
     ///
     /// # Errors
     /// Sends whoever is not to the sign-in page, and back afterwards if there is a page to come back to.
-    pub fn member(&self) -> Result<&Member, Stop> {
+    pub fn member(&self) -> Result<&Member, PageError> {
         match &self.visitor {
             Visitor::Member(member) => Ok(member),
-            Visitor::Stranger => Err(Stop::Go(self.sign_in())),
+            Visitor::Anonymous => Err(PageError::Redirect(self.sign_in())),
             Visitor::Unknown(failure) => Err(failure.clone().into()),
         }
     }
 
     /// The signed-in administrator. Other members get a 404.
-    pub fn admin(&self) -> Result<&Member, Stop> {
+    pub fn admin(&self) -> Result<&Member, PageError> {
         let member = self.member()?;
         if member.caller.role == Role::Admin {
             Ok(member)
@@ -78,7 +78,7 @@ impl PageContext {
     }
 
     /// The signed-in administrator or front desk user. Other members get a 404.
-    pub fn staff(&self) -> Result<&Member, Stop> {
+    pub fn staff(&self) -> Result<&Member, PageError> {
         let member = self.member()?;
         match member.caller.role {
             Role::Admin | Role::FrontDesk(_) => Ok(member),
@@ -91,19 +91,19 @@ impl PageContext {
     pub fn caller(&self) -> Option<&Caller> {
         match &self.visitor {
             Visitor::Member(member) => Some(&member.caller),
-            Visitor::Stranger | Visitor::Unknown(_) => None,
+            Visitor::Anonymous | Visitor::Unknown(_) => None,
         }
     }
 
     /// From when to when by the clock of a place, which is named where not all places keep the same time: "16:00–20:00 (Moscow)".
     #[must_use]
     pub fn span(&self, interval: Interval, zone: &TimeZoneName) -> String {
-        let said = self.locale.span(interval, zone);
+        let formatted = self.locale.span(interval, zone);
         // Where it cannot be told, times are those of the place as ever.
         if self.service().has_time_zones().unwrap_or(false) {
-            format!("{said} ({})", self.locale.city(zone))
+            format!("{formatted} ({})", self.locale.city(zone))
         } else {
-            said
+            formatted
         }
     }
 
@@ -140,7 +140,7 @@ impl PageContext {
     }
 
     /// Sets the page to return to, once.
-    pub(crate) fn came_from(&self, page: &str) {
+    pub(crate) fn set_return_page(&self, page: &str) {
         if let Some(page) = links::own(page) {
             self.form_page.get_or_init(|| page.to_owned());
         }
@@ -148,10 +148,10 @@ impl PageContext {
 
     /// The hidden fields of every form: the CSRF token, the idempotency key, and the page that holds it.
     #[must_use]
-    pub fn hidden(&self) -> Markup {
+    pub fn hidden_fields(&self) -> Markup {
         let key = random::<12>(self.service().entropy());
         html! {
-            input type="hidden" name="form" value=(self.form_token());
+            input type="hidden" name="form" value=(self.csrf_token());
             input type="hidden" name="key" value=(BASE64_URL_SAFE_NO_PAD.encode(key));
             input type="hidden" name="page" value=(self.back());
         }

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_proxy_says_counts_only_where_it_is_trusted() {
+    fn x_forwarded_proto_counts_only_when_trusted() {
         let https = headers("x-forwarded-proto", "https");
         assert!(is_secure(&https, SecureCookies::Forwarded));
         assert!(!is_secure(&https, SecureCookies::Never));

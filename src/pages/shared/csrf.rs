@@ -19,24 +19,24 @@ use super::{
 };
 
 /// Holds the secret that the tokens of this browser's forms are made from.
-const FORM_COOKIE: &str = "mesto_form";
+const CSRF_COOKIE: &str = "mesto_form";
 
 /// Stands for the session in the tokens of anonymous visitors.
-const NOBODY: &str = "nobody";
+const ANONYMOUS: &str = "nobody";
 
 /// The length of a form's token, and of the mask that makes it look different in every page.
 const TOKEN_BYTES: usize = 18;
 
 impl PageContext {
     /// The CSRF token, prefixed with a fresh mask and XORed with it.
-    pub(crate) fn form_token(&self) -> String {
+    pub(crate) fn csrf_token(&self) -> String {
         let mask = random::<TOKEN_BYTES>(self.service().entropy());
-        let masked = masked(self.token_of(&self.owner_of_forms()), mask);
+        let masked = masked(self.token_of(&self.csrf_session()), mask);
         BASE64_URL_SAFE_NO_PAD.encode([mask, masked].concat())
     }
 
     fn token_of(&self, session: &str) -> [u8; TOKEN_BYTES] {
-        let hash = blake3::keyed_hash(&self.form_secret, format!("form {session}").as_bytes());
+        let hash = blake3::keyed_hash(&self.csrf_secret, format!("form {session}").as_bytes());
         std::array::from_fn(|at| hash.as_bytes()[at])
     }
 
@@ -50,24 +50,24 @@ impl PageContext {
     }
 
     /// The session that the CSRF token is bound to.
-    fn owner_of_forms(&self) -> String {
+    fn csrf_session(&self) -> String {
         match self.caller() {
             Some(Caller {
                 by: By::Session(session),
                 ..
             }) => session.to_string(),
-            _ => NOBODY.to_owned(),
+            _ => ANONYMOUS.to_owned(),
         }
     }
 
     /// Whether a form carries the token of this browser and session.
-    pub(crate) fn is_own_form(&self, token: &str) -> bool {
-        self.is_token_of(&self.owner_of_forms(), token)
+    pub(crate) fn is_valid_csrf_token(&self, token: &str) -> bool {
+        self.is_token_of(&self.csrf_session(), token)
     }
 
     /// Whether a form carries the token that this browser had before anybody signed in.
-    pub(crate) fn is_own_form_of_nobody(&self, token: &str) -> bool {
-        self.is_token_of(NOBODY, token)
+    pub(crate) fn is_anonymous_csrf_token(&self, token: &str) -> bool {
+        self.is_token_of(ANONYMOUS, token)
     }
 }
 
@@ -75,38 +75,38 @@ fn masked(token: [u8; TOKEN_BYTES], mask: [u8; TOKEN_BYTES]) -> [u8; TOKEN_BYTES
     std::array::from_fn(|at| token[at] ^ mask[at])
 }
 
-pub(super) fn form_secret(
+pub(super) fn csrf_secret(
     app: &App,
     headers: &HeaderMap,
     secure: bool,
     lines: &mut Vec<HeaderValue>,
 ) -> [u8; 32] {
-    let sent = cookies::get(headers, FORM_COOKIE, secure)
+    let sent = cookies::get(headers, CSRF_COOKIE, secure)
         .and_then(|text| BASE64_URL_SAFE_NO_PAD.decode(text).ok())
         .and_then(|bytes| bytes.try_into().ok());
     sent.unwrap_or_else(|| {
         let secret = random(app.service().entropy());
         let text = BASE64_URL_SAFE_NO_PAD.encode(secret);
-        lines.push(cookies::set(FORM_COOKIE, &text, YEAR_S, secure));
+        lines.push(cookies::set(CSRF_COOKIE, &text, YEAR_S, secure));
         secret
     })
 }
 
 /// The CSRF check for requests from our scripts. They send the token in a header, which no form can set, and no script of
 /// another origin may.
-pub(crate) fn check_call(ctx: &PageContext, headers: &HeaderMap) -> Result<(), Problem> {
+pub(crate) fn check_script_request(ctx: &PageContext, headers: &HeaderMap) -> Result<(), Problem> {
     let token = headers
         .get("mesto-form")
         .and_then(|value| value.to_str().ok())
         .unwrap_or("");
-    if is_from_here(headers) && ctx.is_own_form(token) {
+    if is_same_origin(headers) && ctx.is_valid_csrf_token(token) {
         Ok(())
     } else {
-        Err(foreign())
+        Err(refused())
     }
 }
 
-pub(super) fn foreign() -> Problem {
+pub(super) fn refused() -> Problem {
     Problem::new(
         Code::FormRefused,
         "the form was not sent from a page of this browser and session; open the page anew",
@@ -115,7 +115,7 @@ pub(super) fn foreign() -> Problem {
 
 /// Whether the browser says that a page of this origin sent it. A client that says nothing is no browser of today; the
 /// token stands against it alone.
-pub(super) fn is_from_here(headers: &HeaderMap) -> bool {
+pub(super) fn is_same_origin(headers: &HeaderMap) -> bool {
     let text = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or("?"));
     if let Some(site) = text("sec-fetch-site") {
         return matches!(site, "same-origin" | "none");
@@ -134,13 +134,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_the_browser_says_of_its_origin_counts() {
+    fn cross_origin_requests_are_refused() {
         let from = |pairs: &[(&'static str, &str)]| {
             let mut headers = HeaderMap::new();
             for (name, value) in pairs {
                 headers.insert(*name, value.parse().expect("a header value"));
             }
-            is_from_here(&headers)
+            is_same_origin(&headers)
         };
         let host = ("host", "desks.example:8101");
         assert!(from(&[host, ("origin", "http://desks.example:8101")]));

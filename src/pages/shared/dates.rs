@@ -12,7 +12,7 @@ use mesto_booking::{
 };
 
 use super::{
-    i18n::{FluentValue, say_if_known},
+    i18n::{FluentValue, translate_if_known},
     locale::{Language, Locale},
 };
 
@@ -33,8 +33,8 @@ impl Locale {
     #[must_use]
     pub fn near_date(&self, date: LocalDate, today: LocalDate) -> String {
         match days_between(today, date) {
-            Some(0) => self.say("date-today"),
-            Some(1) => self.say("date-tomorrow"),
+            Some(0) => self.t("date-today"),
+            Some(1) => self.t("date-tomorrow"),
             _ => self.date(date),
         }
     }
@@ -47,14 +47,14 @@ impl Locale {
         let (long, short) = (id == "date-long", "-short");
         let form = |name: &str, number: i8| {
             let suffix = if long { "" } else { short };
-            self.say(&format!("{name}-{number}{suffix}"))
+            self.t(&format!("{name}-{number}{suffix}"))
         };
         let id = if self.american {
             format!("{id}-american")
         } else {
             id.to_owned()
         };
-        let said = self.say_with(
+        let formatted = self.t_with(
             &id,
             &[
                 ("weekday", form("weekday", weekday).into()),
@@ -65,9 +65,9 @@ impl Locale {
         match self.this_year {
             Some(year) if year != date.year() => {
                 let comma = if self.american { "," } else { "" };
-                format!("{said}{comma}\u{a0}{}", date.year())
+                format!("{formatted}{comma}\u{a0}{}", date.year())
             }
-            _ => said,
+            _ => formatted,
         }
     }
 
@@ -104,11 +104,11 @@ impl Locale {
         let (from, to) = (interval.starts(), interval.ends());
         let offsets = [from, to].map(|at| offset(at, zone));
         if offsets[0] != offsets[1] {
-            let said = |at, offset| format!("{}\u{a0}({offset})", self.time(at, zone));
+            let formatted = |at, offset| format!("{}\u{a0}({offset})", self.time(at, zone));
             return format!(
                 "{}–\u{2060}{}",
-                said(from, offsets[0]),
-                said(to, offsets[1])
+                formatted(from, offsets[0]),
+                formatted(to, offsets[1])
             );
         }
         let to = self.minute(end_minute(to, zone));
@@ -139,7 +139,7 @@ impl Locale {
         let name = zone.as_str();
         let (_, city) = name.rsplit_once('/').unwrap_or(("", name));
         let known = format!("city-{}", city.to_ascii_lowercase().replace('_', "-"));
-        say_if_known(self.language, &known).unwrap_or_else(|| city.replace('_', "\u{a0}"))
+        translate_if_known(self.language, &known).unwrap_or_else(|| city.replace('_', "\u{a0}"))
     }
 }
 
@@ -250,28 +250,31 @@ mod tests {
     }
 
     #[test]
-    fn another_year_is_said() {
+    fn another_year_is_shown() {
         let day = date("2025-12-19");
-        let said = |language, american, year| {
+        let formatted = |language, american, year| {
             let locale = Locale {
                 this_year: Some(year),
                 ..locale(language, american)
             };
             locale.short_date(day)
         };
-        assert_eq!(said(Language::English, false, 2025), "Fri, 19\u{a0}Dec");
         assert_eq!(
-            said(Language::English, false, 2026),
+            formatted(Language::English, false, 2025),
+            "Fri, 19\u{a0}Dec"
+        );
+        assert_eq!(
+            formatted(Language::English, false, 2026),
             "Fri, 19\u{a0}Dec\u{a0}2025"
         );
         assert_eq!(
-            said(Language::English, true, 2026),
+            formatted(Language::English, true, 2026),
             "Fri, Dec\u{a0}19,\u{a0}2025"
         );
     }
 
     #[test]
-    fn the_hour_that_comes_twice_is_told_from_its_twin() {
+    fn a_repeated_hour_shows_its_utc_offset() {
         let zone: TimeZoneName = "Europe/Berlin".parse().expect("a zone");
         // 25 October 2026, 00:00 UTC: 02:00 in summer time, for the first time.
         let from = Instant::from_ms(1_792_886_400_000);

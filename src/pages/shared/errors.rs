@@ -21,27 +21,27 @@ use super::{
     context::{PageContext, Visitor},
     form::Form,
     i18n,
-    layout::{self, Page, Place},
+    layout::{self, NavItem, Page},
     links,
     locale::Locale,
 };
 
 /// Why a handler returns no page: an error, or a redirect.
 #[derive(Debug)]
-pub enum Stop {
-    Problem(Box<Problem>, Option<Box<Again>>),
-    Go(String),
+pub enum PageError {
+    Problem(Box<Problem>, Option<Box<RetryForm>>),
+    Redirect(String),
 }
 
 /// A form that can be sent again as it was.
 #[derive(Debug, Clone)]
-pub struct Again {
+pub struct RetryForm {
     path: String,
     pairs: Vec<(String, String)>,
     token: String,
 }
 
-impl Stop {
+impl PageError {
     /// A failure of a form, which may be sent again where that can help.
     #[must_use]
     pub fn of_form(failure: Failure, ctx: &PageContext, form: &Form) -> Self {
@@ -51,29 +51,29 @@ impl Stop {
                 .collect()
         });
         let again = pairs.map(|pairs| {
-            Box::new(Again {
+            Box::new(RetryForm {
                 path: form.path().to_owned(),
                 pairs,
-                token: ctx.form_token(),
+                token: ctx.csrf_token(),
             })
         });
         Self::Problem(Box::new(failure.into()), again)
     }
 }
 
-impl From<Problem> for Stop {
+impl From<Problem> for PageError {
     fn from(problem: Problem) -> Self {
         Self::Problem(Box::new(problem), None)
     }
 }
 
-impl From<Failure> for Stop {
+impl From<Failure> for PageError {
     fn from(failure: Failure) -> Self {
         Problem::from(failure).into()
     }
 }
 
-impl IntoResponse for Stop {
+impl IntoResponse for PageError {
     fn into_response(self) -> Response<Body> {
         match self {
             Self::Problem(problem, again) => {
@@ -83,7 +83,7 @@ impl IntoResponse for Stop {
                 }
                 response
             }
-            Self::Go(to) => layout::go(&to, Vec::new()),
+            Self::Redirect(to) => layout::redirect(&to, Vec::new()),
         }
     }
 }
@@ -108,21 +108,21 @@ fn page(
     request_id: &str,
     is_read: bool,
 ) -> Response<Body> {
-    let again = first.extensions().get::<Again>();
+    let again = first.extensions().get::<RetryForm>();
     let ctx = first.extensions().get::<PageContext>();
     let code = problem.code();
     let title = title(locale, problem);
     let unknown = problem.outcome() == Outcome::Unknown;
     let page = Page::new(
         title.clone(),
-        Place::Elsewhere,
+        NavItem::Elsewhere,
         html! {
             section.trouble data-code=(code.as_str()) {
                 p.eyebrow { (code.status().as_u16()) }
                 h1 { (title) }
-                p.lead { (explained(locale, problem)) }
+                p.lead { (explanation(locale, problem)) }
                 @if !is_read {
-                    p { (locale.say(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
+                    p { (locale.t(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
                 }
                 div.actions {
                     @if let (Some(again), true) = (again, code.retryable()) {
@@ -131,22 +131,22 @@ fn page(
                             @for (name, value) in &again.pairs {
                                 input type="hidden" name=(name) value=(value);
                             }
-                            button.main { (locale.say("again")) }
+                            button.main { (locale.t("again")) }
                         }
                     } @else if code.retryable() && is_read {
-                        a.button.main href=(links::own(&locale.here).unwrap_or("/")) { (locale.say("again")) }
+                        a.button.main href=(links::own(&locale.here).unwrap_or("/")) { (locale.t("again")) }
                     }
-                    @if let (Code::FormRefused, Some(ctx)) = (code, ctx) { (anew(ctx)) }
-                    a.button href="/" { (locale.say("to-start")) }
+                    @if let (Code::FormRefused, Some(ctx)) = (code, ctx) { (back_link(ctx)) }
+                    a.button href="/" { (locale.t("to-start")) }
                 }
-                p.fine { (locale.say("request-id")) " " code { (request_id) } }
+                p.fine { (locale.t("request-id")) " " code { (request_id) } }
             }
         },
     );
-    let mut response = layout::answer(code.status(), &layout::whole(locale, ctx, &page));
+    let mut response = layout::html_response(code.status(), &layout::document(locale, ctx, &page));
     let headers = response.headers_mut();
     if is_read && code.retryable() {
-        layout::refresh_soon(headers);
+        layout::set_refresh_header(headers);
     }
     if let Some(seconds) = problem.retry_after() {
         headers.insert(header::RETRY_AFTER, HeaderValue::from(seconds));
@@ -158,13 +158,13 @@ fn page(
 }
 
 /// A link from an expired form back to its page, or to sign-in for a visitor who is signed out.
-fn anew(ctx: &PageContext) -> Markup {
+fn back_link(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     html! {
-        @if matches!(ctx.visitor, Visitor::Stranger) {
-            a.button.main href=(ctx.sign_in()) { (locale.say("sign-in")) }
+        @if matches!(ctx.visitor, Visitor::Anonymous) {
+            a.button.main href=(ctx.sign_in()) { (locale.t("sign-in")) }
         } @else if ctx.back() != "/" {
-            a.button.main href=(ctx.back()) { (locale.say("back")) }
+            a.button.main href=(ctx.back()) { (locale.t("back")) }
         }
     }
 }
@@ -172,7 +172,7 @@ fn anew(ctx: &PageContext) -> Markup {
 /// What went wrong, in a few words.
 #[must_use]
 pub fn title(locale: &Locale, problem: &Problem) -> String {
-    i18n::say_if_known(locale.language, &message(locale, problem, ""))
+    i18n::translate_if_known(locale.language, &message(locale, problem, ""))
         .unwrap_or_else(|| problem.code().title().to_owned())
 }
 
@@ -183,7 +183,7 @@ fn message(locale: &Locale, problem: &Problem, ending: &str) -> String {
     let is_own = problem.code() == Code::SlotTaken && problem.member("booking").is_some();
     let own = if is_own { "-own" } else { "" };
     let of_guest = format!("problem-{code}{own}-of-guest{ending}");
-    if problem.is_anothers() && i18n::is_known(locale.language, &of_guest) {
+    if problem.is_anothers() && i18n::has_message(locale.language, &of_guest) {
         of_guest
     } else {
         format!("problem-{code}{own}{ending}")
@@ -192,9 +192,9 @@ fn message(locale: &Locale, problem: &Problem, ending: &str) -> String {
 
 /// What went wrong, in a sentence or two, with what the problem says of this occurrence.
 #[must_use]
-pub fn explained(locale: &Locale, problem: &Problem) -> String {
+pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     let id = message(locale, problem, "-why");
-    if !i18n::is_known(locale.language, &id) {
+    if !i18n::has_message(locale.language, &id) {
         return String::new();
     }
     let number = |name: &str| {
@@ -215,7 +215,7 @@ pub fn explained(locale: &Locale, problem: &Problem) -> String {
         .and_then(serde_json::Value::as_array)
         .map_or(0, Vec::len);
     let minutes = number("buffer_minutes").max(number("cancel_notice_minutes"));
-    locale.say_with(
+    locale.t_with(
         &id,
         &[
             ("max", max.into()),
@@ -239,13 +239,13 @@ pub fn explained(locale: &Locale, problem: &Problem) -> String {
 #[must_use]
 pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     match &part.refusal {
-        Refusal::NotFound(Kind::User) => locale.say("user-unknown"),
+        Refusal::NotFound(Kind::User) => locale.t("user-unknown"),
         Refusal::UserAlreadyBooked { .. }
         | Refusal::QuotaExceeded(_)
         | Refusal::EmailUnverified
             if part.is_anothers =>
         {
-            locale.say("conflict-of-another")
+            locale.t("conflict-of-another")
         }
         refusal => title(locale, &Failure::refused(refusal.clone(), 0).into()),
     }
@@ -259,9 +259,9 @@ pub fn field(locale: &Locale, error: &FieldError) -> String {
         .pointer
         .trim_start_matches('/')
         .replace(['_', '/'], "-");
-    i18n::say_if_known(locale.language, &format!("field-{name}-{code}"))
-        .or_else(|| i18n::say_if_known(locale.language, &format!("field-{code}")))
-        .unwrap_or_else(|| locale.say("field-malformed"))
+    i18n::translate_if_known(locale.language, &format!("field-{name}-{code}"))
+        .or_else(|| i18n::translate_if_known(locale.language, &format!("field-{code}")))
+        .unwrap_or_else(|| locale.t("field-malformed"))
 }
 
 /// Messages have hyphens where codes have underscores.

@@ -118,8 +118,8 @@ impl FromRequest<Arc<App>> for Form {
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let (mut parts, body) = request.into_parts();
         let ctx = PageContext::from_request_parts(&mut parts, app).await?;
-        if !csrf::is_from_here(&parts.headers) {
-            return Err(csrf::foreign());
+        if !csrf::is_same_origin(&parts.headers) {
+            return Err(csrf::refused());
         }
         if !is_of_kind(&parts.headers, "application/x-www-form-urlencoded") {
             return Err(Problem::new(
@@ -144,11 +144,11 @@ impl FromRequest<Arc<App>> for Form {
         };
         let (token, key, page) = (take("form"), take("key"), take("page"));
         // Also for who is refused: they go back there to send it again.
-        ctx.came_from(&page);
+        ctx.set_return_page(&page);
         // Where the session was opened and the rest of the answer was lost, the form is sent again with the new cookies.
-        let is_again = is_entrance(&path) && ctx.is_own_form_of_nobody(&token);
-        if !ctx.is_own_form(&token) && !is_again {
-            return Err(csrf::foreign());
+        let is_sign_in_retry = opens_session(&path) && ctx.is_anonymous_csrf_token(&token);
+        if !ctx.is_valid_csrf_token(&token) && !is_sign_in_retry {
+            return Err(csrf::refused());
         }
         let key = key.chars().take(KEY_BYTES_MAX).collect();
         Ok(Self {
@@ -162,7 +162,7 @@ impl FromRequest<Arc<App>> for Form {
 }
 
 /// Whether forms that go there open a session.
-fn is_entrance(path: &str) -> bool {
+fn opens_session(path: &str) -> bool {
     matches!(path, "/sign-in" | "/register")
 }
 

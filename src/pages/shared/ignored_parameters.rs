@@ -6,20 +6,20 @@ use maud::{Markup, html};
 use super::locale::Locale;
 
 /// The most parameters that are listed.
-const TOLD: usize = 8;
+const LISTED_MAX: usize = 8;
 /// The most characters shown of each value.
-const SHOWN: usize = 40;
+const SHOWN_CHARS_MAX: usize = 40;
 
 /// What was left out, each with the message that names its place in the filter.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Unknown(Vec<(&'static str, String)>);
+pub struct IgnoredParams(Vec<(&'static str, String)>);
 
-impl Unknown {
+impl IgnoredParams {
     /// Notes a value that is not known; an empty one asks for nothing.
     pub fn note(&mut self, label: &'static str, value: &str) {
         let value = value.trim();
-        if !value.is_empty() && self.0.len() < TOLD {
-            let mut shown: String = value.chars().take(SHOWN).collect();
+        if !value.is_empty() && self.0.len() < LISTED_MAX {
+            let mut shown: String = value.chars().take(SHOWN_CHARS_MAX).collect();
             if shown.len() < value.len() {
                 shown.push('…');
             }
@@ -46,11 +46,11 @@ impl Unknown {
         html! {
             @if !self.0.is_empty() {
                 p.banner.moving role="status" { span {
-                    (locale.say("filter-unknown")) " "
+                    (locale.t("filter-unknown")) " "
                     @for (number, (label, value)) in self.0.iter().enumerate() {
                         @if number > 0 { ", " }
-                        (locale.say_with("filter-unknown-value", &[
-                            ("name", locale.say(label).into()), ("value", value.as_str().into()),
+                        (locale.t_with("filter-unknown-value", &[
+                            ("name", locale.t(label).into()), ("value", value.as_str().into()),
                         ]))
                     }
                 } }
@@ -64,14 +64,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_there_and_not_known_is_noted() {
-        let mut unknown = Unknown::default();
-        assert_eq!(unknown.known("date", "7", "7".parse().ok()), Some(7));
-        assert_eq!(unknown.known::<u8>("date", " ", None), None);
-        assert_eq!(unknown, Unknown::default());
-        assert_eq!(unknown.known::<u8>("date", "soon", None), None);
-        unknown.note("zone", &"я".repeat(100));
-        assert_eq!(unknown.0[0], ("date", "soon".to_owned()));
-        assert_eq!(unknown.0[1].1.chars().count(), SHOWN + 1);
+    fn only_nonempty_invalid_values_are_noted() {
+        let mut ignored = IgnoredParams::default();
+        assert_eq!(ignored.known("date", "7", "7".parse().ok()), Some(7));
+        assert_eq!(ignored.known::<u8>("date", " ", None), None);
+        assert_eq!(ignored, IgnoredParams::default());
+        assert_eq!(ignored.known::<u8>("date", "soon", None), None);
+        ignored.note("zone", &"я".repeat(100));
+        assert_eq!(ignored.0[0], ("date", "soon".to_owned()));
+        assert_eq!(ignored.0[1].1.chars().count(), SHOWN_CHARS_MAX + 1);
     }
 }

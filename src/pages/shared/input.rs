@@ -6,7 +6,7 @@ use mesto_service::limits::PASSWORD_CHARS_MAX;
 
 use super::{
     context::PageContext,
-    errors::{explained, field, title},
+    errors::{explanation, field, title},
 };
 
 /// One input of a form, with what was wrong with it.
@@ -71,7 +71,7 @@ pub(crate) fn alert(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     html! {
         div.alert role="alert" {
             strong { (title(&ctx.locale, problem)) }
-            p { (explained(&ctx.locale, problem)) }
+            p { (explanation(&ctx.locale, problem)) }
         }
     }
 }

@@ -23,11 +23,11 @@ const PERMISSIONS: &str =
     "camera=(), geolocation=(), microphone=(), payment=(), usb=(), interest-cohort=()";
 
 /// Scripts that build a part of their page: it is painted when they have.
-const BUILDERS: [&str; 2] = ["editor.js", "cluster.js"];
+const RENDER_BLOCKING_SCRIPTS: [&str; 2] = ["editor.js", "cluster.js"];
 
 /// The current item of the navigation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Place {
+pub enum NavItem {
     Find,
     Bookings,
     Profile,
@@ -40,7 +40,7 @@ pub enum Place {
 /// A page's content, without the layout.
 pub struct Page {
     pub title: String,
-    pub place: Place,
+    pub place: NavItem,
     pub main: Markup,
     /// Scripts that it needs, by name.
     pub scripts: &'static [&'static str],
@@ -58,7 +58,7 @@ pub struct Page {
 impl Page {
     /// A page with this title and part, and nothing special.
     #[must_use]
-    pub fn new(title: impl Into<String>, place: Place, main: Markup) -> Self {
+    pub fn new(title: impl Into<String>, place: NavItem, main: Markup) -> Self {
         Self {
             title: title.into(),
             place,
@@ -80,7 +80,7 @@ impl Page {
 
     /// Of this log index, and perhaps stale.
     #[must_use]
-    pub fn seen(mut self, index: u64, stale: bool) -> Self {
+    pub fn at_index(mut self, index: u64, stale: bool) -> Self {
         self.index = Some(index);
         self.stale = stale;
         self
@@ -109,12 +109,12 @@ impl Page {
     #[must_use]
     pub fn show(self, ctx: &PageContext) -> Response<Body> {
         let (index, status, stale) = (self.index, self.status, self.stale);
-        let mut response = answer(status, &whole(&ctx.locale, Some(ctx), &self));
+        let mut response = html_response(status, &document(&ctx.locale, Some(ctx), &self));
         if let Some(index) = index {
             response.extensions_mut().insert(AnswerIndex(index));
         }
         if stale {
-            refresh_soon(response.headers_mut());
+            set_refresh_header(response.headers_mut());
         }
         response
     }
@@ -122,7 +122,7 @@ impl Page {
 
 /// Makes the browser ask again by itself, scripts or not. A header, because a page that says so in its body cannot be
 /// left alone by those who read slowly: this one only stands where there is nothing yet to be read.
-pub(crate) fn refresh_soon(headers: &mut HeaderMap) {
+pub(crate) fn set_refresh_header(headers: &mut HeaderMap) {
     headers.insert(
         HeaderName::from_static("refresh"),
         HeaderValue::from_static("3"),
@@ -130,7 +130,7 @@ pub(crate) fn refresh_soon(headers: &mut HeaderMap) {
 }
 
 /// HTML with a status, finished: nothing around it turns it into something else.
-pub(crate) fn answer(status: StatusCode, markup: &Markup) -> Response<Body> {
+pub(crate) fn html_response(status: StatusCode, markup: &Markup) -> Response<Body> {
     let mut response = Response::new(Body::from(markup.0.clone()));
     *response.status_mut() = status;
     let headers = response.headers_mut();
@@ -138,14 +138,14 @@ pub(crate) fn answer(status: StatusCode, markup: &Markup) -> Response<Body> {
         header::CONTENT_TYPE,
         HeaderValue::from_static("text/html; charset=utf-8"),
     );
-    protect(headers);
+    set_security_headers(headers);
     response.extensions_mut().insert(Rendered);
     response
 }
 
 /// A 303 redirect, with cookies to set.
 #[must_use]
-pub fn go(to: &str, cookies: Vec<HeaderValue>) -> Response<Body> {
+pub fn redirect(to: &str, cookies: Vec<HeaderValue>) -> Response<Body> {
     let to = HeaderValue::try_from(to).unwrap_or(HeaderValue::from_static("/"));
     let mut response = (StatusCode::SEE_OTHER, [(header::LOCATION, to)]).into_response();
     for line in cookies {
@@ -155,7 +155,7 @@ pub fn go(to: &str, cookies: Vec<HeaderValue>) -> Response<Body> {
 }
 
 /// The headers that keep a page from being misused.
-pub(crate) fn protect(headers: &mut HeaderMap) {
+pub(crate) fn set_security_headers(headers: &mut HeaderMap) {
     let mut put = |name: &'static str, value: &'static str| {
         headers
             .entry(HeaderName::from_static(name))
@@ -173,7 +173,7 @@ pub(crate) fn protect(headers: &mut HeaderMap) {
 }
 
 /// The whole HTML document. Without a context (a failure before the session middleware ran) the navigation is left out.
-pub(crate) fn whole(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> Markup {
+pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> Markup {
     let theme = (locale.theme != Theme::Auto).then(|| locale.theme.name());
     html! {
         (DOCTYPE)
@@ -182,7 +182,7 @@ pub(crate) fn whole(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> 
                 meta charset="utf-8";
                 title { (page.title) " · Mesto" }
                 meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
-                meta name="description" content=(locale.say("about"));
+                meta name="description" content=(locale.t("about"));
                 meta name="theme-color" content="#f4f5f1" media="(prefers-color-scheme: light)";
                 meta name="theme-color" content="#131917" media="(prefers-color-scheme: dark)";
                 // Nothing is painted before all of the page has come: what is centred or pushed to an edge would move.
@@ -192,20 +192,20 @@ pub(crate) fn whole(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> 
                     link rel="preload" href=(assets::address("onest-cyrillic.woff2")) as="font" type="font/woff2" crossorigin;
                 }
                 link rel="stylesheet" href=(assets::address("mesto.css"));
-                @if page.place == Place::Admin { link rel="stylesheet" href=(assets::address("admin.css")); }
+                @if page.place == NavItem::Admin { link rel="stylesheet" href=(assets::address("admin.css")); }
                 link rel="icon" href="/icon.svg" type="image/svg+xml";
                 link rel="apple-touch-icon" href="/apple-touch-icon.png";
                 link rel="manifest" href="/manifest.webmanifest";
                 script type="module" src=(assets::address("app.js")) {}
                 @for name in page.scripts {
-                    script type="module" src=(assets::address(name)) blocking=[BUILDERS.contains(name).then_some("render")] {}
+                    script type="module" src=(assets::address(name)) blocking=[RENDER_BLOCKING_SCRIPTS.contains(name).then_some("render")] {}
                 }
             }
-            body data-words=(script_words(locale)) {
-                a.skip href="#main" { (locale.say("skip")) }
+            body data-words=(script_messages(locale)) {
+                a.skip href="#main" { (locale.t("skip")) }
                 (head(locale, ctx, page.place))
                 @if page.stale {
-                    p.banner.stale role="status" { (locale.say("stale")) }
+                    p.banner.stale role="status" { (locale.t("stale")) }
                 }
                 main #main .wide[page.wide] tabindex="-1" { (page.main) }
                 (foot(locale, ctx.filter(|_| !page.once)))
@@ -215,34 +215,34 @@ pub(crate) fn whole(locale: &Locale, ctx: Option<&PageContext>, page: &Page) -> 
     }
 }
 
-fn head(locale: &Locale, ctx: Option<&PageContext>, place: Place) -> Markup {
+fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem) -> Markup {
     let member = ctx.and_then(|ctx| match &ctx.visitor {
         Visitor::Member(member) => Some(member),
-        Visitor::Stranger | Visitor::Unknown(_) => None,
+        Visitor::Anonymous | Visitor::Unknown(_) => None,
     });
-    let item = |at: Place, to: &str, id: &str, picture: &str| {
+    let item = |at: NavItem, to: &str, id: &str, picture: &str| {
         html! {
             a href=(to) aria-current=[(at == place).then_some("page")] {
-                (icon(picture)) span { (locale.say(id)) }
+                (icon(picture)) span { (locale.t(id)) }
             }
         }
     };
     html! {
         header.top {
-            a.brand href="/" aria-label=(locale.say("brand-label")) { (mark()) span { "Mesto" } }
+            a.brand href="/" aria-label=(locale.t("brand-label")) { (mark()) span { "Mesto" } }
             @if ctx.is_some() {
-                nav.about aria-label=(locale.say("nav-label")) {
+                nav.about aria-label=(locale.t("nav-label")) {
                     @if let Some(member) = member {
-                        (item(Place::Find, "/find", "nav-find", "plan"))
-                        (item(Place::Bookings, "/bookings", "nav-bookings", "ticket"))
-                        (item(Place::Profile, "/profile", "nav-profile", "person"))
+                        (item(NavItem::Find, "/find", "nav-find", "plan"))
+                        (item(NavItem::Bookings, "/bookings", "nav-bookings", "ticket"))
+                        (item(NavItem::Profile, "/profile", "nav-profile", "person"))
                         @if member.caller.role != Role::Member {
-                            (item(Place::Admin, "/admin", "nav-admin", "tools"))
+                            (item(NavItem::Admin, "/admin", "nav-admin", "tools"))
                         }
                     } @else {
-                        (item(Place::Find, "/find", "nav-find", "plan"))
-                        @let back = ctx.filter(|_| place != Place::SignIn).map(PageContext::sign_in);
-                        (item(Place::SignIn, back.as_deref().unwrap_or("/sign-in"), "nav-sign-in", "key"))
+                        (item(NavItem::Find, "/find", "nav-find", "plan"))
+                        @let back = ctx.filter(|_| place != NavItem::SignIn).map(PageContext::sign_in);
+                        (item(NavItem::SignIn, back.as_deref().unwrap_or("/sign-in"), "nav-sign-in", "key"))
                     }
                 }
             }
@@ -255,33 +255,33 @@ fn foot(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
         footer.foot {
             @if let Some(ctx) = ctx {
                 form.choices method="post" action="/preferences" {
-                    (ctx.hidden())
+                    (ctx.hidden_fields())
                     input type="hidden" name="back" value=(ctx.back());
                     fieldset {
-                        legend { (locale.say("language")) }
+                        legend { (locale.t("language")) }
                         @for language in Language::ALL {
                             button name="language" value=(language.tag()) lang=(language.tag())
                                 aria-pressed=(language == locale.language) { (language.name()) }
                         }
                     }
                     fieldset {
-                        legend { (locale.say("theme")) }
+                        legend { (locale.t("theme")) }
                         @for theme in Theme::ALL {
                             button name="theme" value=(theme.name()) aria-pressed=(theme == locale.theme) {
-                                (locale.say(&format!("theme-{}", theme.name())))
+                                (locale.t(&format!("theme-{}", theme.name())))
                             }
                         }
                     }
                 }
             }
-            p { "Mesto · " (locale.say("foot")) " · " a href="/api/docs" { "API" } }
+            p { "Mesto · " (locale.t("foot")) " · " a href="/api/docs" { "API" } }
         }
     }
 }
 
 /// The messages that scripts show, as JSON.
-fn script_words(locale: &Locale) -> String {
-    let words = [
+fn script_messages(locale: &Locale) -> String {
+    let messages = [
         "js-sending",
         "js-no-answer",
         "js-no-leader",
@@ -293,13 +293,9 @@ fn script_words(locale: &Locale) -> String {
         "js-live",
         "js-not-live",
     ];
-    let words = words.map(|id| {
-        (
-            id.trim_start_matches("js-").to_owned(),
-            locale.say(id).into(),
-        )
-    });
-    serde_json::Value::Object(words.into_iter().collect()).to_string()
+    let messages =
+        messages.map(|id| (id.trim_start_matches("js-").to_owned(), locale.t(id).into()));
+    serde_json::Value::Object(messages.into_iter().collect()).to_string()
 }
 
 /// The sign of Mesto: a place marked on a plan.

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nobody_is_sent_to_another_host() {
+    fn redirects_to_other_hosts_are_refused() {
         for good in ["/", "/spaces/nevsky?date=2026-03-02&from=10%3A00"] {
             assert_eq!(own(good), Some(good));
         }

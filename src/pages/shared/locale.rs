@@ -149,12 +149,12 @@ impl Locale {
         let html = accept
             .and_then(|value| value.to_str().ok())
             .is_some_and(|text| text.contains("text/html"));
-        (html && !is_for_programs(parts.uri.path())).then(|| Self::of(&parts.headers, &parts.uri))
+        (html && !is_api_path(parts.uri.path())).then(|| Self::of(&parts.headers, &parts.uri))
     }
 }
 
 /// Whether a path is the API's, or a probe's.
-pub(crate) fn is_for_programs(path: &str) -> bool {
+pub(crate) fn is_api_path(path: &str) -> bool {
     path == "/api" || path.starts_with("/api/") || matches!(path, "/livez" | "/readyz" | "/metrics")
 }
 

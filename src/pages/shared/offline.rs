@@ -4,20 +4,20 @@ use maud::html;
 
 use super::{
     context::PageContext,
-    layout::{Page, Place},
+    layout::{NavItem, Page},
 };
-use crate::Shown;
+use crate::PageResult;
 
-pub(crate) async fn show(ctx: PageContext) -> Shown {
+pub(crate) async fn show(ctx: PageContext) -> PageResult {
     let locale = &ctx.locale;
     // It stands in for others, and nobody means to come back to it.
-    ctx.came_from("/");
+    ctx.set_return_page("/");
     let main = html! {
         section.trouble data-offline {
-            h1 { (locale.say("offline-title")) }
-            p.lead { (locale.say("offline-why")) }
-            div.actions { a.button.main href="" { (locale.say("again")) } }
+            h1 { (locale.t("offline-title")) }
+            p.lead { (locale.t("offline-why")) }
+            div.actions { a.button.main href="" { (locale.t("again")) } }
         }
     };
-    Ok(Page::new(locale.say("offline-title"), Place::Elsewhere, main).show(&ctx))
+    Ok(Page::new(locale.t("offline-title"), NavItem::Elsewhere, main).show(&ctx))
 }

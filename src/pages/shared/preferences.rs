@@ -3,14 +3,14 @@
 use super::{
     context::PageContext,
     form::Form,
-    layout::go,
+    layout::redirect,
     links,
     locale::{LANGUAGE_COOKIE, Language, THEME_COOKIE, Theme},
 };
-use crate::Shown;
+use crate::PageResult;
 
 /// Remembers a choice and goes back.
-pub(crate) async fn choose(ctx: PageContext, form: Form) -> Shown {
+pub(crate) async fn choose(ctx: PageContext, form: Form) -> PageResult {
     let mut cookies = Vec::new();
     if let Some(language) = Language::parse(&form.text("language")) {
         cookies.push(ctx.remember(LANGUAGE_COOKIE, language.tag()));
@@ -19,5 +19,5 @@ pub(crate) async fn choose(ctx: PageContext, form: Form) -> Shown {
         cookies.push(ctx.remember(THEME_COOKIE, theme.name()));
     }
     let back = form.text("back");
-    Ok(go(links::own(&back).unwrap_or("/"), cookies))
+    Ok(redirect(links::own(&back).unwrap_or("/"), cookies))
 }

@@ -29,7 +29,7 @@ use super::{
     calls::write,
     context::{Member, PageContext, Visitor},
     cookies, csrf, dates, layout,
-    locale::{Locale, is_for_programs},
+    locale::{Locale, is_api_path},
 };
 
 const ACCESS_COOKIE: &str = "mesto_access";
@@ -38,19 +38,19 @@ const REFRESH_COOKIE: &str = "mesto_refresh";
 impl PageContext {
     /// Cookies that open the session in this browser.
     #[must_use]
-    pub fn open(&self, session: &SignedIn) -> Vec<HeaderValue> {
-        open(&self.app, session, self.secure)
+    pub fn session_cookies(&self, session: &SignedIn) -> Vec<HeaderValue> {
+        session_cookies(&self.app, session, self.secure)
     }
 
     /// Rotates the session's tokens so that a copy of this browser's cookies cannot follow. Until now both would have continued
     /// the session alike, unnoticed; from here on the copy is a reused token, which closes the session.
-    pub(crate) async fn part_ways(&self, key: Option<&IdempotencyKey>) -> Vec<HeaderValue> {
+    pub(crate) async fn rotate_session(&self, key: Option<&IdempotencyKey>) -> Vec<HeaderValue> {
         let Some(token) = &self.refresh_token else {
             return Vec::new();
         };
-        let ask = || self.service().refresh(&self.context, key, token);
-        match write(ask).await.0 {
-            Ok(session) => self.open(&session.value),
+        let call = || self.service().refresh(&self.context, key, token);
+        match write(call).await.0 {
+            Ok(session) => self.session_cookies(&session.value),
             Err(failure) => {
                 tracing::warn!(?failure, "a browser's session could not be renewed");
                 Vec::new()
@@ -60,8 +60,8 @@ impl PageContext {
 
     /// Cookies that close it.
     #[must_use]
-    pub fn close(&self) -> Vec<HeaderValue> {
-        close(self.secure)
+    pub fn sign_out_cookies(&self) -> Vec<HeaderValue> {
+        sign_out_cookies(self.secure)
     }
 }
 
@@ -71,20 +71,20 @@ pub(crate) async fn middleware(
     request: Request,
     next: Next,
 ) -> Response<Body> {
-    if is_for_programs(request.uri().path()) {
+    if is_api_path(request.uri().path()) {
         return next.run(request).await;
     }
     let (mut parts, body) = request.into_parts();
     let context = context_of(&parts.extensions);
     let secure = cookies::is_secure(&parts.headers, secure_cookies);
-    let mut lines = Vec::new();
-    let form_secret = csrf::form_secret(&app, &parts.headers, secure, &mut lines);
-    let (visitor, refresh_token) = visit(
+    let mut set_cookies = Vec::new();
+    let csrf_secret = csrf::csrf_secret(&app, &parts.headers, secure, &mut set_cookies);
+    let (visitor, refresh_token) = authenticate(
         &app,
         &context,
         &parts.headers,
-        (&form_secret, secure),
-        &mut lines,
+        (&csrf_secret, secure),
+        &mut set_cookies,
     )
     .await;
     if let (Visitor::Member(member), Some(principal)) =
@@ -105,7 +105,7 @@ pub(crate) async fn middleware(
         context,
         app,
         refresh_token,
-        form_secret,
+        csrf_secret,
         secure,
         is_read: is_read(&parts.method),
         form_page: Arc::default(),
@@ -122,19 +122,19 @@ pub(crate) async fn middleware(
         .cloned()
         .collect();
     headers.remove(header::SET_COOKIE);
-    for line in lines.into_iter().chain(theirs) {
+    for line in set_cookies.into_iter().chain(theirs) {
         headers.append(header::SET_COOKIE, line);
     }
-    layout::protect(headers);
+    layout::set_security_headers(headers);
     response
 }
 
-async fn visit(
+async fn authenticate(
     app: &App,
     context: &Context,
     headers: &HeaderMap,
-    (form_secret, secure): (&[u8; 32], bool),
-    lines: &mut Vec<HeaderValue>,
+    (csrf_secret, secure): (&[u8; 32], bool),
+    set_cookies: &mut Vec<HeaderValue>,
 ) -> (Visitor, Option<Arc<str>>) {
     let service = app.service();
     let sent = |name| cookies::get(headers, name, secure).filter(|token| !token.is_empty());
@@ -150,13 +150,13 @@ async fn visit(
         }
     }
     let Some(token) = refresh_token else {
-        return (Visitor::Stranger, None);
+        return (Visitor::Anonymous, None);
     };
-    let key = blake3::keyed_hash(form_secret, b"refresh").to_hex();
+    let key = blake3::keyed_hash(csrf_secret, b"refresh").to_hex();
     let key = IdempotencyKey::parse(&key);
     match service.refresh(context, key.as_ref(), token).await {
         Ok(session) => {
-            lines.extend(open(app, &session.value, secure));
+            set_cookies.extend(session_cookies(app, &session.value, secure));
             let authenticated = service.authenticate(session.value.access_token.reveal());
             let visitor = match authenticated.await {
                 Ok(caller) => member(app, caller).await,
@@ -166,8 +166,8 @@ async fn visit(
             (visitor, Some(Arc::from(refresh_token)))
         }
         Err(failure) if is_over(&failure) => {
-            lines.extend(close(secure));
-            (Visitor::Stranger, None)
+            set_cookies.extend(sign_out_cookies(secure));
+            (Visitor::Anonymous, None)
         }
         Err(failure) => (Visitor::Unknown(failure), None),
     }
@@ -189,8 +189,8 @@ fn is_over(failure: &Failure) -> bool {
 async fn member(app: &App, caller: Caller) -> Visitor {
     let local = Consistency::LOCAL;
     match app.service().me(&caller, local).await {
-        Ok(seen) => {
-            let user = seen.value;
+        Ok(indexed) => {
+            let user = indexed.value;
             let name = user.display_name.map(String::from);
             let name = name.or_else(|| user.email.map(String::from));
             Visitor::Member(Member {
@@ -198,12 +198,12 @@ async fn member(app: &App, caller: Caller) -> Visitor {
                 name: name.unwrap_or_default(),
             })
         }
-        Err(Failure::Unauthenticated) => Visitor::Stranger,
+        Err(Failure::Unauthenticated) => Visitor::Anonymous,
         Err(failure) => Visitor::Unknown(failure),
     }
 }
 
-fn open(app: &App, session: &SignedIn, secure: bool) -> Vec<HeaderValue> {
+fn session_cookies(app: &App, session: &SignedIn, secure: bool) -> Vec<HeaderValue> {
     // Both are kept as long as the session can be continued: an access token that has expired costs one look.
     let life_s = app.service().limits().refresh_token_s;
     let (access, refresh) = (
@@ -216,7 +216,7 @@ fn open(app: &App, session: &SignedIn, secure: bool) -> Vec<HeaderValue> {
     ]
 }
 
-fn close(secure: bool) -> Vec<HeaderValue> {
+fn sign_out_cookies(secure: bool) -> Vec<HeaderValue> {
     vec![
         cookies::forget(ACCESS_COOKIE, secure),
         cookies::forget(REFRESH_COOKIE, secure),

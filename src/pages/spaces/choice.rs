@@ -15,7 +15,7 @@ use mesto_service::spaces::{
     schedule::Slot,
 };
 
-use crate::shared::{dates, ignored_parameters::Unknown, links, locale::Locale};
+use crate::shared::{dates, ignored_parameters::IgnoredParams, links, locale::Locale};
 
 /// How many slots are offered where no time is asked for: half a day at a desk.
 const SLOTS_OFFERED: usize = 4;
@@ -24,7 +24,7 @@ const FEATURES_MAX: usize = mesto_service::limits::FILTER_FEATURES_MAX;
 
 /// How a day is shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) enum Shape {
+pub(crate) enum ViewMode {
     /// On the floor plan, for one time.
     #[default]
     Plan,
@@ -34,7 +34,7 @@ pub(crate) enum Shape {
     Timeline,
 }
 
-impl Shape {
+impl ViewMode {
     pub(crate) const ALL: [Self; 3] = [Self::Plan, Self::Table, Self::Timeline];
 
     /// The name in URLs.
@@ -50,7 +50,7 @@ impl Shape {
 
 /// The parsed query string. A missing or invalid parameter is `None`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Ask {
+pub(crate) struct DayParams {
     /// Which local date.
     pub date: Option<LocalDate>,
     /// From which local minute.
@@ -63,58 +63,60 @@ pub(crate) struct Ask {
     pub zone: Option<String>,
     /// Which features a desk must have.
     pub features: Vec<String>,
-    pub shape: Shape,
+    pub shape: ViewMode,
     /// The booking that is to be moved.
     pub moving: Option<BookingId>,
     /// Parameters that were not understood.
-    pub unknown: Unknown,
+    pub ignored: IgnoredParams,
 }
 
-impl Ask {
+impl DayParams {
     /// What a URL asks for.
     #[must_use]
     pub(crate) fn parse(query: &str) -> Self {
-        let mut ask = Self::default();
+        let mut params = Self::default();
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             let text = || (!value.is_empty() && value.len() <= 64).then(|| value.to_string());
             match &*name {
-                "date" => ask.date = ask.unknown.known("date", &value, value.parse().ok()),
-                "from" => ask.from = ask.unknown.known("from", &value, parse_minute(&value)),
-                "to" => ask.to = ask.unknown.known("to", &value, parse_minute(&value)),
-                "hall" => ask.hall = text(),
-                "zone" => ask.zone = text(),
-                "feature" if ask.features.len() < FEATURES_MAX => ask.features.extend(text()),
+                "date" => params.date = params.ignored.known("date", &value, value.parse().ok()),
+                "from" => params.from = params.ignored.known("from", &value, parse_minute(&value)),
+                "to" => params.to = params.ignored.known("to", &value, parse_minute(&value)),
+                "hall" => params.hall = text(),
+                "zone" => params.zone = text(),
+                "feature" if params.features.len() < FEATURES_MAX => params.features.extend(text()),
                 "view" => {
-                    let known = Shape::ALL.into_iter().find(|shape| shape.name() == value);
-                    let known = ask.unknown.known("shapes", &value, known);
-                    ask.shape = known.unwrap_or_default();
+                    let known = ViewMode::ALL
+                        .into_iter()
+                        .find(|shape| shape.name() == value);
+                    let known = params.ignored.known("shapes", &value, known);
+                    params.shape = known.unwrap_or_default();
                 }
-                "moving" => ask.moving = value.parse().ok(),
+                "moving" => params.moving = value.parse().ok(),
                 _ => {}
             }
         }
-        ask
+        params
     }
 
     /// Drops the filters that this day and the shown hall do not have, and notes them for the reader.
     #[must_use]
     pub(crate) fn fitted(mut self, day: &Day, hall: Option<&Hall>) -> Self {
-        let unknown = &mut self.unknown;
+        let ignored = &mut self.ignored;
         let shown = hall.map(|hall| hall.id.to_string());
         self.hall = self.hall.filter(|wanted| {
             let known = shown.as_ref().filter(|shown| *shown == wanted);
-            unknown.known("halls", wanted, known).is_some()
+            ignored.known("halls", wanted, known).is_some()
         });
         self.zone = self.zone.filter(|wanted| {
             let mut zones = hall.into_iter().flat_map(|hall| &hall.zones);
             let known = zones.find(|zone| zone.id.to_string() == *wanted);
-            unknown.known("zone", wanted, known).is_some()
+            ignored.known("zone", wanted, known).is_some()
         });
         self.features.retain(|wanted| {
             let here = |desk: &&Desk| hall.is_some_and(|hall| hall.id == desk.hall);
             let mut desks = day.desks.iter().map(|(desk, _)| desk).filter(here);
             let has = |desk: &Desk| desk.features.iter().any(|own| own.as_str() == wanted);
-            unknown
+            ignored
                 .known("features", wanted, desks.find(|desk| has(desk)))
                 .is_some()
         });
@@ -127,12 +129,12 @@ impl Ask {
             ends.any(|ends| end_minute(day, ends) == *minute)
         };
         let from = self.from.filter(|minute| {
-            unknown
+            ignored
                 .known("from", &clock(*minute), begins(minute).then_some(()))
                 .is_some()
         });
         let to = self.to.filter(|minute| {
-            unknown
+            ignored
                 .known("to", &clock(*minute), ends(minute).then_some(()))
                 .is_some()
         });
@@ -141,7 +143,7 @@ impl Ask {
 
     /// What is asked for where a time is known by both its ends.
     #[must_use]
-    pub(crate) fn at(time: Chosen, zone: &TimeZoneName) -> Self {
+    pub(crate) fn at(time: TimeRange, zone: &TimeZoneName) -> Self {
         Self {
             date: Some(dates::local_date(time.from, zone)),
             from: Some(dates::local_minute(time.from, zone)),
@@ -170,7 +172,7 @@ impl Ask {
         pairs.extend(self.zone.clone().map(|zone| ("zone", zone)));
         pairs.extend(self.features.iter().map(|one| ("feature", one.clone())));
         pairs.extend(self.moving.map(|id| ("moving", id.to_string())));
-        if self.shape != Shape::default() {
+        if self.shape != ViewMode::default() {
             pairs.push(("view", self.shape.name().to_owned()));
         }
         links::with_query(path, pairs)
@@ -201,7 +203,7 @@ pub(crate) enum DeskState {
     /// The time is over.
     Over,
     /// Not open then.
-    Shut,
+    Closed,
 }
 
 impl DeskState {
@@ -216,14 +218,14 @@ impl DeskState {
             Self::Taken => "taken",
             Self::Blocked => "blocked",
             Self::Over => "over",
-            Self::Shut => "shut",
+            Self::Closed => "shut",
         }
     }
 }
 
 /// A cell in one letter, for the script that keeps the plan live.
 #[must_use]
-pub(crate) const fn cell_letter(cell: Cell) -> char {
+pub(crate) const fn cell_code(cell: Cell) -> char {
     match cell {
         Cell::Free => 'f',
         Cell::Mine(_) => 'm',
@@ -236,17 +238,17 @@ pub(crate) const fn cell_letter(cell: Cell) -> char {
 
 /// The time that is wanted on a day.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Chosen {
+pub(crate) struct TimeRange {
     pub from: Instant,
     pub to: Instant,
 }
 
-impl Chosen {
+impl TimeRange {
     /// The time that is asked for, or the next that is likely to be wanted. None where the day has no slots.
     #[must_use]
-    pub(crate) fn of(ask: &Ask, day: &Day) -> Option<Self> {
+    pub(crate) fn of(params: &DayParams, day: &Day) -> Option<Self> {
         let open = |slot: &&Slot| day.is_bookable(slot);
-        let asked = ask
+        let asked = params
             .from
             .and_then(|minute| day.slots.iter().find(|slot| slot.local_minute == minute));
         let first = asked
@@ -257,7 +259,7 @@ impl Chosen {
             let ends = day.slots.iter().map(|slot| slot.interval.ends());
             ends.filter(|ends| *ends > from)
         };
-        let asked = ask
+        let asked = params
             .to
             .and_then(|minute| ends().find(|ends| end_minute(day, *ends) == minute));
         let to = asked.unwrap_or_else(|| offered_end(day, from));
@@ -303,7 +305,7 @@ impl Chosen {
         } else if any(|cell| cell == Cell::Over) {
             DeskState::Over
         } else {
-            DeskState::Shut
+            DeskState::Closed
         }
     }
 
@@ -423,33 +425,34 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_that_makes_no_sense_asks_for_nothing() {
-        let ask = Ask::parse("date=2026-13-45&from=25:00&to=x&view=cube&moving=42&hall=&unknown=1");
-        let asked = Ask {
-            unknown: Unknown::default(),
-            ..ask.clone()
+    fn invalid_parameters_are_ignored_and_noted() {
+        let params =
+            DayParams::parse("date=2026-13-45&from=25:00&to=x&view=cube&moving=42&hall=&unknown=1");
+        let asked = DayParams {
+            ignored: IgnoredParams::default(),
+            ..params.clone()
         };
-        assert_eq!(asked, Ask::default());
-        let mut told = Unknown::default();
+        assert_eq!(asked, DayParams::default());
+        let mut expected = IgnoredParams::default();
         for (label, value) in [
             ("date", "2026-13-45"),
             ("from", "25:00"),
             ("to", "x"),
             ("shapes", "cube"),
         ] {
-            told.note(label, value);
+            expected.note(label, value);
         }
-        assert_eq!(ask.unknown, told);
+        assert_eq!(params.ignored, expected);
     }
 
     #[test]
-    fn what_was_asked_for_is_in_the_address_again() {
+    fn parameters_round_trip_through_the_url() {
         let query = "date=2026-03-03&from=10%3A00&to=24%3A00&hall=hal_1&zone=zon_1&feature=lamp&feature=monitor&view=table";
-        let ask = Ask::parse(query);
+        let params = DayParams::parse(query);
         assert_eq!(
-            ask.link("/spaces/nevsky"),
+            params.link("/spaces/nevsky"),
             format!("/spaces/nevsky?{query}")
         );
-        assert_eq!(ask.to, Some(24 * 60));
+        assert_eq!(params.to, Some(24 * 60));
     }
 }

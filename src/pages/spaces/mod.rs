@@ -20,9 +20,9 @@ use axum::{
 use maud::{Markup, html};
 use serde_json::json;
 
-pub(super) use self::choice::{Ask, Chosen, DeskState, Shape, cell_letter};
-pub(super) use self::plan::{Drawing, Spot, draw};
-pub(super) use self::when::{When, another_desk, when};
+pub(super) use self::choice::{DayParams, DeskState, TimeRange, ViewMode, cell_code};
+pub(super) use self::plan::{Drawing, DrawnDesk, draw};
+pub(super) use self::when::{SelectedTime, another_desk, when};
 use mesto_booking::{
     Interval,
     ids::{BookingId, ZoneId},
@@ -36,13 +36,13 @@ use mesto_service::{
 };
 
 use crate::{
-    Shown, Stop,
+    PageError, PageResult,
     bookings::is_anothers,
     shared::{
         calls::{Read, all_spaces, read},
         context::PageContext,
         dates, i18n,
-        layout::{Page, Place, go, icon},
+        layout::{NavItem, Page, icon, redirect},
         links,
     },
 };
@@ -51,24 +51,27 @@ use crate::{
 pub(super) struct View<'a> {
     pub(super) ctx: &'a PageContext,
     pub(super) day: &'a Day,
-    pub(super) ask: &'a Ask,
+    pub(super) params: &'a DayParams,
     /// The time that is wanted; none where the space is not open that day.
-    pub(super) chosen: Option<Chosen>,
+    pub(super) chosen: Option<TimeRange>,
     /// The booking that is to be moved.
     pub(super) moving: Option<&'a Placed>,
 }
 
 /// The first space there is: with one space, which is usual, nobody should have to choose.
-pub(super) async fn anywhere(ctx: PageContext) -> Shown {
+pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
     let read = all_spaces(&ctx).await?;
-    let spaces = read.seen.value;
+    let spaces = read.indexed.value;
     if let [only] = spaces.as_slice() {
-        return Ok(go(&format!("/spaces/{}", only.details.slug), Vec::new()));
+        return Ok(redirect(
+            &format!("/spaces/{}", only.details.slug),
+            Vec::new(),
+        ));
     }
     let locale = &ctx.locale;
     let main = html! {
-        h1 { (locale.say("find-title")) }
-        @if spaces.is_empty() { p.lead { (locale.say("no-spaces")) } }
+        h1 { (locale.t("find-title")) }
+        @if spaces.is_empty() { p.lead { (locale.t("no-spaces")) } }
         ul.spaces {
             @for space in &spaces {
                 li { a.card.link href={ "/spaces/" (space.details.slug) } {
@@ -78,40 +81,44 @@ pub(super) async fn anywhere(ctx: PageContext) -> Shown {
             }
         }
     };
-    let page = Page::new(locale.say("find-title"), Place::Find, main);
-    Ok(page.seen(read.seen.index, read.stale).show(&ctx))
+    let page = Page::new(locale.t("find-title"), NavItem::Find, main);
+    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
 /// A day of a space as it was asked for: what the page shows, and what keeps it live.
 struct Found {
     read: Read<Day>,
-    ask: Ask,
+    params: DayParams,
     moving: Option<Placed>,
 }
 
-async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Stop> {
-    let ask = Ask::parse(query);
-    let moving = moving(ctx, &ask).await?;
-    let which = ask.date.map_or(Which::Next, Which::On);
+async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, PageError> {
+    let params = DayParams::parse(query);
+    let moving = moving(ctx, &params).await?;
+    let which = params.date.map_or(Which::Next, Which::On);
     let read = read(|consistency| {
         let service = ctx.service();
-        service.day(ctx.caller(), consistency, space, which, ask.moving)
+        service.day(ctx.caller(), consistency, space, which, params.moving)
     })
     .await?;
-    let day = &read.seen.value;
-    let hall = hall_of(day, &ask, moving.as_ref());
-    let ask = ask.fitted(day, hall);
-    Ok(Found { read, ask, moving })
+    let day = &read.indexed.value;
+    let hall = hall_of(day, &params, moving.as_ref());
+    let params = params.fitted(day, hall);
+    Ok(Found {
+        read,
+        params,
+        moving,
+    })
 }
 
 impl Found {
     fn view<'a>(&'a self, ctx: &'a PageContext) -> View<'a> {
-        let day = &self.read.seen.value;
+        let day = &self.read.indexed.value;
         View {
             ctx,
             day,
-            ask: &self.ask,
-            chosen: Chosen::of(&self.ask, day),
+            params: &self.params,
+            chosen: TimeRange::of(&self.params, day),
             moving: self.moving.as_ref(),
         }
     }
@@ -121,23 +128,23 @@ pub(super) async fn show(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
     let (read, view) = (&found.read, found.view(&ctx));
     let title = format!(
         "{} · {}",
-        ctx.locale.say("find-title"),
+        ctx.locale.t("find-title"),
         view.day.space.details.name
     );
-    let scripts: &[&str] = match view.ask.shape {
-        Shape::Plan | Shape::Table => &["plan.js"],
-        Shape::Timeline => &["timeline.js"],
+    let scripts: &[&str] = match view.params.shape {
+        ViewMode::Plan | ViewMode::Table => &["plan.js"],
+        ViewMode::Timeline => &["timeline.js"],
     };
-    let page = Page::new(title, Place::Find, view.main(read.seen.index));
+    let page = Page::new(title, NavItem::Find, view.main(read.indexed.index));
     Ok(page
         .scripts(scripts)
         .wide()
-        .seen(read.seen.index, read.stale)
+        .at_index(read.indexed.index, read.stale)
         .show(&ctx))
 }
 
@@ -146,24 +153,24 @@ pub(super) async fn day(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
-) -> Shown {
+) -> PageResult {
     let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
     let (read, view) = (&found.read, found.view(&ctx));
     let desks: serde_json::Map<_, _> = view
         .desks()
         .map(|(desk, cells)| {
             let state = view.state(desk, cells);
-            let letters: String = cells.iter().map(|cell| cell_letter(*cell)).collect();
-            let said = json!({
-                "state": state.name(), "said": view.describe(desk, cells), "word": view.state_word(state),
-                "cells": letters, "link": view.book_link(desk, cells), "when": view.to_be_had(cells),
+            let codes: String = cells.iter().map(|cell| cell_code(*cell)).collect();
+            let description = json!({
+                "state": state.name(), "said": view.describe(desk, cells), "word": view.state_label(state),
+                "cells": codes, "link": view.book_link(desk, cells), "when": view.bookable_span(cells),
                 "times": view.free_times(cells), "why": view.why_blocked(desk, state),
             });
-            (desk.id.to_string(), said)
+            (desk.id.to_string(), description)
         })
         .collect();
     let body = json!({
-        "index": read.seen.index, "stale": read.stale, "summary": view.summary(), "desks": desks,
+        "index": read.indexed.index, "stale": read.stale, "summary": view.summary(), "desks": desks,
         "from": view.chosen.map(|chosen| links::instant(chosen.from)),
         "to": view.chosen.map(|chosen| links::instant(chosen.to)),
         "when": view.chosen.map(|chosen| chosen.span(&ctx.locale, view.day)),
@@ -171,21 +178,21 @@ pub(super) async fn day(
     Ok(Json(body).into_response())
 }
 
-async fn moving(ctx: &PageContext, ask: &Ask) -> Result<Option<Placed>, crate::Stop> {
-    let Some(booking) = ask.moving else {
+async fn moving(ctx: &PageContext, params: &DayParams) -> Result<Option<Placed>, crate::PageError> {
+    let Some(booking) = params.moving else {
         return Ok(None);
     };
     let caller = &ctx.member()?.caller;
     let read = read(|consistency| ctx.service().placed_booking(caller, consistency, booking));
     match read.await {
-        Ok(read) => Ok(Some(read.seen.value)),
+        Ok(read) => Ok(Some(read.indexed.value)),
         Err(failure) => Err(failure.into()),
     }
 }
 
 /// The hall that is wanted, or that of the booking that is to be moved, or the first.
-fn hall_of<'a>(day: &'a Day, ask: &Ask, moving: Option<&Placed>) -> Option<&'a Hall> {
-    let wanted = ask.hall.as_deref();
+fn hall_of<'a>(day: &'a Day, params: &DayParams, moving: Option<&Placed>) -> Option<&'a Hall> {
+    let wanted = params.hall.as_deref();
     let mut halls = day.halls.iter();
     let named = halls.find(|hall| Some(hall.id.to_string().as_str()) == wanted);
     let own = moving.and_then(|moving| day.halls.iter().find(|hall| hall.id == moving.hall.id));
@@ -195,7 +202,7 @@ fn hall_of<'a>(day: &'a Day, ask: &Ask, moving: Option<&Placed>) -> Option<&'a H
 impl<'a> View<'a> {
     /// The hall that is wanted, or the first.
     pub(super) fn hall(&self) -> Option<&'a Hall> {
-        hall_of(self.day, self.ask, self.moving)
+        hall_of(self.day, self.params, self.moving)
     }
 
     /// The desks of that hall with their cells.
@@ -210,9 +217,9 @@ impl<'a> View<'a> {
     /// Whether a desk passes the filter.
     pub(super) fn fits(&self, desk: &Desk) -> bool {
         let zone = desk.zone.map(|zone| zone.to_string());
-        let in_zone = self.ask.zone.is_none() || self.ask.zone == zone;
+        let in_zone = self.params.zone.is_none() || self.params.zone == zone;
         let has = |feature: &String| desk.features.iter().any(|own| own.as_str() == feature);
-        in_zone && self.ask.features.iter().all(has)
+        in_zone && self.params.features.iter().all(has)
     }
 
     /// Whether it is somebody else's booking that is to be moved.
@@ -224,7 +231,7 @@ impl<'a> View<'a> {
     /// What a desk is for the chosen time. That of the booking that is to be moved can be had, and is its holder's all the same.
     pub(super) fn state(&self, desk: &Desk, cells: &[Cell]) -> DeskState {
         let Some(chosen) = self.chosen else {
-            return DeskState::Shut;
+            return DeskState::Closed;
         };
         let is_present = self.moving.is_some_and(|moving| {
             let own = moving.shown.details.booking.interval;
@@ -239,13 +246,13 @@ impl<'a> View<'a> {
         }
     }
 
-    pub(super) fn state_word(&self, state: DeskState) -> String {
+    pub(super) fn state_label(&self, state: DeskState) -> String {
         let name = match state {
-            DeskState::Shut if self.day.opens.is_some() => "early",
+            DeskState::Closed if self.day.opens.is_some() => "early",
             DeskState::Present => "present",
             state => state.name(),
         };
-        self.ctx.locale.say(&format!("state-{name}"))
+        self.ctx.locale.t(&format!("state-{name}"))
     }
 
     /// Why a desk is blocked at the chosen time, if it is and that is known.
@@ -261,14 +268,14 @@ impl<'a> View<'a> {
         let from = dates::local_date(day.opens?, &day.space.details.time_zone);
         let days = dates::days_between(from, day.date)?;
         let date = locale.date(from);
-        Some(locale.say_with("not-yet", &[("count", days.into()), ("date", date.into())]))
+        Some(locale.t_with("not-yet", &[("count", days.into()), ("date", date.into())]))
     }
 
     /// A desk in a sentence, for those who do not see the plan.
     pub(super) fn describe(&self, desk: &Desk, cells: &[Cell]) -> String {
         let state = self.state(desk, cells);
         let why = self.why_blocked(desk, state);
-        let state = self.state_word(state);
+        let state = self.state_label(state);
         let zone = self.zone_name(desk.zone).map(|name| format!(" · {name}"));
         let features = features(self.ctx, &desk.features).join(", ");
         let features = if features.is_empty() {
@@ -299,13 +306,13 @@ impl<'a> View<'a> {
             ("starts_at", links::instant(part.starts())),
             ("ends_at", links::instant(part.ends())),
         ];
-        pairs.extend(self.ask.moving.map(|id| ("moving", id.to_string())));
+        pairs.extend(self.params.moving.map(|id| ("moving", id.to_string())));
         let path = format!("/spaces/{}/book", self.day.space.details.slug);
         Some(links::with_query(&path, pairs))
     }
 
     /// From when to when that link books it, by the clock.
-    pub(super) fn to_be_had(&self, cells: &[Cell]) -> Option<String> {
+    pub(super) fn bookable_span(&self, cells: &[Cell]) -> Option<String> {
         let part = self.chosen?.free_part(self.day, cells)?;
         let zone = &self.day.space.details.time_zone;
         Some(self.ctx.locale.span(part, zone))
@@ -329,7 +336,7 @@ impl<'a> View<'a> {
             .iter()
             .filter(|(desk, cells)| self.state(desk, cells) == DeskState::Free)
             .count();
-        self.ctx.locale.say_with(
+        self.ctx.locale.t_with(
             "find-summary",
             &[("free", free.into()), ("all", fitting.len().into())],
         )
@@ -346,26 +353,26 @@ impl<'a> View<'a> {
             @if let Some(moving) = self.moving { (self.moving_banner(moving)) }
             div.find data-space=(self.day.space.details.slug) data-index=(index) data-path=(self.path()) {
                 div.find-head {
-                    h1 { (locale.say("find-title")) " " small { (name) } }
+                    h1 { (locale.t("find-title")) " " small { (name) } }
                     (self.days())
                 }
                 (self.filter())
-                (self.ask.unknown.show(locale))
-                @if let (Some(said), Some(_)) = (self.not_yet(), self.chosen) { p.alert { (said) } }
+                (self.params.ignored.show(locale))
+                @if let (Some(description), Some(_)) = (self.not_yet(), self.chosen) { p.alert { (description) } }
                 @if self.chosen.is_none() {
-                    (self.shut())
+                    (self.closed_notice())
                 } @else {
                     div.find-bar {
                         (self.halls())
                         p.summary #summary role="status" { (self.summary()) }
                         (self.shapes())
                     }
-                    @match self.ask.shape {
-                        Shape::Plan => (plan::show(self)),
-                        Shape::Table => (table::show(self)),
-                        Shape::Timeline => (timeline::show(self)),
+                    @match self.params.shape {
+                        ViewMode::Plan => (plan::show(self)),
+                        ViewMode::Table => (table::show(self)),
+                        ViewMode::Timeline => (timeline::show(self)),
                     }
-                    (self.ways())
+                    (self.other_actions())
                 }
             }
         }
@@ -384,10 +391,10 @@ impl<'a> View<'a> {
         };
         html! {
             div.banner.moving {
-                p { (locale.say_with(id, &[
+                p { (locale.t_with(id, &[
                     ("desk", moving.desk.label.to_string().into()), ("date", date.into()), ("time", when.into()),
                 ])) }
-                a.button.small href={ "/bookings/" (booking.id) } { (locale.say("moving-leave")) }
+                a.button.small href={ "/bookings/" (booking.id) } { (locale.t("moving-leave")) }
             }
         }
     }
@@ -400,7 +407,7 @@ impl<'a> View<'a> {
                 .filter(|date| *date >= day.today && *date <= day.last);
             html! {
                 @match to {
-                    Some(date) => a.step rel="nofollow" data-own="date" href=(self.ask.on(date).link(&self.path())) aria-label=(locale.say(id)) { (icon(picture)) },
+                    Some(date) => a.step rel="nofollow" data-own="date" href=(self.params.on(date).link(&self.path())) aria-label=(locale.t(id)) { (icon(picture)) },
                     None => span.step.off { (icon(picture)) },
                 }
             }
@@ -421,7 +428,7 @@ impl<'a> View<'a> {
     }
 
     fn filter(&self) -> Markup {
-        let (locale, day, ask) = (&self.ctx.locale, self.day, self.ask);
+        let (locale, day, params) = (&self.ctx.locale, self.day, self.params);
         let zones: Vec<&Zone> = self
             .hall()
             .map(|hall| hall.zones.iter().collect())
@@ -429,33 +436,33 @@ impl<'a> View<'a> {
         let features: BTreeSet<&Slug> = self.desks().flat_map(|(desk, _)| &desk.features).collect();
         html! {
             form.filter #filter method="get" action=(self.path()) {
-                @if let Some(moving) = ask.moving { input type="hidden" name="moving" value=(moving); }
-                @if ask.shape != Shape::Plan { input type="hidden" name="view" value=(ask.shape.name()); }
-                @if let Some(hall) = &ask.hall { input type="hidden" name="hall" value=(hall); }
-                label.field { span { (locale.say("date")) }
+                @if let Some(moving) = params.moving { input type="hidden" name="moving" value=(moving); }
+                @if params.shape != ViewMode::Plan { input type="hidden" name="view" value=(params.shape.name()); }
+                @if let Some(hall) = &params.hall { input type="hidden" name="hall" value=(hall); }
+                label.field { span { (locale.t("date")) }
                     input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
                 (self.times())
                 @if !zones.is_empty() {
-                    label.field { span { (locale.say("zone")) }
+                    label.field { span { (locale.t("zone")) }
                         select name="zone" {
-                            option value="" { (locale.say("zone-any")) }
+                            option value="" { (locale.t("zone-any")) }
                             @for zone in zones {
-                                option value=(zone.id) selected[ask.zone.as_deref() == Some(zone.id.to_string().as_str())] { (zone.name) }
+                                option value=(zone.id) selected[params.zone.as_deref() == Some(zone.id.to_string().as_str())] { (zone.name) }
                             }
                         }
                     }
                 }
                 @if !features.is_empty() {
-                    fieldset.chips { legend { (locale.say("features")) }
+                    fieldset.chips { legend { (locale.t("features")) }
                         @for feature in features {
                             label.chip {
-                                input type="checkbox" name="feature" value=(feature) checked[ask.features.contains(&feature.to_string())];
+                                input type="checkbox" name="feature" value=(feature) checked[params.features.contains(&feature.to_string())];
                                 span { (icon(feature.as_str())) (feature_name(self.ctx, feature)) }
                             }
                         }
                     }
                 }
-                button.show { (locale.say("show")) }
+                button.show { (locale.t("show")) }
             }
         }
     }
@@ -472,13 +479,13 @@ impl<'a> View<'a> {
     }
 
     /// Buttons that submit the filter to the group booking and waitlist pages.
-    fn ways(&self) -> Markup {
+    fn other_actions(&self) -> Markup {
         let (locale, path) = (&self.ctx.locale, self.path());
         html! {
             @if self.moving.is_none() {
                 div.ways {
-                    button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (locale.say("together")) }
-                    button.small form="filter" formaction={ (path) "/wait" } { (icon("clock")) (locale.say("wait-title")) }
+                    button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (locale.t("together")) }
+                    button.small form="filter" formaction={ (path) "/wait" } { (icon("clock")) (locale.t("wait-title")) }
                 }
             }
         }
@@ -487,7 +494,7 @@ impl<'a> View<'a> {
     fn time(&self, name: &str, id: &str, minutes: &[u16], now: u16) -> Markup {
         let locale = &self.ctx.locale;
         html! {
-            label.field.time { span { (locale.say(id)) }
+            label.field.time { span { (locale.t(id)) }
                 select name=(name) {
                     @for minute in minutes {
                         option value=(choice::clock(*minute)) selected[*minute == now] { (locale.minute(*minute)) }
@@ -500,14 +507,14 @@ impl<'a> View<'a> {
     fn halls(&self) -> Markup {
         let here = self.hall().map(|hall| hall.id);
         let named = |hall: &Hall| {
-            let mut ask = self.ask.clone();
-            ask.hall = Some(hall.id.to_string());
-            ask.zone = None;
-            ask.link(&self.path())
+            let mut params = self.params.clone();
+            params.hall = Some(hall.id.to_string());
+            params.zone = None;
+            params.link(&self.path())
         };
         html! {
             @if self.day.halls.len() > 1 {
-                nav.tabs aria-label=(self.ctx.locale.say("halls")) {
+                nav.tabs aria-label=(self.ctx.locale.t("halls")) {
                     @for hall in &self.day.halls {
                         a href=(named(hall)) data-own="hall" aria-current=[(Some(hall.id) == here).then_some("true")] { (hall.name) }
                     }
@@ -520,17 +527,17 @@ impl<'a> View<'a> {
 
     fn shapes(&self) -> Markup {
         let locale = &self.ctx.locale;
-        let to = |shape: Shape| {
-            let mut ask = self.ask.clone();
-            ask.shape = shape;
-            ask.link(&self.path())
+        let to = |shape: ViewMode| {
+            let mut params = self.params.clone();
+            params.shape = shape;
+            params.link(&self.path())
         };
         html! {
-            nav.tabs.shapes aria-label=(locale.say("shapes")) {
-                @for shape in Shape::ALL {
-                    a href=(to(shape)) data-own="view" aria-current=[(shape == self.ask.shape).then_some("true")] {
-                        (icon(match shape { Shape::Plan => "plan", Shape::Table => "list", Shape::Timeline => "grid" }))
-                        (locale.say(&format!("shape-{}", shape.name())))
+            nav.tabs.shapes aria-label=(locale.t("shapes")) {
+                @for shape in ViewMode::ALL {
+                    a href=(to(shape)) data-own="view" aria-current=[(shape == self.params.shape).then_some("true")] {
+                        (icon(match shape { ViewMode::Plan => "plan", ViewMode::Table => "list", ViewMode::Timeline => "grid" }))
+                        (locale.t(&format!("shape-{}", shape.name())))
                     }
                 }
             }
@@ -538,21 +545,21 @@ impl<'a> View<'a> {
     }
 
     /// The space does not open on that day.
-    fn shut(&self) -> Markup {
+    fn closed_notice(&self) -> Markup {
         let locale = &self.ctx.locale;
         let reason = self.day.closure.clone().flatten().map(String::from);
-        let mut next = self.ask.clone();
+        let mut next = self.params.clone();
         next.date = None;
         html! {
             section.empty {
-                h2 { (locale.say("shut-title")) }
+                h2 { (locale.t("shut-title")) }
                 p.lead {
                     @match reason {
-                        Some(reason) => (locale.say_with("shut-because", &[("reason", reason.into())])),
-                        None => (locale.say("shut-why")),
+                        Some(reason) => (locale.t_with("shut-because", &[("reason", reason.into())])),
+                        None => (locale.t("shut-why")),
                     }
                 }
-                a.button.main href=(next.link(&self.path())) { (locale.say("shut-next")) }
+                a.button.main href=(next.link(&self.path())) { (locale.t("shut-next")) }
             }
         }
     }
@@ -561,7 +568,7 @@ impl<'a> View<'a> {
 /// What a feature is called; one that has no word of ours is called by its name.
 pub(super) fn feature_name(ctx: &PageContext, feature: &Slug) -> String {
     let id = format!("feature-{feature}");
-    i18n::say_if_known(ctx.locale.language, &id)
+    i18n::translate_if_known(ctx.locale.language, &id)
         .unwrap_or_else(|| feature.as_str().replace('-', " "))
 }
 

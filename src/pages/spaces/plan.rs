@@ -26,7 +26,7 @@ const MARGIN: i32 = 24;
 const LEAST_SCALE: f64 = 0.42;
 
 /// A desk on a drawing.
-pub(crate) struct Spot<'a> {
+pub(crate) struct DrawnDesk<'a> {
     pub(crate) desk: &'a Desk,
     pub(crate) state: DeskState,
     /// Its slots, a letter each, for the script that keeps the plan live.
@@ -36,7 +36,7 @@ pub(crate) struct Spot<'a> {
     /// For when, in words.
     pub(crate) when: Option<String>,
     /// The desk in a sentence.
-    pub(crate) said: String,
+    pub(crate) description: String,
     /// When it is free that day.
     pub(crate) times: String,
     /// Whether the filter leaves it out.
@@ -48,7 +48,7 @@ pub(crate) struct Spot<'a> {
 /// A hall to be drawn.
 pub(crate) struct Drawing<'a> {
     pub(crate) hall: &'a Hall,
-    pub(crate) spots: Vec<Spot<'a>>,
+    pub(crate) spots: Vec<DrawnDesk<'a>>,
     /// What the drawing is called.
     pub(crate) label: String,
     /// Whether desks can be chosen; else it is a picture.
@@ -58,13 +58,13 @@ pub(crate) struct Drawing<'a> {
 impl<'a> View<'a> {
     /// The hall as it is drawn.
     pub(crate) fn drawing(&self, hall: &'a Hall) -> Drawing<'a> {
-        let spots = self.desks().map(|(desk, cells)| Spot {
+        let spots = self.desks().map(|(desk, cells)| DrawnDesk {
             desk,
             state: self.state(desk, cells),
-            cells: cells.iter().map(|cell| super::cell_letter(*cell)).collect(),
+            cells: cells.iter().map(|cell| super::cell_code(*cell)).collect(),
             link: self.book_link(desk, cells),
-            when: self.to_be_had(cells),
-            said: self.describe(desk, cells),
+            when: self.bookable_span(cells),
+            description: self.describe(desk, cells),
             times: self.free_times(cells),
             dim: !self.fits(desk),
             selected: false,
@@ -75,7 +75,7 @@ impl<'a> View<'a> {
             label: self
                 .ctx
                 .locale
-                .say_with("plan-label", &[("hall", hall.name.to_string().into())]),
+                .t_with("plan-label", &[("hall", hall.name.to_string().into())]),
             live: true,
         }
     }
@@ -85,7 +85,7 @@ impl<'a> View<'a> {
 pub(super) fn show(view: &View<'_>) -> Markup {
     let locale = &view.ctx.locale;
     let Some(hall) = view.hall() else {
-        return html! { p.lead { (locale.say("no-halls")) } };
+        return html! { p.lead { (locale.t("no-halls")) } };
     };
     let slots: Vec<String> = view
         .day
@@ -96,10 +96,10 @@ pub(super) fn show(view: &View<'_>) -> Markup {
     html! {
         div.plan-and-desk {
             div.plan #plan data-slots=(slots.join("|")) { (draw(&view.drawing(hall))) }
-            aside.desk-card #desk aria-label=(locale.say("desk-card")) {
+            aside.desk-card #desk aria-label=(locale.t("desk-card")) {
                 div #desk-none {
-                    h2 { (locale.say("pick-title")) }
-                    p { (locale.say("pick-why")) }
+                    h2 { (locale.t("pick-title")) }
+                    p { (locale.t("pick-why")) }
                     (legend(view))
                 }
                 (card(view))
@@ -122,7 +122,7 @@ fn legend(view: &View<'_>) -> Markup {
             @for state in states {
                 li {
                     svg viewBox="-78 -98 156 148" aria-hidden="true" class={ "desk " (state.name()) } { (furniture(&[], 0)) }
-                    span { (view.state_word(state)) }
+                    span { (view.state_label(state)) }
                 }
             }
         }
@@ -135,7 +135,7 @@ fn card(view: &View<'_>) -> Markup {
     let Some(chosen) = view.chosen else {
         return html! {};
     };
-    let (action, verb) = match view.ask.moving {
+    let (action, verb) = match view.params.moving {
         Some(booking) => (format!("/bookings/{booking}/move"), "move-here"),
         None => ("/bookings".to_owned(), "book"),
     };
@@ -147,23 +147,23 @@ fn card(view: &View<'_>) -> Markup {
             p.fine #desk-place {}
             ul.feature-list #desk-features {}
             div.daybar #desk-bar aria-hidden="true" {}
-            p.fine { span #desk-times-word { (locale.say("free-times")) } " " span #desk-times data-none=(if view.day.opens.is_some() { locale.say("free-not-yet") } else { locale.say("free-never") }) {} }
+            p.fine { span #desk-times-word { (locale.t("free-times")) } " " span #desk-times data-none=(if view.day.opens.is_some() { locale.t("free-not-yet") } else { locale.t("free-never") }) {} }
             @if view.ctx.caller().is_some() {
                 form #desk-form method="post" action=(action) data-send {
-                    (view.ctx.hidden())
+                    (view.ctx.hidden_fields())
                     input type="hidden" name="desk" value="";
                     input type="hidden" name="starts_at" value=(links::instant(chosen.from));
                     input type="hidden" name="ends_at" value=(links::instant(chosen.to));
                     @if let Some(moving) = view.moving {
                         input type="hidden" name="version" value=(moving.shown.details.booking.version);
                     }
-                    button.main { (icon("check")) span { (locale.say(verb)) " " b #desk-when {} } }
+                    button.main { (icon("check")) span { (locale.t(verb)) " " b #desk-when {} } }
                 }
             } @else {
-                p { a.button.main #desk-link href="/sign-in" { (locale.say("sign-in-to-book")) } }
+                p { a.button.main #desk-link href="/sign-in" { (locale.t("sign-in-to-book")) } }
             }
             @if view.moving.is_none() {
-                p.links { a #desk-wait href="#" { (locale.say("wait-title")) } a #desk-again href="#" { (locale.say("series-title")) } }
+                p.links { a #desk-wait href="#" { (locale.t("wait-title")) } a #desk-again href="#" { (locale.t("series-title")) } }
             }
         }
     }
@@ -289,7 +289,7 @@ fn table_scale<'a>(desks: impl Iterator<Item = &'a Desk>) -> f64 {
     scale
 }
 
-fn desk(drawing: &Drawing<'_>, spot: &Spot<'_>, scale: f64) -> Markup {
+fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     let desk = spot.desk;
     let rotation = desk.rotation_degrees;
     let mut class = format!("desk {}", spot.state.name());
@@ -314,7 +314,7 @@ fn desk(drawing: &Drawing<'_>, spot: &Spot<'_>, scale: f64) -> Markup {
     let link = spot.link.as_deref().filter(|_| !spot.dim);
     let role = link.is_none().then_some("img");
     html! {
-        a class=(class) transform=(place) id=(desk.id) href=[link] role=[role] aria-label=(spot.said)
+        a class=(class) transform=(place) id=(desk.id) href=[link] role=[role] aria-label=(spot.description)
             data-zone=[desk.zone.map(|zone| zone.to_string())] data-features=(features.join(" "))
             data-cells=(spot.cells) data-times=(spot.times) data-link=[spot.link.as_deref()] data-when=[spot.when.as_deref()] {
             (inner)

@@ -13,25 +13,25 @@ pub(super) fn show(view: &View<'_>) -> Markup {
         .chosen
         .map(|chosen| chosen.span(locale, view.day))
         .unwrap_or_default();
-    let wait = view.ask.moving.is_none().then(|| locale.say("wait-join"));
+    let wait = view.params.moving.is_none().then(|| locale.t("wait-join"));
     html! {
         div.scroll {
-            table.desks data-book=(locale.say(verb(view))) data-part=(locale.say("book-part")) data-wait=[wait] {
+            table.desks data-book=(locale.t(verb(view))) data-part=(locale.t("book-part")) data-wait=[wait] {
                 caption { (locale.near_date(view.day.date, view.day.today)) ", " (caption) }
                 thead { tr {
-                    th scope="col" { (locale.say("desk")) }
-                    th scope="col" { (locale.say("state")) }
-                    th scope="col" { (locale.say("zone")) }
-                    th scope="col" { (locale.say("features")) }
-                    th scope="col" { (locale.say("free-times")) }
-                    th scope="col" { span.vh { (locale.say("action")) } }
+                    th scope="col" { (locale.t("desk")) }
+                    th scope="col" { (locale.t("state")) }
+                    th scope="col" { (locale.t("zone")) }
+                    th scope="col" { (locale.t("features")) }
+                    th scope="col" { (locale.t("free-times")) }
+                    th scope="col" { span.vh { (locale.t("action")) } }
                 } }
                 tbody {
                     @for (desk, cells) in view.desks().filter(|(desk, _)| view.fits(desk)) {
                         @let state = view.state(desk, cells);
                         tr id=(desk.id) class={ "row " (state.name()) } {
                             th scope="row" { (desk.label) }
-                            td { span class={ "tag " (state.name()) } data-state { (view.state_word(state)) }
+                            td { span class={ "tag " (state.name()) } data-state { (view.state_label(state)) }
                                 span.fine data-why { (view.why_blocked(desk, state).unwrap_or("")) } }
                             td { (view.zone_name(desk.zone).unwrap_or("")) }
                             td { (features(view.ctx, &desk.features).join(", ")) }
@@ -46,7 +46,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
 }
 
 fn verb(view: &View<'_>) -> &'static str {
-    match view.ask.moving {
+    match view.params.moving {
         Some(_) => "move-here",
         None => "book",
     }
@@ -59,7 +59,7 @@ fn way(view: &View<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
     let (link, class, word) = match (view.book_link(desk, cells), view.chosen) {
         (Some(link), _) if state == DeskState::Partly => (Some(link), "button small", "book-part"),
         (Some(link), _) => (Some(link), "button small", verb(view)),
-        (None, Some(time)) if state == DeskState::Taken && view.ask.moving.is_none() => {
+        (None, Some(time)) if state == DeskState::Taken && view.params.moving.is_none() => {
             let [from, to] = [time.from, time.to].map(links::instant);
             let slug = &view.day.space.details.slug;
             let link = wait_link(slug, &desk.id.to_string(), &from, &to);
@@ -67,6 +67,6 @@ fn way(view: &View<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
         }
         _ => return html! { a hidden {} },
     };
-    let word = view.ctx.locale.say(word);
+    let word = view.ctx.locale.t(word);
     html! { a class=(class) href=[link] aria-label={ (word) ", " (desk.label) } { (word) } }
 }

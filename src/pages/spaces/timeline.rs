@@ -8,7 +8,7 @@ use maud::{Markup, html};
 use mesto_booking::ids::DeskId;
 use mesto_service::spaces::{day::Cell, schedule::Slot};
 
-use super::{View, cell_letter};
+use super::{View, cell_code};
 use crate::shared::links;
 
 /// So many desks at the most; a larger hall is filtered by zone or feature.
@@ -20,18 +20,18 @@ pub(super) fn show(view: &View<'_>) -> Markup {
     let desks: Vec<_> = view.desks().filter(|(desk, _)| view.fits(desk)).collect();
     let more = desks.len().saturating_sub(DESKS_MAX);
     html! {
-        p.hint { (locale.say("timeline-how")) }
+        p.hint { (locale.t("timeline-how")) }
         form #timeline method="get" action={ (view.path()) "/book" } {
             // For the way back, where a choice cannot be booked.
             input type="hidden" name="date" value=(day.date);
-            @if let Some(hall) = &view.ask.hall { input type="hidden" name="hall" value=(hall); }
-            @if let Some(moving) = view.ask.moving { input type="hidden" name="moving" value=(moving); }
-            div.scroll tabindex="0" role="region" aria-label=(locale.say("shape-timeline")) {
-                table.timeline data-m=(locale.say("state-mine")) data-t=(locale.say("state-taken")) data-b=(locale.say("state-blocked"))
-                    data-o=(locale.say("state-over")) data-s=(locale.say("state-shut")) {
+            @if let Some(hall) = &view.params.hall { input type="hidden" name="hall" value=(hall); }
+            @if let Some(moving) = view.params.moving { input type="hidden" name="moving" value=(moving); }
+            div.scroll tabindex="0" role="region" aria-label=(locale.t("shape-timeline")) {
+                table.timeline data-m=(locale.t("state-mine")) data-t=(locale.t("state-taken")) data-b=(locale.t("state-blocked"))
+                    data-o=(locale.t("state-over")) data-s=(locale.t("state-shut")) {
                     caption.vh { (locale.near_date(day.date, day.today)) }
                     thead { tr {
-                        th scope="col" { (locale.say("desk")) }
+                        th scope="col" { (locale.t("desk")) }
                         @for (number, slot) in day.slots.iter().enumerate() {
                             th scope="col" id={ "t" (number) } { (locale.minute(slot.local_minute)) }
                         }
@@ -48,10 +48,10 @@ pub(super) fn show(view: &View<'_>) -> Markup {
                     }
                 }
             }
-            @if more > 0 { p.hint { (locale.say_with("timeline-more", &[("count", more.into())])) } }
+            @if more > 0 { p.hint { (locale.t_with("timeline-more", &[("count", more.into())])) } }
             div.pick-bar {
-                p #picked role="status" data-none=(locale.say("picked-none")) { (locale.say("picked-none")) }
-                button.main { (locale.say("go-on")) }
+                p #picked role="status" data-none=(locale.t("picked-none")) { (locale.t("picked-none")) }
+                button.main { (locale.t("go-on")) }
             }
         }
     }
@@ -72,11 +72,11 @@ fn one(
     let why = view.day.why_blocked(desk, slot.interval);
     let why = why.filter(|_| cell == Cell::Blocked);
     html! {
-        td class=(cell_letter(cell)) title=[why] {
+        td class=(cell_code(cell)) title=[why] {
             @if may_be_free {
                 input type="checkbox" name="c" value=(value()) aria-labelledby=(format!("d{row} t{column}")) disabled[!is_free] hidden[!is_free];
             }
-            span.vh { @if !is_free { (locale.say(state_of(cell))) } @if let Some(why) = why { ": " (why) } }
+            span.vh { @if !is_free { (locale.t(state_of(cell))) } @if let Some(why) = why { ": " (why) } }
         }
     }
 }

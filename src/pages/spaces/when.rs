@@ -8,18 +8,18 @@ use mesto_booking::{
 };
 use mesto_service::spaces::day::{Day, Which};
 
-use super::{Ask, Chosen};
+use super::{DayParams, TimeRange};
 use crate::{
-    Stop,
+    PageError,
     shared::{calls::read, context::PageContext, dates},
 };
 
 /// A time, with the day on which it begins.
-pub(crate) struct When {
+pub(crate) struct SelectedTime {
     /// What else the URL asks for.
-    pub(crate) ask: Ask,
+    pub(crate) params: DayParams,
     pub(crate) day: Day,
-    pub(crate) time: Chosen,
+    pub(crate) time: TimeRange,
     /// The log index at which the day was seen.
     pub(crate) index: u64,
     /// Whether that may be old.
@@ -27,28 +27,32 @@ pub(crate) struct When {
 }
 
 /// The time that a URL names. Where the space is not open on that day, its plan says so.
-pub(crate) async fn when(ctx: &PageContext, space: &str, query: &str) -> Result<When, Stop> {
+pub(crate) async fn when(
+    ctx: &PageContext,
+    space: &str,
+    query: &str,
+) -> Result<SelectedTime, PageError> {
     let service = ctx.service();
-    let mut ask = Ask::parse(query);
+    let mut params = DayParams::parse(query);
     let ends = both_ends(query);
     if let Some(ends) = ends {
         let whole = read(|consistency| service.space(consistency, space)).await?;
-        let zone = &whole.seen.value.space.details.time_zone;
-        ask.date = Some(dates::local_date(ends.from, zone));
+        let zone = &whole.indexed.value.space.details.time_zone;
+        params.date = Some(dates::local_date(ends.from, zone));
     }
-    let which = ask.date.map_or(Which::Next, Which::On);
+    let which = params.date.map_or(Which::Next, Which::On);
     let read =
         read(|consistency| service.day(ctx.caller(), consistency, space, which, None)).await?;
-    let day = read.seen.value;
-    let Some(time) = ends.or_else(|| Chosen::of(&ask, &day)) else {
+    let day = read.indexed.value;
+    let Some(time) = ends.or_else(|| TimeRange::of(&params, &day)) else {
         let plan = format!("/spaces/{}", day.space.details.slug);
-        return Err(Stop::Go(ask.link(&plan)));
+        return Err(PageError::Redirect(params.link(&plan)));
     };
-    Ok(When {
-        ask,
+    Ok(SelectedTime {
+        params,
         day,
         time,
-        index: read.seen.index,
+        index: read.indexed.index,
         stale: read.stale,
     })
 }
@@ -56,24 +60,24 @@ pub(crate) async fn when(ctx: &PageContext, space: &str, query: &str) -> Result<
 /// The plan on which another desk is found for the same time; for the booking that is moved, if one is.
 pub(crate) fn another_desk(
     space: &Space,
-    time: Chosen,
+    time: TimeRange,
     hall: Option<HallId>,
     moving: Option<BookingId>,
 ) -> String {
-    let ask = Ask {
+    let params = DayParams {
         hall: hall.map(|hall| hall.to_string()),
         moving,
-        ..Ask::at(time, &space.details.time_zone)
+        ..DayParams::at(time, &space.details.time_zone)
     };
-    ask.link(&format!("/spaces/{}", space.details.slug))
+    params.link(&format!("/spaces/{}", space.details.slug))
 }
 
-fn both_ends(query: &str) -> Option<Chosen> {
+fn both_ends(query: &str) -> Option<TimeRange> {
     let instant = |name: &str| -> Option<Instant> {
         let mut pairs = form_urlencoded::parse(query.as_bytes());
         let (_, value) = pairs.find(|(own, _)| own == name)?;
         parse_instant(&value).ok()
     };
     let (from, to) = instant("starts_at").zip(instant("ends_at"))?;
-    (from < to).then_some(Chosen { from, to })
+    (from < to).then_some(TimeRange { from, to })
 }

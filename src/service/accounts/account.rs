@@ -82,7 +82,7 @@ impl Service {
         account: NewAccount,
     ) -> Result<Indexed<User>, Failure> {
         let address = format!("address {address}");
-        self.by_address
+        self.failures_by_address
             .check(&address, self.now_ms())
             .map_err(too_many)?;
         let made = self.make_account(context, key, account).await;
@@ -90,7 +90,7 @@ impl Service {
         if let Err(Failure::Refused(refused)) = &made
             && !refused.refusal.is_passing()
         {
-            self.by_address.failed(&address, self.now_ms());
+            self.failures_by_address.failed(&address, self.now_ms());
         }
         made
     }
@@ -232,7 +232,7 @@ impl Service {
         new: Password,
     ) -> Result<u64, Failure> {
         let account = format!("password of {}", caller.user);
-        self.by_account
+        self.failures_by_account
             .check(&account, self.now_ms())
             .map_err(too_many)?;
         let credential = self
@@ -257,7 +257,7 @@ impl Service {
         if !is_retry {
             let turn = self.passwords.turn().await?;
             // Guesses that waited together are counted one by one, as those at a sign-in.
-            self.by_account
+            self.failures_by_account
                 .check(&account, self.now_ms())
                 .map_err(too_many)?;
             let stored = Some(credential.password_hash.expose().to_owned());
@@ -266,11 +266,11 @@ impl Service {
                 let actor = caller.actor();
                 let first = self.original(actor, &write, Failure::BadCredentials).await;
                 if first.is_err() {
-                    self.by_account.failed(&account, self.now_ms());
+                    self.failures_by_account.failed(&account, self.now_ms());
                 }
                 return Ok(first?.index);
             }
-            self.by_account.succeeded(&account);
+            self.failures_by_account.succeeded(&account);
         }
         let command = Command::ChangePassword {
             user: caller.user,
@@ -327,7 +327,7 @@ impl Service {
         let user = caller.user;
         let proposed = match self.require_fresh_sign_in(caller).await {
             // The first try may have closed the session just now.
-            Err(Failure::Unauthenticated) => self.done_before(user, write).await?,
+            Err(Failure::Unauthenticated) => self.replay_after_sign_out(user, write).await?,
             fresh => {
                 fresh?;
                 let command = Command::DeleteUser { user };
@@ -342,7 +342,7 @@ impl Service {
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.
     pub async fn erased(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
-        let proposed = self.done_before(user, write).await?;
+        let proposed = self.replay_after_sign_out(user, write).await?;
         self.finish_erasure(&write.context, user, proposed).await
     }
 

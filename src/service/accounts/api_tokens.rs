@@ -71,7 +71,7 @@ impl Service {
         write: &Write,
         wanted: NewApiToken,
     ) -> Result<Indexed<(ApiToken, Secret)>, Failure> {
-        self.make_sure_of(caller).await?;
+        self.recheck_caller(caller).await?;
         let actor = caller.actor();
         let asked = write.asked(self, actor);
         let told = self.propose_drawn(asked, LABEL, |drawn| {

@@ -56,7 +56,7 @@ impl Service {
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where the session or token is closed by now; where the state cannot be read.
-    pub(crate) async fn make_sure_of(&self, caller: &Caller) -> Result<(), Failure> {
+    pub(crate) async fn recheck_caller(&self, caller: &Caller) -> Result<(), Failure> {
         let seen = self.read(Some(caller), Consistency::Linearizable, |_| ());
         seen.await.map(|_| ())
     }
@@ -79,7 +79,7 @@ impl Service {
 
 impl ReadView<'_> {
     /// The caller behind a session or token, if that is still valid and the user is active.
-    pub(crate) fn admitted(&self, by: By) -> Option<Caller> {
+    pub(crate) fn caller_for(&self, by: By) -> Option<Caller> {
         let owner = match by {
             By::Session(id) => {
                 let session = query::session(self.store, id)?;
@@ -111,7 +111,7 @@ impl Service {
         let claims = self.claims(token).await?;
         let session: SessionId = claims.sid.parse().map_err(|_| Failure::Unauthenticated)?;
         self.recent(session.number(), |view| {
-            let caller = view.admitted(By::Session(session));
+            let caller = view.caller_for(By::Session(session));
             caller.filter(|caller| claims.sub == caller.user.to_string())
         })
         .await
@@ -128,7 +128,7 @@ impl Service {
 
     /// What an access token says, if its signature is right and its time is not over.
     async fn claims(&self, token: &str) -> Result<Claims, Failure> {
-        let known = self.known_tokens.get(token);
+        let known = self.token_cache.get(token);
         let kid: KeyId = match &known {
             Some(known) => known.key(),
             None => {
@@ -141,7 +141,7 @@ impl Service {
             .await?;
         let key = (kid, &key.secret.expose()[..]);
         let now_s = self.now_ms() / 1_000;
-        self.known_tokens
+        self.token_cache
             .verify(token, known.as_deref(), key, now_s)
             .map_err(from_token)
     }
@@ -191,7 +191,7 @@ impl Service {
                 id: token.id,
                 scopes: token.scopes,
             };
-            view.admitted(by).filter(|_| is_it)
+            view.caller_for(by).filter(|_| is_it)
         })
         .await
     }

@@ -74,7 +74,7 @@ impl Service {
         password: Password,
     ) -> Result<u64, Failure> {
         let address = format!("address {address}");
-        self.by_address
+        self.failures_by_address
             .check(&address, self.now_ms())
             .map_err(too_many)?;
         let token = parsed(token);
@@ -96,7 +96,7 @@ impl Service {
         let proposed = self
             .propose_as(context, Actor::System, dedup, fingerprint, command.into())
             .await;
-        self.note_guess(&address, proposed.as_ref().err());
+        self.count_invalid_token(&address, proposed.as_ref().err());
         Ok(proposed?.index)
     }
 
@@ -134,7 +134,7 @@ impl Service {
         token: &str,
     ) -> Result<u64, Failure> {
         let address = format!("address {address}");
-        self.by_address
+        self.failures_by_address
             .check(&address, self.now_ms())
             .map_err(too_many)?;
         let token = parsed(token);
@@ -152,7 +152,7 @@ impl Service {
                 command.into(),
             )
             .await;
-        self.note_guess(&address, proposed.as_ref().err());
+        self.count_invalid_token(&address, proposed.as_ref().err());
         Ok(proposed?.index)
     }
 
@@ -215,11 +215,11 @@ impl Service {
         Ok(index)
     }
 
-    fn note_guess(&self, address: &str, failure: Option<&Failure>) {
+    fn count_invalid_token(&self, address: &str, failure: Option<&Failure>) {
         if let Some(Failure::Refused(refused)) = failure
             && refused.refusal == Refusal::TokenInvalid
         {
-            self.by_address.failed(address, self.now_ms());
+            self.failures_by_address.failed(address, self.now_ms());
         }
     }
 }

@@ -100,8 +100,8 @@ impl Service {
     }
 
     /// The role that is meant, by the state of now.
-    pub(crate) async fn role(&self, admin: &Admin, wish: &RoleWish) -> Result<Role, Failure> {
-        match wish {
+    pub(crate) async fn role(&self, admin: &Admin, requested: &RoleWish) -> Result<Role, Failure> {
+        match requested {
             RoleWish::Member => Ok(Role::Member),
             RoleWish::Admin => Ok(Role::Admin),
             RoleWish::FrontDesk(name) => {

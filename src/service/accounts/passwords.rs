@@ -110,7 +110,7 @@ pub struct Passwords {
     queue: usize,
     wait: Duration,
     /// Stands in for the hash of an account that does not exist.
-    nobody: String,
+    dummy_hash: String,
 }
 
 /// The right to hash one password now.
@@ -131,7 +131,7 @@ impl Passwords {
             limits.password_hashes
         };
         // What is hashed here is as random as the salt, so nobody can type it.
-        let nobody = hash(&argon2, &blake3::hash(&salt).as_bytes()[..], salt);
+        let dummy_hash = hash(&argon2, &blake3::hash(&salt).as_bytes()[..], salt);
         Self {
             argon2,
             is_slow: cost.memory_kib > PasswordCost::LEAST.memory_kib,
@@ -139,7 +139,7 @@ impl Passwords {
             waiting: AtomicUsize::new(0),
             queue: limits.password_queue,
             wait: Duration::from_millis(limits.password_wait_ms),
-            nobody,
+            dummy_hash,
         }
     }
 
@@ -161,7 +161,7 @@ impl Passwords {
     /// The hash of a password in PHC form, with this salt.
     pub async fn hash(&self, turn: Turn, password: Password, salt: [u8; 16]) -> String {
         let argon2 = self.argon2.clone();
-        self.off_the_loop(move || {
+        self.run_blocking(move || {
             let text = hash(&argon2, password.0.as_bytes(), salt);
             drop(turn);
             text
@@ -173,8 +173,8 @@ impl Passwords {
     pub async fn verify(&self, turn: Turn, password: Password, stored: Option<String>) -> bool {
         let argon2 = self.argon2.clone();
         let known = stored.is_some();
-        let stored = stored.unwrap_or_else(|| self.nobody.clone());
-        self.off_the_loop(move || {
+        let stored = stored.unwrap_or_else(|| self.dummy_hash.clone());
+        self.run_blocking(move || {
             let matches = PasswordHash::new(&stored).is_ok_and(|stored| {
                 argon2
                     .verify_password(password.0.as_bytes(), &stored)
@@ -188,7 +188,7 @@ impl Passwords {
 
     /// Runs `work` where it holds nobody up. The least cost is microseconds, less than a thread's turn: it is paid right
     /// here, which also keeps a simulation free of threads.
-    async fn off_the_loop<T: Send + 'static>(
+    async fn run_blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> T {
@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn a_password_shows_itself_to_nobody() {
+    fn debug_redacts_a_password() {
         assert!(!format!("{:?}", password("correct horse")).contains("horse"));
     }
 

@@ -56,7 +56,7 @@ impl Service {
             (true, _) => None,
             (false, None) => return Err(unknown()),
             (false, Some(_)) => {
-                let given = self.remembered(dedup, fingerprint).await?;
+                let given = self.stored_reply(dedup, fingerprint).await?;
                 Some(concluded(given.ok_or_else(unknown)?)?)
             }
         };

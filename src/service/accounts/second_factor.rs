@@ -48,7 +48,7 @@ pub struct NewFactor {
 }
 
 impl NewFactor {
-    fn told(email: Option<&Email>, secret: &[u8]) -> Self {
+    fn new(email: Option<&Email>, secret: &[u8]) -> Self {
         let secret = base32(secret);
         Self {
             uri: Secret::new(uri(email, &secret)),
@@ -79,7 +79,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
     ) -> Result<Indexed<NewFactor>, Failure> {
-        let email = self.address_for_a_key(caller).await?;
+        let email = self.email_for_key(caller).await?;
         let actor = caller.actor();
         let asked = write.asked(self, actor);
         let told = self.propose_drawn(asked, SECRET_LABEL, |drawn| {
@@ -96,13 +96,13 @@ impl Service {
             return Err(unexpected());
         };
         Ok(Indexed {
-            value: NewFactor::told(email.as_ref(), &secret),
+            value: NewFactor::new(email.as_ref(), &secret),
             index: proposed.index,
         })
     }
 
     /// The email address that labels a key in an app. Requires a fresh sign-in, as showing a key does.
-    async fn address_for_a_key(&self, caller: &Caller) -> Result<Option<Email>, Failure> {
+    async fn email_for_key(&self, caller: &Caller) -> Result<Option<Email>, Failure> {
         self.require_fresh_sign_in(caller).await?;
         let me = self.me(caller, Consistency::Linearizable).await?;
         Ok(me.value.email)
@@ -116,12 +116,12 @@ impl Service {
         &self,
         caller: &Caller,
     ) -> Result<Option<NewFactor>, Failure> {
-        let email = self.address_for_a_key(caller).await?;
+        let email = self.email_for_key(caller).await?;
         let factor = self
             .second_factor(caller, Consistency::Linearizable)
             .await?;
         let open = factor.value.filter(|factor| factor.confirmed_at.is_none());
-        Ok(open.map(|factor| NewFactor::told(email.as_ref(), factor.secret.expose())))
+        Ok(open.map(|factor| NewFactor::new(email.as_ref(), factor.secret.expose())))
     }
 
     /// Turns a second factor on; answers the recovery codes, this once, and again to who asks again under the same key.
@@ -135,7 +135,7 @@ impl Service {
         code: &str,
     ) -> Result<Indexed<Vec<Secret>>, Failure> {
         let account = format!("code of {}", caller.user);
-        self.by_account
+        self.failures_by_account
             .check(&account, self.now_ms())
             .map_err(too_many)?;
         let actor = caller.actor();
@@ -158,12 +158,12 @@ impl Service {
         });
         let told = told.await;
         if is_wrong_code(told.as_ref().err()) {
-            self.by_account.failed(&account, self.now_ms());
+            self.failures_by_account.failed(&account, self.now_ms());
         }
         let Told {
             proposed, secret, ..
         } = told?;
-        self.by_account.succeeded(&account);
+        self.failures_by_account.succeeded(&account);
         let shown = recovery_codes(&secret).map(|code| Secret::new(grouped(&code)));
         Ok(Indexed {
             value: shown.collect(),
@@ -397,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn a_code_to_recover_with_is_read_as_people_type_it() {
+    fn a_recovery_code_is_read_as_people_type_it() {
         let factor = factor();
         for good in [
             "ABCD-EFGH-ABCD-EFGH",
@@ -420,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn the_address_for_apps_names_the_account() {
+    fn the_otpauth_uri_names_the_account() {
         let email = "anna+desk@example.com".parse().expect("an address");
         assert_eq!(
             uri(Some(&email), "GEZDGNBV"),

@@ -80,7 +80,7 @@ impl Service {
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.
     pub async fn signed_out(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
-        Ok(self.done_before(user, write).await?.index)
+        Ok(self.replay_after_sign_out(user, write).await?.index)
     }
 
     /// The caller's open sessions.

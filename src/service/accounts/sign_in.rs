@@ -37,7 +37,7 @@ pub struct SigningIn {
 }
 
 /// The stored account and credentials of the user who signs in.
-struct Known {
+struct StoredAccount {
     user: User,
     credential: Credential,
     factor: Option<SecondFactor>,
@@ -104,27 +104,28 @@ impl Service {
             code,
             label,
         } = wanted;
-        let guess = Guess::new(&email, address);
-        self.check_attempts(&guess)?;
+        let keys = RateLimitKeys::new(&email, address);
+        self.check_rate_limits(&keys)?;
         // One account gets only a few places in the hashing queue.
-        let one_of_few = self.passwords_asked.take(&guess.account);
-        let _one_of_few = one_of_few.ok_or(Failure::Busy)?;
+        let permit = self.password_quota.take(&keys.account);
+        let _permit = permit.ok_or(Failure::Busy)?;
         let found = self
             .read(None, Consistency::Linearizable, |view| known(view, &email))
             .await?
             .value;
         let turn = self.passwords.turn().await?;
         // Guesses that waited together are counted one by one, now that this one has its turn.
-        self.check_attempts(&guess)?;
+        self.check_rate_limits(&keys)?;
         let stored = found
             .as_ref()
             .map(|known| known.credential.password_hash.expose().to_owned());
         let matches = self.passwords.verify(turn, password, stored).await;
         let failed = || {
-            self.by_account.failed(&guess.here, self.now_ms());
-            self.by_account_anywhere
-                .failed(&guess.account, self.now_ms());
-            self.by_address.failed(&guess.address, self.now_ms());
+            self.failures_by_account.failed(&keys.here, self.now_ms());
+            self.failures_by_account_anywhere
+                .failed(&keys.account, self.now_ms());
+            self.failures_by_address
+                .failed(&keys.address, self.now_ms());
         };
         let Some(known) = found.filter(|known| matches && known.user.is_active()) else {
             failed();
@@ -133,7 +134,7 @@ impl Service {
         let code = code.as_deref();
         let opened = self.open_session(&known, label, code, asked).await;
         match &opened {
-            Ok(_) => self.by_account.succeeded(&guess.here),
+            Ok(_) => self.failures_by_account.succeeded(&keys.here),
             Err(Failure::BadCode) => failed(),
             Err(_) => {}
         }
@@ -143,7 +144,7 @@ impl Service {
     /// Opens a session once the password is checked, or returns the session that an earlier try opened.
     async fn open_session(
         &self,
-        known: &Known,
+        known: &StoredAccount,
         label: Option<ClientLabel>,
         code: Option<&str>,
         asked: Asked<'_>,
@@ -151,15 +152,15 @@ impl Service {
         let signing_key = self.newest_key(asked.context).await?;
         let opened = self.try_to_open(known, label.clone(), code, asked);
         let mut opened = opened.await?;
-        if opened.again && asked.key.is_some() && !self.stands(&opened).await? {
+        if opened.again && asked.key.is_some() && !self.is_unchanged(&opened).await? {
             // It was continued or closed since, so this is somebody who signs in again. Nobody has used the key that this node
             // draws now, so a third try is never needed.
-            let anew = Asked {
+            let fresh = Asked {
                 dedup: self.node_key(),
                 key: None,
                 ..asked
             };
-            opened = self.try_to_open(known, label, code, anew).await?;
+            opened = self.try_to_open(known, label, code, fresh).await?;
         }
         let Opened {
             session,
@@ -177,7 +178,7 @@ impl Service {
 
     async fn try_to_open(
         &self,
-        known: &Known,
+        known: &StoredAccount,
         label: Option<ClientLabel>,
         code: Option<&str>,
         asked: Asked<'_>,
@@ -213,7 +214,7 @@ impl Service {
     }
 
     /// Whether a session is as it was opened: neither continued nor closed, and not over.
-    async fn stands(&self, opened: &Opened) -> Result<bool, Failure> {
+    async fn is_unchanged(&self, opened: &Opened) -> Result<bool, Failure> {
         let hash = opened.token.refresh_hash();
         let seen = self.read(None, Consistency::Linearizable, |view| {
             let session = query::session(view.store, opened.session);
@@ -224,12 +225,12 @@ impl Service {
         Ok(seen.await.map_err(Failure::after)?.value)
     }
 
-    fn check_attempts(&self, guess: &Guess) -> Result<(), Failure> {
+    fn check_rate_limits(&self, keys: &RateLimitKeys) -> Result<(), Failure> {
         let now_ms = self.now_ms();
         let counted = [
-            (&self.by_account, &guess.here),
-            (&self.by_account_anywhere, &guess.account),
-            (&self.by_address, &guess.address),
+            (&self.failures_by_account, &keys.here),
+            (&self.failures_by_account_anywhere, &keys.account),
+            (&self.failures_by_address, &keys.address),
         ];
         let mut checked = counted
             .into_iter()
@@ -240,13 +241,13 @@ impl Service {
 
 /// The rate limiter keys of a sign-in. An account's failures count per client address, so that a stranger cannot lock its owner
 /// out, and again for all addresses together, with a higher limit.
-struct Guess {
+struct RateLimitKeys {
     here: String,
     account: String,
     address: String,
 }
 
-impl Guess {
+impl RateLimitKeys {
     fn new(email: &Email, address: IpAddr) -> Self {
         Self {
             here: format!("account {email} from {address}"),
@@ -256,7 +257,7 @@ impl Guess {
     }
 }
 
-impl Known {
+impl StoredAccount {
     /// What the code of the second factor proves; nothing where none is asked for.
     fn prove(&self, code: Option<&str>) -> Result<Option<FactorProof>, Failure> {
         let Some(factor) = &self.factor else {
@@ -268,10 +269,10 @@ impl Known {
     }
 }
 
-fn known(view: &ReadView<'_>, email: &Email) -> Option<Known> {
+fn known(view: &ReadView<'_>, email: &Email) -> Option<StoredAccount> {
     let user = query::user_by_email(view.store, email)?;
     let factor = query::second_factor(view.store, user.id);
-    Some(Known {
+    Some(StoredAccount {
         credential: query::credential(view.store, user.id)?,
         factor: factor.filter(|factor| factor.confirmed_at.is_some()),
         user,

@@ -123,16 +123,16 @@ fn signed(token: &str, secret: &[u8]) -> Result<Claims, TokenError> {
 
 /// A cache of tokens whose signature was verified. A client sends the same token with each request, and a signature stays
 /// valid; the key, the expiry and the session are still checked each time.
-pub struct KnownTokens(Cache<Box<str>, Arc<KnownToken>>);
+pub struct TokenCache(Cache<Box<str>, Arc<VerifiedToken>>);
 
 /// A token with a right signature.
-pub struct KnownToken {
+pub struct VerifiedToken {
     key: KeyId,
     secret: Box<[u8]>,
     claims: Claims,
 }
 
-impl KnownTokens {
+impl TokenCache {
     /// Room for this many; beyond that, those that are shown least are forgotten.
     #[must_use]
     pub fn new(capacity: usize) -> Self {
@@ -140,7 +140,7 @@ impl KnownTokens {
     }
 
     #[must_use]
-    pub fn get(&self, token: &str) -> Option<Arc<KnownToken>> {
+    pub fn get(&self, token: &str) -> Option<Arc<VerifiedToken>> {
         self.0.get(token)
     }
 
@@ -148,7 +148,7 @@ impl KnownTokens {
     pub fn verify(
         &self,
         token: &str,
-        known: Option<&KnownToken>,
+        known: Option<&VerifiedToken>,
         (key, secret): (KeyId, &[u8]),
         now_s: u64,
     ) -> Result<Claims, TokenError> {
@@ -159,7 +159,7 @@ impl KnownTokens {
             return Ok(known.claims.clone());
         }
         let claims = verify(token, secret, now_s)?;
-        let known = KnownToken {
+        let known = VerifiedToken {
             key,
             secret: Box::from(secret),
             claims: claims.clone(),
@@ -169,7 +169,7 @@ impl KnownTokens {
     }
 }
 
-impl KnownToken {
+impl VerifiedToken {
     #[must_use]
     pub fn key(&self) -> KeyId {
         self.key
@@ -315,8 +315,8 @@ mod tests {
 
     /// What is remembered of a token makes no other answer than looking at it again.
     #[test]
-    fn a_known_token_is_as_good_as_its_key_and_its_time() {
-        let (token, known) = (token(), KnownTokens::new(10));
+    fn a_cached_token_still_needs_its_key_and_expires() {
+        let (token, known) = (token(), TokenCache::new(10));
         let (key, other) = (KeyId::from_number(1), KeyId::from_number(2));
         for _ in 0..2 {
             let seen = known.get(&token);

@@ -93,7 +93,7 @@ impl Service {
         let found = self.user(admin, Consistency::Linearizable, name).await;
         let role = match &role {
             None => Ok(None),
-            Some(wish) => self.role(admin, wish).await.map(Some),
+            Some(requested) => self.role(admin, requested).await.map(Some),
         };
         let proposed = match found.and_then(|user| Ok((user, role?))) {
             Ok((user, role)) => {

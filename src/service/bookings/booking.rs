@@ -71,7 +71,7 @@ pub struct Shown {
 
 /// A requested booking, and the user it would belong to.
 #[derive(Debug, Clone, Copy)]
-struct Asked {
+struct Requested {
     user: UserId,
     question: Question,
 }
@@ -84,7 +84,7 @@ impl Service {
         write: &Write,
         wanted: NewBooking,
     ) -> Result<Indexed<Shown>, Failure> {
-        let lay_out = |view: &ReadView<'_>| {
+        let prepare = |view: &ReadView<'_>| {
             let placement = place_new(view, &wanted)?;
             let command = Command::CreateBooking {
                 for_user: wanted.user,
@@ -93,7 +93,7 @@ impl Service {
             };
             Ok((command, placement.interval))
         };
-        let asked = Asked {
+        let requested = Requested {
             user: wanted.user.unwrap_or(caller.user),
             question: Question {
                 actor: caller.actor(),
@@ -102,7 +102,7 @@ impl Service {
                 moving: None,
             },
         };
-        self.placed(caller, write, asked, lay_out).await
+        self.placed(caller, write, requested, prepare).await
     }
 
     /// Books a desk for whoever has this address. Whether anybody has it is told only to those who manage the space's bookings.
@@ -114,7 +114,7 @@ impl Service {
         wanted: NewBooking,
     ) -> Result<Indexed<Shown>, Failure> {
         let found = self.read(Some(caller), Consistency::Linearizable, |view| {
-            guest(view, address, wanted.desk)
+            user_to_book_for(view, address, wanted.desk)
         });
         match found.await.and_then(|seen| seen.value) {
             Ok(user) => {
@@ -140,7 +140,7 @@ impl Service {
             Ok(booking) => booking,
             Err(failure) => return self.first_booking(caller, write, failure).await,
         };
-        let asked = Asked {
+        let requested = Requested {
             user: booking.user,
             question: Question {
                 actor: caller.actor(),
@@ -149,7 +149,7 @@ impl Service {
                 moving: Some(booking.id),
             },
         };
-        let lay_out = |view: &ReadView<'_>| {
+        let prepare = |view: &ReadView<'_>| {
             let (placement, version) = place_moved(view, &wanted)?;
             let command = Command::MoveBooking {
                 booking: wanted.booking,
@@ -160,7 +160,7 @@ impl Service {
             };
             Ok((command, placement.interval))
         };
-        self.placed(caller, write, asked, lay_out).await
+        self.placed(caller, write, requested, prepare).await
     }
 
     /// Cancels a booking; cancelling it twice changes nothing.
@@ -216,50 +216,51 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
-        asked: Asked,
-        lay_out: impl Fn(&ReadView<'_>) -> Result<(Command, Interval), Failure>,
+        requested: Requested,
+        prepare: impl Fn(&ReadView<'_>) -> Result<(Command, Interval), Failure>,
     ) -> Result<Indexed<Shown>, Failure> {
-        let lay_out = || async {
-            let laid = self.lay_out_here(&lay_out).await;
-            laid.map_err(|failure| rights_first(failure, caller, asked.user))
+        let prepare = || async {
+            let prepared = self.prepare_locally(&prepare).await;
+            prepared.map_err(|failure| forbidden_first(failure, caller, requested.user))
         };
         let actor = caller.actor();
-        let proposed = self.propose_by_schedule(actor, write, lay_out);
-        let Scheduled { laid, decided } = proposed.await;
-        match (decided, laid) {
+        let proposed = self.propose_by_schedule(actor, write, prepare);
+        let Scheduled { prepared, decided } = proposed.await;
+        match (decided, prepared) {
             (Ok(proposed), _) => self.show(proposed).await,
             (Err(Failure::Refused(refused)), Some(interval)) => {
-                let helped = self.helped(*refused, caller, asked, interval);
-                Err(Failure::Refused(Box::new(helped.await)))
+                let with_alternatives =
+                    self.with_alternatives(*refused, caller, requested, interval);
+                Err(Failure::Refused(Box::new(with_alternatives.await)))
             }
             (Err(failure), _) => Err(failure),
         }
     }
 
     /// Prepares a command from the local state, or from a linearizable read if the local state lacks the desk or the booking.
-    async fn lay_out_here<T>(
+    async fn prepare_locally<T>(
         &self,
-        lay_out: impl Fn(&ReadView<'_>) -> Result<T, Failure>,
+        prepare: impl Fn(&ReadView<'_>) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
-        match self.look(&lay_out)?.value {
+        match self.look(&prepare)?.value {
             Err(Failure::NotFound(_)) => {
-                let newest = self.read(None, Consistency::Linearizable, &lay_out);
+                let newest = self.read(None, Consistency::Linearizable, &prepare);
                 newest.await?.value
             }
-            laid => laid,
+            prepared => prepared,
         }
     }
 
     /// Adds to a refusal whom it is about, and alternative desks where they may help. What this node cannot tell is left out,
     /// since the answer is a refusal either way.
-    async fn helped(
+    async fn with_alternatives(
         &self,
         mut refused: Refused,
         caller: &Caller,
-        asked: Asked,
+        requested: Requested,
         interval: Interval,
     ) -> Refused {
-        refused.is_anothers = asked.user != caller.user;
+        refused.is_anothers = requested.user != caller.user;
         if !comes_with_alternatives(&refused.refusal) {
             return refused;
         }
@@ -273,14 +274,14 @@ impl Service {
         let seen = self.look(|view| {
             let own = match &refused.refusal {
                 Refusal::SlotTaken { taken } => {
-                    own_in_the_way(view, (asked.user, asked.question.desk), *taken)
+                    own_conflict(view, (requested.user, requested.question.desk), *taken)
                 }
                 _ => None,
             };
-            let question = Some(asked.question);
+            let question = Some(requested.question);
             let free = self.alternatives(
                 view,
-                asked.question.desk,
+                requested.question.desk,
                 interval,
                 question,
                 &BTreeSet::new(),
@@ -338,7 +339,7 @@ impl Service {
 
 /// Tells a member that they may not book for others before telling them that something is missing, as when the desk exists.
 /// Staff might have meant one of their own desks.
-pub(crate) fn rights_first(failure: Failure, caller: &Caller, user: UserId) -> Failure {
+pub(crate) fn forbidden_first(failure: Failure, caller: &Caller, user: UserId) -> Failure {
     match failure {
         Failure::NotFound(_) if user != caller.user && caller.role == Role::Member => {
             Failure::Forbidden
@@ -356,7 +357,7 @@ fn comes_with_alternatives(refusal: &Refusal) -> bool {
 }
 
 /// The user's own booking that occupies this desk for this interval.
-pub(crate) fn own_in_the_way(
+pub(crate) fn own_conflict(
     view: &ReadView<'_>,
     (user, desk): (UserId, DeskId),
     taken: Interval,
@@ -411,7 +412,7 @@ fn own(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure> {
 }
 
 /// The user with this address, for whom the caller may book this desk.
-fn guest(view: &ReadView<'_>, address: &Email, desk: DeskId) -> Result<UserId, Failure> {
+fn user_to_book_for(view: &ReadView<'_>, address: &Email, desk: DeskId) -> Result<UserId, Failure> {
     let desk = query::desk(view.store, desk);
     let caller = view.caller.ok_or(Failure::Forbidden)?;
     let user = query::user_by_email(view.store, address).map(|user| user.id);
@@ -441,11 +442,11 @@ fn place_moved(view: &ReadView<'_>, wanted: &Move) -> Result<(Placement, u32), F
     let now = query::booking(view.store, wanted.booking).ok_or(Failure::NotFound("booking"))?;
     let placement = place_on(view, wanted.desk.unwrap_or(now.desk), |_| {
         let starts_at = wanted.starts_at.unwrap_or(now.interval.starts());
-        let kept = match wanted.starts_at {
+        let default_end = match wanted.starts_at {
             Some(starts_at) => starts_at.plus_ms(now.interval.length_ms()),
             None => now.interval.ends(),
         };
-        (starts_at, wanted.ends_at.unwrap_or(kept))
+        (starts_at, wanted.ends_at.unwrap_or(default_end))
     })?;
     Ok((placement, now.version))
 }

@@ -16,7 +16,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::rights_first,
+    booking::forbidden_first,
     placement::{beyond_the_calendar, in_list, interval},
 };
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::schedule::Schedule};
@@ -59,7 +59,7 @@ impl Service {
         });
         let Indexed { value, index } = seen.await?;
         let user = wanted.user.unwrap_or(caller.user);
-        let value = value.map_err(|failure| rights_first(failure, caller, user))?;
+        let value = value.map_err(|failure| forbidden_first(failure, caller, user))?;
         Ok(Indexed { value, index })
     }
 }

@@ -69,7 +69,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
     ) -> Result<Indexed<OpenFeed>, Failure> {
-        self.make_sure_of(caller).await?;
+        self.recheck_caller(caller).await?;
         let asked = write.asked(self, caller.actor());
         let told = self.propose_drawn(asked, LABEL, |drawn| {
             let token_hash = FeedToken(*drawn).hash();

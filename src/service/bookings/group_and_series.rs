@@ -10,7 +10,7 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-use super::booking::{Shown, own_in_the_way, shown};
+use super::booking::{Shown, own_conflict, shown};
 use crate::{
     Caller, Consistency, Failure, Proposed, ReadView, RefusedPart, Service, Write,
     limits::CONFLICTS_WITH_ALTERNATIVES_MAX, write::Scheduled,
@@ -18,7 +18,7 @@ use crate::{
 
 /// One booking of a requested group or series.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Wanted {
+pub(crate) struct RequestedPart {
     pub(crate) desk: DeskId,
     /// When, and in whose local time; `None` where it could not be placed.
     pub(crate) when: Option<(Interval, TimeZoneName)>,
@@ -30,49 +30,49 @@ pub(crate) struct Wanted {
 
 /// A command that rests on placements, and what it asks for.
 #[derive(Debug)]
-pub(crate) struct Laid {
+pub(crate) struct PreparedCommand {
     pub(crate) command: Command,
     /// Its parts, in order.
-    pub(crate) wanted: Vec<Wanted>,
+    pub(crate) wanted: Vec<RequestedPart>,
 }
 
 impl Service {
     /// Prepares a command from this node's schedule and proposes it, with a bounded number of retries if the schedule has
-    /// changed. `lay` is told whether the state that it sees is the newest. `name` is what clients call a part; `blank` holds
+    /// changed. `build` is told whether the state that it sees is the newest. `name` is what clients call a part; `blank` holds
     /// the parts as far as the request alone describes them.
-    pub(crate) async fn propose_laid(
+    pub(crate) async fn propose_parts(
         &self,
         caller: &Caller,
         write: &Write,
-        lay: impl Fn(&ReadView<'_>, bool) -> Result<Laid, Failure>,
-        (name, blank): (&'static str, &[Wanted]),
+        build: impl Fn(&ReadView<'_>, bool) -> Result<PreparedCommand, Failure>,
+        (name, blank): (&'static str, &[RequestedPart]),
     ) -> Result<Proposed, Failure> {
-        let lay_out = || async {
-            let laid = match self.look(|view| lay(view, false))?.value {
+        let prepare = || async {
+            let prepared = match self.look(|view| build(view, false))?.value {
                 // This node may be too old to know a desk.
                 Err(Failure::NotFound(_)) => {
-                    let look = |view: &ReadView<'_>| lay(view, true);
+                    let look = |view: &ReadView<'_>| build(view, true);
                     let newest = self.read(None, Consistency::Linearizable, look);
                     newest.await?.value
                 }
-                laid => laid,
+                prepared => prepared,
             };
-            laid.map(|Laid { command, wanted }| (command, wanted))
+            prepared.map(|PreparedCommand { command, wanted }| (command, wanted))
         };
         let actor = caller.actor();
-        let proposed = self.propose_by_schedule(actor, write, lay_out);
-        let Scheduled { laid, decided } = proposed.await;
-        let wanted = laid.as_deref().unwrap_or(blank);
-        decided.map_err(|failure| self.told(failure, caller, name, wanted))
+        let proposed = self.propose_by_schedule(actor, write, prepare);
+        let Scheduled { prepared, decided } = proposed.await;
+        let wanted = prepared.as_deref().unwrap_or(blank);
+        decided.map_err(|failure| self.explain_conflicts(failure, caller, name, wanted))
     }
 
     /// Adds every conflict to a refusal, in terms of the request's parts.
-    fn told(
+    fn explain_conflicts(
         &self,
         failure: Failure,
         caller: &Caller,
         name: &'static str,
-        wanted: &[Wanted],
+        wanted: &[RequestedPart],
     ) -> Failure {
         let Failure::Refused(mut refused) = failure else {
             return failure;
@@ -82,7 +82,7 @@ impl Service {
         };
         let parts = conflicts.iter().enumerate();
         let parts = parts.filter_map(|(number, Conflict { part, refusal })| {
-            let Wanted {
+            let RequestedPart {
                 desk,
                 when,
                 for_user,
@@ -116,7 +116,7 @@ impl Service {
                 own: match refusal {
                     Refusal::SlotTaken { taken } if !is_anothers => {
                         let user = for_user.unwrap_or(caller.user);
-                        let own = self.look(|view| own_in_the_way(view, (user, desk), *taken));
+                        let own = self.look(|view| own_conflict(view, (user, desk), *taken));
                         own.ok().and_then(|seen| seen.value)
                     }
                     _ => None,
@@ -136,7 +136,7 @@ impl Service {
         desk: DeskId,
         interval: Interval,
         question: Option<Question>,
-        wanted: &[Wanted],
+        wanted: &[RequestedPart],
     ) -> Vec<(String, String)> {
         let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();
         let seen = self.look(|view| self.alternatives(view, desk, interval, question, &asked_for));
@@ -145,7 +145,7 @@ impl Service {
 
     /// Bookings as they are shown. Desks and spaces are never removed, so this node's state will do, unless it is too old to
     /// have them.
-    pub(crate) async fn shown_together(
+    pub(crate) async fn show_bookings(
         &self,
         bookings: &[Booking],
         index: u64,

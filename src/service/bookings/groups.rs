@@ -17,7 +17,7 @@ use mesto_booking::{
 
 use super::{
     booking::Shown,
-    group_and_series::{Laid, Wanted, may_see, show_all},
+    group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
     placement::place_on,
 };
 use crate::{
@@ -62,10 +62,10 @@ impl Service {
         write: &Write,
         wanted: &NewGroup,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let blank: Vec<Wanted> = wanted.seats.iter().map(seat_wanted).collect();
-        let lay = |view: &ReadView<'_>, newest| lay_group(view, wanted, newest);
+        let blank: Vec<RequestedPart> = wanted.seats.iter().map(seat_wanted).collect();
+        let build = |view: &ReadView<'_>, newest| prepare_group(view, wanted, newest);
         let parts = ("seat", blank.as_slice());
-        let proposed = self.propose_laid(caller, write, lay, parts).await;
+        let proposed = self.propose_parts(caller, write, build, parts).await;
         self.show_group(caller, proposed?).await
     }
 
@@ -134,7 +134,7 @@ impl Service {
         let Outcome::Group { group, bookings } = outcome else {
             return Err(unexpected());
         };
-        let shown = self.shown_together(&bookings, index).await;
+        let shown = self.show_bookings(&bookings, index).await;
         let mut bookings = shown.map_err(Failure::after)?;
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
@@ -157,8 +157,8 @@ fn shown_group(view: &ReadView<'_>, group: Group, bookings: &[Booking]) -> Optio
     })
 }
 
-fn seat_wanted(seat: &NewSeat) -> Wanted {
-    Wanted {
+fn seat_wanted(seat: &NewSeat) -> RequestedPart {
+    RequestedPart {
         desk: seat.desk,
         when: None,
         for_user: None,
@@ -169,7 +169,11 @@ fn seat_wanted(seat: &NewSeat) -> Wanted {
 /// Places each seat by the rules of its own desk's zone. The interval is that of the first desk; where an end is left out, it
 /// is that of its slot. A desk that even the newest state lacks is for the state machine to tell of, with all else that is in
 /// the way.
-fn lay_group(view: &ReadView<'_>, wanted: &NewGroup, newest: bool) -> Result<Laid, Failure> {
+fn prepare_group(
+    view: &ReadView<'_>,
+    wanted: &NewGroup,
+    newest: bool,
+) -> Result<PreparedCommand, Failure> {
     let is_known = |seat: &&NewSeat| query::desk(view.store, seat.desk).is_some();
     let known = wanted.seats.iter().find(is_known);
     let known = known.ok_or(Failure::NotFound("desk"))?;
@@ -194,14 +198,14 @@ fn lay_group(view: &ReadView<'_>, wanted: &NewGroup, newest: bool) -> Result<Lai
             guest: seat.email.clone(),
             placement: place(seat)?,
         });
-        parts.push(Wanted {
+        parts.push(RequestedPart {
             when: Some((interval, space.details.time_zone.clone())),
             ..seat_wanted(seat)
         });
     }
     let command = Command::CreateGroup { seats };
     let wanted = parts;
-    Ok(Laid { command, wanted })
+    Ok(PreparedCommand { command, wanted })
 }
 
 /// The placement of a desk that is not there. Should it be there by the time of the decision, no schedule has this revision,

@@ -88,7 +88,7 @@ impl Calendar {
         if let Some(method) = self.method {
             text.line("METHOD", method.name());
         }
-        text.words("X-WR-CALNAME", &self.name);
+        text.escaped_line("X-WR-CALNAME", &self.name);
         text.line("REFRESH-INTERVAL;VALUE=DURATION", "PT15M");
         text.line("X-PUBLISHED-TTL", "PT15M");
         for event in &self.events {
@@ -105,16 +105,16 @@ struct Text(String);
 impl Text {
     fn event(&mut self, event: &Event) {
         self.line("BEGIN", "VEVENT");
-        self.words("UID", &event.uid);
+        self.escaped_line("UID", &event.uid);
         self.line("SEQUENCE", &event.sequence.to_string());
         self.line("DTSTAMP", &utc(event.changed_at));
         self.line("CREATED", &utc(event.created_at));
         self.line("LAST-MODIFIED", &utc(event.changed_at));
         self.line("DTSTART", &utc(event.interval.starts()));
         self.line("DTEND", &utc(event.interval.ends()));
-        self.words("SUMMARY", &event.summary);
-        self.words("LOCATION", &event.location);
-        self.words("DESCRIPTION", &event.description);
+        self.escaped_line("SUMMARY", &event.summary);
+        self.escaped_line("LOCATION", &event.location);
+        self.escaped_line("DESCRIPTION", &event.description);
         let status = match event.status {
             Status::Confirmed => "CONFIRMED",
             Status::Cancelled => "CANCELLED",
@@ -130,9 +130,9 @@ impl Text {
     }
 
     /// A property whose value is text.
-    fn words(&mut self, name: &str, words: &str) {
-        let mut escaped = String::with_capacity(words.len());
-        for character in words.chars() {
+    fn escaped_line(&mut self, name: &str, value: &str) {
+        let mut escaped = String::with_capacity(value.len());
+        for character in value.chars() {
             match character {
                 '\\' | ';' | ',' => escaped.extend(['\\', character]),
                 '\n' => escaped.push_str("\\n"),

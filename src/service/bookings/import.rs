@@ -53,11 +53,11 @@ impl Service {
         space: &str,
         lines: &[ImportLine],
     ) -> Result<Indexed<Imported>, Failure> {
-        let lay_out = || async {
+        let prepare = || async {
             let rows = self.read_as_admin(admin, |view| import_rows(view, space, lines));
             Ok((rows.await?.value?, ()))
         };
-        let proposed = self.propose_by_schedule(admin.actor(), write, lay_out);
+        let proposed = self.propose_by_schedule(admin.actor(), write, prepare);
         imported(proposed.await.decided?)
     }
 }

@@ -57,11 +57,11 @@ impl Service {
         consistency: Consistency,
         space: &str,
     ) -> Result<Indexed<OutsideHours>, Failure> {
-        self.read_as_staff(staff, consistency, space, look).await
+        self.read_as_staff(staff, consistency, space, scan).await
     }
 }
 
-fn look(view: &ReadView<'_>, space: &Space) -> OutsideHours {
+fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
     let own = query::zone_rules_of_space(view.store, space.id);
     let zones: BTreeMap<ZoneId, Space> = own
         .iter()
@@ -81,7 +81,7 @@ fn look(view: &ReadView<'_>, space: &Space) -> OutsideHours {
         .iter()
         .filter_map(|(zone, space)| Some((*zone, Schedule::of(space).ok()?)))
         .collect();
-    let mut looked = 0;
+    let mut scanned = 0;
     for day in days_from(view.now) {
         for (desk, row) in query::occupied(view.store, space.id, day) {
             let schedule = zone_of.get(&desk).and_then(|zone| zones.get(zone));
@@ -91,7 +91,7 @@ fn look(view: &ReadView<'_>, space: &Space) -> OutsideHours {
                 .iter()
                 .filter(|taken| taken.interval.starts() >= day.starts())
             {
-                looked += 1;
+                scanned += 1;
                 if schedule.is_open_throughout(taken.interval) {
                     continue;
                 }
@@ -102,7 +102,7 @@ fn look(view: &ReadView<'_>, space: &Space) -> OutsideHours {
                 }
             }
         }
-        if looked >= OUTSIDE_HOURS_SCAN_MAX {
+        if scanned >= OUTSIDE_HOURS_SCAN_MAX {
             return found;
         }
     }

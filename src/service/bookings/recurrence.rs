@@ -1,8 +1,8 @@
 //! Recurrence rules of a series: the supported subset of RRULE (RFC 5545, section 3.3.10), and the local dates on which a rule
 //! falls. The `rrule` library parses and expands the rules; this module limits what they may say.
 //!
-//! That much: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST=MO`, and `COUNT` or `UNTIL` as a date or in
-//! UTC. A first date that the weekdays leave out is left out, and `COUNT` counts what is booked.
+//! Supported: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST=MO`, and `COUNT` or `UNTIL` as a date
+//! or in UTC. A first date that the weekdays leave out is left out, and `COUNT` counts what is booked.
 //!
 //! The library counts in UTC here, where every date has its midnight. Which moments those dates are in a space is another question,
 //! answered by [`crate::spaces::schedule`] with the time-zone data that everything else goes by.

@@ -20,8 +20,8 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Shown, rights_first},
-    group_and_series::{Laid, Wanted, may_see, show_all},
+    booking::{Shown, forbidden_first},
+    group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
     placement::{beyond_the_calendar, interval},
     recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
 };
@@ -67,18 +67,18 @@ impl Service {
         write: &Write,
         wanted: &NewSeries,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let one = Wanted {
+        let one = RequestedPart {
             desk: wanted.desk,
             when: None,
             for_user: wanted.user,
             is_anothers: false,
         };
         let blank = vec![one; MAX_OCCURRENCES];
-        let lay = |view: &ReadView<'_>, _| lay_series(view, wanted);
+        let build = |view: &ReadView<'_>, _| prepare_series(view, wanted);
         let parts = ("occurrence", blank.as_slice());
-        let proposed = self.propose_laid(caller, write, lay, parts).await;
+        let proposed = self.propose_parts(caller, write, build, parts).await;
         let user = wanted.user.unwrap_or(caller.user);
-        let proposed = proposed.map_err(|failure| rights_first(failure, caller, user))?;
+        let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, user))?;
         self.show_series(caller, proposed).await
     }
 
@@ -128,7 +128,7 @@ impl Service {
         let Outcome::Series { series, bookings } = outcome else {
             return Err(unexpected());
         };
-        let shown = self.shown_together(&bookings, index).await;
+        let shown = self.show_bookings(&bookings, index).await;
         let mut bookings = shown.map_err(Failure::after)?;
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
@@ -151,7 +151,7 @@ fn shown_series(view: &ReadView<'_>, series: Series, bookings: &[Booking]) -> Op
     })
 }
 
-fn lay_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<Laid, Failure> {
+fn prepare_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<PreparedCommand, Failure> {
     let desk = query::desk(view.store, wanted.desk).ok_or(Failure::NotFound("desk"))?;
     let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
     let space = space.for_zone(query::zone_rules(view.store, &desk).as_ref());
@@ -168,13 +168,13 @@ fn lay_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<Laid, Failure> 
         occurrences.push(schedule.place(span).ok_or_else(beyond_the_calendar)?);
     }
     let last = occurrences.last().map(|placement| placement.local.date);
-    let part = |placement: &Placement| Wanted {
+    let part = |placement: &Placement| RequestedPart {
         desk: wanted.desk,
         when: Some((placement.interval, space.details.time_zone.clone())),
         for_user: wanted.user,
         is_anothers: false,
     };
-    Ok(Laid {
+    Ok(PreparedCommand {
         wanted: occurrences.iter().map(part).collect(),
         command: Command::CreateSeries {
             for_user: wanted.user,

@@ -13,7 +13,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Shown, rights_first},
+    booking::{Shown, forbidden_first},
     placement::{beyond_the_calendar, interval},
 };
 use crate::{
@@ -60,18 +60,18 @@ impl Service {
         space: Option<&str>,
         wanted: &NewWait,
     ) -> Result<Indexed<Waiting>, Failure> {
-        let lay_out = || async {
-            let command = self.lay_out_wait(space, wanted).await;
+        let prepare = || async {
+            let command = self.prepare_wait(space, wanted).await;
             let user = wanted.user.unwrap_or(caller.user);
-            let command = command.map_err(|failure| rights_first(failure, caller, user))?;
+            let command = command.map_err(|failure| forbidden_first(failure, caller, user))?;
             Ok((command, ()))
         };
         let actor = caller.actor();
-        let proposed = self.propose_by_schedule(actor, write, lay_out);
+        let proposed = self.propose_by_schedule(actor, write, prepare);
         self.show_waiting(proposed.await.decided?).await
     }
 
-    async fn lay_out_wait(
+    async fn prepare_wait(
         &self,
         space: Option<&str>,
         wanted: &NewWait,
@@ -80,7 +80,7 @@ impl Service {
             (None, Wish::Zone(zone)) => Some(self.space_with_zone(zone).await?),
             _ => None,
         };
-        let laid = self.read(None, Consistency::Linearizable, |view| {
+        let prepared = self.read(None, Consistency::Linearizable, |view| {
             let space = match (space, found) {
                 (Some(name), _) => query::space_by_id_or_slug(view.store, name),
                 (None, Some(id)) => query::space(view.store, id),
@@ -88,12 +88,12 @@ impl Service {
             };
             command(view, &space.ok_or(Failure::NotFound("space"))?, wanted)
         });
-        laid.await?.value
+        prepared.await?.value
     }
 
     /// The space that has a zone. A zone stands in its hall's record only, so halls are gone through, one space at a time.
     async fn space_with_zone(&self, zone: ZoneId) -> Result<SpaceId, Failure> {
-        self.freshen(Consistency::Linearizable).await?;
+        self.ensure_consistency(Consistency::Linearizable).await?;
         let mut after = None;
         loop {
             let seen = self.look(|view| {
@@ -191,9 +191,9 @@ impl Service {
     }
 
     /// Re-resolves the waitlist entries that rest on an outdated schedule. The leader calls this periodically.
-    pub async fn place_lists_anew(&self) {
+    pub async fn resolve_waitlists(&self) {
         for _ in 0..CATCH_UP_TRIES {
-            let Some(command) = self.replacing() else {
+            let Some(command) = self.next_resolution() else {
                 return;
             };
             let write = Write::unkeyed(&Context::new("waitlists"));
@@ -218,24 +218,24 @@ impl Service {
 
     /// The next command that re-resolves a waitlist, if this node can make one. A waitlist that it cannot resolve now does not
     /// hold up the others.
-    fn replacing(&self) -> Option<Command> {
+    fn next_resolution(&self) -> Option<Command> {
         let seen = self.look(|view| {
             let mut spaces = query::outdated_lists(view.store).into_iter();
-            spaces.find_map(|space| replacing_in(view, space))
+            spaces.find_map(|space| next_resolution_in(view, space))
         });
         seen.ok()?.value
     }
 }
 
-fn replacing_in(view: &ReadView<'_>, space: SpaceId) -> Option<Command> {
+fn next_resolution_in(view: &ReadView<'_>, space: SpaceId) -> Option<Command> {
     let (space, waits) = query::outdated_waits(view.store, space)?;
     let is_done = waits.is_empty();
-    let anew = |wait: Wait| {
+    let resolve = |wait: Wait| {
         let hall = wait.wanted.hall;
         let placed = place(view, &space, hall, wait.placements.interval());
         Some((wait.id, settled(placed)?))
     };
-    let waits: Vec<_> = waits.into_iter().filter_map(anew).collect();
+    let waits: Vec<_> = waits.into_iter().filter_map(resolve).collect();
     if waits.is_empty() && !is_done {
         tracing::warn!(space = %space.id, "this node cannot re-resolve a waitlist");
         return None;
@@ -258,8 +258,8 @@ fn settled(placed: Result<ZonePlacements, Failure>) -> Option<Option<ZonePlaceme
 }
 
 /// The space of the desk or hall that is wanted; a zone does not lead to its own.
-fn space_of(view: &ReadView<'_>, wish: Wish) -> Result<Option<Space>, Failure> {
-    let (space, what) = match wish {
+fn space_of(view: &ReadView<'_>, target: Wish) -> Result<Option<Space>, Failure> {
+    let (space, what) = match target {
         Wish::Desk(id) => (query::desk(view.store, id).map(|desk| desk.space), "desk"),
         Wish::Hall(id) => (query::hall(view.store, id).map(|hall| hall.space), "hall"),
         Wish::Zone(_) => (None, "zone"),
@@ -299,9 +299,9 @@ fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command,
 fn find(
     view: &ReadView<'_>,
     space: SpaceId,
-    wish: Wish,
+    target: Wish,
 ) -> Result<(HallId, Option<ZoneId>, Option<DeskId>), Failure> {
-    match wish {
+    match target {
         Wish::Desk(id) => {
             let desk = query::desk(view.store, id).filter(|desk| desk.space == space);
             let desk = desk.ok_or(Failure::NotFound("desk"))?;
@@ -350,7 +350,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_has_no_place_for_good_is_settled_so() {
+    fn only_permanent_failures_drop_an_entry() {
         assert_eq!(settled(Err(beyond_the_calendar())), Some(None));
         for passing in [
             Failure::Internal("the space's time zone is not known to this node"),

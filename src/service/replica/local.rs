@@ -51,7 +51,7 @@ struct LocalState {
 /// A store that knows when what bears a mark last changed.
 #[derive(Debug, Default)]
 struct Marked {
-    pairs: MemoryStore,
+    entries: MemoryStore,
     changed: BTreeMap<Vec<u8>, u64>,
     /// The index of what is being written.
     index: u64,
@@ -67,11 +67,11 @@ impl Marked {
 
 impl Store for Marked {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        self.pairs.get(key)
+        self.entries.get(key)
     }
 
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
-        self.pairs.scan(from, to, order, limit)
+        self.entries.scan(from, to, order, limit)
     }
 
     fn changed_at(&self, mark: &[u8]) -> Option<u64> {
@@ -82,17 +82,17 @@ impl Store for Marked {
 impl StoreMut for Marked {
     fn put(&mut self, key: &[u8], value: Vec<u8>) {
         self.note(key);
-        self.pairs.put(key, value);
+        self.entries.put(key, value);
     }
 
     fn put_new(&mut self, key: &[u8], value: Vec<u8>) {
         self.note(key);
-        self.pairs.put_new(key, value);
+        self.entries.put_new(key, value);
     }
 
     fn delete(&mut self, key: &[u8]) {
         self.note(key);
-        self.pairs.delete(key);
+        self.entries.delete(key);
     }
 }
 
@@ -124,7 +124,7 @@ impl LocalReplica {
     pub fn digest(&self) -> String {
         let state = self.state.read();
         let mut hasher = blake3::Hasher::new();
-        for (key, value) in state.map.pairs.iter() {
+        for (key, value) in state.map.entries.iter() {
             hasher.update(&u64::try_from(key.len()).unwrap_or(u64::MAX).to_be_bytes());
             hasher.update(key);
             hasher.update(&u64::try_from(value.len()).unwrap_or(u64::MAX).to_be_bytes());

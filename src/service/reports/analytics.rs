@@ -87,7 +87,7 @@ pub struct Analytics {
 }
 
 /// What of the state the numbers are made of.
-struct Material {
+struct Inputs {
     space: Space,
     halls: Vec<Hall>,
     desks: Vec<Desk>,
@@ -119,17 +119,16 @@ impl Service {
     ) -> Result<Indexed<Analytics>, Failure> {
         let seen = self.read_as_admin_at(admin, consistency, |view| layout(view.store, space));
         let Indexed { value, index } = seen.await?;
-        let mut material = value.ok_or(Failure::NotFound("space"))?;
+        let mut inputs = value.ok_or(Failure::NotFound("space"))?;
         // Commits wait for the viewer at the state, so each month is a look of its own, never an older one than the last. A
         // booking that is moved from one month to another in between may be counted in both, or in neither.
         for month in wanted.months() {
-            let look =
-                |view: &ReadView<'_>| query::desk_months(view.store, material.space.id, month);
+            let look = |view: &ReadView<'_>| query::desk_months(view.store, inputs.space.id, month);
             let row = self.look(look)?.value;
-            material.months.push((month, row));
+            inputs.months.push((month, row));
         }
         Ok(Indexed {
-            value: add_up(material, wanted)?,
+            value: add_up(inputs, wanted)?,
             index,
         })
     }
@@ -140,17 +139,17 @@ impl Service {
 /// # Errors
 /// Fails if there is no such space, or its time zone is not known.
 pub fn analyse(store: &dyn Store, space: &str, wanted: &Wanted) -> Result<Analytics, Failure> {
-    let mut material = layout(store, space).ok_or(Failure::NotFound("space"))?;
+    let mut inputs = layout(store, space).ok_or(Failure::NotFound("space"))?;
     for month in wanted.months() {
-        let row = query::desk_months(store, material.space.id, month);
-        material.months.push((month, row));
+        let row = query::desk_months(store, inputs.space.id, month);
+        inputs.months.push((month, row));
     }
-    add_up(material, wanted)
+    add_up(inputs, wanted)
 }
 
-fn layout(store: &dyn Store, space: &str) -> Option<Material> {
+fn layout(store: &dyn Store, space: &str) -> Option<Inputs> {
     let space = query::space_by_id_or_slug(store, space)?;
-    Some(Material {
+    Some(Inputs {
         months: Vec::new(),
         halls: query::halls(store, space.id),
         desks: query::desks_of_space(store, space.id),
@@ -159,14 +158,14 @@ fn layout(store: &dyn Store, space: &str) -> Option<Material> {
     })
 }
 
-fn add_up(material: Material, wanted: &Wanted) -> Result<Analytics, Failure> {
-    let Material {
+fn add_up(inputs: Inputs, wanted: &Wanted) -> Result<Analytics, Failure> {
+    let Inputs {
         space,
         halls,
         desks,
         zone_rules,
         months,
-    } = material;
+    } = inputs;
     let mut of_desk: BTreeMap<DeskId, Counts> = BTreeMap::new();
     for (desk, counts) in months.iter().flat_map(|(_, row)| row) {
         of_desk.entry(*desk).or_default().add(counts);

@@ -28,7 +28,7 @@ use super::{
 };
 use crate::{
     Consistency, Failure, Indexed, ReadView, Service,
-    cache::{Basis, Cached, Text},
+    cache::{Cached, Text, Validity},
 };
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -162,27 +162,27 @@ impl Service {
         wanted: &Wanted,
         show: impl FnOnce(&Availability) -> Vec<u8>,
     ) -> Result<Indexed<Text>, Failure> {
-        let question = (space.to_owned(), wanted.clone());
+        let key = (space.to_owned(), wanted.clone());
         let seen = self.read(None, consistency, |view| {
-            if let Some(kept) = self.free.0.get(&question)
-                && kept.basis.holds(view)
+            if let Some(cached) = self.availability_cache.0.get(&key)
+                && cached.validity.is_valid(view)
             {
-                return Some(Ok(Found::Cached(kept.text)));
+                return Some(Ok(Found::Cached(cached.text)));
             }
             let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
-            Some(free(view, whole, wanted).map(|(free, basis)| Found::New(free, basis)))
+            Some(free(view, whole, wanted).map(|(free, validity)| Found::New(free, validity)))
         });
         let seen = seen.await?;
         let value = match seen.value.ok_or(Failure::NotFound("space"))?? {
             Found::Cached(text) => text,
             // Only here is it certain that all of the state could be read.
-            Found::New(free, basis) => {
+            Found::New(free, validity) => {
                 let text = Text::from(show(&free));
-                let kept = Cached {
+                let cached = Cached {
                     text: text.clone(),
-                    basis,
+                    validity,
                 };
-                self.free.0.insert(question, kept);
+                self.availability_cache.0.insert(key, cached);
                 text
             }
         };
@@ -195,16 +195,16 @@ impl Service {
 
 enum Found {
     Cached(Text),
-    New(Availability, Basis),
+    New(Availability, Validity),
 }
 
-/// A question: the space as it was named, and the rest.
-type Question = (String, Wanted);
+/// The space as it was named, and the query.
+type CacheKey = (String, Wanted);
 
 /// Recent availability responses.
-pub(crate) struct Answers(Cache<Question, Cached, Cost>);
+pub(crate) struct AvailabilityCache(Cache<CacheKey, Cached, Cost>);
 
-impl Answers {
+impl AvailabilityCache {
     /// Answers of some `max_bytes`.
     pub(crate) fn new(max_bytes: u64) -> Self {
         Self(Cache::with_weighter(1_000, max_bytes, Cost))
@@ -215,14 +215,14 @@ impl Answers {
 #[derive(Clone)]
 struct Cost;
 
-impl Weighter<Question, Cached> for Cost {
-    fn weight(&self, (space, wanted): &Question, kept: &Cached) -> u64 {
+impl Weighter<CacheKey, Cached> for Cost {
+    fn weight(&self, (space, wanted): &CacheKey, cached: &Cached) -> u64 {
         const BASE_BYTES: usize = 512;
         let names = [&wanted.hall, &wanted.zone].into_iter().flatten();
         let names = names.map(String::len).sum::<usize>();
         let features = wanted.features.iter();
         let features: usize = features.map(|it| 64 + it.as_str().len()).sum();
-        let bytes = BASE_BYTES + space.len() + names + features + kept.text.bytes.len();
+        let bytes = BASE_BYTES + space.len() + names + features + cached.text.bytes.len();
         u64::try_from(bytes).unwrap_or(u64::MAX)
     }
 }
@@ -248,7 +248,7 @@ pub(crate) struct Sheets<'a> {
 
 /// What keeps a slot of a desk from being had.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Hold {
+pub(crate) enum SlotState {
     Free,
     /// The desk's zone has no such slot.
     NotOffered,
@@ -260,13 +260,13 @@ pub(crate) enum Hold {
 
 impl Variant {
     /// What keeps a slot of a desk from being had, of several things the first.
-    pub(crate) fn hold(&self, sheets: &Sheets<'_>, slot: &Slot) -> Hold {
+    pub(crate) fn slot_state(&self, sheets: &Sheets<'_>, slot: &Slot) -> SlotState {
         if !self.slots.contains(slot) {
-            return Hold::NotOffered;
+            return SlotState::NotOffered;
         }
         let mut blocks = sheets.blocks.iter();
         if let Some(blocked) = blocks.find(|blocked| blocked.interval.overlaps(slot.interval)) {
-            return Hold::Blocked(blocked.block);
+            return SlotState::Blocked(blocked.block);
         }
         // Who sits there counts before whose buffer reaches there.
         let in_the_way = |buffer_minutes| {
@@ -278,7 +278,7 @@ impl Variant {
             next.filter(|taken| taken.hinders(slot.interval, buffer_minutes))
         };
         let taken = in_the_way(0).or_else(|| in_the_way(self.buffer_minutes));
-        taken.map_or(Hold::Free, |taken| Hold::Taken(taken.booking))
+        taken.map_or(SlotState::Free, |taken| SlotState::Taken(taken.booking))
     }
 
     /// How far around a slot bookings count.
@@ -291,7 +291,7 @@ fn free(
     view: &ReadView<'_>,
     whole: Arc<WholeSpace>,
     wanted: &Wanted,
-) -> Result<(Availability, Basis), Failure> {
+) -> Result<(Availability, Validity), Failure> {
     let space = &whole.space;
     let halls: Vec<&Hall> = whole.halls.iter().map(|(hall, _)| hall).collect();
     wanted.check(&halls)?;
@@ -324,7 +324,7 @@ fn free(
     let buffers = desks.iter().map(|(_, desk)| of_desk(desk).buffer_ms());
     let buffer_ms = buffers.max().unwrap_or(0);
     let around = span(&slots).map(|span| span.widened(buffer_ms));
-    let basis = Basis {
+    let validity = Validity {
         space: space.id,
         around,
         index: view.index,
@@ -337,7 +337,7 @@ fn free(
         }
         _ => Vec::new(),
     };
-    Ok((Availability { whole, slots, free }, basis))
+    Ok((Availability { whole, slots, free }, validity))
 }
 
 /// From when to when there are slots.
@@ -385,7 +385,7 @@ fn free_desks<'a>(
         let free = slots
             .iter()
             .enumerate()
-            .filter(|(_, slot)| variant.hold(&sheets, slot) == Hold::Free)
+            .filter(|(_, slot)| variant.slot_state(&sheets, slot) == SlotState::Free)
             .map(|(number, _)| number);
         let mut numbers = Vec::with_capacity(slots.len());
         numbers.extend(free);

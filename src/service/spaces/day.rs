@@ -18,7 +18,7 @@ use mesto_booking::{
 };
 
 use super::{
-    availability::{Hold, Sheets, span, variant},
+    availability::{Sheets, SlotState, span, variant},
     layout::WholeSpace,
     schedule::{Schedule, Slot},
 };
@@ -246,18 +246,20 @@ fn cells(
             blocks: blocked.get(&desk.id).map_or(&[][..], Vec::as_slice),
         };
         let variant = of_zone(desk.zone);
-        let cell = |slot: &Slot| match variant.hold(&sheets, slot) {
-            Hold::NotOffered => Cell::Shut,
-            Hold::Taken(booking) if mine.contains(&booking) && sits(&sheets, booking, slot) => {
+        let cell = |slot: &Slot| match variant.slot_state(&sheets, slot) {
+            SlotState::NotOffered => Cell::Shut,
+            SlotState::Taken(booking)
+                if mine.contains(&booking) && sits(&sheets, booking, slot) =>
+            {
                 Cell::Mine(booking)
             }
             _ if slot.interval.starts() <= view.now => Cell::Over,
             _ if variant.bookable_from.is_none_or(|from| from > view.now) => Cell::Shut,
             _ if slot.interval.starts().ms_since(view.now) < variant.notice_ms => Cell::Over,
             _ if !desk.active || !space.details.open => Cell::Blocked,
-            Hold::Blocked(_) => Cell::Blocked,
-            Hold::Taken(_) => Cell::Taken,
-            Hold::Free => Cell::Free,
+            SlotState::Blocked(_) => Cell::Blocked,
+            SlotState::Taken(_) => Cell::Taken,
+            SlotState::Free => Cell::Free,
         };
         let row = slots.iter().map(cell).collect();
         (desk, row)

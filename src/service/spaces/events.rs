@@ -33,7 +33,7 @@ use crate::{
 };
 
 /// How often a feeder looks whether anyone still listens.
-const FEEDER_LOOK: Duration = Duration::from_secs(5);
+const FEEDER_IDLE_CHECK: Duration = Duration::from_secs(5);
 
 /// What a stream brings.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -261,7 +261,7 @@ async fn feed(
         tokio::select! {
             changed = applied.changed() => if changed.is_err() { break },
             _ = stopping.changed() => break,
-            () = tokio::time::sleep(FEEDER_LOOK) => {}
+            () = tokio::time::sleep(FEEDER_IDLE_CHECK) => {}
         }
     }
     service.events.feeders.lock().remove(&space);

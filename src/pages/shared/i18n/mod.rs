@@ -53,7 +53,7 @@ fn of(language: Language) -> &'static Bundle {
 
 /// A message in a language.
 #[must_use]
-pub fn say(language: Language, id: &str, with: &[(&str, FluentValue<'_>)]) -> String {
+pub fn translate(language: Language, id: &str, with: &[(&str, FluentValue<'_>)]) -> String {
     let bundle = of(language);
     let Some(pattern) = bundle.get_message(id).and_then(|message| message.value()) else {
         debug_assert!(false, "there is no message {id}");
@@ -71,35 +71,35 @@ pub fn say(language: Language, id: &str, with: &[(&str, FluentValue<'_>)]) -> St
 
 /// A message of a family that follows what exists elsewhere (codes, features), or nothing where there is none.
 #[must_use]
-pub fn say_if_known(language: Language, id: &str) -> Option<String> {
-    is_known(language, id).then(|| say(language, id, &[]))
+pub fn translate_if_known(language: Language, id: &str) -> Option<String> {
+    has_message(language, id).then(|| translate(language, id, &[]))
 }
 
 /// Whether there is such a message.
 #[must_use]
-pub fn is_known(language: Language, id: &str) -> bool {
+pub fn has_message(language: Language, id: &str) -> bool {
     of(language).has_message(id)
 }
 
 impl Locale {
     /// A message in the reader's language.
     #[must_use]
-    pub fn say(&self, id: &str) -> String {
-        say(self.language, id, &[])
+    pub fn t(&self, id: &str) -> String {
+        translate(self.language, id, &[])
     }
 
     /// A message, in its `-of-guest` variant if it is about another user and that variant exists.
     #[must_use]
-    pub fn say_of(&self, id: &str, is_anothers: bool) -> String {
+    pub fn t_for(&self, id: &str, is_anothers: bool) -> String {
         let of_guest = is_anothers.then(|| format!("{id}-of-guest"));
-        let of_guest = of_guest.and_then(|id| say_if_known(self.language, &id));
-        of_guest.unwrap_or_else(|| self.say(id))
+        let of_guest = of_guest.and_then(|id| translate_if_known(self.language, &id));
+        of_guest.unwrap_or_else(|| self.t(id))
     }
 
     /// A message with arguments.
     #[must_use]
-    pub fn say_with(&self, id: &str, with: &[(&str, FluentValue<'_>)]) -> String {
-        say(self.language, id, with)
+    pub fn t_with(&self, id: &str, with: &[(&str, FluentValue<'_>)]) -> String {
+        translate(self.language, id, with)
     }
 }
 

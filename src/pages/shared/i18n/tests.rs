@@ -110,8 +110,8 @@ fn quoted() -> BTreeSet<String> {
     found
 }
 
-/// The ids that the sources ask for: `say("id"`, and `say_with(` or `say_of(` with an id behind.
-fn asked() -> BTreeSet<String> {
+/// The ids that the sources ask for: `t("id"`, and `t_with(` or `t_for(` with an id behind.
+fn used_ids() -> BTreeSet<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut found = BTreeSet::new();
     for path in sources(folder)
@@ -119,7 +119,7 @@ fn asked() -> BTreeSet<String> {
         .filter(|path| !path.ends_with("tests.rs"))
     {
         let text = fs::read_to_string(path).expect("a source");
-        for call in [".say(", ".say_with(", ".say_of("] {
+        for call in [".t(", ".t_with(", ".t_for("] {
             for (at, _) in text.match_indices(call) {
                 let rest = text[at + call.len()..].trim_start();
                 if let Some(id) = rest
@@ -135,7 +135,7 @@ fn asked() -> BTreeSet<String> {
 }
 
 #[test]
-fn both_languages_say_the_same() {
+fn both_languages_have_the_same_messages() {
     assert_eq!(
         english().keys().collect::<Vec<_>>(),
         russian().keys().collect::<Vec<_>>()
@@ -151,7 +151,7 @@ fn both_languages_say_the_same() {
 }
 
 #[test]
-fn every_message_parses_and_can_be_said() {
+fn every_message_parses_and_formats() {
     let numbers = ["count", "free", "all", "max", "min", "slots", "reasons"];
     for language in Language::ALL {
         for (id, variables) in english() {
@@ -166,38 +166,41 @@ fn every_message_parses_and_can_be_said() {
                     (name.as_str(), value)
                 })
                 .collect();
-            let said = say(language, &id, &with);
-            assert!(!said.is_empty() && !said.contains("{$"), "{id}: {said}");
+            let formatted = translate(language, &id, &with);
+            assert!(
+                !formatted.is_empty() && !formatted.contains("{$"),
+                "{id}: {formatted}"
+            );
         }
     }
 }
 
 #[test]
-fn every_message_that_is_asked_for_exists() {
+fn every_used_message_exists() {
     let english = english();
-    let missing: Vec<String> = asked()
+    let missing: Vec<String> = used_ids()
         .into_iter()
         .filter(|id| !english.contains_key(id))
         .collect();
     assert!(missing.is_empty(), "{missing:?}");
-    assert!(asked().len() > 80, "the sources are read");
+    assert!(used_ids().len() > 80, "the sources are read");
 }
 
 #[test]
-fn no_message_is_idle() {
+fn no_message_is_unused() {
     let quoted = quoted();
     // What is said about somebody else has the id of what is said to the reader, and an ending.
     let is_quoted =
         |id: &str| quoted.contains(id) || quoted.contains(id.trim_end_matches("-of-guest"));
-    let idle: Vec<String> = english()
+    let unused: Vec<String> = english()
         .into_keys()
         .filter(|id| !is_quoted(id) && !FAMILIES.iter().any(|family| id.starts_with(family)))
         .collect();
-    assert!(idle.is_empty(), "{idle:?}");
+    assert!(unused.is_empty(), "{unused:?}");
 }
 
 #[test]
-fn every_problem_has_words() {
+fn every_problem_has_messages() {
     let english = english();
     for code in Code::ALL {
         let id = format!("problem-{}", code.as_str().replace('_', "-"));
@@ -207,15 +210,15 @@ fn every_problem_has_words() {
 }
 
 #[test]
-fn russian_counts_as_russians_do() {
-    let free = |count: u32| say(Language::Russian, "free-count", &[("count", count.into())]);
+fn russian_plurals_are_correct() {
+    let free = |count: u32| translate(Language::Russian, "free-count", &[("count", count.into())]);
     assert_eq!(free(0), "свободных столов нет");
     assert_eq!(free(1), "свободен 1 стол");
     assert_eq!(free(2), "свободны 2 стола");
     assert_eq!(free(5), "свободно 5 столов");
     assert_eq!(free(21), "свободен 21 стол");
     assert_eq!(free(12), "свободно 12 столов");
-    let free = |count: u32| say(Language::English, "free-count", &[("count", count.into())]);
+    let free = |count: u32| translate(Language::English, "free-count", &[("count", count.into())]);
     assert_eq!(
         [free(0), free(1), free(21)],
         [

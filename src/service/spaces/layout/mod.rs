@@ -28,14 +28,14 @@ pub struct WholeSpace {
 }
 
 /// Recently read layouts, each with the log index at which it was read.
-pub(crate) struct Layouts {
+pub(crate) struct LayoutCache {
     /// Behind one lock: a cache in shards keeps nothing that is larger than a shard.
     spaces: Mutex<Cache<SpaceId, (Arc<WholeSpace>, u64), Cost>>,
     /// Whether not all spaces keep the same time.
     has_time_zones: Mutex<Option<(bool, u64)>>,
 }
 
-impl Default for Layouts {
+impl Default for LayoutCache {
     fn default() -> Self {
         Self {
             spaces: Mutex::new(Cache::with_weighter(LAYOUT_CACHE_BYTES, Cost)),
@@ -96,14 +96,14 @@ impl Service {
     pub fn has_time_zones(&self) -> Result<bool, Failure> {
         let seen = self.look(|view| {
             let changed = query::layouts_changed_at(view.store);
-            let mut kept = self.layouts.has_time_zones.lock();
-            if let Some((has, index)) = *kept
+            let mut cached = self.layouts.has_time_zones.lock();
+            if let Some((has, index)) = *cached
                 && changed.is_some_and(|changed| changed <= index)
             {
                 return has;
             }
             let has = has_time_zones(view.store);
-            *kept = changed.map(|_| (has, view.index));
+            *cached = changed.map(|_| (has, view.index));
             has
         });
         Ok(seen?.value)
@@ -130,17 +130,17 @@ impl Service {
     /// A space with its halls and desks, from this view. It is cached, since a layout is read far more often than it changes.
     pub(crate) fn whole_space(&self, view: &ReadView<'_>, id: SpaceId) -> Option<Arc<WholeSpace>> {
         let changed = query::layouts_changed_at(view.store);
-        if let Some((kept, index)) = self.layouts.spaces.lock().get(&id)
+        if let Some((cached, index)) = self.layouts.spaces.lock().get(&id)
             && changed.is_some_and(|changed| changed <= *index)
         {
-            return Some(Arc::clone(kept));
+            return Some(Arc::clone(cached));
         }
         let space = query::space(view.store, id)?;
         let whole = Arc::new(whole(view.store, space));
         // Not every store tells when layouts changed, and then nobody could tell when to forget it.
         if changed.is_some() {
-            let kept = (Arc::clone(&whole), view.index);
-            self.layouts.spaces.lock().insert(id, kept);
+            let cached = (Arc::clone(&whole), view.index);
+            self.layouts.spaces.lock().insert(id, cached);
         }
         Some(whole)
     }
