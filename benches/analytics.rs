@@ -16,7 +16,7 @@ use mesto_booking::{
         layout::{DeskDraft, HallDraft, Plan, Point, Rules, SpaceDetails},
     },
 };
-use mesto_service::reports::analytics::{Wanted, analyse};
+use mesto_service::reports::analytics::{AnalyticsQuery, analyse};
 use std::collections::BTreeSet;
 use std::hint::black_box;
 
@@ -188,7 +188,7 @@ impl Year {
 
 fn analytics(criterion: &mut Criterion) {
     let year = Year::new();
-    let wanted = |from: &str, to: &str| Wanted {
+    let wanted = |from: &str, to: &str| AnalyticsQuery {
         from: from.parse().expect("a month"),
         to: to.parse().expect("a month"),
         hall: None,

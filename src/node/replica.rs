@@ -10,8 +10,8 @@ use futures_util::{FutureExt, StreamExt, stream};
 use mesto_booking::Store;
 use mesto_raft::{Address, Node, Severity};
 use mesto_service::replica::{
-    ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem, NodeView, Pieces,
-    ProposeError, ReadError, Replica, VERSION, Viewed,
+    BackupStream, ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem,
+    NodeView, ProposeError, ReadError, Replica, VERSION, ViewPosition,
 };
 use mesto_storage::StorageError;
 use tokio::sync::watch;
@@ -85,10 +85,10 @@ impl Replica for ClusterReplica {
         .boxed()
     }
 
-    fn view(&self, f: &mut dyn FnMut(&dyn Store, Viewed)) -> Result<(), ReadError> {
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
         self.node.state().read(|view| {
             let applied = view.applied();
-            let viewed = Viewed {
+            let viewed = ViewPosition {
                 index: applied.index,
                 now_ms: applied.now_ms,
             };
@@ -198,7 +198,7 @@ impl Control for ClusterReplica {
         async move { self.node.snapshot().await.map_err(control_error) }.boxed()
     }
 
-    fn backup(&self) -> BoxFuture<'_, Result<Pieces, ControlError>> {
+    fn backup(&self) -> BoxFuture<'_, Result<BackupStream, ControlError>> {
         async move {
             let backup = self.node.backup().await.map_err(control_error)?;
             let pieces = stream::try_unfold(backup, |mut backup| async move {

@@ -118,7 +118,7 @@ pub async fn serve(
             secure_cookies: config.pages.secure_cookies,
         },
     );
-    let timekeeping = tokio::spawn(Arc::clone(&service).keep_time());
+    let timekeeping = tokio::spawn(Arc::clone(&service).run_timers());
     let grace = Duration::from_millis(config.http.shutdown_grace_ms);
     let (stop_clients, clients_stopped) = watch::channel(false);
     let clients = tokio::spawn(mesto_api::serve(

@@ -5,8 +5,8 @@ use maud::{Markup, html};
 use mesto_booking::{Instant, Interval, spaces::layout::Desk};
 use mesto_service::{
     Failure,
-    bookings::{booking::Listing, my_bookings::Placed},
-    spaces::day::{Cell, Day, Which},
+    bookings::{booking::Listing, my_bookings::BookingWithPlace},
+    spaces::day::{Cell, Day, WhichDay},
 };
 
 use crate::{
@@ -32,7 +32,7 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     for space in &spaces.indexed.value.items {
         let local = mesto_service::Consistency::LOCAL;
         let slug = space.details.slug.as_str();
-        let day = service.day(ctx.caller(), local, slug, Which::Next, None);
+        let day = service.day(ctx.caller(), local, slug, WhichDay::Next, None);
         days.push(day.await?.value);
     }
     let locale = &ctx.locale;
@@ -116,7 +116,7 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
         before: None,
         limit: 20,
     };
-    let recent = read(|consistency| service.placed_bookings(caller, consistency, newest));
+    let recent = read(|consistency| service.bookings_with_places(caller, consistency, newest));
     let recent = recent.await?.indexed.value.0;
     let booked: Vec<Interval> = active
         .iter()
@@ -140,7 +140,7 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
 
 /// A space with desks that are likely to be wanted: those that the user had before, then those that are free longest. Nobody can be
 /// at two desks at a time, so it is for when the user has none.
-fn offer(ctx: &PageContext, day: &Day, recent: &[Placed], booked: &[Interval]) -> Markup {
+fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[Interval]) -> Markup {
     let locale = &ctx.locale;
     let params = DayParams::default();
     let view = View {

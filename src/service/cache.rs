@@ -14,13 +14,13 @@ use crate::ReadView;
 
 /// A response body with its hash.
 #[derive(Debug, Clone)]
-pub struct Text {
+pub struct CachedBody {
     pub bytes: Bytes,
     /// Twenty hexadecimal digits that another text does not have.
     pub hash: Arc<str>,
 }
 
-impl From<Vec<u8>> for Text {
+impl From<Vec<u8>> for CachedBody {
     fn from(bytes: Vec<u8>) -> Self {
         let hash = blake3::hash(&bytes).to_hex();
         Self {
@@ -33,7 +33,7 @@ impl From<Vec<u8>> for Text {
 /// A cached response body, and when it is valid.
 #[derive(Debug, Clone)]
 pub(super) struct Cached {
-    pub(super) text: Text,
+    pub(super) text: CachedBody,
     pub(super) validity: Validity,
 }
 

@@ -10,7 +10,7 @@ use mesto_booking::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Caller {
     pub user: UserId,
-    pub by: By,
+    pub by: AuthMethod,
     pub role: Role,
 }
 
@@ -28,7 +28,7 @@ impl Caller {
 
 /// How a user authenticated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum By {
+pub enum AuthMethod {
     /// A session that they have signed in to.
     Session(SessionId),
     /// A token of theirs, which is good for some things only.

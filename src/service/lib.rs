@@ -32,8 +32,8 @@ use std::{fmt, sync::Arc};
 use parking_lot::RwLock;
 use subtle::ConstantTimeEq;
 
-pub use cache::Text;
-pub use caller::{Admin, By, Caller, Staff};
+pub use cache::CachedBody;
+pub use caller::{Admin, AuthMethod, Caller, Staff};
 pub use failure::{Failure, FieldError, Refused, RefusedPart};
 pub use read::{Consistency, Indexed, ReadView};
 pub use write::{IdempotencyKey, Proposed, Write};

@@ -15,7 +15,7 @@ use mesto_booking::{Instant, Stamp, Store, accounts::account::Role, query, space
 
 use crate::{
     Admin, Caller, Failure, Service, Staff,
-    replica::{ReadError, Viewed},
+    replica::{ReadError, ViewPosition},
 };
 
 /// How fresh a read must be.
@@ -102,20 +102,20 @@ impl Service {
         &self,
         caller: Option<&Caller>,
         consistency: Consistency,
-        look: impl FnOnce(&ReadView<'_>) -> T,
+        reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
         self.ensure_consistency(consistency).await?;
-        let seen = self.look(|view| match caller {
-            None => Some(look(view)),
+        let indexed = self.read_local(|view| match caller {
+            None => Some(reader(view)),
             Some(caller) => {
                 let caller = view.caller_for(caller.by)?;
-                Some(look(&ReadView {
+                Some(reader(&ReadView {
                     caller: Some(caller),
                     ..*view
                 }))
             }
         })?;
-        seen.found_or(Failure::Unauthenticated)
+        indexed.found_or(Failure::Unauthenticated)
     }
 
     /// Waits for, or checks, the freshness that `consistency` requires.
@@ -143,9 +143,9 @@ impl Service {
     pub(crate) async fn read_as_admin<T>(
         &self,
         admin: &Admin,
-        look: impl FnOnce(&ReadView<'_>) -> T,
+        reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        self.read_as_admin_at(admin, Consistency::Linearizable, look)
+        self.read_as_admin_at(admin, Consistency::Linearizable, reader)
             .await
     }
 
@@ -154,13 +154,13 @@ impl Service {
         &self,
         admin: &Admin,
         consistency: Consistency,
-        look: impl FnOnce(&ReadView<'_>) -> T,
+        reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        let seen = self.read(admin.caller(), consistency, |view| {
+        let indexed = self.read(admin.caller(), consistency, |view| {
             let may = view.caller.is_none_or(|caller| caller.role == Role::Admin);
-            may.then(|| look(view))
+            may.then(|| reader(view))
         });
-        seen.await?.found_or(Failure::Forbidden)
+        indexed.await?.found_or(Failure::Forbidden)
     }
 
     /// A read about a space, by id or slug, that requires the caller to manage it in the state that it reads.
@@ -169,40 +169,44 @@ impl Service {
         staff: &Staff,
         consistency: Consistency,
         space: &str,
-        look: impl FnOnce(&ReadView<'_>, &Space) -> T,
+        reader: impl FnOnce(&ReadView<'_>, &Space) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        let seen = self.read(staff.caller(), consistency, |view| {
+        let indexed = self.read(staff.caller(), consistency, |view| {
             let space = query::space_by_id_or_slug(view.store, space);
             let space = space.ok_or(Failure::NotFound("space"))?;
             let manages = view.caller.is_none_or(|caller| caller.manages(space.id));
             manages
-                .then(|| look(view, &space))
+                .then(|| reader(view, &space))
                 .ok_or(Failure::Forbidden)
         });
-        seen.await?.transpose()
+        indexed.await?.transpose()
     }
 
     /// Reads this node's state at once, without a read barrier.
-    pub fn look<T>(&self, look: impl FnOnce(&ReadView<'_>) -> T) -> Result<Indexed<T>, Failure> {
+    pub fn read_local<T>(
+        &self,
+        reader: impl FnOnce(&ReadView<'_>) -> T,
+    ) -> Result<Indexed<T>, Failure> {
         let clock_ms = self.clock.now_ms();
-        let mut look = Some(look);
-        let mut seen = None;
-        self.replica.view(&mut |store, Viewed { index, now_ms }| {
-            if let Some(look) = look.take() {
-                let now = Instant::from_ms(now_ms.max(clock_ms));
-                seen = Some(Indexed {
-                    value: look(&ReadView {
-                        store,
-                        now,
-                        stamped: Instant::from_ms(now_ms),
+        let mut reader = Some(reader);
+        let mut indexed = None;
+        self.replica
+            .view(&mut |store, ViewPosition { index, now_ms }| {
+                if let Some(reader) = reader.take() {
+                    let now = Instant::from_ms(now_ms.max(clock_ms));
+                    indexed = Some(Indexed {
+                        value: reader(&ReadView {
+                            store,
+                            now,
+                            stamped: Instant::from_ms(now_ms),
+                            index,
+                            caller: None,
+                        }),
                         index,
-                        caller: None,
-                    }),
-                    index,
-                });
-            }
-        })?;
-        seen.ok_or(Failure::Internal("the view was not run"))
+                    });
+                }
+            })?;
+        indexed.ok_or(Failure::Internal("the view was not run"))
     }
 
     pub(crate) fn read_deadline(&self) -> Duration {

@@ -24,12 +24,12 @@ use mesto_booking::{
 use crate::{
     Context, Failure, Proposed, Service, Write,
     entropy::random,
-    write::{IdempotencyKey, concluded},
+    write::{IdempotencyKey, into_proposed},
 };
 
 /// A request whose response contains a secret. All its tries have the same fields.
 #[derive(Clone, Copy)]
-pub(super) struct Asked<'a> {
+pub(super) struct SecretRequest<'a> {
     pub(super) context: &'a Context,
     pub(super) actor: Actor,
     pub(super) dedup: DedupKey,
@@ -39,7 +39,7 @@ pub(super) struct Asked<'a> {
 }
 
 /// A decided request and its secret.
-pub(super) struct Told<const N: usize> {
+pub(super) struct WithSecret<const N: usize> {
     pub(super) proposed: Proposed,
     pub(super) secret: [u8; N],
     /// Whether an earlier try had been decided already.
@@ -48,8 +48,8 @@ pub(super) struct Told<const N: usize> {
 
 impl Write {
     /// The request of an actor.
-    pub(super) fn asked(&self, service: &Service, actor: Actor) -> Asked<'_> {
-        Asked {
+    pub(super) fn secret_request(&self, service: &Service, actor: Actor) -> SecretRequest<'_> {
+        SecretRequest {
             context: &self.context,
             actor,
             dedup: self.dedup(service, actor),
@@ -63,20 +63,20 @@ impl Service {
     /// Draws a secret, proposes what `command` makes of it, and tells the secret that was decided: another try's, if that
     /// came first. `label` keeps the secrets of different calls apart.
     ///
-    /// Where `command` fails, a retry still gets the first answer: see [`Service::original`].
-    pub(super) async fn propose_drawn<const N: usize>(
+    /// Where `command` fails, a retry still gets the first answer: see [`Service::replay_or`].
+    pub(super) async fn propose_with_secret<const N: usize>(
         &self,
-        asked: Asked<'_>,
+        request: SecretRequest<'_>,
         label: &str,
         command: impl FnOnce(&[u8; N]) -> Result<Command, Failure>,
-    ) -> Result<Told<N>, Failure> {
-        let Asked {
+    ) -> Result<WithSecret<N>, Failure> {
+        let SecretRequest {
             context,
             actor,
             dedup,
             fingerprint,
             key,
-        } = asked;
+        } = request;
         let (draw, secret) = match key {
             None => (None, random(self.entropy())),
             Some(key) => {
@@ -98,7 +98,9 @@ impl Service {
                 };
                 self.send(context, &envelope).await?
             }
-            Err(failure) if key.is_some() => self.given(dedup, fingerprint, failure).await?,
+            Err(failure) if key.is_some() => {
+                self.stored_reply_or(dedup, fingerprint, failure).await?
+            }
             Err(failure) => return Err(failure),
         };
         let Reply {
@@ -106,15 +108,15 @@ impl Service {
             draw: decided,
             ..
         } = reply;
-        let proposed = concluded(reply)?;
+        let proposed = into_proposed(reply)?;
         let secret = match key {
             Some(key) if decided != draw => {
-                let told = self.secret_of(decided, proposed.index, key, label);
-                told.await.map_err(Failure::after)?
+                let issued = self.secret_of(decided, proposed.index, key, label);
+                issued.await.map_err(Failure::after)?
             }
             _ => secret,
         };
-        Ok(Told {
+        Ok(WithSecret {
             proposed,
             secret,
             again,

@@ -15,11 +15,11 @@ use crate::{
 
 impl Service {
     /// Runs the timer loop until the future is dropped.
-    pub async fn keep_time(self: Arc<Self>) {
+    pub async fn run_timers(self: Arc<Self>) {
         loop {
             tokio::time::sleep(Duration::from_millis(TIMER_POLL_MS)).await;
             if self.replica.leads() {
-                self.do_what_is_due().await;
+                self.fire_due_timers().await;
                 self.resolve_waitlists().await;
             }
         }
@@ -30,7 +30,7 @@ impl Service {
     ///
     /// The two are not the same where another node leads by now, and its clock is behind: then the entry brings nothing about,
     /// nor would hundreds more.
-    pub async fn do_what_is_due(&self) {
+    pub async fn fire_due_timers(&self) {
         let mut is_due = self.is_due_by(|view| view.now);
         for _ in 0..CATCH_UP_TRIES {
             if !is_due {
@@ -55,10 +55,10 @@ impl Service {
     }
 
     fn is_due_by(&self, time: impl Fn(&ReadView<'_>) -> Instant) -> bool {
-        let due = self.look(|view| {
+        let due = self.read_local(|view| {
             let next = query::head(view.store).next_due;
             next.is_some_and(|due| due <= time(view))
         });
-        due.is_ok_and(|seen| seen.value)
+        due.is_ok_and(|indexed| indexed.value)
     }
 }

@@ -6,7 +6,7 @@
 //! it is, since a fast hash of it in the replicated state would be worth stealing; its Argon2 hash stands in for it.
 //!
 //! A retry must get the first answer even where the command can no longer be made: the booking has moved on, say. So a
-//! use case that computes its command from the state asks [`Service::original`] before it says no by itself.
+//! use case that computes its command from the state asks [`Service::replay_or`] before it says no by itself.
 
 use std::{fmt, time::Duration};
 
@@ -131,7 +131,7 @@ impl Service {
             command,
             draw: None,
         };
-        concluded(self.send(context, &envelope).await?)
+        into_proposed(self.send(context, &envelope).await?)
     }
 
     /// Proposes a command until it is decided; a refusal that is remembered is an answer like any other.
@@ -183,7 +183,7 @@ impl Service {
 
     /// Prepares a command from this node's schedule and proposes it. If the schedule has changed, catches up and retries, a
     /// bounded number of times. A request that cannot be prepared may be a retry, and then gets the first answer; see
-    /// [`Self::original`].
+    /// [`Self::replay_or`].
     pub(super) async fn propose_by_schedule<T, F>(
         &self,
         actor: Actor,
@@ -201,7 +201,7 @@ impl Service {
                 Err(failure) => {
                     return Scheduled {
                         prepared: None,
-                        decided: self.original(actor, write, failure).await,
+                        decided: self.replay_or(actor, write, failure).await,
                     };
                 }
             };
@@ -222,7 +222,7 @@ impl Service {
     }
 
     /// For a write that fails before it is proposed: the stored outcome of its idempotency key if there is one, else `failure`.
-    pub(super) async fn original(
+    pub(super) async fn replay_or(
         &self,
         actor: Actor,
         write: &Write,
@@ -232,11 +232,14 @@ impl Service {
             return Err(failure);
         }
         let dedup = write.dedup(self, actor);
-        concluded(self.given(dedup, write.fingerprint, failure).await?)
+        into_proposed(
+            self.stored_reply_or(dedup, write.fingerprint, failure)
+                .await?,
+        )
     }
 
     /// The stored reply of a dedup key. Returns `failure` if there is none, or if the failure is not a local one.
-    pub(super) async fn given(
+    pub(super) async fn stored_reply_or(
         &self,
         dedup: DedupKey,
         fingerprint: Fingerprint,
@@ -275,13 +278,13 @@ impl Service {
         let dedup = write.dedup(self, Actor::Member(user));
         let given = self.stored_reply(dedup, write.fingerprint).await?;
         given
-            .and_then(|reply| concluded(reply).ok())
+            .and_then(|reply| into_proposed(reply).ok())
             .ok_or(Failure::Unauthenticated)
     }
 }
 
 /// Converts a reply: a refusal becomes a [`Failure`].
-pub(super) fn concluded(reply: Reply) -> Result<Proposed, Failure> {
+pub(super) fn into_proposed(reply: Reply) -> Result<Proposed, Failure> {
     let index = reply.index;
     match reply.result {
         Ok(outcome) => Ok(Proposed { index, outcome }),

@@ -17,7 +17,9 @@ use mesto_booking::{
     command::{Command, DedupKey, Envelope},
 };
 use mesto_raft::{App, Clock, NodeId, Stamp};
-use mesto_service::replica::{ClusterView, Decided, ProposeError, ReadError, Replica, Viewed};
+use mesto_service::replica::{
+    ClusterView, Decided, ProposeError, ReadError, Replica, ViewPosition,
+};
 use mesto_storage::{Engine, EngineLayer, MemoryDisk, StorageError, Transaction, Tree, Value};
 
 use crate::clock::WallClock;
@@ -365,7 +367,7 @@ impl Replica for BadReplica {
         self.replica.wait_applied(index, deadline)
     }
 
-    fn view(&self, f: &mut dyn FnMut(&dyn Store, Viewed)) -> Result<(), ReadError> {
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
         self.replica.view(f)
     }
 

@@ -479,7 +479,7 @@ impl ProcessContext {
         });
         let control = cluster as Arc<dyn Control>;
         // It ends with the process, whose runtime this is.
-        tokio::spawn(Arc::clone(&service).keep_time());
+        tokio::spawn(Arc::clone(&service).run_timers());
         let (stop_mail, mail_stopped) = watch::channel(false);
         let mailer = Mailer {
             service: Arc::clone(&service),

@@ -45,7 +45,7 @@ pub(crate) async fn list(
 ) -> Result<Answer<ListBody<ListedBookingBody>>, Problem> {
     let seen = app
         .service
-        .every_booking(&staff, query.consistency, &query.value)
+        .list_bookings(&staff, query.consistency, &query.value)
         .await?;
     Ok(Answer::ok(seen, |(items, next)| ListBody {
         items: items.iter().map(ListedBookingBody::show).collect(),
@@ -135,7 +135,10 @@ pub(crate) async fn cancel(
     request: Json<ClearingRequest>,
 ) -> Result<Answer<ClearedBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app.service.clear(&staff, &request.write, wanted).await?;
+    let seen = app
+        .service
+        .bulk_cancel(&staff, &request.write, wanted)
+        .await?;
     Ok(Answer::ok(seen, |cleared| ClearedBody::show(&cleared)))
 }
 

@@ -6,7 +6,7 @@ use axum::{extract::State, http::HeaderMap};
 use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId};
 use mesto_service::{
     Indexed,
-    bookings::booking::{Listing, Shown},
+    bookings::booking::{Listing, ShownBooking},
 };
 
 use super::wire::{
@@ -194,7 +194,7 @@ pub(crate) async fn cancel(
     Ok(shown(seen))
 }
 
-fn shown(seen: Indexed<Shown>) -> Answer<BookingBody> {
+fn shown(seen: Indexed<ShownBooking>) -> Answer<BookingBody> {
     answer(Answer::ok(seen, |shown| BookingBody::show(&shown)))
 }
 

@@ -138,7 +138,7 @@ impl Metrics {
         self.waiting.set(gauge(app.service.passwords().waiting()));
         self.applied
             .set(i64::try_from(*app.applied.borrow()).unwrap_or(i64::MAX));
-        if let Ok(seen) = app.service.look(|view| query::totals(view.store)) {
+        if let Ok(seen) = app.service.read_local(|view| query::totals(view.store)) {
             let totals = seen.value;
             for (kind, count) in [
                 ("users", totals.users),

@@ -8,7 +8,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use mesto_booking::statistics::Month;
-use mesto_service::{limits::ANALYTICS_MONTHS_MAX, reports::analytics::Wanted};
+use mesto_service::{limits::ANALYTICS_MONTHS_MAX, reports::analytics::AnalyticsQuery};
 
 use super::wire::{
     analytics::AnalyticsBody,
@@ -24,7 +24,7 @@ use crate::{
 /// What is asked for, and in which form.
 #[derive(Debug)]
 pub(crate) struct Asked {
-    wanted: Wanted,
+    wanted: AnalyticsQuery,
     csv: Option<bool>,
     table: Table,
 }
@@ -77,7 +77,7 @@ impl Parameters for Asked {
             })?,
         };
         Ok(Self {
-            wanted: Wanted {
+            wanted: AnalyticsQuery {
                 from,
                 to,
                 hall,

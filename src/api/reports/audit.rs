@@ -7,7 +7,7 @@ use mesto_booking::{
     ledger::{EventKind, Walked},
     query::Place,
 };
-use mesto_service::reports::audit::{AuditWanted, WantedActor};
+use mesto_service::reports::audit::{ActorFilter, AuditQuery};
 
 use super::wire::audit::{AuditRecordBody, ProofBody};
 use crate::{
@@ -38,7 +38,7 @@ use crate::{
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    query: Query<AuditWanted>,
+    query: Query<AuditQuery>,
 ) -> Result<Answer<ListBody<AuditRecordBody>>, Problem> {
     let seen = app
         .service
@@ -50,7 +50,7 @@ pub(crate) async fn list(
     }))
 }
 
-impl Parameters for AuditWanted {
+impl Parameters for AuditQuery {
     const NAMES: &'static [(&'static str, bool)] = &[
         ("space", false),
         ("actor", false),
@@ -72,9 +72,9 @@ impl Parameters for AuditWanted {
         };
         let space = name("space")?;
         let actor = name("actor")?.map(|text| match text.as_str() {
-            "operator" => WantedActor::Operator,
-            "system" => WantedActor::System,
-            _ => WantedActor::User(text),
+            "operator" => ActorFilter::Operator,
+            "system" => ActorFilter::System,
+            _ => ActorFilter::User(text),
         });
         let account = name("account")?;
         let booking = given.id("booking")?;
@@ -130,6 +130,9 @@ pub(crate) async fn prove(
     query: Query<From>,
 ) -> Result<Answer<ProofBody>, Problem> {
     let From(from) = query.value;
-    let seen = app.service.prove(&admin, query.consistency, from).await?;
+    let seen = app
+        .service
+        .verify_ledger(&admin, query.consistency, from)
+        .await?;
     Ok(Answer::ok(seen, |proof| ProofBody::show(&proof, from)))
 }

@@ -13,7 +13,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     limits::FILTER_FEATURES_MAX,
-    spaces::availability::{Availability, Wanted},
+    spaces::availability::{Availability, AvailabilityQuery},
 };
 
 use super::wire::{AvailabilityBody, parse_minute};
@@ -48,7 +48,7 @@ pub(crate) async fn show(
     _: Anyone,
     PathText(space): PathText,
     headers: HeaderMap,
-    query: Query<Wanted>,
+    query: Query<AvailabilityQuery>,
 ) -> Result<Response, Problem> {
     let wanted = &query.value;
     let show = |free: &Availability| {
@@ -74,7 +74,7 @@ pub(crate) async fn show(
     Ok(response)
 }
 
-impl Parameters for Wanted {
+impl Parameters for AvailabilityQuery {
     const NAMES: &'static [(&'static str, bool)] = &[
         ("date", false),
         ("from", false),

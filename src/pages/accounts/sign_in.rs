@@ -15,7 +15,7 @@ use mesto_api::{
 use mesto_booking::text::Email;
 use mesto_service::{
     Context, Failure,
-    accounts::{passwords::Password, sessions::SignedIn, sign_in::SigningIn},
+    accounts::{passwords::Password, sessions::SignedIn, sign_in::SignInRequest},
     limits::PASSWORD_CHARS_MIN,
     mail::postman::PASSWORD_RESET_PATH,
 };
@@ -249,7 +249,7 @@ pub(crate) async fn register(
     match registered(&ctx, address, &form).await {
         Ok((email, password)) => {
             let context: &Context = &ctx.context;
-            let wanted = SigningIn {
+            let wanted = SignInRequest {
                 email,
                 password,
                 code: None,

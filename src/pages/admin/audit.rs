@@ -13,7 +13,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    reports::audit::{AuditWanted, Proof, ShownRecord, WantedActor},
+    reports::audit::{ActorFilter, AuditQuery, Proof, ShownRecord},
 };
 
 use super::{
@@ -62,14 +62,14 @@ impl ListParams {
         params
     }
 
-    fn wanted(&self) -> AuditWanted {
+    fn wanted(&self) -> AuditQuery {
         let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
-        AuditWanted {
+        AuditQuery {
             space: None,
             actor: given(&self.actor).map(|actor| match actor.as_str() {
-                "operator" => WantedActor::Operator,
-                "system" => WantedActor::System,
-                _ => WantedActor::User(actor),
+                "operator" => ActorFilter::Operator,
+                "system" => ActorFilter::System,
+                _ => ActorFilter::User(actor),
             }),
             account: given(&self.account),
             booking: self.booking,
@@ -102,7 +102,8 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let params = ListParams::parse(query.as_deref().unwrap_or(""));
     let wanted = params.wanted();
     let service = ctx.service();
-    let proof = read(|consistency| service.prove(admin, consistency, Walked::START)).await?;
+    let proof =
+        read(|consistency| service.verify_ledger(admin, consistency, Walked::START)).await?;
     let found = read(|consistency| service.audit(admin, consistency, &wanted)).await;
     let (records, next, nobody) = match found {
         Ok(read) => (read.indexed.value.items, read.indexed.value.next, false),

@@ -7,7 +7,7 @@ use mesto_booking::spaces::calendar::LocalDate;
 use mesto_service::{
     Failure,
     bookings::booking::NewBooking,
-    spaces::day::{Cell, Day, Which},
+    spaces::day::{Cell, Day, WhichDay},
 };
 
 use super::{
@@ -81,7 +81,7 @@ async fn on_behalf(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let service = ctx.service();
-    let which = values.date.map_or(Which::Next, Which::On);
+    let which = values.date.map_or(WhichDay::Next, WhichDay::On);
     let read =
         read(|consistency| service.day(Some(caller), consistency, space, which, None)).await?;
     let day = &read.indexed.value;

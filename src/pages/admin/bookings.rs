@@ -152,7 +152,7 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     }
     let zone = zone_of(spaces, &params.space);
     let wanted = params.booking_list(&zone);
-    let found = read(|consistency| service.every_booking(staff, consistency, &wanted)).await;
+    let found = read(|consistency| service.list_bookings(staff, consistency, &wanted)).await;
     let (listed, next, index, stale, nobody) = match found {
         Ok(read) => {
             let (listed, next) = read.indexed.value;

@@ -132,7 +132,7 @@ pub(crate) async fn submit(
         let keyed = form.write();
         let call = || {
             let service = ctx.service();
-            service.clear(staff, &keyed, wanted.clone())
+            service.bulk_cancel(staff, &keyed, wanted.clone())
         };
         write(call).await.0
     };

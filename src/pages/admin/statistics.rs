@@ -15,7 +15,7 @@ use mesto_booking::{
 use mesto_service::{
     Consistency,
     limits::ANALYTICS_MONTHS_MAX,
-    reports::analytics::{Analytics, Use, Wanted, permille},
+    reports::analytics::{Analytics, AnalyticsQuery, Usage, permille},
 };
 
 use super::{
@@ -47,7 +47,7 @@ struct Bar {
 }
 
 /// Which months a URL asks for; what makes no sense is the last half year.
-fn wanted(query: &str, this: Month) -> (Wanted, Table, IgnoredParams) {
+fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
     let (mut from, mut to, mut table) = (None, None, Table::Desks);
     let mut ignored = IgnoredParams::default();
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
@@ -64,7 +64,7 @@ fn wanted(query: &str, this: Month) -> (Wanted, Table, IgnoredParams) {
     let to = to.unwrap_or(this);
     let from: Month = from.unwrap_or_else(|| back(to, MONTHS_SHOWN - 1));
     let from = from.min(to).max(back(to, most - 1));
-    let wanted = Wanted {
+    let wanted = AnalyticsQuery {
         from,
         to,
         hall: None,
@@ -154,7 +154,7 @@ fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
     }
 }
 
-fn totals(locale: &Locale, total: &Use) -> Markup {
+fn totals(locale: &Locale, total: &Usage) -> Markup {
     let fact = |id: &str, value: String| html! { div { dt { (locale.t(id)) } dd { (value) } } };
     html! {
         dl.facts.strip {

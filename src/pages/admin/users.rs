@@ -15,7 +15,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    accounts::{invites::RoleWish, user_list::UserChange},
+    accounts::{invites::RequestedRole, user_list::UserChange},
 };
 
 use super::{
@@ -317,11 +317,11 @@ pub(crate) async fn remove_factor(
     write_and_redirect(ctx, &form, "/admin/users?done=factor".to_owned(), call).await
 }
 
-fn role_of(text: &str) -> Option<RoleWish> {
+fn role_of(text: &str) -> Option<RequestedRole> {
     match text.split_once(':') {
-        Some(("front_desk", space)) => Some(RoleWish::FrontDesk(space.to_owned())),
-        None if text == "member" => Some(RoleWish::Member),
-        None if text == "admin" => Some(RoleWish::Admin),
+        Some(("front_desk", space)) => Some(RequestedRole::FrontDesk(space.to_owned())),
+        None if text == "member" => Some(RequestedRole::Member),
+        None if text == "admin" => Some(RequestedRole::Admin),
         _ => None,
     }
 }

@@ -20,9 +20,9 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::dry_run::Checking,
+    bookings::dry_run::DryRunQuery,
     spaces::{
-        day::{Day, Which},
+        day::{Day, WhichDay},
         schedule::Slot,
     },
 };
@@ -138,7 +138,7 @@ pub(crate) async fn confirm(
     let zone = whole.indexed.value.space.details.time_zone.clone();
     let date = dates::local_date(selection.from, &zone);
     let read = read(|consistency| {
-        let which = Which::On(date);
+        let which = WhichDay::On(date);
         service.day(Some(&caller), consistency, &space, which, selection.moving)
     })
     .await?;
@@ -172,7 +172,7 @@ pub(crate) async fn confirm(
 /// What the rules would say, so that nobody is asked to confirm what will be refused.
 async fn refusal_preview(ctx: &PageContext, selection: &Selection) -> Option<Problem> {
     let caller = ctx.caller()?;
-    let dry_run = Checking {
+    let dry_run = DryRunQuery {
         user: None,
         moving: selection.moving,
         desk: Some(selection.desk),
@@ -485,6 +485,6 @@ pub(crate) async fn conflict_page(
 /// A desk and its space, if they can be told.
 async fn place_of(ctx: &PageContext, desk: &str) -> Option<(Desk, Space)> {
     let desk: DeskId = desk.parse().ok()?;
-    let place = ctx.service().placed_desk(desk);
+    let place = ctx.service().desk_with_space(desk);
     place.await.ok().flatten()
 }

@@ -23,7 +23,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::{groups::ShownGroup, my_bookings::Placed, suggestions::Suggestion},
+    bookings::{groups::ShownGroup, my_bookings::BookingWithPlace, suggestions::Suggestion},
 };
 
 use super::{picture, status_label};
@@ -383,7 +383,7 @@ pub(crate) async fn group(
     } = read.indexed.value;
     let placed = service.with_places(bookings).await?;
     let people = service.named_in_group(&caller, &group)?;
-    let whose = |placed: &Placed| {
+    let whose = |placed: &BookingWithPlace| {
         let user = placed.shown.details.booking.user;
         if user == caller.user {
             return ctx.locale.t("seat-own");
@@ -396,7 +396,7 @@ pub(crate) async fn group(
     let note = query
         .as_deref()
         .and_then(|query| query.strip_prefix("done="));
-    let is_open = |placed: &&Placed| is_open(placed, now);
+    let is_open = |placed: &&BookingWithPlace| is_open(placed, now);
     let open = placed.iter().filter(is_open).count();
     // Whoever comes back to this URL later is told only what still holds.
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
@@ -428,12 +428,18 @@ pub(crate) async fn group(
 }
 
 /// Whether a booking is to come.
-pub(crate) fn is_open(placed: &Placed, now: Instant) -> bool {
+pub(crate) fn is_open(placed: &BookingWithPlace, now: Instant) -> bool {
     let starts = placed.shown.details.booking.interval.starts();
     placed.shown.status == BookingStatus::Active && starts > now
 }
 
-fn seat_row(ctx: &PageContext, placed: &Placed, now: Instant, whose: &str, is_own: bool) -> Markup {
+fn seat_row(
+    ctx: &PageContext,
+    placed: &BookingWithPlace,
+    now: Instant,
+    whose: &str,
+    is_own: bool,
+) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     html! {

@@ -11,7 +11,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Caller, Failure, Indexed,
-    bookings::{booking::Listing, my_bookings::Placed},
+    bookings::{booking::Listing, my_bookings::BookingWithPlace},
 };
 
 use super::{actions, status_label, waitlist::held_until};
@@ -76,7 +76,7 @@ impl ListParams {
 pub(crate) async fn upcoming(
     ctx: &PageContext,
     caller: &Caller,
-) -> Result<Read<Vec<Placed>>, Failure> {
+) -> Result<Read<Vec<BookingWithPlace>>, Failure> {
     let (mut all, mut before) = (Vec::new(), None);
     loop {
         let listing = Listing {
@@ -85,7 +85,7 @@ pub(crate) async fn upcoming(
             limit: MAX_PAGE_ITEMS,
         };
         let service = ctx.service();
-        let look = |consistency| service.placed_bookings(caller, consistency, listing);
+        let look = |consistency| service.bookings_with_places(caller, consistency, listing);
         let Read { indexed, stale } = read(look).await?;
         let (placed, next) = indexed.value;
         all.extend(placed);
@@ -114,7 +114,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
                 limit: PAGE,
             };
             let service = ctx.service();
-            let look = |consistency| service.placed_bookings(&caller, consistency, listing);
+            let look = |consistency| service.bookings_with_places(&caller, consistency, listing);
             let Read { indexed, stale } = read(look).await?;
             let (placed, next) = indexed.value;
             (placed, next, indexed.index, stale)
@@ -167,8 +167,12 @@ pub(crate) fn tabs(ctx: &PageContext, here: &str) -> Markup {
 }
 
 /// Of what is to come, each series by its next booking alone; and how many more each has. Other lists show everything.
-fn fold(placed: &[Placed], is_upcoming: bool) -> (Vec<&Placed>, Vec<(SeriesId, usize)>) {
-    let (mut shown, mut folded): (Vec<&Placed>, Vec<(SeriesId, usize)>) = (Vec::new(), Vec::new());
+fn fold(
+    placed: &[BookingWithPlace],
+    is_upcoming: bool,
+) -> (Vec<&BookingWithPlace>, Vec<(SeriesId, usize)>) {
+    let (mut shown, mut folded): (Vec<&BookingWithPlace>, Vec<(SeriesId, usize)>) =
+        (Vec::new(), Vec::new());
     for one in placed {
         let series = one.shown.details.booking.series.filter(|_| is_upcoming);
         match series.map(|id| (id, folded.iter_mut().find(|(known, _)| *known == id))) {
@@ -185,7 +189,7 @@ fn fold(placed: &[Placed], is_upcoming: bool) -> (Vec<&Placed>, Vec<(SeriesId, u
 }
 
 /// A booking in a list.
-pub(crate) fn row(ctx: &PageContext, placed: &Placed, now: Instant) -> Markup {
+pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;

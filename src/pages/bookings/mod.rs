@@ -32,8 +32,8 @@ use mesto_booking::{
 };
 use mesto_service::{
     Caller,
-    bookings::my_bookings::Placed,
-    spaces::day::{Day, Which},
+    bookings::my_bookings::BookingWithPlace,
+    spaces::day::{Day, WhichDay},
 };
 
 /// One booking.
@@ -44,7 +44,8 @@ pub(super) async fn show(
 ) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let read = read(|consistency| ctx.service().placed_booking(&caller, consistency, id)).await?;
+    let read =
+        read(|consistency| ctx.service().booking_with_place(&caller, consistency, id)).await?;
     let placed = &read.indexed.value;
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
@@ -53,7 +54,7 @@ pub(super) async fn show(
     let local = mesto_service::Consistency::LOCAL;
     let day = ctx
         .service()
-        .day(Some(&caller), local, slug, Which::On(date), None);
+        .day(Some(&caller), local, slug, WhichDay::On(date), None);
     let day = day.await?.value;
     let query = query.unwrap_or_default();
     let param = |name: &str| {
@@ -89,7 +90,7 @@ pub(super) async fn show(
 }
 
 /// What a booking belongs to: links to its series, and to its group for whoever made that.
-async fn related_links(ctx: &PageContext, caller: &Caller, placed: &Placed) -> Markup {
+async fn related_links(ctx: &PageContext, caller: &Caller, placed: &BookingWithPlace) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let local = mesto_service::Consistency::LOCAL;
@@ -111,7 +112,7 @@ async fn related_links(ctx: &PageContext, caller: &Caller, placed: &Placed) -> M
 }
 
 /// Whether a booking is not of the viewer, but of somebody whose bookings they manage.
-pub(super) fn is_anothers(ctx: &PageContext, placed: &Placed) -> bool {
+pub(super) fn is_anothers(ctx: &PageContext, placed: &BookingWithPlace) -> bool {
     let user = placed.shown.details.booking.user;
     ctx.caller().is_some_and(|caller| caller.user != user)
 }
@@ -126,7 +127,7 @@ pub(super) fn whose(user: Option<&User>) -> Markup {
 
 fn booking_main(
     ctx: &PageContext,
-    placed: &Placed,
+    placed: &BookingWithPlace,
     day: &Day,
     (note, waited): (Option<&str>, bool),
     (related_links, holder): (&Markup, Option<&User>),
@@ -200,7 +201,7 @@ fn booking_main(
 }
 
 /// What can be done with a booking that is to come: of one that is only held, to take it or to give it back.
-fn actions(ctx: &PageContext, placed: &Placed) -> Markup {
+fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     html! {
@@ -226,7 +227,7 @@ fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
     }
 }
 
-pub(super) fn status_label(ctx: &PageContext, placed: &Placed, now: Instant) -> String {
+pub(super) fn status_label(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> String {
     let started = placed.shown.details.booking.interval.starts() <= now;
     ctx.locale.t(match placed.shown.status {
         BookingStatus::Active if started => "status-now",
@@ -289,7 +290,8 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
 pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let read = read(|consistency| ctx.service().placed_booking(&caller, consistency, id)).await?;
+    let read =
+        read(|consistency| ctx.service().booking_with_place(&caller, consistency, id)).await?;
     let placed = &read.indexed.value;
     let booking = &placed.shown.details.booking;
     let time = TimeRange {

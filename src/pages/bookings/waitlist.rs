@@ -17,7 +17,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::my_bookings::{Placed, PlacedWait},
+    bookings::my_bookings::{BookingWithPlace, WaitWithPlace},
 };
 
 use super::{conflict_page, is_anothers, tabs};
@@ -176,7 +176,7 @@ fn done(what: &str) -> Response<Body> {
 pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
-    let read = read(|consistency| service.placed_waits(&caller, consistency)).await?;
+    let read = read(|consistency| service.waits_with_places(&caller, consistency)).await?;
     let waits = &read.indexed.value;
     let now = Instant::from_ms(service.now_ms());
     let locale = &ctx.locale;
@@ -201,7 +201,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
-fn row(ctx: &PageContext, placed: &PlacedWait, now: Instant) -> Markup {
+fn row(ctx: &PageContext, placed: &WaitWithPlace, now: Instant) -> Markup {
     let locale = &ctx.locale;
     let wait = &placed.waiting.wait;
     let zone = &placed.waiting.time_zone;
@@ -232,7 +232,7 @@ fn row(ctx: &PageContext, placed: &PlacedWait, now: Instant) -> Markup {
 }
 
 /// Where the desk would be.
-fn place(ctx: &PageContext, placed: &PlacedWait) -> String {
+fn place(ctx: &PageContext, placed: &WaitWithPlace) -> String {
     if let Some(desk) = &placed.desk {
         return desk.label.to_string();
     }
@@ -246,7 +246,7 @@ fn place(ctx: &PageContext, placed: &PlacedWait) -> String {
 }
 
 /// Which desk is held, and until when.
-pub(crate) fn held_until(ctx: &PageContext, placed: &Placed, until: Instant) -> String {
+pub(crate) fn held_until(ctx: &PageContext, placed: &BookingWithPlace, until: Instant) -> String {
     let locale = &ctx.locale;
     let time = locale.time(until, &placed.shown.details.time_zone);
     let desk = placed.desk.label.to_string();

@@ -10,7 +10,7 @@ use mesto_api::{
     App,
     problem::{Code, Problem},
 };
-use mesto_service::{By, Caller, entropy::random};
+use mesto_service::{AuthMethod, Caller, entropy::random};
 use subtle::ConstantTimeEq;
 
 use super::{
@@ -53,7 +53,7 @@ impl PageContext {
     fn csrf_session(&self) -> String {
         match self.caller() {
             Some(Caller {
-                by: By::Session(session),
+                by: AuthMethod::Session(session),
                 ..
             }) => session.to_string(),
             _ => ANONYMOUS.to_owned(),

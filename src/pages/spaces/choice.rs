@@ -232,7 +232,7 @@ pub(crate) const fn cell_code(cell: Cell) -> char {
         Cell::Taken => 't',
         Cell::Blocked => 'b',
         Cell::Over => 'o',
-        Cell::Shut => 's',
+        Cell::Closed => 's',
     }
 }
 

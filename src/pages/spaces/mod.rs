@@ -31,8 +31,8 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::my_bookings::Placed,
-    spaces::day::{Cell, Day, Which},
+    bookings::my_bookings::BookingWithPlace,
+    spaces::day::{Cell, Day, WhichDay},
 };
 
 use crate::{
@@ -55,7 +55,7 @@ pub(super) struct View<'a> {
     /// The time that is wanted; none where the space is not open that day.
     pub(super) chosen: Option<TimeRange>,
     /// The booking that is to be moved.
-    pub(super) moving: Option<&'a Placed>,
+    pub(super) moving: Option<&'a BookingWithPlace>,
 }
 
 /// The first space there is: with one space, which is usual, nobody should have to choose.
@@ -89,13 +89,13 @@ pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
 struct Found {
     read: Read<Day>,
     params: DayParams,
-    moving: Option<Placed>,
+    moving: Option<BookingWithPlace>,
 }
 
 async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, PageError> {
     let params = DayParams::parse(query);
     let moving = moving(ctx, &params).await?;
-    let which = params.date.map_or(Which::Next, Which::On);
+    let which = params.date.map_or(WhichDay::Next, WhichDay::On);
     let read = read(|consistency| {
         let service = ctx.service();
         service.day(ctx.caller(), consistency, space, which, params.moving)
@@ -178,12 +178,18 @@ pub(super) async fn day(
     Ok(Json(body).into_response())
 }
 
-async fn moving(ctx: &PageContext, params: &DayParams) -> Result<Option<Placed>, crate::PageError> {
+async fn moving(
+    ctx: &PageContext,
+    params: &DayParams,
+) -> Result<Option<BookingWithPlace>, crate::PageError> {
     let Some(booking) = params.moving else {
         return Ok(None);
     };
     let caller = &ctx.member()?.caller;
-    let read = read(|consistency| ctx.service().placed_booking(caller, consistency, booking));
+    let read = read(|consistency| {
+        ctx.service()
+            .booking_with_place(caller, consistency, booking)
+    });
     match read.await {
         Ok(read) => Ok(Some(read.indexed.value)),
         Err(failure) => Err(failure.into()),
@@ -191,7 +197,11 @@ async fn moving(ctx: &PageContext, params: &DayParams) -> Result<Option<Placed>,
 }
 
 /// The hall that is wanted, or that of the booking that is to be moved, or the first.
-fn hall_of<'a>(day: &'a Day, params: &DayParams, moving: Option<&Placed>) -> Option<&'a Hall> {
+fn hall_of<'a>(
+    day: &'a Day,
+    params: &DayParams,
+    moving: Option<&BookingWithPlace>,
+) -> Option<&'a Hall> {
     let wanted = params.hall.as_deref();
     let mut halls = day.halls.iter();
     let named = halls.find(|hall| Some(hall.id.to_string().as_str()) == wanted);
@@ -378,7 +388,7 @@ impl<'a> View<'a> {
         }
     }
 
-    fn moving_banner(&self, moving: &Placed) -> Markup {
+    fn moving_banner(&self, moving: &BookingWithPlace) -> Markup {
         let locale = &self.ctx.locale;
         let booking = &moving.shown.details.booking;
         let zone = &moving.shown.details.time_zone;

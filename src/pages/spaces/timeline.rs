@@ -67,7 +67,7 @@ fn one(
     let locale = &view.ctx.locale;
     let is_free = cell == Cell::Free;
     // What is over or closed becomes free by nothing that others do.
-    let may_be_free = !matches!(cell, Cell::Over | Cell::Shut);
+    let may_be_free = !matches!(cell, Cell::Over | Cell::Closed);
     let value = || format!("{desk}.{}", links::instant(slot.interval.starts()));
     let why = view.day.why_blocked(desk, slot.interval);
     let why = why.filter(|_| cell == Cell::Blocked);
@@ -89,6 +89,6 @@ const fn state_of(cell: Cell) -> &'static str {
         Cell::Taken => "state-taken",
         Cell::Blocked => "state-blocked",
         Cell::Over => "state-over",
-        Cell::Shut => "state-shut",
+        Cell::Closed => "state-shut",
     }
 }

@@ -6,7 +6,7 @@ use mesto_booking::{
     ids::{BookingId, HallId},
     spaces::layout::Space,
 };
-use mesto_service::spaces::day::{Day, Which};
+use mesto_service::spaces::day::{Day, WhichDay};
 
 use super::{DayParams, TimeRange};
 use crate::{
@@ -40,7 +40,7 @@ pub(crate) async fn when(
         let zone = &whole.indexed.value.space.details.time_zone;
         params.date = Some(dates::local_date(ends.from, zone));
     }
-    let which = params.date.map_or(Which::Next, Which::On);
+    let which = params.date.map_or(WhichDay::Next, WhichDay::On);
     let read =
         read(|consistency| service.day(ctx.caller(), consistency, space, which, None)).await?;
     let day = read.indexed.value;

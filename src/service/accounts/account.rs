@@ -24,7 +24,7 @@ use mesto_booking::{
 use super::{passwords::Password, sessions::open_sessions, tokens::SecretToken};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
-    bookings::booking::{Listing, Shown, page},
+    bookings::booking::{Listing, ShownBooking, page},
     entropy::random,
     failure::unexpected,
     limits::{EXPORT_BOOKINGS_MAX, PAGE_ITEMS_MAX},
@@ -55,7 +55,7 @@ pub struct Export {
     /// The second factor, if one was set up.
     pub second_factor: Option<SecondFactor>,
     /// Tokens that went out by mail and were not used.
-    pub letters: Vec<OneTimeToken>,
+    pub email_tokens: Vec<OneTimeToken>,
     /// Invitations that the user made, used, or was sent.
     pub invites: Vec<Invite>,
     pub preferences: Preferences,
@@ -63,7 +63,7 @@ pub struct Export {
     pub feed_since: Option<Instant>,
     pub waits: Vec<Waiting>,
     /// Bookings, newest first.
-    pub bookings: Vec<Shown>,
+    pub bookings: Vec<ShownBooking>,
     /// There are more bookings than an export holds.
     pub truncated: bool,
 }
@@ -158,19 +158,19 @@ impl Service {
         email: &Email,
         invite: Option<TokenHash>,
     ) -> Result<(), Failure> {
-        let look = |view: &ReadView<'_>| {
+        let reader = |view: &ReadView<'_>| {
             let (stamp, any) = (view.stamp(), Fingerprint::of(&[]));
             let is_retry = query::answer(view.store, dedup, any, stamp).is_some();
             let refused = check_registration(view.store, stamp.now, email, invite).err();
             refused.filter(|_| !is_retry)
         };
-        if self.look(look)?.value.is_none() {
+        if self.read_local(reader)?.value.is_none() {
             return Ok(());
         }
         // This node may be behind.
-        let seen = self.read(None, Consistency::Linearizable, look).await?;
-        match seen.value {
-            Some(refusal) => Err(Failure::refused(refusal, seen.index)),
+        let indexed = self.read(None, Consistency::Linearizable, reader).await?;
+        match indexed.value {
+            Some(refusal) => Err(Failure::refused(refusal, indexed.index)),
             None => Ok(()),
         }
     }
@@ -181,15 +181,15 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<User>, Failure> {
-        let seen = self
+        let indexed = self
             .read(Some(caller), consistency, |view| {
                 query::user(view.store, caller.user)
             })
             .await?;
-        let value = seen.value.ok_or(Failure::Unauthenticated)?;
+        let value = indexed.value.ok_or(Failure::Unauthenticated)?;
         Ok(Indexed {
             value,
-            index: seen.index,
+            index: indexed.index,
         })
     }
 
@@ -264,7 +264,7 @@ impl Service {
             if !self.passwords.verify(turn, current, stored).await {
                 // It may still be one, if the password was changed once more in between.
                 let actor = caller.actor();
-                let first = self.original(actor, &write, Failure::BadCredentials).await;
+                let first = self.replay_or(actor, &write, Failure::BadCredentials).await;
                 if first.is_err() {
                     self.failures_by_account.failed(&account, self.now_ms());
                 }
@@ -287,11 +287,11 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<Export>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read(Some(caller), consistency, |view| {
             let user = query::user(view.store, caller.user)?;
             Some(identity(view, user))
         });
-        let Indexed { value, index } = seen.await?;
+        let Indexed { value, index } = indexed.await?;
         let mut export = value.ok_or(Failure::Unauthenticated)?;
         let mut bookings = Vec::new();
         let mut before = None;
@@ -302,7 +302,9 @@ impl Service {
                 before,
                 limit: PAGE_ITEMS_MAX,
             };
-            let (items, next) = self.look(|view| page(view, caller.user, listing))?.value;
+            let (items, next) = self
+                .read_local(|view| page(view, caller.user, listing))?
+                .value;
             bookings.extend(items);
             before = next;
             if before.is_none() || bookings.len() >= EXPORT_BOOKINGS_MAX {
@@ -391,7 +393,7 @@ fn identity(view: &ReadView<'_>, user: User) -> Export {
         sessions: open_sessions(view, user.id),
         api_tokens: query::api_tokens_of_user(view.store, user.id),
         second_factor: query::second_factor(view.store, user.id),
-        letters: query::one_time_tokens_of_user(view.store, user.id),
+        email_tokens: query::one_time_tokens_of_user(view.store, user.id),
         invites: query::invites_about(view.store, &user),
         preferences: query::preferences(view.store, user.id),
         feed_since: query::feed(view.store, user.id).map(|feed| feed.created_at),

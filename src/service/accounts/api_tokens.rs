@@ -18,7 +18,7 @@ use mesto_booking::{
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::{
-    Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::Told,
+    Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::WithSecret,
 };
 
 /// What every API token starts with, so that people, and scanners of leaked secrets, know one when they see it.
@@ -73,8 +73,8 @@ impl Service {
     ) -> Result<Indexed<(ApiToken, Secret)>, Failure> {
         self.recheck_caller(caller).await?;
         let actor = caller.actor();
-        let asked = write.asked(self, actor);
-        let told = self.propose_drawn(asked, LABEL, |drawn| {
+        let request = write.secret_request(self, actor);
+        let issued = self.propose_with_secret(request, LABEL, |drawn| {
             let secret = SecretToken::from_bytes(*drawn);
             let command = AccessCommand::CreateApiToken {
                 user: caller.user,
@@ -86,9 +86,9 @@ impl Service {
             };
             Ok(command.into())
         });
-        let Told {
+        let WithSecret {
             proposed, secret, ..
-        } = told.await?;
+        } = issued.await?;
         let Outcome::ApiToken(token) = proposed.outcome else {
             return Err(unexpected());
         };

@@ -20,7 +20,7 @@ use super::{
     api_tokens::Presented,
     tokens::{self, Claims, TokenError},
 };
-use crate::{Admin, By, Caller, Consistency, Failure, ReadView, Service, Staff};
+use crate::{Admin, AuthMethod, Caller, Consistency, Failure, ReadView, Service, Staff};
 
 impl Caller {
     #[must_use]
@@ -34,8 +34,8 @@ impl Caller {
     /// [`Failure::Forbidden`] where they ask with an API token, which stands for no session.
     pub fn session(&self) -> Result<SessionId, Failure> {
         match self.by {
-            By::Session(session) => Ok(session),
-            By::Token { .. } => Err(Failure::Forbidden),
+            AuthMethod::Session(session) => Ok(session),
+            AuthMethod::Token { .. } => Err(Failure::Forbidden),
         }
     }
 
@@ -44,8 +44,8 @@ impl Caller {
     #[must_use]
     pub fn is_good_for(&self, scope: Option<Scope>) -> bool {
         match self.by {
-            By::Session(_) => true,
-            By::Token { scopes, .. } => scope.is_some_and(|scope| scopes.contains(scope)),
+            AuthMethod::Session(_) => true,
+            AuthMethod::Token { scopes, .. } => scope.is_some_and(|scope| scopes.contains(scope)),
         }
     }
 }
@@ -57,8 +57,8 @@ impl Service {
     /// # Errors
     /// [`Failure::Unauthenticated`] where the session or token is closed by now; where the state cannot be read.
     pub(crate) async fn recheck_caller(&self, caller: &Caller) -> Result<(), Failure> {
-        let seen = self.read(Some(caller), Consistency::Linearizable, |_| ());
-        seen.await.map(|_| ())
+        let indexed = self.read(Some(caller), Consistency::Linearizable, |_| ());
+        indexed.await.map(|_| ())
     }
 
     /// Asks for a sign-in of the last minutes.
@@ -67,25 +67,25 @@ impl Service {
     /// [`Refusal::SignInTooOld`]; [`Failure::Forbidden`] where they ask with an API token.
     pub(crate) async fn require_fresh_sign_in(&self, caller: &Caller) -> Result<(), Failure> {
         let session = caller.session()?;
-        let seen = self.read(Some(caller), Consistency::Linearizable, |view| {
+        let indexed = self.read(Some(caller), Consistency::Linearizable, |view| {
             let session = query::session(view.store, session);
             session.is_some_and(|it| view.now.ms_since(it.created_at) <= FRESH_SIGN_IN_MS)
         });
-        let seen = seen.await?;
-        let too_old = || Failure::refused(Refusal::SignInTooOld, seen.index);
-        seen.value.then_some(()).ok_or_else(too_old)
+        let indexed = indexed.await?;
+        let too_old = || Failure::refused(Refusal::SignInTooOld, indexed.index);
+        indexed.value.then_some(()).ok_or_else(too_old)
     }
 }
 
 impl ReadView<'_> {
     /// The caller behind a session or token, if that is still valid and the user is active.
-    pub(crate) fn caller_for(&self, by: By) -> Option<Caller> {
+    pub(crate) fn caller_for(&self, by: AuthMethod) -> Option<Caller> {
         let owner = match by {
-            By::Session(id) => {
+            AuthMethod::Session(id) => {
                 let session = query::session(self.store, id)?;
                 (session.expires_at > self.now).then_some(session.user)?
             }
-            By::Token { id, .. } => {
+            AuthMethod::Token { id, .. } => {
                 let token = query::api_token(self.store, id)?;
                 (token.expires_at > self.now).then_some(token.user)?
             }
@@ -111,7 +111,7 @@ impl Service {
         let claims = self.claims(token).await?;
         let session: SessionId = claims.sid.parse().map_err(|_| Failure::Unauthenticated)?;
         self.recent(session.number(), |view| {
-            let caller = view.caller_for(By::Session(session));
+            let caller = view.caller_for(AuthMethod::Session(session));
             caller.filter(|caller| claims.sub == caller.user.to_string())
         })
         .await
@@ -187,7 +187,7 @@ impl Service {
         self.recent(presented.id.number(), |view| {
             let token = query::api_token(view.store, presented.id)?;
             let is_it = bool::from(token.hash.expose().ct_eq(&presented.secret.hash()));
-            let by = By::Token {
+            let by = AuthMethod::Token {
                 id: token.id,
                 scopes: token.scopes,
             };
@@ -200,15 +200,15 @@ impl Service {
     pub(crate) async fn find<T>(
         &self,
         index: u64,
-        look: impl Fn(&ReadView<'_>) -> Option<T>,
+        reader: impl Fn(&ReadView<'_>) -> Option<T>,
     ) -> Result<T, Failure> {
-        if let Some(found) = self.look(&look)?.value {
+        if let Some(found) = self.read_local(&reader)?.value {
             return Ok(found);
         }
         self.replica
             .wait_applied(index, self.read_deadline())
             .await?;
-        self.look(&look)?
+        self.read_local(&reader)?
             .value
             .ok_or(Failure::Internal("what was just decided is not there"))
     }
@@ -218,15 +218,17 @@ impl Service {
     async fn recent<T>(
         &self,
         id: u64,
-        look: impl Fn(&ReadView<'_>) -> Option<T>,
+        reader: impl Fn(&ReadView<'_>) -> Option<T>,
     ) -> Result<T, Failure> {
-        let seen = self.look(&look)?;
-        match seen.value {
+        let indexed = self.read_local(&reader)?;
+        match indexed.value {
             Some(found) => Ok(found),
-            None if index_of(id) <= seen.index => Err(Failure::Unauthenticated),
+            None if index_of(id) <= indexed.index => Err(Failure::Unauthenticated),
             None => {
                 self.replica.read_barrier(self.read_deadline()).await?;
-                self.look(&look)?.value.ok_or(Failure::Unauthenticated)
+                self.read_local(&reader)?
+                    .value
+                    .ok_or(Failure::Unauthenticated)
             }
         }
     }

@@ -20,7 +20,7 @@ use crate::{
     failure::unexpected,
     mail::postman::{Letter, Message},
     rate_limiter::too_many,
-    secrets::{Asked, Told},
+    secrets::{SecretRequest, WithSecret},
     write::IdempotencyKey,
 };
 
@@ -44,21 +44,21 @@ impl Service {
             || self.node_key(),
             |key| DedupKey::for_stranger(email.as_str(), key.as_str()),
         );
-        let asked = Asked {
+        let request = SecretRequest {
             context,
             actor: Actor::System,
             dedup,
             fingerprint: Fingerprint::of(&[b"POST /password-resets", email.as_str().as_bytes()]),
             key,
         };
-        let told = self.propose_drawn(asked, LABEL, |drawn| {
+        let issued = self.propose_with_secret(request, LABEL, |drawn| {
             let command = AccessCommand::RequestPasswordReset {
                 email: email.clone(),
                 hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
             };
             Ok(command.into())
         });
-        self.write_to(email, told.await?, Purpose::PasswordReset)
+        self.write_to(email, issued.await?, Purpose::PasswordReset)
     }
 
     /// Sets a new password with the token of a reset email, and closes all sessions.
@@ -113,14 +113,14 @@ impl Service {
         let email = me.email.ok_or(Failure::Unauthenticated)?;
         self.count_email(&format!("verification {}", caller.user), None)?;
         let actor = caller.actor();
-        let told = self.propose_drawn(write.asked(self, actor), LABEL, |drawn| {
+        let issued = self.propose_with_secret(write.secret_request(self, actor), LABEL, |drawn| {
             let command = AccessCommand::RequestEmailVerification {
                 user: caller.user,
                 hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
             };
             Ok(command.into())
         });
-        self.write_to(&email, told.await?, Purpose::EmailVerification)
+        self.write_to(&email, issued.await?, Purpose::EmailVerification)
     }
 
     /// Marks an address as verified, with the token of a verification email.
@@ -177,15 +177,20 @@ impl Service {
 
     /// Hands the email over, if the state machine says that there is somebody to write to. Comes back: the index at which it
     /// said so.
-    fn write_to(&self, to: &Email, told: Told<32>, purpose: Purpose) -> Result<u64, Failure> {
-        let Proposed { index, outcome } = told.proposed;
+    fn write_to(
+        &self,
+        to: &Email,
+        issued: WithSecret<32>,
+        purpose: Purpose,
+    ) -> Result<u64, Failure> {
+        let Proposed { index, outcome } = issued.proposed;
         let expires_at = match outcome {
             Outcome::OneTimeToken { expires_at, .. } => expires_at,
             Outcome::Done => return Ok(index),
             _ => return Err(unexpected()),
         };
-        let token = SecretToken::from_bytes(told.secret);
-        let language = self.look(|view| {
+        let token = SecretToken::from_bytes(issued.secret);
+        let language = self.read_local(|view| {
             let user = query::user_by_email(view.store, to);
             let own = user.and_then(|user| query::preferences(view.store, user.id).language);
             own.unwrap_or_else(|| query::settings(view.store).language)

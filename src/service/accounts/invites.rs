@@ -12,7 +12,7 @@ use mesto_booking::{
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::{
-    Admin, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::Told,
+    Admin, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::WithSecret,
 };
 
 /// Separates the secrets of invitations from other derived secrets.
@@ -20,7 +20,7 @@ const LABEL: &str = "invitation";
 
 /// A role, as administrators name it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum RoleWish {
+pub enum RequestedRole {
     Member,
     Admin,
     /// The front desk of a space, by id or slug.
@@ -33,7 +33,7 @@ pub struct NewInvite {
     /// Who may use it; `None` for whoever has it.
     pub email: Option<Email>,
     /// What the new account may do.
-    pub role: RoleWish,
+    pub role: RequestedRole,
     /// How long it is good for, in days.
     pub days: u16,
 }
@@ -50,8 +50,8 @@ impl Service {
         wanted: NewInvite,
     ) -> Result<Indexed<(Invite, Secret)>, Failure> {
         let role = self.role(admin, &wanted.role).await;
-        let asked = write.asked(self, admin.actor());
-        let told = self.propose_drawn(asked, LABEL, |drawn| {
+        let request = write.secret_request(self, admin.actor());
+        let issued = self.propose_with_secret(request, LABEL, |drawn| {
             let command = AccessCommand::CreateInvite {
                 email: wanted.email,
                 role: role?,
@@ -60,9 +60,9 @@ impl Service {
             };
             Ok(command.into())
         });
-        let Told {
+        let WithSecret {
             proposed, secret, ..
-        } = told.await?;
+        } = issued.await?;
         let Outcome::Invite(invite) = proposed.outcome else {
             return Err(unexpected());
         };
@@ -100,11 +100,15 @@ impl Service {
     }
 
     /// The role that is meant, by the state of now.
-    pub(crate) async fn role(&self, admin: &Admin, requested: &RoleWish) -> Result<Role, Failure> {
+    pub(crate) async fn role(
+        &self,
+        admin: &Admin,
+        requested: &RequestedRole,
+    ) -> Result<Role, Failure> {
         match requested {
-            RoleWish::Member => Ok(Role::Member),
-            RoleWish::Admin => Ok(Role::Admin),
-            RoleWish::FrontDesk(name) => {
+            RequestedRole::Member => Ok(Role::Member),
+            RequestedRole::Admin => Ok(Role::Admin),
+            RequestedRole::FrontDesk(name) => {
                 let space = self.read_as_admin(admin, |view| {
                     query::space_by_id_or_slug(view.store, name).map(|space| space.id)
                 });

@@ -14,7 +14,7 @@ use crate::{
     Consistency, Context, Failure, Indexed, ReadView, Service,
     entropy::random,
     failure::unexpected,
-    write::{IdempotencyKey, concluded},
+    write::{IdempotencyKey, into_proposed},
 };
 
 impl Service {
@@ -57,7 +57,7 @@ impl Service {
             (false, None) => return Err(unknown()),
             (false, Some(_)) => {
                 let given = self.stored_reply(dedup, fingerprint).await?;
-                Some(concluded(given.ok_or_else(unknown)?)?)
+                Some(into_proposed(given.ok_or_else(unknown)?)?)
             }
         };
         let signing_key = self.newest_key(context).await?;
@@ -85,13 +85,13 @@ impl Service {
 
     /// Whether a refresh token is, or was, that of an open session.
     async fn knows_refresh_token(&self, hash: TokenHash) -> Result<bool, Failure> {
-        let look = |view: &ReadView<'_>| query::session_by_token(view.store, hash).is_some();
-        if self.look(look)?.value {
+        let reader = |view: &ReadView<'_>| query::session_by_token(view.store, hash).is_some();
+        if self.read_local(reader)?.value {
             return Ok(true);
         }
         // This node may be behind.
-        let seen = self.read(None, Consistency::Linearizable, look);
-        Ok(seen.await?.value)
+        let indexed = self.read(None, Consistency::Linearizable, reader);
+        Ok(indexed.await?.value)
     }
 }
 

@@ -28,7 +28,7 @@ use subtle::ConstantTimeEq;
 use super::sessions::Secret;
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected,
-    limits::RECOVERY_CODES, rate_limiter::too_many, secrets::Told,
+    limits::RECOVERY_CODES, rate_limiter::too_many, secrets::WithSecret,
 };
 
 const SECRET_LABEL: &str = "second factor";
@@ -81,17 +81,17 @@ impl Service {
     ) -> Result<Indexed<NewFactor>, Failure> {
         let email = self.email_for_key(caller).await?;
         let actor = caller.actor();
-        let asked = write.asked(self, actor);
-        let told = self.propose_drawn(asked, SECRET_LABEL, |drawn| {
+        let request = write.secret_request(self, actor);
+        let issued = self.propose_with_secret(request, SECRET_LABEL, |drawn| {
             let command = AccessCommand::SetUpSecondFactor {
                 user: caller.user,
                 secret: TotpSecret::new(*drawn),
             };
             Ok(command.into())
         });
-        let Told {
+        let WithSecret {
             proposed, secret, ..
-        } = told.await?;
+        } = issued.await?;
         let Outcome::SecondFactor { .. } = proposed.outcome else {
             return Err(unexpected());
         };
@@ -139,14 +139,14 @@ impl Service {
             .check(&account, self.now_ms())
             .map_err(too_many)?;
         let actor = caller.actor();
-        let seen = self.read(Some(caller), Consistency::Linearizable, |view| {
+        let indexed = self.read(Some(caller), Consistency::Linearizable, |view| {
             let factor = query::second_factor(view.store, caller.user);
             let factor = factor.ok_or(Failure::NotFound("second factor"))?;
             code_of_app(&factor, code, view.now.as_ms()).ok_or(Failure::BadCode)
         });
-        let proof = seen.await?.value;
-        let asked = write.asked(self, actor);
-        let told = self.propose_drawn(asked, RECOVERY_LABEL, |drawn| {
+        let proof = indexed.await?.value;
+        let request = write.secret_request(self, actor);
+        let issued = self.propose_with_secret(request, RECOVERY_LABEL, |drawn| {
             let command = AccessCommand::ConfirmSecondFactor {
                 user: caller.user,
                 proof: proof?,
@@ -156,13 +156,13 @@ impl Service {
             };
             Ok(command.into())
         });
-        let told = told.await;
-        if is_wrong_code(told.as_ref().err()) {
+        let issued = issued.await;
+        if is_wrong_code(issued.as_ref().err()) {
             self.failures_by_account.failed(&account, self.now_ms());
         }
-        let Told {
+        let WithSecret {
             proposed, secret, ..
-        } = told?;
+        } = issued?;
         self.failures_by_account.succeeded(&account);
         let shown = recovery_codes(&secret).map(|code| Secret::new(grouped(&code)));
         Ok(Indexed {

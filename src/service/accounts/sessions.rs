@@ -10,7 +10,7 @@ use mesto_booking::{
 };
 
 use super::tokens::SecretToken;
-use crate::{By, Caller, Consistency, Failure, Indexed, ReadView, Service, Write};
+use crate::{AuthMethod, Caller, Consistency, Failure, Indexed, ReadView, Service, Write};
 
 /// An open session, as its holder gets it.
 #[derive(Debug, Clone)]
@@ -90,8 +90,8 @@ impl Service {
         consistency: Consistency,
     ) -> Result<Indexed<Sessions>, Failure> {
         let current = match caller.by {
-            By::Session(session) => Some(session),
-            By::Token { .. } => None,
+            AuthMethod::Session(session) => Some(session),
+            AuthMethod::Token { .. } => None,
         };
         self.read(Some(caller), consistency, |view| Sessions {
             open: open_sessions(view, caller.user),
@@ -111,16 +111,16 @@ impl Service {
         session: SessionId,
     ) -> Result<u64, Failure> {
         let actor = caller.actor();
-        let seen = self.read(Some(caller), Consistency::Linearizable, |view| {
+        let indexed = self.read(Some(caller), Consistency::Linearizable, |view| {
             // An administrator may close anybody's, but not as one of their own.
             query::session(view.store, session).is_some_and(|found| found.user == caller.user)
         });
-        let proposed = if seen.await?.value {
+        let proposed = if indexed.await?.value {
             let command = Command::CloseSession { session };
             self.propose(actor, write, command).await?
         } else {
             let missing = Failure::NotFound("session");
-            self.original(actor, write, missing).await?
+            self.replay_or(actor, write, missing).await?
         };
         Ok(proposed.index)
     }

@@ -19,7 +19,7 @@ use mesto_booking::{
 use super::{passwords::Password, second_factor::prove, sessions::SignedIn, tokens::SecretToken};
 use crate::{
     Consistency, Context, Failure, Indexed, ReadView, Service, failure::unexpected,
-    rate_limiter::too_many, secrets::Asked, write::IdempotencyKey,
+    rate_limiter::too_many, secrets::SecretRequest, write::IdempotencyKey,
 };
 
 /// Separates the refresh tokens of sign-ins from other derived secrets.
@@ -27,7 +27,7 @@ const LABEL: &str = "refresh token";
 
 /// The credentials of a sign-in.
 #[derive(Debug, Clone)]
-pub struct SigningIn {
+pub struct SignInRequest {
     pub email: Email,
     pub password: Password,
     /// A code of the second factor, of either kind.
@@ -54,15 +54,15 @@ struct Opened {
     again: bool,
 }
 
-impl SigningIn {
+impl SignInRequest {
     /// The request as a retry has it too. The password is no part of it: it is checked each time, and a fast hash of it would
     /// be worth stealing.
-    fn asked<'a>(
+    fn secret_request<'a>(
         &self,
         service: &Service,
         context: &'a Context,
         key: Option<&'a IdempotencyKey>,
-    ) -> Asked<'a> {
+    ) -> SecretRequest<'a> {
         let email = &self.email;
         let dedup = key.map_or_else(
             || service.node_key(),
@@ -73,7 +73,7 @@ impl SigningIn {
             email.as_str().as_bytes(),
             self.code.as_deref().unwrap_or_default().as_bytes(),
         ];
-        Asked {
+        SecretRequest {
             context,
             actor: Actor::System,
             dedup,
@@ -95,10 +95,10 @@ impl Service {
         context: &Context,
         key: Option<&IdempotencyKey>,
         address: IpAddr,
-        wanted: SigningIn,
+        wanted: SignInRequest,
     ) -> Result<Indexed<SignedIn>, Failure> {
-        let asked = wanted.asked(self, context, key);
-        let SigningIn {
+        let request = wanted.secret_request(self, context, key);
+        let SignInRequest {
             email,
             password,
             code,
@@ -132,7 +132,7 @@ impl Service {
             return Err(Failure::BadCredentials);
         };
         let code = code.as_deref();
-        let opened = self.open_session(&known, label, code, asked).await;
+        let opened = self.open_session(&known, label, code, request).await;
         match &opened {
             Ok(_) => self.failures_by_account.succeeded(&keys.here),
             Err(Failure::BadCode) => failed(),
@@ -147,18 +147,18 @@ impl Service {
         known: &StoredAccount,
         label: Option<ClientLabel>,
         code: Option<&str>,
-        asked: Asked<'_>,
+        request: SecretRequest<'_>,
     ) -> Result<Indexed<SignedIn>, Failure> {
-        let signing_key = self.newest_key(asked.context).await?;
-        let opened = self.try_to_open(known, label.clone(), code, asked);
+        let signing_key = self.newest_key(request.context).await?;
+        let opened = self.try_to_open(known, label.clone(), code, request);
         let mut opened = opened.await?;
-        if opened.again && asked.key.is_some() && !self.is_unchanged(&opened).await? {
+        if opened.again && request.key.is_some() && !self.is_unchanged(&opened).await? {
             // It was continued or closed since, so this is somebody who signs in again. Nobody has used the key that this node
             // draws now, so a third try is never needed.
-            let fresh = Asked {
+            let fresh = SecretRequest {
                 dedup: self.node_key(),
                 key: None,
-                ..asked
+                ..request
             };
             opened = self.try_to_open(known, label, code, fresh).await?;
         }
@@ -181,9 +181,9 @@ impl Service {
         known: &StoredAccount,
         label: Option<ClientLabel>,
         code: Option<&str>,
-        asked: Asked<'_>,
+        request: SecretRequest<'_>,
     ) -> Result<Opened, Failure> {
-        let told = self.propose_drawn(asked, LABEL, |drawn| {
+        let issued = self.propose_with_secret(request, LABEL, |drawn| {
             Ok(Command::OpenSession {
                 user: known.user.id,
                 credential_version: known.credential.version,
@@ -193,7 +193,7 @@ impl Service {
                 factor: known.prove(code)?,
             })
         });
-        let told = told.await.map_err(|failure| match failure {
+        let issued = issued.await.map_err(|failure| match failure {
             // The password was changed, or the account suspended, while it was being checked.
             Failure::Refused(refused) if is_overtaken(&refused.refusal) => Failure::BadCredentials,
             // The code was right, and was used before.
@@ -202,27 +202,27 @@ impl Service {
             }
             other => other,
         })?;
-        let Outcome::Session { id, .. } = told.proposed.outcome else {
+        let Outcome::Session { id, .. } = issued.proposed.outcome else {
             return Err(unexpected());
         };
         Ok(Opened {
             session: id,
-            token: SecretToken::from_bytes(told.secret),
-            index: told.proposed.index,
-            again: told.again,
+            token: SecretToken::from_bytes(issued.secret),
+            index: issued.proposed.index,
+            again: issued.again,
         })
     }
 
     /// Whether a session is as it was opened: neither continued nor closed, and not over.
     async fn is_unchanged(&self, opened: &Opened) -> Result<bool, Failure> {
         let hash = opened.token.refresh_hash();
-        let seen = self.read(None, Consistency::Linearizable, |view| {
+        let indexed = self.read(None, Consistency::Linearizable, |view| {
             let session = query::session(view.store, opened.session);
             session.is_some_and(|session| {
                 session.refresh_token_hash == hash && session.expires_at > view.now
             })
         });
-        Ok(seen.await.map_err(Failure::after)?.value)
+        Ok(indexed.await.map_err(Failure::after)?.value)
     }
 
     fn check_rate_limits(&self, keys: &RateLimitKeys) -> Result<(), Failure> {

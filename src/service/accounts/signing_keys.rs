@@ -17,7 +17,7 @@ use crate::{Context, Failure, Service, Write, entropy::random, failure::unexpect
 impl Service {
     /// The key that signs now. To be had before a session is opened or continued, since it can take long or fail.
     pub(crate) async fn newest_key(&self, context: &Context) -> Result<SigningKey, Failure> {
-        let newest = self.look(|view| query::signing_keys(view.store).pop())?;
+        let newest = self.read_local(|view| query::signing_keys(view.store).pop())?;
         match newest.value {
             Some(key) => Ok(key),
             None => self.install_key(context).await,

@@ -8,7 +8,7 @@ use mesto_booking::{
     text::Email,
 };
 
-use super::invites::RoleWish;
+use super::invites::RequestedRole;
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, Staff, Write, failure::unexpected,
 };
@@ -17,7 +17,7 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UserChange {
     /// The role from now on.
-    pub role: Option<RoleWish>,
+    pub role: Option<RequestedRole>,
     /// Suspended or not.
     pub disabled: Option<bool>,
     /// Only if the account still has this version.
@@ -47,8 +47,8 @@ impl Service {
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<User>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |view| user_named(view, name));
-        seen.await?.found_or(Failure::NotFound("user"))
+        let indexed = self.read_as_admin_at(admin, consistency, |view| user_named(view, name));
+        indexed.await?.found_or(Failure::NotFound("user"))
     }
 
     /// Whom somebody is to book for in a space, by id or email. Who manages the space books there for everybody, and so
@@ -62,7 +62,7 @@ impl Service {
         space: &str,
         name: &str,
     ) -> Result<UserId, Failure> {
-        let seen = self.read(staff.caller(), Consistency::Linearizable, |view| {
+        let indexed = self.read(staff.caller(), Consistency::Linearizable, |view| {
             let space = query::space_by_id_or_slug(view.store, space);
             let space = space.ok_or(Failure::NotFound("space"))?.id;
             if !view.caller.is_none_or(|caller| caller.manages(space)) {
@@ -71,7 +71,7 @@ impl Service {
             let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
             Ok(user.id)
         });
-        seen.await?.value
+        indexed.await?.value
     }
 
     /// Changes an account, named by id or email.
@@ -106,7 +106,7 @@ impl Service {
                 self.propose(admin.actor(), write, command).await?
             }
             // The address may have got another holder, or none, since the first try.
-            Err(failure) => self.original(admin.actor(), write, failure).await?,
+            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
         };
         let Outcome::User(value) = proposed.outcome else {
             return Err(unexpected());
@@ -124,7 +124,7 @@ impl Service {
         admin: &Admin,
         write: &Write,
         name: &str,
-        role: &RoleWish,
+        role: &RequestedRole,
     ) -> Result<Indexed<User>, Failure> {
         let command = |role| match (name.parse::<UserId>(), name.parse::<Email>()) {
             (_, Ok(email)) => Ok(Command::SetRole { email, role }),
@@ -133,7 +133,7 @@ impl Service {
         };
         let proposed = match self.role(admin, role).await.and_then(command) {
             Ok(command) => self.propose(admin.actor(), write, command).await?,
-            Err(failure) => self.original(admin.actor(), write, failure).await?,
+            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
         };
         let Outcome::User(user) = proposed.outcome else {
             return Err(unexpected());

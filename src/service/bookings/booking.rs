@@ -6,7 +6,7 @@
 //! answer, so the second try counts.
 //!
 //! A retry under a key may come when the interval cannot be placed any more, because the booking has moved or the
-//! schedule has changed. It still gets the first answer: see `Service::original`.
+//! schedule has changed. It still gets the first answer: see `Service::replay_or`.
 
 use std::collections::BTreeSet;
 
@@ -62,7 +62,7 @@ pub struct Listing {
 
 /// A booking as it is shown: with what stands on the desk, and its status at a moment.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Shown {
+pub struct ShownBooking {
     /// The booking, its desk's label and its space's time zone.
     pub details: BookingDetails,
     /// Its status now.
@@ -83,7 +83,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wanted: NewBooking,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = |view: &ReadView<'_>| {
             let placement = place_new(view, &wanted)?;
             let command = Command::CreateBooking {
@@ -112,11 +112,11 @@ impl Service {
         write: &Write,
         address: &Email,
         wanted: NewBooking,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let found = self.read(Some(caller), Consistency::Linearizable, |view| {
             user_to_book_for(view, address, wanted.desk)
         });
-        match found.await.and_then(|seen| seen.value) {
+        match found.await.and_then(|indexed| indexed.value) {
             Ok(user) => {
                 let user = Some(user);
                 let wanted = NewBooking { user, ..wanted };
@@ -132,7 +132,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wanted: Move,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let found = self.read(Some(caller), Consistency::Linearizable, |view| {
             own(view, wanted.booking)
         });
@@ -173,7 +173,7 @@ impl Service {
         write: &Write,
         booking: BookingId,
         expected_version: Option<u32>,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = Command::CancelBooking {
             booking,
             expected_version,
@@ -191,11 +191,11 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         booking: BookingId,
-    ) -> Result<Indexed<Shown>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let indexed = self.read(Some(caller), consistency, |view| {
             own(view, booking).map(|booking| shown(view, booking))
         });
-        seen.await?.transpose()
+        indexed.await?.transpose()
     }
 
     /// The caller's bookings, newest first, and where the next page begins.
@@ -204,7 +204,7 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         listing: Listing,
-    ) -> Result<Indexed<(Vec<Shown>, Option<BookingId>)>, Failure> {
+    ) -> Result<Indexed<(Vec<ShownBooking>, Option<BookingId>)>, Failure> {
         self.read(Some(caller), consistency, |view| {
             page(view, caller.user, listing)
         })
@@ -218,7 +218,7 @@ impl Service {
         write: &Write,
         requested: Requested,
         prepare: impl Fn(&ReadView<'_>) -> Result<(Command, Interval), Failure>,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = || async {
             let prepared = self.prepare_locally(&prepare).await;
             prepared.map_err(|failure| forbidden_first(failure, caller, requested.user))
@@ -242,7 +242,7 @@ impl Service {
         &self,
         prepare: impl Fn(&ReadView<'_>) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
-        match self.look(&prepare)?.value {
+        match self.read_local(&prepare)?.value {
             Err(Failure::NotFound(_)) => {
                 let newest = self.read(None, Consistency::Linearizable, &prepare);
                 newest.await?.value
@@ -271,7 +271,7 @@ impl Service {
         if reached.await.is_err() {
             return refused;
         }
-        let seen = self.look(|view| {
+        let indexed = self.read_local(|view| {
             let own = match &refused.refusal {
                 Refusal::SlotTaken { taken } => {
                     own_conflict(view, (requested.user, requested.question.desk), *taken)
@@ -288,8 +288,8 @@ impl Service {
             );
             (own, free.unwrap_or_default())
         });
-        if let Ok(seen) = seen {
-            (refused.own, refused.alternatives) = seen.value;
+        if let Ok(indexed) = indexed {
+            (refused.own, refused.alternatives) = indexed.value;
         }
         refused
     }
@@ -300,13 +300,14 @@ impl Service {
         caller: &Caller,
         write: &Write,
         failure: Failure,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let actor = caller.actor();
-        self.show(self.original(actor, write, failure).await?).await
+        self.show(self.replay_or(actor, write, failure).await?)
+            .await
     }
 
     /// What to show of a booking that was just decided.
-    pub(crate) async fn show(&self, proposed: Proposed) -> Result<Indexed<Shown>, Failure> {
+    pub(crate) async fn show(&self, proposed: Proposed) -> Result<Indexed<ShownBooking>, Failure> {
         let Proposed { index, outcome } = proposed;
         let Outcome::Booking(booking) = outcome else {
             return Err(unexpected());
@@ -319,19 +320,19 @@ impl Service {
 
     /// A booking with its desk's label and its space's time zone. They rarely change and are never removed, so this
     /// node's state will do, however old, unless it is too old to have them.
-    async fn details(&self, booking: Booking, index: u64) -> Result<Shown, Failure> {
+    async fn details(&self, booking: Booking, index: u64) -> Result<ShownBooking, Failure> {
         let known = |view: &ReadView<'_>| {
             // A desk is made after its space.
             query::desk(view.store, booking.desk)?;
             Some(shown(view, booking.clone()))
         };
-        if let Some(shown) = self.look(known)?.value {
+        if let Some(shown) = self.read_local(known)?.value {
             return Ok(shown);
         }
         self.replica
             .wait_applied(index, self.read_deadline())
             .await?;
-        self.look(known)?
+        self.read_local(known)?
             .value
             .ok_or(Failure::Internal("a booking's desk is not there"))
     }
@@ -377,7 +378,7 @@ pub(crate) fn page(
     view: &ReadView<'_>,
     user: UserId,
     listing: Listing,
-) -> (Vec<Shown>, Option<BookingId>) {
+) -> (Vec<ShownBooking>, Option<BookingId>) {
     let Listing {
         status,
         before,
@@ -393,9 +394,9 @@ pub(crate) fn page(
     )
 }
 
-pub(crate) fn shown(view: &ReadView<'_>, booking: Booking) -> Shown {
+pub(crate) fn shown(view: &ReadView<'_>, booking: Booking) -> ShownBooking {
     let status = booking.status(view.now);
-    Shown {
+    ShownBooking {
         details: query::booking_details(view.store, booking),
         status,
     }

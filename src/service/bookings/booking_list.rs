@@ -14,7 +14,7 @@ use mesto_booking::{
     text::{Notice, TimeZoneName},
 };
 
-use super::booking::{Shown, shown};
+use super::booking::{ShownBooking, shown};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
     accounts::user_list::user_named, failure::unexpected,
@@ -62,7 +62,7 @@ pub enum Next {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Listed {
     /// The booking.
-    pub shown: Shown,
+    pub shown: ShownBooking,
     /// Whose it is, as the account is now.
     pub user: Option<User>,
 }
@@ -103,21 +103,21 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space or the user is not known.
-    pub async fn every_booking(
+    pub async fn list_bookings(
         &self,
         staff: &Staff,
         consistency: Consistency,
         wanted: &BookingList,
     ) -> Result<Indexed<(Vec<Listed>, Option<Next>)>, Failure> {
-        let seen = self.read(staff.caller(), consistency, |view| list(view, wanted));
-        seen.await?.transpose()
+        let indexed = self.read(staff.caller(), consistency, |view| list(view, wanted));
+        indexed.await?.transpose()
     }
 
     /// Cancels bookings, as many as one entry of the log may.
     ///
     /// # Errors
     /// Fails if the space, hall, zone or a desk is not known, or all of it has passed.
-    pub async fn clear(
+    pub async fn bulk_cancel(
         &self,
         staff: &Staff,
         write: &Write,
@@ -140,7 +140,7 @@ impl Service {
             }
             Err(failure) => {
                 let utc = "UTC".parse().map_err(|_| unexpected())?;
-                (self.original(staff.actor(), write, failure).await?, utc)
+                (self.replay_or(staff.actor(), write, failure).await?, utc)
             }
         };
         let Outcome::BulkCancelled {

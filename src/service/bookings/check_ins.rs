@@ -8,7 +8,7 @@ use mesto_booking::{
     spaces::layout::Desk,
 };
 
-use super::booking::Shown;
+use super::booking::ShownBooking;
 use crate::{Admin, Caller, Consistency, Failure, Indexed, Service, Write};
 
 impl Service {
@@ -21,7 +21,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         booking: BookingId,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = Command::CheckIn { booking };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
@@ -38,7 +38,7 @@ impl Service {
         write: &Write,
         desk: DeskId,
         code: DeskCode,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = Command::CheckInAtDesk { desk, code };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
@@ -52,13 +52,13 @@ impl Service {
         consistency: Consistency,
         desk: DeskId,
     ) -> Result<Indexed<(Desk, DeskCode)>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |view| {
+        let indexed = self.read_as_admin_at(admin, consistency, |view| {
             let desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
             let code = query::desk_code(view.store, desk.id);
             // The secret comes with the first key for access tokens, so with the first who signs in.
             let code = code.ok_or(Failure::NotFound("code before anybody has signed in"))?;
             Ok::<_, Failure>((desk, code))
         });
-        seen.await?.transpose()
+        indexed.await?.transpose()
     }
 }

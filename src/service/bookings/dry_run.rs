@@ -22,7 +22,7 @@ use super::{
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::schedule::Schedule};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Checking {
+pub struct DryRunQuery {
     /// For whom, if not for the caller.
     pub user: Option<UserId>,
     /// The booking that would move; `None` asks about a new one.
@@ -36,7 +36,7 @@ pub struct Checking {
 
 /// What the rules say.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Checked {
+pub struct DryRunResult {
     pub desk: DeskId,
     pub time_zone: TimeZoneName,
     /// Each interval with what every rule says of it, in order of precedence.
@@ -52,19 +52,23 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-        wanted: &Checking,
-    ) -> Result<Indexed<Checked>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| {
+        wanted: &DryRunQuery,
+    ) -> Result<Indexed<DryRunResult>, Failure> {
+        let indexed = self.read(Some(caller), consistency, |view| {
             judge(view, caller.user, wanted)
         });
-        let Indexed { value, index } = seen.await?;
+        let Indexed { value, index } = indexed.await?;
         let user = wanted.user.unwrap_or(caller.user);
         let value = value.map_err(|failure| forbidden_first(failure, caller, user))?;
         Ok(Indexed { value, index })
     }
 }
 
-fn judge(view: &ReadView<'_>, caller: UserId, wanted: &Checking) -> Result<Checked, Failure> {
+fn judge(
+    view: &ReadView<'_>,
+    caller: UserId,
+    wanted: &DryRunQuery,
+) -> Result<DryRunResult, Failure> {
     let refused = |refusal| Failure::refused(refusal, view.index);
     let booking = wanted.moving.and_then(|id| query::booking(view.store, id));
     let desk = wanted.desk.or(booking.as_ref().map(|booking| booking.desk));
@@ -98,7 +102,7 @@ fn judge(view: &ReadView<'_>, caller: UserId, wanted: &Checking) -> Result<Check
         findings.retain(|finding| finding.rule != Rule::Schedule);
         intervals.push((placement.interval, findings));
     }
-    Ok(Checked {
+    Ok(DryRunResult {
         desk,
         time_zone: space.details.time_zone.clone(),
         intervals,

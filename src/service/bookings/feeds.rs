@@ -19,7 +19,7 @@ use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
     failure::unexpected,
     limits::{FEED_DAYS_AHEAD, FEED_DAYS_BACK, FEED_ITEMS_MAX},
-    secrets::Told,
+    secrets::WithSecret,
 };
 
 /// Separates the tokens of feeds from other derived secrets.
@@ -70,14 +70,14 @@ impl Service {
         write: &Write,
     ) -> Result<Indexed<OpenFeed>, Failure> {
         self.recheck_caller(caller).await?;
-        let asked = write.asked(self, caller.actor());
-        let told = self.propose_drawn(asked, LABEL, |drawn| {
+        let request = write.secret_request(self, caller.actor());
+        let issued = self.propose_with_secret(request, LABEL, |drawn| {
             let token_hash = FeedToken(*drawn).hash();
             Ok(Command::OpenFeed { token_hash })
         });
-        let Told {
+        let WithSecret {
             proposed, secret, ..
-        } = told.await?;
+        } = issued.await?;
         let Outcome::Feed(feed) = proposed.outcome else {
             return Err(unexpected());
         };
@@ -108,12 +108,12 @@ impl Service {
         consistency: Consistency,
         token: &FeedToken,
     ) -> Result<Indexed<Calendar>, Failure> {
-        let seen = self.read(None, consistency, |view| {
+        let indexed = self.read(None, consistency, |view| {
             let user = query::feed_by_token(view.store, token.hash())?;
             let user = query::user(view.store, user).filter(User::is_active)?;
             Some(feed_of(view, &user))
         });
-        seen.await?.found_or(Failure::Unauthenticated)
+        indexed.await?.found_or(Failure::Unauthenticated)
     }
 
     /// Who has a desk when, and when it is blocked.
@@ -123,11 +123,11 @@ impl Service {
         consistency: Consistency,
         desk: DeskId,
     ) -> Result<Indexed<Calendar>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |view| {
+        let indexed = self.read_as_admin_at(admin, consistency, |view| {
             let desk = query::desk(view.store, desk)?;
             Some(feed_of_desk(view, &desk))
         });
-        seen.await?.found_or(Failure::NotFound("desk"))
+        indexed.await?.found_or(Failure::NotFound("desk"))
     }
 
     /// What makes an email's id another than that of another cluster's.

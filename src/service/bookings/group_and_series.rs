@@ -10,7 +10,7 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-use super::booking::{Shown, own_conflict, shown};
+use super::booking::{ShownBooking, own_conflict, shown};
 use crate::{
     Caller, Consistency, Failure, Proposed, ReadView, RefusedPart, Service, Write,
     limits::CONFLICTS_WITH_ALTERNATIVES_MAX, write::Scheduled,
@@ -48,11 +48,11 @@ impl Service {
         (name, blank): (&'static str, &[RequestedPart]),
     ) -> Result<Proposed, Failure> {
         let prepare = || async {
-            let prepared = match self.look(|view| build(view, false))?.value {
+            let prepared = match self.read_local(|view| build(view, false))?.value {
                 // This node may be too old to know a desk.
                 Err(Failure::NotFound(_)) => {
-                    let look = |view: &ReadView<'_>| build(view, true);
-                    let newest = self.read(None, Consistency::Linearizable, look);
+                    let reader = |view: &ReadView<'_>| build(view, true);
+                    let newest = self.read(None, Consistency::Linearizable, reader);
                     newest.await?.value
                 }
                 prepared => prepared,
@@ -116,8 +116,8 @@ impl Service {
                 own: match refusal {
                     Refusal::SlotTaken { taken } if !is_anothers => {
                         let user = for_user.unwrap_or(caller.user);
-                        let own = self.look(|view| own_conflict(view, (user, desk), *taken));
-                        own.ok().and_then(|seen| seen.value)
+                        let own = self.read_local(|view| own_conflict(view, (user, desk), *taken));
+                        own.ok().and_then(|indexed| indexed.value)
                     }
                     _ => None,
                 },
@@ -139,8 +139,12 @@ impl Service {
         wanted: &[RequestedPart],
     ) -> Vec<(String, String)> {
         let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();
-        let seen = self.look(|view| self.alternatives(view, desk, interval, question, &asked_for));
-        seen.ok().and_then(|seen| seen.value).unwrap_or_default()
+        let indexed =
+            self.read_local(|view| self.alternatives(view, desk, interval, question, &asked_for));
+        indexed
+            .ok()
+            .and_then(|indexed| indexed.value)
+            .unwrap_or_default()
     }
 
     /// Bookings as they are shown. Desks and spaces are never removed, so this node's state will do, unless it is too old to
@@ -149,16 +153,16 @@ impl Service {
         &self,
         bookings: &[Booking],
         index: u64,
-    ) -> Result<Vec<Shown>, Failure> {
+    ) -> Result<Vec<ShownBooking>, Failure> {
         let known = |view: &ReadView<'_>| show_all(view, bookings);
-        if let Some(all) = self.look(known)?.value {
+        if let Some(all) = self.read_local(known)?.value {
             return Ok(all);
         }
         self.replica
             .wait_applied(index, self.read_deadline())
             .await?;
-        let seen = self.look(known)?.value;
-        seen.ok_or(Failure::Internal("a booking's desk is not there"))
+        let indexed = self.read_local(known)?.value;
+        indexed.ok_or(Failure::Internal("a booking's desk is not there"))
     }
 }
 
@@ -169,7 +173,7 @@ pub(crate) fn may_see(caller: &Caller, maker: UserId, booking: &Booking) -> bool
 }
 
 /// Bookings as they are shown, if the state knows their desks.
-pub(crate) fn show_all(view: &ReadView<'_>, bookings: &[Booking]) -> Option<Vec<Shown>> {
+pub(crate) fn show_all(view: &ReadView<'_>, bookings: &[Booking]) -> Option<Vec<ShownBooking>> {
     let show = |booking: &Booking| {
         query::desk(view.store, booking.desk)?;
         query::space(view.store, booking.space)?;

@@ -16,7 +16,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::Shown,
+    booking::ShownBooking,
     group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
     placement::place_on,
 };
@@ -48,7 +48,7 @@ pub struct ShownGroup {
     pub group: Group,
     pub time_zone: TimeZoneName,
     /// Its bookings, in the order of its seats.
-    pub bookings: Vec<Shown>,
+    pub bookings: Vec<ShownBooking>,
 }
 
 impl Service {
@@ -94,7 +94,7 @@ impl Service {
         consistency: Consistency,
         group: GroupId,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read(Some(caller), consistency, |view| {
             let (group, mut bookings) = query::group(view.store, group)?;
             let sees =
                 |caller: &Caller| caller.user == group.organiser || caller.manages(group.space);
@@ -102,7 +102,7 @@ impl Service {
             bookings.retain(|booking| may_see(&caller, group.organiser, booking));
             shown_group(view, group, &bookings)
         });
-        seen.await?.found_or(Failure::NotFound("group"))
+        indexed.await?.found_or(Failure::NotFound("group"))
     }
 
     /// Whose the seats of a group are, by the addresses under which its maker named them. Nobody else is told.
@@ -114,7 +114,7 @@ impl Service {
         if caller.user != group.organiser {
             return Ok(BTreeMap::new());
         }
-        let named = self.look(|view| {
+        let named = self.read_local(|view| {
             let (_, bookings) = query::group(view.store, group.id)?;
             let people = bookings.into_iter().filter_map(|booking| {
                 let user = query::user(view.store, booking.user)?;

@@ -10,14 +10,14 @@ use mesto_booking::{
     spaces::layout::{Desk, Hall, Space},
 };
 
-use super::booking::{Listing, Shown, page, shown};
+use super::booking::{Listing, ShownBooking, page, shown};
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
 
 /// A booking and where it is.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Placed {
+pub struct BookingWithPlace {
     /// The booking.
-    pub shown: Shown,
+    pub shown: ShownBooking,
     pub space: Space,
     pub hall: Hall,
     pub desk: Desk,
@@ -25,17 +25,17 @@ pub struct Placed {
 
 /// An entry of a waitlist and where its desk would be.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PlacedWait {
+pub struct WaitWithPlace {
     pub waiting: Waiting,
     pub space: Space,
     pub hall: Hall,
     /// The one desk that would do, if it is one.
     pub desk: Option<Desk>,
     /// What is held for it.
-    pub held: Option<Placed>,
+    pub held: Option<BookingWithPlace>,
 }
 
-impl Placed {
+impl BookingWithPlace {
     /// The name of the zone, if the desk has one.
     #[must_use]
     pub fn zone_name(&self) -> Option<&str> {
@@ -47,39 +47,39 @@ impl Placed {
 
 impl Service {
     /// The caller's bookings with their places, newest first, and where the next page begins.
-    pub async fn placed_bookings(
+    pub async fn bookings_with_places(
         &self,
         caller: &Caller,
         consistency: Consistency,
         listing: Listing,
-    ) -> Result<Indexed<(Vec<Placed>, Option<BookingId>)>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| {
+    ) -> Result<Indexed<(Vec<BookingWithPlace>, Option<BookingId>)>, Failure> {
+        let indexed = self.read(Some(caller), consistency, |view| {
             let (shown, next) = page(view, caller.user, listing);
             let mut places = Places::default();
-            let placed: Option<Vec<Placed>> = shown
+            let placed: Option<Vec<BookingWithPlace>> = shown
                 .into_iter()
                 .map(|shown| places.place(view, shown))
                 .collect();
             placed.map(|placed| (placed, next))
         });
-        seen.await?.found_or(MISSING)
+        indexed.await?.found_or(MISSING)
     }
 
     /// A booking of the caller's, or any for an administrator, with its place.
     ///
     /// # Errors
     /// Fails if there is none that the caller may know of.
-    pub async fn placed_booking(
+    pub async fn booking_with_place(
         &self,
         caller: &Caller,
         consistency: Consistency,
         booking: BookingId,
-    ) -> Result<Indexed<Placed>, Failure> {
-        let seen = self.booking(caller, consistency, booking).await?;
-        let placed = self.look(|view| Places::default().place(view, seen.value))?;
+    ) -> Result<Indexed<BookingWithPlace>, Failure> {
+        let indexed = self.booking(caller, consistency, booking).await?;
+        let placed = self.read_local(|view| Places::default().place(view, indexed.value))?;
         Ok(Indexed {
             value: placed.value.ok_or(MISSING)?,
-            index: seen.index,
+            index: indexed.index,
         })
     }
 
@@ -88,38 +88,41 @@ impl Service {
         if !caller.manages(booking.space) {
             return Ok(None);
         }
-        let user = self.look(|view| query::user(view.store, booking.user));
+        let user = self.read_local(|view| query::user(view.store, booking.user));
         Ok(user?.value)
     }
 
     /// Bookings that were just shown, with their places. Desks are never removed, so this node's state will do.
-    pub async fn with_places(&self, shown: Vec<Shown>) -> Result<Vec<Placed>, Failure> {
-        let placed = self.look(|view| {
+    pub async fn with_places(
+        &self,
+        shown: Vec<ShownBooking>,
+    ) -> Result<Vec<BookingWithPlace>, Failure> {
+        let placed = self.read_local(|view| {
             let mut places = Places::default();
             let each = shown.into_iter().map(|shown| places.place(view, shown));
-            each.collect::<Option<Vec<Placed>>>()
+            each.collect::<Option<Vec<BookingWithPlace>>>()
         });
         placed?.value.ok_or(MISSING)
     }
 
     /// What the caller waits for, oldest first, with the places.
-    pub async fn placed_waits(
+    pub async fn waits_with_places(
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Indexed<Vec<PlacedWait>>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| {
+    ) -> Result<Indexed<Vec<WaitWithPlace>>, Failure> {
+        let indexed = self.read(Some(caller), consistency, |view| {
             let mut places = Places::default();
             let waits = query::waits_of_user(view.store, caller.user).into_iter();
             let placed = waits.map(|waiting| places.place_wait(view, waiting));
-            placed.collect::<Option<Vec<PlacedWait>>>()
+            placed.collect::<Option<Vec<WaitWithPlace>>>()
         });
-        seen.await?.found_or(MISSING)
+        indexed.await?.found_or(MISSING)
     }
 
     /// A desk and its space, as this node knows them.
-    pub async fn placed_desk(&self, desk: DeskId) -> Result<Option<(Desk, Space)>, Failure> {
-        let found = self.look(|view| {
+    pub async fn desk_with_space(&self, desk: DeskId) -> Result<Option<(Desk, Space)>, Failure> {
+        let found = self.read_local(|view| {
             let desk = query::desk(view.store, desk)?;
             let space = query::space(view.store, desk.space)?;
             Some((desk, space))
@@ -130,7 +133,7 @@ impl Service {
     /// What stands on a desk, as this node knows it.
     pub async fn desk_label(&self, desk: DeskId) -> Result<Option<String>, Failure> {
         let label = |view: &ReadView<'_>| query::desk(view.store, desk).map(|desk| desk.label);
-        Ok(self.look(label)?.value.map(String::from))
+        Ok(self.read_local(label)?.value.map(String::from))
     }
 }
 
@@ -144,7 +147,7 @@ struct Places {
 }
 
 impl Places {
-    fn place(&mut self, view: &ReadView<'_>, shown: Shown) -> Option<Placed> {
+    fn place(&mut self, view: &ReadView<'_>, shown: ShownBooking) -> Option<BookingWithPlace> {
         let booking = &shown.details.booking;
         let desk = query::desk(view.store, booking.desk)?;
         let space = known(&mut self.spaces, booking.space, |id| {
@@ -153,7 +156,7 @@ impl Places {
         let hall = known(&mut self.halls, booking.hall, |id| {
             query::hall(view.store, id)
         })?;
-        Some(Placed {
+        Some(BookingWithPlace {
             desk,
             space,
             hall,
@@ -161,7 +164,7 @@ impl Places {
         })
     }
 
-    fn place_wait(&mut self, view: &ReadView<'_>, waiting: Waiting) -> Option<PlacedWait> {
+    fn place_wait(&mut self, view: &ReadView<'_>, waiting: Waiting) -> Option<WaitWithPlace> {
         let wait = &waiting.wait;
         let space = known(&mut self.spaces, wait.space, |id| {
             query::space(view.store, id)
@@ -175,7 +178,7 @@ impl Places {
             .held
             .and_then(|held| query::booking(view.store, held.booking));
         let held = held.and_then(|booking| self.place(view, shown(view, booking)));
-        Some(PlacedWait {
+        Some(WaitWithPlace {
             space,
             hall,
             desk,
@@ -189,10 +192,10 @@ impl Places {
 fn known<I: Copy + Ord, T: Clone>(
     things: &mut BTreeMap<I, T>,
     id: I,
-    look: impl FnOnce(I) -> Option<T>,
+    reader: impl FnOnce(I) -> Option<T>,
 ) -> Option<T> {
     match things.entry(id) {
         Entry::Occupied(entry) => Some(entry.get().clone()),
-        Entry::Vacant(entry) => Some(entry.insert(look(id)?).clone()),
+        Entry::Vacant(entry) => Some(entry.insert(reader(id)?).clone()),
     }
 }

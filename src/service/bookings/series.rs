@@ -20,7 +20,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Shown, forbidden_first},
+    booking::{ShownBooking, forbidden_first},
     group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
     placement::{beyond_the_calendar, interval},
     recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
@@ -53,7 +53,7 @@ pub struct ShownSeries {
     pub series: Series,
     pub time_zone: TimeZoneName,
     /// Its bookings, in order of time as it was made.
-    pub bookings: Vec<Shown>,
+    pub bookings: Vec<ShownBooking>,
 }
 
 impl Service {
@@ -109,14 +109,14 @@ impl Service {
         consistency: Consistency,
         series: SeriesId,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read(Some(caller), consistency, |view| {
             let (series, mut bookings) = query::series(view.store, series)?;
             let sees = |caller: &Caller| caller.user == series.user || caller.manages(series.space);
             let caller = view.caller.filter(sees)?;
             bookings.retain(|booking| may_see(&caller, series.user, booking));
             shown_series(view, series, &bookings)
         });
-        seen.await?.found_or(Failure::NotFound("series"))
+        indexed.await?.found_or(Failure::NotFound("series"))
     }
 
     async fn show_series(

@@ -19,11 +19,11 @@ use super::placement::{beyond_the_calendar, interval};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service,
     limits::SUGGESTIONS_MAX,
-    spaces::{availability::Wanted, schedule::Schedule},
+    spaces::{availability::AvailabilityQuery, schedule::Schedule},
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Seats {
+pub struct SuggestionQuery {
     /// The space, by id or slug.
     pub space: String,
     pub starts_at: Instant,
@@ -66,10 +66,10 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-        wanted: &Seats,
+        wanted: &SuggestionQuery,
     ) -> Result<Indexed<Suggested>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| free(view, wanted));
-        let Indexed { value, index } = seen.await?;
+        let indexed = self.read(Some(caller), consistency, |view| free(view, wanted));
+        let Indexed { value, index } = indexed.await?;
         // Which of them are near each other is worked out when nothing has to wait for it any more.
         let value = value?.suggest(wanted.seats);
         Ok(Indexed { value, index })
@@ -100,7 +100,7 @@ impl Free {
     }
 }
 
-fn free(view: &ReadView<'_>, wanted: &Seats) -> Result<Free, Failure> {
+fn free(view: &ReadView<'_>, wanted: &SuggestionQuery) -> Result<Free, Failure> {
     let space = query::space_by_id_or_slug(view.store, &wanted.space);
     let space = space.ok_or(Failure::NotFound("space"))?;
     let zones = query::zone_rules_of_space(view.store, space.id);
@@ -114,11 +114,11 @@ fn free(view: &ReadView<'_>, wanted: &Seats) -> Result<Free, Failure> {
     }
     let halls = query::halls(view.store, space.id);
     let mut desks = query::desks_of_space(view.store, space.id);
-    let filter = Wanted {
+    let filter = AvailabilityQuery {
         hall: wanted.hall.clone(),
         zone: wanted.zone.clone(),
         features: wanted.features.clone(),
-        ..Wanted::day(as_space.local.date)
+        ..AvailabilityQuery::day(as_space.local.date)
     };
     desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));
     let mut sieve = Sieve::for_anybody(view.store, view.now);

@@ -13,7 +13,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Shown, forbidden_first},
+    booking::{ShownBooking, forbidden_first},
     placement::{beyond_the_calendar, interval},
 };
 use crate::{
@@ -28,7 +28,7 @@ pub struct NewWait {
     /// For whom, if not for the caller.
     pub user: Option<UserId>,
     /// Which desks would do.
-    pub wanted: Wish,
+    pub wanted: WaitTarget,
     /// Only those that have all of these.
     pub features: BTreeSet<Slug>,
     pub starts_at: Instant,
@@ -40,7 +40,7 @@ pub struct NewWait {
 
 /// Which desks would do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Wish {
+pub enum WaitTarget {
     Desk(DeskId),
     /// Any of a zone.
     Zone(ZoneId),
@@ -77,7 +77,7 @@ impl Service {
         wanted: &NewWait,
     ) -> Result<Command, Failure> {
         let found = match (space, wanted.wanted) {
-            (None, Wish::Zone(zone)) => Some(self.space_with_zone(zone).await?),
+            (None, WaitTarget::Zone(zone)) => Some(self.space_with_zone(zone).await?),
             _ => None,
         };
         let prepared = self.read(None, Consistency::Linearizable, |view| {
@@ -96,13 +96,13 @@ impl Service {
         self.ensure_consistency(Consistency::Linearizable).await?;
         let mut after = None;
         loop {
-            let seen = self.look(|view| {
+            let indexed = self.read_local(|view| {
                 let space = query::spaces(view.store, after, 1).items.pop()?.id;
                 let halls = query::halls(view.store, space);
                 let mut zones = halls.iter().flat_map(|hall| &hall.zones);
                 Some((space, zones.any(|known| known.id == zone)))
             })?;
-            match seen.value {
+            match indexed.value {
                 None => return Err(Failure::NotFound("zone")),
                 Some((space, true)) => return Ok(space),
                 Some((space, false)) => after = Some(space),
@@ -121,8 +121,8 @@ impl Service {
         reached
             .await
             .map_err(|error| Failure::from(error).after())?;
-        let seen = self.look(|view| query::waiting(view.store, wait));
-        let value = seen.map_err(Failure::after)?.value;
+        let indexed = self.read_local(|view| query::waiting(view.store, wait));
+        let value = indexed.map_err(Failure::after)?.value;
         let value =
             value.ok_or(Failure::Internal("a waitlist entry's space is missing").after())?;
         Ok(Indexed { value, index })
@@ -152,7 +152,7 @@ impl Service {
         caller: &Caller,
         write: &Write,
         wait: WaitId,
-    ) -> Result<Indexed<Shown>, Failure> {
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = Command::ConfirmHold { wait };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
@@ -181,13 +181,13 @@ impl Service {
         consistency: Consistency,
         wait: WaitId,
     ) -> Result<Indexed<Waiting>, Failure> {
-        let seen = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read(Some(caller), consistency, |view| {
             let waiting = query::wait(view.store, wait)?;
             let Wait { user, space, .. } = waiting.wait;
             let sees = |by: Caller| by.user == user || by.manages(space);
             view.caller.is_some_and(sees).then_some(waiting)
         });
-        seen.await?.found_or(Failure::NotFound("waitlist entry"))
+        indexed.await?.found_or(Failure::NotFound("waitlist entry"))
     }
 
     /// Re-resolves the waitlist entries that rest on an outdated schedule. The leader calls this periodically.
@@ -219,11 +219,11 @@ impl Service {
     /// The next command that re-resolves a waitlist, if this node can make one. A waitlist that it cannot resolve now does not
     /// hold up the others.
     fn next_resolution(&self) -> Option<Command> {
-        let seen = self.look(|view| {
+        let indexed = self.read_local(|view| {
             let mut spaces = query::outdated_lists(view.store).into_iter();
             spaces.find_map(|space| next_resolution_in(view, space))
         });
-        seen.ok()?.value
+        indexed.ok()?.value
     }
 }
 
@@ -258,11 +258,11 @@ fn settled(placed: Result<ZonePlacements, Failure>) -> Option<Option<ZonePlaceme
 }
 
 /// The space of the desk or hall that is wanted; a zone does not lead to its own.
-fn space_of(view: &ReadView<'_>, target: Wish) -> Result<Option<Space>, Failure> {
+fn space_of(view: &ReadView<'_>, target: WaitTarget) -> Result<Option<Space>, Failure> {
     let (space, what) = match target {
-        Wish::Desk(id) => (query::desk(view.store, id).map(|desk| desk.space), "desk"),
-        Wish::Hall(id) => (query::hall(view.store, id).map(|hall| hall.space), "hall"),
-        Wish::Zone(_) => (None, "zone"),
+        WaitTarget::Desk(id) => (query::desk(view.store, id).map(|desk| desk.space), "desk"),
+        WaitTarget::Hall(id) => (query::hall(view.store, id).map(|hall| hall.space), "hall"),
+        WaitTarget::Zone(_) => (None, "zone"),
     };
     let space = space.ok_or(Failure::NotFound(what))?;
     Ok(query::space(view.store, space))
@@ -299,22 +299,22 @@ fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command,
 fn find(
     view: &ReadView<'_>,
     space: SpaceId,
-    target: Wish,
+    target: WaitTarget,
 ) -> Result<(HallId, Option<ZoneId>, Option<DeskId>), Failure> {
     match target {
-        Wish::Desk(id) => {
+        WaitTarget::Desk(id) => {
             let desk = query::desk(view.store, id).filter(|desk| desk.space == space);
             let desk = desk.ok_or(Failure::NotFound("desk"))?;
             Ok((desk.hall, None, Some(id)))
         }
-        Wish::Zone(id) => {
+        WaitTarget::Zone(id) => {
             let halls = query::halls(view.store, space);
             let hall = halls
                 .iter()
                 .find(|hall| hall.zones.iter().any(|zone| zone.id == id));
             Ok((hall.ok_or(Failure::NotFound("zone"))?.id, Some(id), None))
         }
-        Wish::Hall(id) => {
+        WaitTarget::Hall(id) => {
             let hall = query::hall(view.store, id).filter(|hall| hall.space == space);
             Ok((hall.ok_or(Failure::NotFound("hall"))?.id, None, None))
         }

@@ -120,7 +120,7 @@ impl Service {
                 again,
             }
         };
-        Ok(self.look(look)?.value)
+        Ok(self.read_local(look)?.value)
     }
 
     /// Whether a letter may go. An address that nobody has verified may be a stranger's, who must not be flooded.

@@ -12,7 +12,8 @@ use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
 
 use super::{
-    ClusterView, Decided, FORMATS, NodeView, ProposeError, ReadError, Replica, VERSION, Viewed,
+    ClusterView, Decided, FORMATS, NodeView, ProposeError, ReadError, Replica, VERSION,
+    ViewPosition,
 };
 use crate::clock::Clock;
 
@@ -201,12 +202,12 @@ impl Replica for LocalReplica {
         .boxed()
     }
 
-    fn view(&self, f: &mut dyn FnMut(&dyn Store, Viewed)) -> Result<(), ReadError> {
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
         self.readable(false)?;
         let state = self.state.read();
         f(
             &state.map,
-            Viewed {
+            ViewPosition {
                 index: state.index,
                 now_ms: state.now_ms,
             },

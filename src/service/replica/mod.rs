@@ -50,7 +50,7 @@ pub trait Replica: Send + Sync + 'static {
 
     /// Runs `f` once on one consistent view of the local state, under the state's read lock: `f` must be quick, and
     /// must not wait for anything.
-    fn view(&self, f: &mut dyn FnMut(&dyn Store, Viewed)) -> Result<(), ReadError>;
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError>;
 
     /// The applied index, and a wake-up for every change of it.
     fn applied(&self) -> tokio::sync::watch::Receiver<u64>;
@@ -91,7 +91,7 @@ pub trait Control: Send + Sync + 'static {
 
     /// A backup of everything that this node has applied by the time of the call, piece by piece. It waits until a
     /// snapshot is built; a failure after that is an item of the stream, which ends with it.
-    fn backup(&self) -> BoxFuture<'_, Result<Pieces, ControlError>>;
+    fn backup(&self) -> BoxFuture<'_, Result<BackupStream, ControlError>>;
 
     /// Adds a node, first as a learner, then as a voter.
     fn add_node(&self, node: NewNode) -> BoxFuture<'_, Result<(), ControlError>>;
@@ -112,7 +112,7 @@ pub trait Control: Send + Sync + 'static {
 }
 
 /// The bytes of a backup, in order.
-pub type Pieces = BoxStream<'static, io::Result<Bytes>>;
+pub type BackupStream = BoxStream<'static, io::Result<Bytes>>;
 
 /// A node that is to join.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -136,7 +136,7 @@ pub struct Decided {
 
 /// Which state a view shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Viewed {
+pub struct ViewPosition {
     /// The last applied log index.
     pub index: u64,
     /// The replicated time of that entry, in milliseconds since the epoch.

@@ -25,7 +25,7 @@ use crate::{
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Wanted {
+pub struct AnalyticsQuery {
     /// The first month.
     pub from: Month,
     /// The last month; at most [`ANALYTICS_MONTHS_MAX`] with the first.
@@ -38,7 +38,7 @@ pub struct Wanted {
 
 /// What was booked, of what could have been.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Use {
+pub struct Usage {
     pub counts: Counts,
     /// What could have been.
     pub open: OpenMinutes,
@@ -56,20 +56,20 @@ pub struct OpenMinutes {
 
 /// A desk and its use.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DeskUse {
+pub struct DeskUsage {
     pub desk: Desk,
-    pub usage: Use,
+    pub usage: Usage,
 }
 
 /// A zone, or what of a hall is in none, and its use.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ZoneUse {
+pub struct ZoneUsage {
     pub hall: HallId,
     pub hall_name: Name,
     /// The zone's id and name; `None` for desks without one.
     pub zone: Option<(ZoneId, Name)>,
     pub desks: usize,
-    pub usage: Use,
+    pub usage: Usage,
 }
 
 /// The use of a space, or of a part of it.
@@ -78,12 +78,12 @@ pub struct Analytics {
     pub space: Space,
     pub from: Month,
     pub to: Month,
-    pub total: Use,
-    pub months: Vec<(Month, Use)>,
+    pub total: Usage,
+    pub months: Vec<(Month, Usage)>,
     /// By zone: halls in order of age, zones in order of theirs, what is in none last.
-    pub zones: Vec<ZoneUse>,
+    pub zones: Vec<ZoneUsage>,
     /// By desk, the most used first.
-    pub desks: Vec<DeskUse>,
+    pub desks: Vec<DeskUsage>,
 }
 
 /// What of the state the numbers are made of.
@@ -95,7 +95,7 @@ struct Inputs {
     months: Vec<(Month, Vec<(DeskId, Counts)>)>,
 }
 
-impl Wanted {
+impl AnalyticsQuery {
     /// The months, in order.
     fn months(&self) -> impl Iterator<Item = Month> {
         let to = self.to;
@@ -115,16 +115,17 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         space: &str,
-        wanted: &Wanted,
+        wanted: &AnalyticsQuery,
     ) -> Result<Indexed<Analytics>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |view| layout(view.store, space));
-        let Indexed { value, index } = seen.await?;
+        let indexed = self.read_as_admin_at(admin, consistency, |view| layout(view.store, space));
+        let Indexed { value, index } = indexed.await?;
         let mut inputs = value.ok_or(Failure::NotFound("space"))?;
         // Commits wait for the viewer at the state, so each month is a look of its own, never an older one than the last. A
         // booking that is moved from one month to another in between may be counted in both, or in neither.
         for month in wanted.months() {
-            let look = |view: &ReadView<'_>| query::desk_months(view.store, inputs.space.id, month);
-            let row = self.look(look)?.value;
+            let reader =
+                |view: &ReadView<'_>| query::desk_months(view.store, inputs.space.id, month);
+            let row = self.read_local(reader)?.value;
             inputs.months.push((month, row));
         }
         Ok(Indexed {
@@ -138,7 +139,11 @@ impl Service {
 ///
 /// # Errors
 /// Fails if there is no such space, or its time zone is not known.
-pub fn analyse(store: &dyn Store, space: &str, wanted: &Wanted) -> Result<Analytics, Failure> {
+pub fn analyse(
+    store: &dyn Store,
+    space: &str,
+    wanted: &AnalyticsQuery,
+) -> Result<Analytics, Failure> {
     let mut inputs = layout(store, space).ok_or(Failure::NotFound("space"))?;
     for month in wanted.months() {
         let row = query::desk_months(store, inputs.space.id, month);
@@ -158,7 +163,7 @@ fn layout(store: &dyn Store, space: &str) -> Option<Inputs> {
     })
 }
 
-fn add_up(inputs: Inputs, wanted: &Wanted) -> Result<Analytics, Failure> {
+fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure> {
     let Inputs {
         space,
         halls,
@@ -198,9 +203,9 @@ fn add_up(inputs: Inputs, wanted: &Wanted) -> Result<Analytics, Failure> {
         .map(|(month, _)| (*month, hours.of_month(*month)))
         .collect();
 
-    let mut of_months: Vec<(Month, Use)> = Vec::with_capacity(months.len());
+    let mut of_months: Vec<(Month, Usage)> = Vec::with_capacity(months.len());
     for ((month, row), (_, open)) in months.iter().zip(&monthly) {
-        let mut usage = Use::default();
+        let mut usage = Usage::default();
         for (desk, counts) in row {
             if desks.contains_key(desk) {
                 usage.counts.add(counts);
@@ -215,11 +220,11 @@ fn add_up(inputs: Inputs, wanted: &Wanted) -> Result<Analytics, Failure> {
     for (kind, open) in monthly.iter().flat_map(|(_, open)| open) {
         open_of.entry(*kind).or_default().add(open);
     }
-    let mut total = Use::default();
-    let mut of_desks: Vec<DeskUse> = desks
+    let mut total = Usage::default();
+    let mut of_desks: Vec<DeskUsage> = desks
         .into_values()
         .map(|desk| {
-            let usage = Use {
+            let usage = Usage {
                 counts: of_desk.get(&desk.id).copied().unwrap_or_default(),
                 open: open_of
                     .get(&hours.kind_of(&desk))
@@ -227,7 +232,7 @@ fn add_up(inputs: Inputs, wanted: &Wanted) -> Result<Analytics, Failure> {
                     .unwrap_or_default(),
             };
             total.add(&usage);
-            DeskUse { desk, usage }
+            DeskUsage { desk, usage }
         })
         .collect();
     let zones = by_zone(&halls, &of_desks);
@@ -247,7 +252,7 @@ fn add_up(inputs: Inputs, wanted: &Wanted) -> Result<Analytics, Failure> {
     })
 }
 
-fn by_zone(halls: &[Hall], desks: &[DeskUse]) -> Vec<ZoneUse> {
+fn by_zone(halls: &[Hall], desks: &[DeskUsage]) -> Vec<ZoneUsage> {
     let mut rows = Vec::new();
     for hall in halls {
         let zones = hall
@@ -256,14 +261,14 @@ fn by_zone(halls: &[Hall], desks: &[DeskUse]) -> Vec<ZoneUse> {
             .map(|zone| Some((zone.id, zone.name.clone())));
         for zone in zones.chain([None]) {
             let id = zone.as_ref().map(|(id, _)| *id);
-            let mut row = ZoneUse {
+            let mut row = ZoneUsage {
                 hall: hall.id,
                 hall_name: hall.name.clone(),
                 zone,
                 desks: 0,
-                usage: Use::default(),
+                usage: Usage::default(),
             };
-            let here = |used: &&DeskUse| used.desk.hall == hall.id && used.desk.zone == id;
+            let here = |used: &&DeskUsage| used.desk.hall == hall.id && used.desk.zone == id;
             for used in desks.iter().filter(here) {
                 row.desks += 1;
                 row.usage.add(&used.usage);
@@ -276,8 +281,8 @@ fn by_zone(halls: &[Hall], desks: &[DeskUse]) -> Vec<ZoneUse> {
     rows
 }
 
-impl Use {
-    fn add(&mut self, more: &Use) {
+impl Usage {
+    fn add(&mut self, more: &Usage) {
         self.counts.add(&more.counts);
         self.open.add(&more.open);
     }

@@ -16,11 +16,11 @@ use crate::{
 
 /// Which records, from where on.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct AuditWanted {
+pub struct AuditQuery {
     /// About this space, by id or slug.
     pub space: Option<String>,
     /// Of what this one did.
-    pub actor: Option<WantedActor>,
+    pub actor: Option<ActorFilter>,
     /// About this booking.
     pub booking: Option<BookingId>,
     /// About this account, by id or email.
@@ -37,7 +37,7 @@ pub struct AuditWanted {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum WantedActor {
+pub enum ActorFilter {
     /// A user, by id or email.
     User(String),
     /// Whoever held the operator's token.
@@ -84,17 +84,17 @@ impl Service {
         &self,
         admin: &Admin,
         consistency: Consistency,
-        wanted: &AuditWanted,
+        wanted: &AuditQuery,
     ) -> Result<Indexed<Page<ShownRecord, Place>>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |view| list(view, wanted));
-        seen.await?.transpose()
+        let indexed = self.read_as_admin_at(admin, consistency, |view| list(view, wanted));
+        indexed.await?.transpose()
     }
 
     /// Recomputes the chain from where a walk has come to, over a bounded number of records.
     ///
     /// # Errors
     /// Fails if the state is not available at that consistency. A broken chain is an answer.
-    pub async fn prove(
+    pub async fn verify_ledger(
         &self,
         admin: &Admin,
         consistency: Consistency,
@@ -119,7 +119,7 @@ impl Service {
     }
 }
 
-fn list(view: &ReadView<'_>, wanted: &AuditWanted) -> Result<Page<ShownRecord, Place>, Failure> {
+fn list(view: &ReadView<'_>, wanted: &AuditQuery) -> Result<Page<ShownRecord, Place>, Failure> {
     let space = match &wanted.space {
         None => None,
         Some(name) => {
@@ -129,9 +129,9 @@ fn list(view: &ReadView<'_>, wanted: &AuditWanted) -> Result<Page<ShownRecord, P
     };
     let actor = match &wanted.actor {
         None => None,
-        Some(WantedActor::Operator) => Some(Actor::Operator),
-        Some(WantedActor::System) => Some(Actor::System),
-        Some(WantedActor::User(name)) => {
+        Some(ActorFilter::Operator) => Some(Actor::Operator),
+        Some(ActorFilter::System) => Some(Actor::System),
+        Some(ActorFilter::User(name)) => {
             let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
             Some(Actor::Member(user.id))
         }

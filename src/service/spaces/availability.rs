@@ -28,11 +28,11 @@ use super::{
 };
 use crate::{
     Consistency, Failure, Indexed, ReadView, Service,
-    cache::{Cached, Text, Validity},
+    cache::{Cached, CachedBody, Validity},
 };
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Wanted {
+pub struct AvailabilityQuery {
     /// The local date.
     pub date: LocalDate,
     /// Only slots that start at this local minute or later.
@@ -76,7 +76,7 @@ impl Availability {
     }
 }
 
-impl Wanted {
+impl AvailabilityQuery {
     /// All of a day.
     #[must_use]
     pub fn day(date: LocalDate) -> Self {
@@ -159,11 +159,11 @@ impl Service {
         &self,
         consistency: Consistency,
         space: &str,
-        wanted: &Wanted,
+        wanted: &AvailabilityQuery,
         show: impl FnOnce(&Availability) -> Vec<u8>,
-    ) -> Result<Indexed<Text>, Failure> {
+    ) -> Result<Indexed<CachedBody>, Failure> {
         let key = (space.to_owned(), wanted.clone());
-        let seen = self.read(None, consistency, |view| {
+        let indexed = self.read(None, consistency, |view| {
             if let Some(cached) = self.availability_cache.0.get(&key)
                 && cached.validity.is_valid(view)
             {
@@ -172,12 +172,12 @@ impl Service {
             let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
             Some(free(view, whole, wanted).map(|(free, validity)| Found::New(free, validity)))
         });
-        let seen = seen.await?;
-        let value = match seen.value.ok_or(Failure::NotFound("space"))?? {
+        let indexed = indexed.await?;
+        let value = match indexed.value.ok_or(Failure::NotFound("space"))?? {
             Found::Cached(text) => text,
             // Only here is it certain that all of the state could be read.
             Found::New(free, validity) => {
-                let text = Text::from(show(&free));
+                let text = CachedBody::from(show(&free));
                 let cached = Cached {
                     text: text.clone(),
                     validity,
@@ -188,18 +188,18 @@ impl Service {
         };
         Ok(Indexed {
             value,
-            index: seen.index,
+            index: indexed.index,
         })
     }
 }
 
 enum Found {
-    Cached(Text),
+    Cached(CachedBody),
     New(Availability, Validity),
 }
 
 /// The space as it was named, and the query.
-type CacheKey = (String, Wanted);
+type CacheKey = (String, AvailabilityQuery);
 
 /// Recent availability responses.
 pub(crate) struct AvailabilityCache(Cache<CacheKey, Cached, Cost>);
@@ -290,7 +290,7 @@ impl Variant {
 fn free(
     view: &ReadView<'_>,
     whole: Arc<WholeSpace>,
-    wanted: &Wanted,
+    wanted: &AvailabilityQuery,
 ) -> Result<(Availability, Validity), Failure> {
     let space = &whole.space;
     let halls: Vec<&Hall> = whole.halls.iter().map(|(hall, _)| hall).collect();
@@ -409,7 +409,7 @@ mod tests {
             interval: Interval::new(starts, starts.plus_ms(120 * MINUTE_MS)).expect("in order"),
             local_minute: 23 * 60,
         };
-        let mut wanted = Wanted::day("2027-04-03".parse().expect("a date"));
+        let mut wanted = AvailabilityQuery::day("2027-04-03".parse().expect("a date"));
         assert!(wanted.takes_slot(&slot, Instant::EPOCH));
         wanted.to_minute -= 1;
         assert!(!wanted.takes_slot(&slot, Instant::EPOCH));

@@ -58,7 +58,7 @@ impl Service {
             }
             // Spaces are never removed and a slug may be given away: a retry gets the first answer all the same.
             Err(failure) => {
-                let proposed = self.original(staff.actor(), write, failure).await?;
+                let proposed = self.replay_or(staff.actor(), write, failure).await?;
                 let zone = self.zone_of(&proposed)?;
                 (proposed, zone)
             }
@@ -98,7 +98,7 @@ impl Service {
                 let command = Command::DeleteBlock { space, block };
                 self.propose(staff.actor(), write, command).await?
             }
-            Err(failure) => self.original(staff.actor(), write, failure).await?,
+            Err(failure) => self.replay_or(staff.actor(), write, failure).await?,
         };
         Ok(proposed.index)
     }
@@ -139,10 +139,10 @@ impl Service {
     }
 
     pub(crate) async fn space_of(&self, staff: &Staff, name: &str) -> Result<Space, Failure> {
-        let seen = self.read_as_staff(staff, Consistency::Linearizable, name, |_, space| {
+        let indexed = self.read_as_staff(staff, Consistency::Linearizable, name, |_, space| {
             space.clone()
         });
-        Ok(seen.await?.value)
+        Ok(indexed.await?.value)
     }
 
     /// The time zone in which to show a block that was made before.
@@ -150,8 +150,9 @@ impl Service {
         let Outcome::Blocked { block, .. } = &proposed.outcome else {
             return Err(unexpected());
         };
-        let seen = self.look(|view| query::space(view.store, block.space))?;
-        seen.value
+        let indexed = self.read_local(|view| query::space(view.store, block.space))?;
+        indexed
+            .value
             .map(|space| space.details.time_zone)
             .ok_or_else(unexpected)
     }

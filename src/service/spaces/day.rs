@@ -28,7 +28,7 @@ use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
 const DAYS_LOOKED_AHEAD: usize = 14;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Which {
+pub enum WhichDay {
     On(LocalDate),
     /// The first from today on with a slot that can still be booked.
     Next,
@@ -48,7 +48,7 @@ pub enum Cell {
     /// It has started, or starts too soon to be booked by the rules.
     Over,
     /// The desk's zone is not open then, or that day cannot be booked yet.
-    Shut,
+    Closed,
 }
 
 /// A local day of a space.
@@ -99,17 +99,17 @@ impl Service {
         caller: Option<&Caller>,
         consistency: Consistency,
         space: &str,
-        which: Which,
+        which: WhichDay,
         moving: Option<BookingId>,
     ) -> Result<Indexed<Day>, Failure> {
-        let seen = self.read(caller, consistency, |view| {
+        let indexed = self.read(caller, consistency, |view| {
             let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
             Some(day(view, &whole, which, moving))
         });
-        let seen = seen.await?;
+        let indexed = indexed.await?;
         Ok(Indexed {
-            value: seen.value.ok_or(Failure::NotFound("space"))??,
-            index: seen.index,
+            value: indexed.value.ok_or(Failure::NotFound("space"))??,
+            index: indexed.index,
         })
     }
 }
@@ -117,7 +117,7 @@ impl Service {
 fn day(
     view: &ReadView<'_>,
     whole: &WholeSpace,
-    which: Which,
+    which: WhichDay,
     moving: Option<BookingId>,
 ) -> Result<Day, Failure> {
     let beyond = || Failure::NotFound("day");
@@ -127,8 +127,8 @@ fn day(
     // What starts now has started.
     let bookable = view.now.plus_ms(least_notice_ms(whole).max(1));
     let date = match which {
-        Which::On(date) => date,
-        Which::Next => next_with_slots(&schedule, today, bookable).unwrap_or(today),
+        WhichDay::On(date) => date,
+        WhichDay::Next => next_with_slots(&schedule, today, bookable).unwrap_or(today),
     };
     let last = schedule
         .days_from(today)
@@ -247,14 +247,14 @@ fn cells(
         };
         let variant = of_zone(desk.zone);
         let cell = |slot: &Slot| match variant.slot_state(&sheets, slot) {
-            SlotState::NotOffered => Cell::Shut,
+            SlotState::NotOffered => Cell::Closed,
             SlotState::Taken(booking)
                 if mine.contains(&booking) && sits(&sheets, booking, slot) =>
             {
                 Cell::Mine(booking)
             }
             _ if slot.interval.starts() <= view.now => Cell::Over,
-            _ if variant.bookable_from.is_none_or(|from| from > view.now) => Cell::Shut,
+            _ if variant.bookable_from.is_none_or(|from| from > view.now) => Cell::Closed,
             _ if slot.interval.starts().ms_since(view.now) < variant.notice_ms => Cell::Over,
             _ if !desk.active || !space.details.open => Cell::Blocked,
             SlotState::Blocked(_) => Cell::Blocked,

@@ -176,7 +176,7 @@ impl Service {
         index: u64,
     ) -> Result<(Vec<Arc<Change>>, u64, bool), Failure> {
         let seen =
-            self.look(|view| query::changes_of(view.store, space, index, EVENT_PAGE_ITEMS))?;
+            self.read_local(|view| query::changes_of(view.store, space, index, EVENT_PAGE_ITEMS))?;
         let query::Changes { events, upto, more } = seen.value;
         let upto = if more { upto } else { seen.index.max(index) };
         Ok((group(events), upto, more))

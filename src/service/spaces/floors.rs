@@ -15,7 +15,7 @@ use mesto_booking::{
 use super::layout::{WholeSpace, whole};
 use crate::{
     Admin, Consistency, Failure, Indexed, Proposed, ReadView, Service, Staff, Write,
-    failure::unexpected, write::concluded,
+    failure::unexpected, write::into_proposed,
 };
 
 /// How often a change of a space is tried again because somebody else has changed it in between.
@@ -102,8 +102,10 @@ impl Service {
                 }
                 // The space may have another name because of an earlier try, which need not have been the first.
                 Err(failure) if write.key.is_some() => {
-                    let given = self.given(dedup, write.fingerprint, failure).await;
-                    given.and_then(concluded)
+                    let given = self
+                        .stored_reply_or(dedup, write.fingerprint, failure)
+                        .await;
+                    given.and_then(into_proposed)
                 }
                 Err(failure) => Err(failure),
             };
@@ -135,10 +137,10 @@ impl Service {
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<WholeSpace>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |view| {
+        let indexed = self.read_as_admin_at(admin, consistency, |view| {
             query::space_by_id_or_slug(view.store, name).map(|space| whole(view.store, space))
         });
-        seen.await?.found_or(Failure::NotFound("space"))
+        indexed.await?.found_or(Failure::NotFound("space"))
     }
 
     /// A hall of a space with all that is in it, by id or name.
@@ -149,13 +151,13 @@ impl Service {
         space: &str,
         hall: &str,
     ) -> Result<Indexed<Floor>, Failure> {
-        let seen = self.read_as_admin_at(admin, consistency, |view| {
+        let indexed = self.read_as_admin_at(admin, consistency, |view| {
             let space =
                 query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
             let hall = hall_named(view, space.id, hall).ok_or(Failure::NotFound("hall"))?;
             Ok::<_, Failure>(floor(view, hall))
         });
-        seen.await?.transpose()
+        indexed.await?.transpose()
     }
 
     /// Makes a hall of a space, or changes the one with this id or name, with all its desks; answers the floor as it is
@@ -194,7 +196,7 @@ impl Service {
                 };
                 self.propose(admin.actor(), write, command).await?
             }
-            Err(failure) => self.original(admin.actor(), write, failure).await?,
+            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
         };
         let Outcome::Hall { id, .. } = proposed.outcome else {
             return Err(unexpected());
@@ -212,8 +214,8 @@ impl Service {
         consistency: Consistency,
         desk: DeskId,
     ) -> Result<Indexed<Desk>, Failure> {
-        let look = |view: &ReadView<'_>| query::desk(view.store, desk);
-        self.read_as_admin_at(admin, consistency, look)
+        let reader = |view: &ReadView<'_>| query::desk(view.store, desk);
+        self.read_as_admin_at(admin, consistency, reader)
             .await?
             .found_or(Failure::NotFound("desk"))
     }
@@ -239,7 +241,7 @@ impl Service {
         space: SpaceId,
         details: SpaceDetails,
     ) -> Result<SpaceDetails, Failure> {
-        let zones = self.look(|view| query::zone_rules_of_space(view.store, space))?;
+        let zones = self.read_local(|view| query::zone_rules_of_space(view.store, space))?;
         for rules in zones.value.values() {
             if let Err(invalid) = rules.limits(details.rules).validate() {
                 let pointer = format!("/rules/{}", invalid.field());
@@ -254,15 +256,15 @@ impl Service {
     pub(crate) async fn after<T>(
         &self,
         proposed: &Proposed,
-        look: impl FnOnce(&ReadView<'_>) -> Option<T>,
+        reader: impl FnOnce(&ReadView<'_>) -> Option<T>,
     ) -> Result<Indexed<T>, Failure> {
-        let seen = async {
+        let indexed = async {
             let deadline = self.read_deadline();
             self.replica.wait_applied(proposed.index, deadline).await?;
-            self.look(look)?
+            self.read_local(reader)?
                 .found_or(Failure::Internal("what was just put is not there"))
         };
-        seen.await.map_err(Failure::after)
+        indexed.await.map_err(Failure::after)
     }
 }
 

@@ -117,7 +117,7 @@ impl Service {
                 let command = WebhookCommand::Create { space, url, kinds };
                 self.propose(admin.actor(), write, command.into()).await?
             }
-            Err(failure) => self.original(admin.actor(), write, failure).await?,
+            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
         };
         self.with_secret(proposed.outcome, proposed.index).await
     }
@@ -155,7 +155,7 @@ impl Service {
         let applied = self.replica.wait_applied(index, deadline).await;
         applied.map_err(|error| Failure::from(error).after())?;
         let secret = self
-            .look(|view| query::webhook_secret(view.store, webhook.id, webhook.generation))?
+            .read_local(|view| query::webhook_secret(view.store, webhook.id, webhook.generation))?
             .value;
         let no_key = || Failure::Internal("there is no key for secrets of webhooks").after();
         let value = (webhook, secret.ok_or_else(no_key)?);
@@ -174,7 +174,7 @@ impl Service {
         change: WebhookChange,
     ) -> Result<Indexed<Webhook>, Failure> {
         if let Some(Err(failure)) = change.url.as_ref().map(|url| self.check_callable(url)) {
-            let first = self.original(admin.actor(), write, failure).await?;
+            let first = self.replay_or(admin.actor(), write, failure).await?;
             return changed(first);
         }
         let command = WebhookCommand::Change {
@@ -327,7 +327,7 @@ impl Service {
         looked: &Looked,
         (records, messages): (usize, usize),
     ) -> Result<Vec<Due>, Failure> {
-        let seen = self.look(|view| {
+        let seen = self.read_local(|view| {
             let hooks = query::webhooks(view.store).into_iter();
             let ready = hooks.filter(|hook| hook.is_ready(view.now));
             ready
@@ -339,7 +339,7 @@ impl Service {
 
     /// Whether there are webhooks at all.
     pub(crate) fn has_webhooks(&self) -> Result<bool, Failure> {
-        let seen = self.look(|view| !query::webhooks(view.store).is_empty())?;
+        let seen = self.read_local(|view| !query::webhooks(view.store).is_empty())?;
         Ok(seen.value)
     }
 

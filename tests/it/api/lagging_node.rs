@@ -26,7 +26,7 @@ use mesto_service::{
     entropy::SeededEntropy,
     limits::Limits,
     mail::postman::Pigeonhole,
-    replica::{ClusterView, Decided, LocalReplica, ProposeError, ReadError, Replica, Viewed},
+    replica::{ClusterView, Decided, LocalReplica, ProposeError, ReadError, Replica, ViewPosition},
 };
 use parking_lot::Mutex;
 use serde_json::{Value, json};
@@ -163,7 +163,7 @@ impl Replica for Behind {
         .boxed()
     }
 
-    fn view(&self, f: &mut dyn FnMut(&dyn Store, Viewed)) -> Result<(), ReadError> {
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
         self.own.view(f)
     }
 

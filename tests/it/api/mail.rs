@@ -212,7 +212,7 @@ async fn each_turn_that_a_booking_takes_has_a_letter_of_its_own() {
     // Boris takes longer than a quarter of an hour, so it is Vera's. At ten past noon of the next day she has not come.
     for (minutes, letters) in [(15, 6), (24 * 60 + 150 + 10, 7)] {
         world.clock.set_ms(START_MS + minutes * 60_000);
-        world.service.do_what_is_due().await;
+        world.service.fire_due_timers().await;
         until("the letters about what was due", || count() == letters).await;
     }
     leader.end().await;
@@ -577,7 +577,7 @@ async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
 
     let post_office = Arc::new(Post::default());
     let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
-    let timekeeper = tokio::spawn(Arc::clone(&world.service).keep_time());
+    let timekeeper = tokio::spawn(Arc::clone(&world.service).run_timers());
     tokio::time::sleep(Duration::from_secs(5)).await;
     assert_eq!(post_office.taken.lock().len(), 0, "it is not time yet");
     let taken_at = |local: &str| {

@@ -8,10 +8,10 @@ use mesto_service::{
     Failure,
     accounts::{
         account::{Export, NewAccount},
-        invites::RoleWish,
+        invites::RequestedRole,
         passwords::{Password, PasswordShape},
         sessions::SignedIn,
-        sign_in::SigningIn,
+        sign_in::SignInRequest,
     },
 };
 use serde::{Deserialize, Deserializer, Serialize};
@@ -215,11 +215,11 @@ impl Credentials {
     ///
     /// # Errors
     /// Names every field that is not what it should be.
-    pub fn parse(self, label: Option<ClientLabel>) -> Result<SigningIn, Failure> {
+    pub fn parse(self, label: Option<ClientLabel>) -> Result<SignInRequest, Failure> {
         let mut fields = Fields::new();
         let email = fields.text("/email", &self.email);
         let password = claimed(&mut fields, "/password", self.password);
-        let signing_in = email.zip(password).map(|(email, password)| SigningIn {
+        let signing_in = email.zip(password).map(|(email, password)| SignInRequest {
             email,
             password,
             code: self.code,
@@ -265,7 +265,7 @@ impl RoleChange {
     ///
     /// # Errors
     /// Where a space is missing, or too many.
-    pub fn parse(&self) -> Result<RoleWish, Failure> {
+    pub fn parse(&self) -> Result<RequestedRole, Failure> {
         let mut fields = Fields::new();
         let role = fields.role(Some(self.role), self.space.as_ref());
         fields.finish(role.flatten())
@@ -278,13 +278,13 @@ impl Fields {
         &mut self,
         role: Option<RoleBody>,
         space: Option<&String>,
-    ) -> Option<Option<RoleWish>> {
+    ) -> Option<Option<RequestedRole>> {
         match (role, space) {
             (None, None) => Some(None),
-            (Some(RoleBody::Member), None) => Some(Some(RoleWish::Member)),
-            (Some(RoleBody::Admin), None) => Some(Some(RoleWish::Admin)),
+            (Some(RoleBody::Member), None) => Some(Some(RequestedRole::Member)),
+            (Some(RoleBody::Admin), None) => Some(Some(RequestedRole::Admin)),
             (Some(RoleBody::FrontDesk), Some(space)) => {
-                Some(Some(RoleWish::FrontDesk(space.clone())))
+                Some(Some(RequestedRole::FrontDesk(space.clone())))
             }
             (Some(RoleBody::FrontDesk), None) => {
                 self.refuse("/space", "missing_field", "a front desk is that of a space");
@@ -360,7 +360,7 @@ impl ExportBody {
                 .collect(),
             api_tokens: export.api_tokens.iter().map(ApiTokenBody::show).collect(),
             second_factor: TotpBody::show(export.second_factor.as_ref()),
-            letters: export.letters.iter().map(LetterBody::show).collect(),
+            letters: export.email_tokens.iter().map(LetterBody::show).collect(),
             invites: export.invites.iter().map(InviteBody::show).collect(),
             notifications: NotificationsBody::show(&export.preferences),
             calendar_since: export.feed_since.map(show_utc),

@@ -7,7 +7,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::booking::{Move, NewBooking, Shown},
+    bookings::booking::{Move, NewBooking, ShownBooking},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -213,7 +213,7 @@ impl BookingChange {
 impl BookingBody {
     /// A booking.
     #[must_use]
-    pub fn show(shown: &Shown) -> Self {
+    pub fn show(shown: &ShownBooking) -> Self {
         let (booking, zone) = (&shown.details.booking, &shown.details.time_zone);
         Self {
             id: booking.id.to_string(),

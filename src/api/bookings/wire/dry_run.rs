@@ -8,7 +8,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::dry_run::{Checked, Checking},
+    bookings::dry_run::{DryRunQuery, DryRunResult},
     limits::CHECKED_INTERVALS_MAX,
 };
 use serde::{Deserialize, Serialize};
@@ -110,7 +110,7 @@ impl CheckRequest {
     ///
     /// # Errors
     /// Names every field that is not what it should be.
-    pub fn parse(&self) -> Result<Checking, Failure> {
+    pub fn parse(&self) -> Result<DryRunQuery, Failure> {
         let mut fields = Fields::new();
         let desk: Option<Option<DeskId>> = match &self.desk {
             Some(text) => fields.parse("/desk", text).map(Some),
@@ -148,7 +148,7 @@ impl CheckRequest {
             })
             .collect();
         let all = desk.zip(moving).zip(user.zip(spans));
-        fields.finish(all.map(|((desk, moving), (user, spans))| Checking {
+        fields.finish(all.map(|((desk, moving), (user, spans))| DryRunQuery {
             user,
             moving,
             desk,
@@ -160,7 +160,7 @@ impl CheckRequest {
 impl CheckBody {
     /// What the rules say.
     #[must_use]
-    pub fn show(checked: &Checked) -> Self {
+    pub fn show(checked: &DryRunResult) -> Self {
         let zone = &checked.time_zone;
         let intervals = checked.intervals.iter();
         Self {

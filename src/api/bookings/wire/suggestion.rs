@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use mesto_booking::{bookings::group_and_series::MAX_SEATS, spaces::layout::Desk, text::Slug};
 use mesto_service::{
     Failure,
-    bookings::suggestions::{Seats, Suggested, Suggestion},
+    bookings::suggestions::{Suggested, Suggestion, SuggestionQuery},
     limits::FILTER_FEATURES_MAX,
 };
 use serde::{Deserialize, Serialize};
@@ -97,7 +97,7 @@ impl SuggestRequest {
     ///
     /// # Errors
     /// Names every field that is not what it should be.
-    pub fn parse(&self) -> Result<Seats, Failure> {
+    pub fn parse(&self) -> Result<SuggestionQuery, Failure> {
         let mut fields = Fields::new();
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = optional(self.ends_at.as_deref(), |text| {
@@ -117,7 +117,7 @@ impl SuggestRequest {
             .collect();
         let features: Option<BTreeSet<Slug>> = features.into_iter().collect();
         let all = starts_at.zip(ends_at).zip(features);
-        fields.finish(all.map(|((starts_at, ends_at), features)| Seats {
+        fields.finish(all.map(|((starts_at, ends_at), features)| SuggestionQuery {
             space: self.space.clone(),
             starts_at,
             ends_at,

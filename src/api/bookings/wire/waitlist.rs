@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use mesto_booking::{query::Waiting, spaces::layout::MAX_FEATURES};
 use mesto_service::{
     Failure,
-    bookings::waitlist::{NewWait, Wish},
+    bookings::waitlist::{NewWait, WaitTarget},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -131,11 +131,11 @@ impl WaitRequest {
         }))
     }
 
-    fn wish(&self, fields: &mut Fields) -> Option<Wish> {
+    fn wish(&self, fields: &mut Fields) -> Option<WaitTarget> {
         match (&self.desk, &self.zone, &self.hall) {
-            (Some(desk), None, None) => fields.parse("/desk", desk).map(Wish::Desk),
-            (None, Some(zone), None) => fields.parse("/zone", zone).map(Wish::Zone),
-            (None, None, Some(hall)) => fields.parse("/hall", hall).map(Wish::Hall),
+            (Some(desk), None, None) => fields.parse("/desk", desk).map(WaitTarget::Desk),
+            (None, Some(zone), None) => fields.parse("/zone", zone).map(WaitTarget::Zone),
+            (None, None, Some(hall)) => fields.parse("/hall", hall).map(WaitTarget::Hall),
             _ => {
                 let why = "name exactly one of desk, zone and hall";
                 fields.refuse("", "one_of", why);

@@ -3,7 +3,7 @@
 use mesto_booking::statistics::LEAD_HOURS;
 use mesto_service::{
     limits::ANALYTICS_DESKS_MAX,
-    reports::analytics::{Analytics, DeskUse, Use, ZoneUse, permille},
+    reports::analytics::{Analytics, DeskUsage, Usage, ZoneUsage, permille},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -178,7 +178,7 @@ impl AnalyticsBody {
 }
 
 impl UseBody {
-    pub(super) fn show(usage: &Use) -> Self {
+    pub(super) fn show(usage: &Usage) -> Self {
         let counts = &usage.counts;
         Self {
             bookings: counts.bookings,
@@ -194,7 +194,7 @@ impl UseBody {
 }
 
 impl ZoneUseBody {
-    pub(super) fn show(row: &ZoneUse) -> Self {
+    pub(super) fn show(row: &ZoneUsage) -> Self {
         Self {
             hall: row.hall.to_string(),
             hall_name: row.hall_name.to_string(),
@@ -207,7 +207,7 @@ impl ZoneUseBody {
 }
 
 impl DeskUseBody {
-    pub(super) fn show(row: &DeskUse) -> Self {
+    pub(super) fn show(row: &DeskUsage) -> Self {
         let desk = &row.desk;
         Self {
             desk: desk.id.to_string(),
@@ -220,7 +220,7 @@ impl DeskUseBody {
     }
 }
 
-pub(super) fn weekdays(total: &Use) -> Vec<WeekdayUseBody> {
+pub(super) fn weekdays(total: &Usage) -> Vec<WeekdayUseBody> {
     let rows = total.counts.by_weekday.iter().zip(total.open.by_weekday);
     let rows = WEEKDAYS.iter().zip(rows);
     rows.map(|(weekday, (minutes, open_minutes))| WeekdayUseBody {
@@ -232,7 +232,7 @@ pub(super) fn weekdays(total: &Use) -> Vec<WeekdayUseBody> {
     .collect()
 }
 
-pub(super) fn hours(total: &Use) -> Vec<HourUseBody> {
+pub(super) fn hours(total: &Usage) -> Vec<HourUseBody> {
     let rows = total.counts.by_hour.iter().zip(total.open.by_hour);
     rows.enumerate()
         .map(|(hour, (minutes, open_minutes))| HourUseBody {
@@ -244,7 +244,7 @@ pub(super) fn hours(total: &Use) -> Vec<HourUseBody> {
         .collect()
 }
 
-pub(super) fn lead_times(total: &Use) -> Vec<LeadTimeBody> {
+pub(super) fn lead_times(total: &Usage) -> Vec<LeadTimeBody> {
     let bounds = |bucket: usize| match bucket {
         0 => (None, Some(0)),
         1 => (Some(0), LEAD_HOURS.first().copied()),
@@ -271,7 +271,7 @@ mod tests {
 
     #[test]
     fn lead_times_leave_no_gap() {
-        let rows = lead_times(&Use::default());
+        let rows = lead_times(&Usage::default());
         assert_eq!(rows.first().map(|row| row.under_hours), Some(Some(0)));
         assert_eq!(rows.last().map(|row| row.under_hours), Some(None));
         for pair in rows.windows(2) {

@@ -94,7 +94,7 @@ impl Service {
     /// Whether not all spaces keep the same time, as this node knows them. Pages ask that of each time that they show, so the
     /// answer is cached like a layout.
     pub fn has_time_zones(&self) -> Result<bool, Failure> {
-        let seen = self.look(|view| {
+        let indexed = self.read_local(|view| {
             let changed = query::layouts_changed_at(view.store);
             let mut cached = self.layouts.has_time_zones.lock();
             if let Some((has, index)) = *cached
@@ -106,7 +106,7 @@ impl Service {
             *cached = changed.map(|_| (has, view.index));
             has
         });
-        Ok(seen?.value)
+        Ok(indexed?.value)
     }
 
     /// A space, by id or slug.
@@ -115,15 +115,15 @@ impl Service {
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<WholeSpace>, Failure> {
-        let seen = self
+        let indexed = self
             .read(None, consistency, |view| {
                 query::space_by_id_or_slug(view.store, name).map(|space| whole(view.store, space))
             })
             .await?;
-        let value = seen.value.ok_or(Failure::NotFound("space"))?;
+        let value = indexed.value.ok_or(Failure::NotFound("space"))?;
         Ok(Indexed {
             value,
-            index: seen.index,
+            index: indexed.index,
         })
     }
 

@@ -246,8 +246,8 @@ impl<'a> Work<'a> {
         let slug = plan.details.slug.as_str();
         let mut attempt = 0_u8;
         loop {
-            let look = |view: &ReadView<'_>| query::space_by_id_or_slug(view.store, slug);
-            let space = self.service.read_as_admin(self.admin, look).await?.value;
+            let reader = |view: &ReadView<'_>| query::space_by_id_or_slug(view.store, slug);
+            let space = self.service.read_as_admin(self.admin, reader).await?.value;
             let details = plan.details(space.as_ref().map(|space| &space.details));
             if let Some(space) = &space
                 && space.details == details
@@ -296,24 +296,25 @@ impl<'a> Work<'a> {
             let deadline = self.service.read_deadline();
             self.service.replica.wait_applied(index, deadline).await?;
         }
-        let seen = self
-            .service
-            .look(|view| query::space(view.store, space).map(|space| whole(view.store, space)))?;
-        let value = seen
+        let indexed = self.service.read_local(|view| {
+            query::space(view.store, space).map(|space| whole(view.store, space))
+        })?;
+        let value = indexed
             .value
             .ok_or(Failure::Internal("a space that was just put is not there"))?;
         Ok(Indexed {
             value,
-            index: seen.index,
+            index: indexed.index,
         })
     }
 
     async fn present(&self, space: SpaceId) -> Result<WholeSpace, Failure> {
-        let look = |view: &ReadView<'_>| {
+        let reader = |view: &ReadView<'_>| {
             query::space(view.store, space).map(|space| whole(view.store, space))
         };
-        let seen = self.service.read_as_admin(self.admin, look).await?;
-        seen.value
+        let indexed = self.service.read_as_admin(self.admin, reader).await?;
+        indexed
+            .value
             .ok_or(Failure::Internal("a space that was just put is not there"))
     }
 

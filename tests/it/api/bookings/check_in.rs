@@ -40,7 +40,7 @@ async fn a_node_whose_clock_is_ahead_of_the_leader_s_proposes_little() {
     let late_ms = START_MS + (24 * 60 + 150 + 10) * MINUTE_MS;
     world.clock.set_ms(late_ms);
     let before = *world.replica.applied().borrow();
-    world.service.do_what_is_due().await;
+    world.service.fire_due_timers().await;
     let proposed = *world.replica.applied().borrow() - before;
     assert_eq!(proposed, 1, "by the log's time nothing was due");
     let uri = format!("/api/v1/bookings/{}", text(&booked.body["id"]));
@@ -50,7 +50,7 @@ async fn a_node_whose_clock_is_ahead_of_the_leader_s_proposes_little() {
     assert_eq!(still.body["no_show"], false, "{still:?}");
 
     leader.set_ms(late_ms);
-    world.service.do_what_is_due().await;
+    world.service.fire_due_timers().await;
     let released = world.send(booking().token(&anna)).await;
     assert_eq!(released.body["no_show"], true, "{released:?}");
 }
@@ -61,7 +61,7 @@ async fn noon(world: &World, minutes: i64, email: &str) -> String {
     let noon_ms = START_MS + (24 * 60 + 150) * MINUTE_MS;
     let by_ms = minutes * MINUTE_MS as i64;
     world.clock.set_ms(noon_ms.saturating_add_signed(by_ms));
-    world.service.do_what_is_due().await;
+    world.service.fire_due_timers().await;
     token(world, email).await
 }
 

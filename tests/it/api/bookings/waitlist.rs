@@ -137,7 +137,7 @@ async fn a_hold_is_confirmed_in_time_or_goes_to_the_next() {
     );
 
     world.clock.set_ms(START_MS + 15 * 60_000);
-    world.service.do_what_is_due().await;
+    world.service.fire_due_timers().await;
     // A token is good for a quarter of an hour too.
     let boris = world.access("boris@example.com").await;
     let vera = world.access("vera@example.com").await;
@@ -229,7 +229,7 @@ async fn a_list_is_placed_anew_when_the_schedule_changes() {
         0,
         "passed over until placed anew"
     );
-    world.service.place_lists_anew().await;
+    world.service.resolve_waitlists().await;
     assert_eq!(active(&world, &boris).await.len(), 1);
 }
 
@@ -247,7 +247,7 @@ async fn nobody_waits_for_a_time_at_which_the_space_is_closed_now() {
     let call = crate::api::fixture::put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
     let changed = world.send(call.json(&document)).await;
     assert!(changed.status.is_success(), "{changed:?}");
-    world.service.place_lists_anew().await;
+    world.service.resolve_waitlists().await;
     let left = world.send(get("/api/v1/waitlist").token(&boris)).await;
     assert_eq!(left.body["items"], json!([]), "told at once, not at noon");
     assert_eq!(
@@ -281,7 +281,7 @@ async fn what_this_node_cannot_place_goes_on_waiting() {
             },
         )
         .await;
-        world.service.place_lists_anew().await;
+        world.service.resolve_waitlists().await;
         let waiting = world.send(get("/api/v1/waitlist").token(&boris)).await;
         assert_eq!(
             waiting.body["items"].as_array().map(Vec::len),
