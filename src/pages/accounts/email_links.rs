@@ -100,10 +100,8 @@ pub(crate) async fn address(
     form: Form,
 ) -> PageResult {
     let (token, keyed) = (form.text("token"), form.write());
-    let call = || {
-        let service = ctx.service();
-        service.verify_email(address, &keyed, &token)
-    };
+    let service = ctx.service();
+    let call = || service.verify_email(address, &keyed, &token);
     let verified = write(call).await.0;
     let again = |ctx: &PageContext, problem: &Problem| verification(ctx, &token, Some(problem));
     result_page(&ctx, verified, "email-verification-done", again)
@@ -112,10 +110,8 @@ pub(crate) async fn address(
 /// Sends a verification email to the signed-in user.
 pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> PageResult {
     let (caller, keyed) = (ctx.member()?.caller, form.write());
-    let call = || {
-        let service = ctx.service();
-        service.request_email_verification(&caller, &keyed)
-    };
+    let service = ctx.service();
+    let call = || service.request_email_verification(&caller, &keyed);
     let sent = write(call).await.0;
     let again = |ctx: &PageContext, problem: &Problem| {
         html! { section.narrow { h1 { (ctx.locale.t("email-verify")) } (alert(ctx, Some(problem))) } }

@@ -89,10 +89,8 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
         reminder_minutes: form.text("reminder_minutes").parse().ok(),
     };
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.set_preferences(&caller, &keyed, preferences.clone())
-    };
+    let service = ctx.service();
+    let call = || service.set_preferences(&caller, &keyed, preferences.clone());
     match write(call).await.0 {
         Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

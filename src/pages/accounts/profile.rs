@@ -225,10 +225,8 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
     };
     let version = form.text("version").parse().ok();
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.rename(&caller, &keyed, name.clone(), version)
-    };
+    let service = ctx.service();
+    let call = || service.rename(&caller, &keyed, name.clone(), version);
     match write(call).await.0 {
         Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
@@ -312,10 +310,8 @@ pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
 pub(crate) async fn sign_out_everywhere(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.sign_out_everywhere(&caller, &keyed)
-    };
+    let service = ctx.service();
+    let call = || service.sign_out_everywhere(&caller, &keyed);
     match write(call).await.0 {
         Ok(_) => Ok(redirect("/", ctx.sign_out_cookies())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

@@ -196,10 +196,8 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
 pub(crate) async fn set_up(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.set_up_second_factor(&caller, &keyed)
-    };
+    let service = ctx.service();
+    let call = || service.set_up_second_factor(&caller, &keyed);
     match write(call).await.0 {
         Ok(indexed) => {
             let result = FormResult {
@@ -217,10 +215,8 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (keyed, code) = (form.write(), form.text("code"));
     let code = code.trim();
-    let call = || {
-        let service = ctx.service();
-        service.confirm_second_factor(&caller, &keyed, code)
-    };
+    let service = ctx.service();
+    let call = || service.confirm_second_factor(&caller, &keyed, code);
     match write(call).await.0 {
         Ok(indexed) => {
             let result = FormResult {
@@ -243,10 +239,8 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
 pub(crate) async fn remove(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.remove_second_factor(&caller, &keyed)
-    };
+    let service = ctx.service();
+    let call = || service.remove_second_factor(&caller, &keyed);
     match write(call).await.0 {
         Ok(_) => Ok(redirect("/profile/security", Vec::new())),
         Err(failure) => factor_failed(&ctx, &form, failure, None).await,
@@ -287,10 +281,8 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
     let made = match wanted.parse() {
         Ok(wanted) => {
             let keyed = form.write();
-            let call = || {
-                let service = ctx.service();
-                service.create_api_token(&caller, &keyed, wanted.clone())
-            };
+            let service = ctx.service();
+            let call = || service.create_api_token(&caller, &keyed, wanted.clone());
             write(call).await.0
         }
         Err(failure) => Err(failure),
@@ -327,10 +319,8 @@ pub(crate) async fn revoke_token(
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("token"))?;
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.delete_api_token(&caller, &keyed, id)
-    };
+    let service = ctx.service();
+    let call = || service.delete_api_token(&caller, &keyed, id);
     match write(call).await.0 {
         Ok(_) => Ok(redirect("/profile/security", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

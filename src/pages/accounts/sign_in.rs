@@ -117,10 +117,8 @@ pub(crate) async fn sign_in(
     let opened = match credentials.parse(label) {
         Ok(wanted) => {
             let key = form.write().key;
-            let call = || {
-                let service = ctx.service();
-                service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone())
-            };
+            let service = ctx.service();
+            let call = || service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone());
             write(call).await.0
         }
         Err(failure) => Err(failure),
@@ -256,10 +254,8 @@ pub(crate) async fn register(
                 label,
             };
             let key = form.write().key;
-            let call = || {
-                let service = ctx.service();
-                service.sign_in(context, key.as_ref(), address, wanted.clone())
-            };
+            let service = ctx.service();
+            let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());
             let session = write(call).await.0.map_err(Failure::after)?;
             Ok(opened_session(&ctx, &session.value, next))
         }

@@ -252,10 +252,7 @@ pub(crate) async fn create(
         };
         let wanted = request.parse()?;
         let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.create_block(staff, &keyed, &space, wanted.clone())
-        };
+        let call = || service.create_block(staff, &keyed, &space, wanted.clone());
         write(call).await.0
     };
     match made.await {
@@ -280,9 +277,7 @@ pub(crate) async fn remove(
     let block: BlockId = block.parse().map_err(|_| Failure::NotFound("block"))?;
     let keyed = form.write();
     let to = format!("/admin/spaces/{}/blocks?done=removed", encoded(&space));
-    let call = || {
-        let service = ctx.service();
-        service.delete_block(staff, &keyed, &space, block)
-    };
+    let service = ctx.service();
+    let call = || service.delete_block(staff, &keyed, &space, block);
     write_and_redirect(ctx, &form, to, call).await
 }

@@ -195,10 +195,7 @@ pub(crate) async fn create(
             ));
         }
         let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.book(caller, &keyed, wanted)
-        };
+        let call = || service.book(caller, &keyed, wanted);
         write(call).await.0
     };
     match booked.await {

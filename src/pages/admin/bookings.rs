@@ -284,10 +284,8 @@ pub(crate) async fn cancel(
     let id: BookingId = id.parse().map_err(|_| Failure::NotFound("booking"))?;
     let version = form.text("version").parse().ok();
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.cancel(caller, &keyed, id, version)
-    };
+    let service = ctx.service();
+    let call = || service.cancel(caller, &keyed, id, version);
     let back = form.text("back");
     let back = links::own(&back).filter(|path| path.starts_with("/admin/bookings"));
     let back = back.unwrap_or("/admin/bookings");

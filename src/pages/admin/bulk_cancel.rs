@@ -130,10 +130,7 @@ pub(crate) async fn submit(
         };
         let wanted = request.parse()?;
         let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.bulk_cancel(staff, &keyed, wanted.clone())
-        };
+        let call = || service.bulk_cancel(staff, &keyed, wanted.clone());
         write(call).await.0
     };
     match cancelled.await {

@@ -239,10 +239,8 @@ pub(crate) async fn switch(
     let active = form.text("active") == "yes";
     let keyed = form.write();
     let to = format!("{}#desks", hall_path(&space, &hall));
-    let call = || {
-        let service = ctx.service();
-        service.switch_desk(admin, &keyed, desk, active)
-    };
+    let service = ctx.service();
+    let call = || service.switch_desk(admin, &keyed, desk, active);
     write_and_redirect(ctx, &form, to, call).await
 }
 

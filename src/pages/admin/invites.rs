@@ -159,10 +159,8 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let made = async {
         let wanted = request_of(&form)?.parse()?;
         let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.create_invite(admin, &keyed, wanted.clone())
-        };
+        let service = ctx.service();
+        let call = || service.create_invite(admin, &keyed, wanted.clone());
         write(call).await.0
     };
     match made.await {
@@ -213,9 +211,7 @@ pub(crate) async fn remove(
         .parse()
         .map_err(|_| Failure::NotFound("invitation"))?;
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.delete_invite(admin, &keyed, id)
-    };
+    let service = ctx.service();
+    let call = || service.delete_invite(admin, &keyed, id);
     write_and_redirect(ctx, &form, "/admin/invites?done=removed".to_owned(), call).await
 }

@@ -117,9 +117,7 @@ pub(crate) async fn decide(
         _ => return Err(Failure::NotFound("page").into()),
     };
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.decide_email(admin, &keyed, id, retry)
-    };
+    let service = ctx.service();
+    let call = || service.decide_email(admin, &keyed, id, retry);
     write_and_redirect(ctx, &form, format!("/admin/letters?done={word}"), call).await
 }

@@ -112,10 +112,8 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let changed = match patch_of(&form).parse(form.text("version").parse().ok()) {
         Ok(change) => {
             let keyed = form.write();
-            let call = || {
-                let service = ctx.service();
-                service.change_settings(admin, &keyed, change.clone())
-            };
+            let service = ctx.service();
+            let call = || service.change_settings(admin, &keyed, change.clone());
             write(call).await.0
         }
         Err(failure) => Err(failure),

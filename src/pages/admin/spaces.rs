@@ -166,10 +166,8 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         };
         let plan = document.parse()?;
         let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.create_space(admin, &keyed, plan.clone())
-        };
+        let service = ctx.service();
+        let call = || service.create_space(admin, &keyed, plan.clone());
         write(call).await.0
     };
     match made.await {

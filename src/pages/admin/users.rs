@@ -310,10 +310,8 @@ pub(crate) async fn remove_factor(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: UserId = user.parse().map_err(|_| Failure::NotFound("user"))?;
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.remove_second_factor_of(admin, &keyed, id)
-    };
+    let service = ctx.service();
+    let call = || service.remove_second_factor_of(admin, &keyed, id);
     write_and_redirect(ctx, &form, "/admin/users?done=factor".to_owned(), call).await
 }
 
@@ -349,9 +347,7 @@ pub(crate) async fn change(
         (None, _) => "admitted",
     };
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.change_user(admin, &keyed, &user, change.clone())
-    };
+    let service = ctx.service();
+    let call = || service.change_user(admin, &keyed, &user, change.clone());
     write_and_redirect(ctx, &form, format!("/admin/users?done={word}"), call).await
 }

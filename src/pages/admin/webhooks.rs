@@ -282,10 +282,8 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         };
         let wanted = body.parse()?;
         let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.create_webhook(admin, &keyed, wanted.clone())
-        };
+        let service = ctx.service();
+        let call = || service.create_webhook(admin, &keyed, wanted.clone());
         write(call).await.0
     };
     match made.await {
@@ -514,10 +512,8 @@ async fn apply(
 ) -> Result<(), Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.change_webhook(admin, &keyed, id, change.clone())
-    };
+    let service = ctx.service();
+    let call = || service.change_webhook(admin, &keyed, id, change.clone());
     write(call).await.0.map(|_| ())
 }
 
@@ -535,10 +531,8 @@ pub(crate) async fn rotate(
         require_valid(wrong)?;
         let hours = RotateBody { overlap_hours }.parse()?;
         let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.rotate_webhook_secret(admin, &keyed, id, hours)
-        };
+        let service = ctx.service();
+        let call = || service.rotate_webhook_secret(admin, &keyed, id, hours);
         write(call).await.0
     };
     match rotated.await {
@@ -563,10 +557,8 @@ pub(crate) async fn replay(
         let from_index = from_index.ok_or_else(missing)?;
         let index = ReplayBody { from_index }.parse()?;
         let keyed = form.write();
-        let call = || {
-            let service = ctx.service();
-            service.replay_webhook(admin, &keyed, id, index)
-        };
+        let service = ctx.service();
+        let call = || service.replay_webhook(admin, &keyed, id, index);
         write(call).await.0
     };
     result_page(&admin_ctx, id, &form, replayed.await, "replayed").await

@@ -67,10 +67,8 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
     };
     let code = request.parse()?;
     let keyed = form.write();
-    let call = || {
-        let service = ctx.service();
-        service.check_in_at_desk(&caller, &keyed, desk, code)
-    };
+    let service = ctx.service();
+    let call = || service.check_in_at_desk(&caller, &keyed, desk, code);
     match write(call).await.0 {
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;

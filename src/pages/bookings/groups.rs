@@ -291,10 +291,8 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let keyed = form.write();
     let booked = match request.parse() {
         Ok(wanted) => {
-            let call = || {
-                let service = ctx.service();
-                service.book_group(&caller, &keyed, &wanted)
-            };
+            let service = ctx.service();
+            let call = || service.book_group(&caller, &keyed, &wanted);
             write(call).await.0
         }
         Err(failure) => Err(failure),
@@ -458,10 +456,8 @@ fn seat_row(
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (id, keyed) = (group_id(&id)?, form.write());
-    let call = || {
-        let service = ctx.service();
-        service.cancel_group(&caller, &keyed, id)
-    };
+    let service = ctx.service();
+    let call = || service.cancel_group(&caller, &keyed, id);
     match write(call).await.0 {
         Ok(_) => Ok(redirect(
             &format!("/groups/{id}?done=cancelled"),

@@ -201,10 +201,8 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let keyed = form.write();
     let booked = match request_of(&form).parse() {
         Ok(wanted) => {
-            let call = || {
-                let service = ctx.service();
-                service.book_series(&caller, &keyed, &wanted)
-            };
+            let service = ctx.service();
+            let call = || service.book_series(&caller, &keyed, &wanted);
             write(call).await.0
         }
         Err(failure) => Err(failure),
@@ -349,10 +347,8 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
         from: form.optional("from"),
     };
     let (id, from, keyed) = (series_id(&id)?, request.parse()?, form.write());
-    let call = || {
-        let service = ctx.service();
-        service.cancel_series(&caller, &keyed, id, from)
-    };
+    let service = ctx.service();
+    let call = || service.cancel_series(&caller, &keyed, id, from);
     match write(call).await.0 {
         Ok(_) => Ok(redirect(
             &format!("/series/{id}?done=cancelled"),

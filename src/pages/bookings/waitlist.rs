@@ -282,10 +282,8 @@ pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, word: &str) -> Markup 
 pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (id, keyed) = (wait_id(&id)?, form.write());
-    let call = || {
-        let service = ctx.service();
-        service.leave_waitlist(&caller, &keyed, id)
-    };
+    let service = ctx.service();
+    let call = || service.leave_waitlist(&caller, &keyed, id);
     match write(call).await.0 {
         Ok(_) => Ok(done("left")),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
@@ -296,10 +294,8 @@ pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) 
 pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (id, keyed) = (wait_id(&id)?, form.write());
-    let call = || {
-        let service = ctx.service();
-        service.confirm_hold(&caller, &keyed, id)
-    };
+    let service = ctx.service();
+    let call = || service.confirm_hold(&caller, &keyed, id);
     match write(call).await.0 {
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;
