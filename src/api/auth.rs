@@ -1,4 +1,4 @@
-//! Who makes a request, taken out of its `Authorization`, and what a token of theirs is good for.
+//! Authentication by bearer token, and the scope that an API token needs for each call.
 
 use std::sync::Arc;
 
@@ -19,21 +19,20 @@ use crate::{
 #[derive(Debug, Clone, Copy)]
 pub struct SignedIn(pub Caller);
 
-/// Who ends sessions of their own: somebody who is signed in, or whose session may have been ended by the first try of the same
-/// call. To these no more may be told than what that try was told.
+/// A user who ends their own sessions. The first attempt of the same call may have closed the session already; such a retry may
+/// learn no more than that attempt did.
 #[derive(Debug, Clone, Copy)]
 pub enum Leaving {
-    /// Signed in.
     SignedIn(Caller),
-    /// With the good token of a session that is closed.
+    /// With a valid token of a closed session.
     Gone(UserId),
 }
 
-/// Anyone; but whoever sends a token must send a good one.
+/// Needs no token, but a token that is sent must be valid.
 #[derive(Debug, Clone, Copy)]
 pub struct Anyone;
 
-/// Someone who may do what administrators may.
+/// An administrator or the operator.
 #[derive(Debug, Clone, Copy)]
 pub struct Administrator(pub Admin);
 
@@ -41,7 +40,7 @@ pub struct Administrator(pub Admin);
 #[derive(Debug, Clone, Copy)]
 pub struct Operator;
 
-/// Someone who may do what the front desk of some space may.
+/// The front desk of some space, an administrator or the operator.
 #[derive(Debug, Clone, Copy)]
 pub struct Staffed(pub Staff);
 
@@ -65,7 +64,7 @@ impl FromRequestParts<Arc<App>> for Leaving {
             Ok(SignedIn(caller)) => return Ok(Self::SignedIn(caller)),
             Err(problem) => problem,
         };
-        // Without a key no answer is remembered.
+        // Without a key no response is remembered.
         let may_be_retry = problem.code() == Code::Unauthenticated
             && parts.headers.contains_key(crate::IDEMPOTENCY_KEY);
         let token = bearer(&parts.headers)?.filter(|_| may_be_retry);
@@ -139,8 +138,8 @@ impl FromRequestParts<Arc<App>> for Staffed {
     }
 }
 
-/// What an API token must be good for to make a call; `None` where no token is, since the call is about the account itself and
-/// takes a session. This is the one place that says so, by method and path; calls that anyone may make ask nobody.
+/// The scope that an API token needs for a call; `None` if the call is about the account itself and needs a session. Only this
+/// function maps methods and paths to scopes. Public calls do not consult it.
 pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
     let is_under = |prefix: &str| {
         path.strip_prefix(prefix)
@@ -148,7 +147,7 @@ pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
     };
     let is_read = is_read(method) || READS_BY_POST.contains(&path);
     let is_of_desk = is_under("/api/v1/desks");
-    // What is read of a desk, its calendar, says who sits there.
+    // A desk's calendar reveals who sits there.
     if is_under("/api/v1/admin") || is_under("/api/v1/cluster") || (is_of_desk && is_read) {
         Some(Scope::Admin)
     } else if is_read {
@@ -168,12 +167,12 @@ fn check_scope(parts: &Parts, caller: &Caller) -> Result<(), Problem> {
     let problem = match scope {
         Some(scope) => Problem::new(
             Code::InsufficientScope,
-            format!("this call takes a token with the scope {}", scope.name()),
+            format!("this call needs a token with the scope {}", scope.name()),
         )
         .with("scope", scope.name()),
         None => Problem::new(
             Code::InsufficientScope,
-            "this call is about the account itself and takes a session",
+            "this call is about the account itself and needs a session",
         ),
     };
     Err(problem)
@@ -185,7 +184,6 @@ fn note(parts: &Parts, who: &dyn std::fmt::Display) {
     }
 }
 
-/// The token that a request must have.
 fn needed_bearer(headers: &HeaderMap) -> Result<&str, Problem> {
     let missing = || Problem::new(Code::Unauthenticated, "sign in and send the access token");
     bearer(headers)?.ok_or_else(missing)

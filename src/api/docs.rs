@@ -1,6 +1,6 @@
-//! What explains the API: the OpenAPI document, a browser for it, and the list of problems.
+//! API documentation endpoints: the OpenAPI document, Swagger UI and the list of problem codes.
 //!
-//! The browser's files are compiled in; nothing is loaded from another host, and the content security policy says so.
+//! Swagger UI's files are compiled in; nothing is loaded from another host, and the content security policy says so.
 
 use std::sync::{Arc, LazyLock};
 
@@ -23,7 +23,7 @@ const POLICY: &str = "default-src 'self'; style-src 'self' 'unsafe-inline'; img-
 
 /// The OpenAPI document
 ///
-/// Packed with gzip for clients that accept gzip.
+/// Compressed with gzip for clients that accept gzip.
 #[utoipa::path(get, path = "/api/v1/openapi.json", tag = "docs", operation_id = "show_openapi", security(()),
     params(("If-None-Match" = Option<String>, Header, description = "The `ETag` of the document that you already have")),
     responses(
@@ -69,7 +69,7 @@ pub(super) async fn problems() -> Response<Body> {
     response
 }
 
-/// The browser for the document.
+/// Swagger UI.
 pub(super) fn browser() -> Router<Arc<App>> {
     let router: Router<Arc<App>> = SwaggerUi::new(BROWSER_PATH)
         .config(Config::from(DOCUMENT_PATH))

@@ -1,18 +1,17 @@
-//! Where requests enter and are answered.
+//! The JSON API over HTTP, and the middleware that it shares with the pages.
 //!
-//! The route table below is all there is, but for second paths of probes: each line names a handler, whose method and path stand
-//! above it together with its documentation, so that the OpenAPI document and the routes cannot disagree. A handler takes parsed values out of
-//! the request, calls the service, and shows what came of it; it decides nothing. What goes wrong anywhere becomes a
-//! [`problem::Problem`], and the [`shell`] around all of it bounds, identifies, times and logs each request.
+//! `routes.rs` has the route table. A handler extracts parsed values from the request, calls the service, and converts the
+//! result; it decides nothing. Every failure becomes a [`problem::Problem`]. The [`middleware`] limits, identifies, times and
+//! logs each request.
 //!
 //! ```text
-//!   shell ── extract ── handler ── service ── replica
-//!     ▲                    │
-//!     └── problem ◀────────┴──▶ answer (wire)
+//!   middleware ── extract ── handler ── service ── replica
+//!       ▲                       │
+//!       └──── problem ◀─────────┴──▶ response (wire)
 //! ```
 //!
 //! No cross-origin requests are allowed: there is no CORS header, and the pages are served from the same origin. They have
-//! a route table of their own ([`Pages`]) under the same shell; what fails is a page to who asked for HTML.
+//! their own route table ([`Pages`]) behind the same middleware. A client that asked for HTML gets errors as pages.
 
 pub mod accounts;
 mod auth;
@@ -60,10 +59,10 @@ use self::{
 /// The calls that are sent with `POST`, because they have a body, and only read.
 const READS_BY_POST: [&str; 2] = ["/api/v1/bookings/check", "/api/v1/bookings/suggest"];
 
-/// What an operator decides about the way to clients.
+/// The operator's settings for the HTTP server.
 #[derive(Debug, Clone, Default)]
 pub struct Settings {
-    /// Whose `X-Forwarded-For` is believed: the proxies in front of the nodes.
+    /// The proxies whose `X-Forwarded-For` is trusted.
     pub trusted_proxies: Vec<Network>,
 }
 
@@ -88,7 +87,7 @@ pub trait ErrorPage: Send + Sync {
     ) -> Response<Body>;
 }
 
-/// What handlers share.
+/// The state that handlers share.
 pub struct App {
     service: Arc<Service>,
     control: Option<Arc<dyn Control>>,
@@ -102,13 +101,12 @@ pub struct App {
 }
 
 impl App {
-    /// The service layer.
     pub fn service(&self) -> &Arc<Service> {
         &self.service
     }
 }
 
-/// The whole of it: what is served to clients. `registry` holds the node's own metrics.
+/// Builds the router that serves clients. `registry` holds the node's own metrics.
 pub fn router(
     service: Arc<Service>,
     control: Option<Arc<dyn Control>>,

@@ -1,7 +1,7 @@
-//! What every operation of the OpenAPI document has in common, added in one place.
+//! The parts of the OpenAPI document that all operations share.
 //!
-//! Handlers document what is theirs. The problems that any call may answer, the headers that any call takes and gives,
-//! and the parameters that all reads share are added here, so that none is forgotten.
+//! Each handler documents only what is specific to it. The problems, headers and parameters that are common to many calls are
+//! added here, so that none is forgotten.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +28,7 @@ use crate::{
 #[openapi(
     info(
         title = "Mesto",
-        description = "Books desks in coworking spaces. Any node answers any call; the guide docs/api/README.md tells about retries and consistency.",
+        description = "Books desks in coworking spaces. Any node serves any call. docs/api/README.md explains retries and consistency.",
         license(name = "MIT OR Apache-2.0"),
     ),
     servers((url = "/", description = "This node")),
@@ -36,14 +36,14 @@ use crate::{
     security(("bearer" = [])),
     tags(
         (name = "accounts", description = "Registering, signing in and out"),
-        (name = "me", description = "Everything about oneself"),
-        (name = "spaces", description = "Spaces, what is free in them, what changes in them"),
+        (name = "me", description = "The user's own account"),
+        (name = "spaces", description = "Spaces, availability and live changes"),
         (name = "bookings", description = "Bookings"),
-        (name = "waitlist", description = "Waiting for desks that are not free"),
+        (name = "waitlist", description = "Waitlists for desks that are taken"),
         (name = "admin", description = "For administrators and the operator's token"),
         (name = "cluster", description = "For administrators and the operator's token"),
         (name = "health", description = "For probes and Prometheus"),
-        (name = "docs", description = "What explains the API"),
+        (name = "docs", description = "API documentation"),
     ),
 )]
 struct Frame;
@@ -102,7 +102,7 @@ fn name_items(schemas: &mut Value) {
     }
 }
 
-/// Says of every text called `..._at` that it is a moment, so that generated clients make one of it.
+/// Gives every string named `..._at` the format `date-time`, so that generated clients parse it.
 fn name_moments(schema: &mut Value) {
     let properties = schema.get_mut("properties").and_then(Value::as_object_mut);
     for (name, property) in properties.into_iter().flatten() {
@@ -117,7 +117,7 @@ fn name_moments(schema: &mut Value) {
     parts.into_iter().flatten().for_each(name_moments);
 }
 
-/// What operations have that the components can hold for all of them.
+/// The parts of an operation that can be shared as components.
 #[derive(Clone, Copy)]
 enum Part {
     Parameters,
@@ -126,7 +126,7 @@ enum Part {
 }
 
 impl Part {
-    /// Those first that others consist of.
+    /// Responses contain headers, so headers come first.
     const ALL: [Self; 3] = [Self::Parameters, Self::Headers, Self::Responses];
 
     fn name(self) -> &'static str {
@@ -164,7 +164,7 @@ fn owned<'a>((name, value): (&String, &'a mut Value)) -> (String, &'a mut Value)
     (name.clone(), value)
 }
 
-/// What several operations say in the same words is said once, among the components, and referred to.
+/// Moves the parts that several operations have in common into the components, and refers to them there.
 fn share(document: &mut Value, part: Part) {
     let mut paths = document["paths"].take();
     let operations = paths.as_object_mut().into_iter().flat_map(Map::values_mut);
@@ -241,12 +241,12 @@ fn only_reads(path: &str, method: &Method) -> bool {
     *method == Method::GET || READS_BY_POST.contains(&path)
 }
 
-/// Whether a call takes the parameters that say how fresh an answer must be. A stream of events begins with what is true now.
+/// Whether a call takes the parameters that say how fresh a response must be. A stream of events begins with what is true now.
 fn takes_consistency(path: &str, method: &Method) -> bool {
     is_api(path) && only_reads(path, method)
 }
 
-/// Whether the answer to a write is remembered under its key. What an operator does to a cluster is in no log entry of ours.
+/// Whether the response to a write is remembered under its key. What an operator does to a cluster is in no log entry of ours.
 fn remembers_keys(path: &str, method: &Method) -> bool {
     is_api(path) && !only_reads(path, method) && !path.starts_with("/api/v1/cluster")
 }
@@ -276,7 +276,7 @@ fn without_null(schema: &mut Value) {
 fn common_parameters(path: &str, method: &Method) -> Vec<Value> {
     let mut parameters = vec![header(
         "X-Request-Id",
-        "Follows the request through logs; made where none of use is sent, for instance where it is longer than 128 bytes",
+        "Follows the request through logs; generated if it is missing or invalid, for example longer than 128 bytes",
         json!({"type": "string"}),
     )];
     if is_api(path) {
@@ -292,7 +292,7 @@ fn common_parameters(path: &str, method: &Method) -> Vec<Value> {
             json!({"type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[!-~]+$"});
         parameters.push(header(
             "Idempotency-Key",
-            "The same key gets the same answer, for at least 24 hours",
+            "A retry with the same key gets the same response, for at least 24 hours",
             key,
         ));
     }
@@ -307,7 +307,7 @@ fn common_parameters(path: &str, method: &Method) -> Vec<Value> {
         let bound = json!({"type": "integer", "format": "int64", "minimum": 0});
         parameters.push(query(
             "max_staleness_ms",
-            "With `consistency=local`, and refused without it: how old the answer may be at most",
+            "With `consistency=local`, and refused without it: the maximum age of the data",
             bound,
         ));
     }
@@ -354,7 +354,7 @@ fn token_of(operation: &Map<String, Value>) -> Token {
     }
 }
 
-/// The problems that a call may answer by what it is, whatever else it is about.
+/// The problems that a call may return because of its method, path and authentication.
 fn common_codes(path: &str, method: &Method, operation: &Map<String, Value>) -> BTreeSet<Code> {
     let mut codes = BTreeSet::from([
         Code::UriTooLong,
@@ -407,8 +407,8 @@ fn common_codes(path: &str, method: &Method, operation: &Map<String, Value>) -> 
     codes
 }
 
-/// What calls answer that ask for desks, beside what each says itself: whether one may book for oneself, and what is wrong with the
-/// interval. Where several bookings are asked for together, or about, that is not the answer but in it.
+/// The problems that the booking rules add to calls that book desks: an unverified address, and invalid intervals. Groups, series
+/// and dry runs report invalid intervals inside the body instead.
 fn codes_of_rules(path: &str, method: &Method) -> impl Iterator<Item = Code> {
     let (who, when) = match (method.as_str(), path) {
         ("POST", "/api/v1/bookings" | "/api/v1/waitlist") => (true, true),
@@ -448,7 +448,7 @@ fn describe(response: &mut Value, code: Code) {
     }
 }
 
-/// What comes with an `ETag` wherever it is the answer.
+/// Schemas whose responses have an `ETag`.
 const WITH_TAG: [&str; 7] = [
     "BookingBody",
     "UserBody",
@@ -459,7 +459,7 @@ const WITH_TAG: [&str; 7] = [
     "SettingsBody",
 ];
 
-/// What comes with a `Location` where it is new.
+/// Schemas whose 201 responses have a `Location`.
 const WITH_LOCATION: [&str; 8] = [
     "BookingBody",
     "GroupBody",
@@ -471,7 +471,7 @@ const WITH_LOCATION: [&str; 8] = [
     "MadeWebhookBody",
 ];
 
-/// Gives each answer its headers, and each failure its body.
+/// Gives each response its headers, and each failure its body.
 fn complete_response(status: &str, response: &mut Value, has_tag: bool) {
     let text =
         |description: &str| json!({"description": description, "schema": {"type": "string"}});
@@ -485,7 +485,7 @@ fn complete_response(status: &str, response: &mut Value, has_tag: bool) {
         .map(|response| response.entry("headers").or_insert_with(|| json!({})));
     if let Some(headers) = headers {
         headers["Mesto-Index"] = json!({
-            "description": "The log index that the answer reflects", "schema": {"type": "integer", "format": "int64"}
+            "description": "The log index that the response reflects", "schema": {"type": "integer", "format": "int64"}
         });
         headers["X-Request-Id"] = text("The id under which the request is in the log");
         if matches!(status, "429" | "503") {
@@ -493,10 +493,10 @@ fn complete_response(status: &str, response: &mut Value, has_tag: bool) {
                 json!({"description": "Seconds", "schema": {"type": "integer"}});
         }
         if has_tag {
-            headers["ETag"] = text("Which version of it this is");
+            headers["ETag"] = text("The version of the resource");
         }
         if has_location {
-            headers["Location"] = text("The path of what was made");
+            headers["Location"] = text("The path of the new resource");
         }
         if status == "405" {
             headers["Allow"] = text("The methods that the path takes");

@@ -1,13 +1,12 @@
-//! Every failure that a client can see, in one table, and the one place that maps failures to it.
+//! Error responses (RFC 9457 problem details): the table of codes, and the mapping of failures to them.
 //!
-//! A failure is an RFC 9457 problem. Which status, title and retry advice belong to a code is said in the table below
-//! and nowhere else; the page `/api/docs/problems` and the OpenAPI document are made from the same table. Handlers
-//! return a [`Problem`]; the shell around them adds the request id and writes the body, so that failures of the
-//! framework itself come out in the same shape.
+//! Only the table below says which status, title and retry advice belong to a code; the page `/api/docs/problems` and the
+//! OpenAPI document are generated from it. Handlers return a [`Problem`]. The middleware adds the request id and writes the
+//! body, so that the framework's own failures have the same shape.
 //!
-//! `outcome` is about the request as a whole: `not_applied` promises that nothing happened, `unknown` promises nothing,
-//! and asking again with the same key is the way to find out. A code says `unknown` by itself where nobody can say; any
-//! other does where the failure came after something had taken effect. A read changes nothing, whatever becomes of it.
+//! `outcome` describes the request as a whole: `not_applied` promises that nothing happened, and `unknown` promises nothing;
+//! the client finds out by retrying with the same idempotency key. Some codes always have `unknown`. Any other code has it if
+//! the failure came after a part of the request took effect. A read always has `not_applied`.
 
 use axum::{
     body::Body,
@@ -64,188 +63,112 @@ macro_rules! codes {
 }
 
 codes! {
-    // What is wrong with the request as such.
-    /// The body is not JSON.
+    // Malformed and unauthorized requests.
     MalformedJson = "malformed_json", BAD_REQUEST, false, "The body is not valid JSON";
-    /// The body says that it is TOML, and is not.
     MalformedToml = "malformed_toml", BAD_REQUEST, false, "The body is not valid TOML";
-    /// The query is not what the call takes.
     InvalidQuery = "invalid_query", BAD_REQUEST, false, "The query string is not valid";
-    /// A header is not what it should be.
     InvalidHeader = "invalid_header", BAD_REQUEST, false, "A header is not valid";
-    /// A cursor that this API did not give.
     InvalidCursor = "invalid_cursor", BAD_REQUEST, false, "The cursor is not valid";
     /// A request that HTTP does not allow.
     BadRequest = "bad_request", BAD_REQUEST, false, "The request is not valid";
-    /// The fields of the body are not what the call takes.
     InvalidFields = "invalid_fields", UNPROCESSABLE_ENTITY, false, "Some fields are not valid";
-    /// No or a bad access token.
     Unauthenticated = "unauthenticated", UNAUTHORIZED, false, "A valid access token is needed";
-    /// An access token whose time is over.
     TokenExpired = "token_expired", UNAUTHORIZED, false, "The access token has expired";
-    /// Wrong e-mail or password.
-    BadCredentials = "bad_credentials", UNAUTHORIZED, false, "The e-mail or the password is wrong";
+    BadCredentials = "bad_credentials", UNAUTHORIZED, false, "The email or the password is wrong";
     /// The password is right, and there is a second factor.
     SecondFactorRequired = "second_factor_required", UNAUTHORIZED, false, "The code of the second factor is needed";
-    /// A wrong code of the second factor, or one that was used.
     CodeRejected = "code_rejected", UNAUTHORIZED, false, "The code of the second factor is wrong, or was used before";
-    /// A refresh token that opens nothing.
     SessionUnknown = "session_unknown", UNAUTHORIZED, false, "The refresh token is not valid any more";
-    /// A refresh token that was exchanged before.
     RefreshTokenReused = "refresh_token_reused", UNAUTHORIZED, false, "The refresh token was used before, so its session is closed";
-    /// A form that is not from a page of ours.
     FormRefused = "form_refused", FORBIDDEN, false, "The form was not sent from one of these pages";
-    /// Not allowed for this user.
     Forbidden = "forbidden", FORBIDDEN, false, "This is not allowed";
-    /// The API token is not good for this.
-    InsufficientScope = "insufficient_scope", FORBIDDEN, false, "The API token is not good for this";
-    /// Too long ago since the user signed in.
-    SignInTooOld = "sign_in_too_old", FORBIDDEN, false, "This takes a sign-in of the last minutes";
+    InsufficientScope = "insufficient_scope", FORBIDDEN, false, "The API token lacks the required scope";
+    SignInTooOld = "sign_in_too_old", FORBIDDEN, false, "This needs a recent sign-in";
     /// No such thing, or not one that this user may know of.
-    NotFound = "not_found", NOT_FOUND, false, "There is no such thing";
-    /// The path does not take this method.
+    NotFound = "not_found", NOT_FOUND, false, "The resource was not found";
     MethodNotAllowed = "method_not_allowed", METHOD_NOT_ALLOWED, false, "This path does not take this method";
-    /// The client was too slow.
     RequestTimeout = "request_timeout", REQUEST_TIMEOUT, true, "The request took too long to arrive";
-    /// The body is too long.
     PayloadTooLarge = "payload_too_large", PAYLOAD_TOO_LARGE, false, "The body is too long";
-    /// The path and query are too long.
     UriTooLong = "uri_too_long", URI_TOO_LONG, false, "The address is too long";
-    /// Not JSON.
     UnsupportedMediaType = "unsupported_media_type", UNSUPPORTED_MEDIA_TYPE, false, "The body must be application/json";
-    /// The header is too long.
     HeaderTooLarge = "header_too_large", REQUEST_HEADER_FIELDS_TOO_LARGE, false, "The header is too long";
 
-    // What the booking rules say no to, in their order of precedence.
-    /// The address must be shown to be the user's.
-    EmailUnverified = "email_unverified", FORBIDDEN, false, "The e-mail address must be verified first";
-    /// The space takes no bookings at all.
+    // Refusals by the booking rules, in their order of precedence.
+    EmailUnverified = "email_unverified", FORBIDDEN, false, "The email address must be verified first";
     SpaceClosed = "space_closed", CONFLICT, false, "The space takes no bookings at present";
-    /// The desk is out of service.
     DeskInactive = "desk_inactive", CONFLICT, false, "The desk is out of service";
     /// The schedule kept changing while it was read.
     StaleSchedule = "stale_schedule", CONFLICT, true, "The schedule of the space has just changed";
-    /// Not a whole number of slots.
     OffGrid = "off_grid", UNPROCESSABLE_ENTITY, false, "The times do not lie on the grid of slots";
-    /// Outside the opening hours.
     OutsideOpeningHours = "outside_opening_hours", UNPROCESSABLE_ENTITY, false, "The space is not open at that time";
-    /// On a closure.
     Closed = "closed", UNPROCESSABLE_ENTITY, false, "The space is closed on that date";
-    /// It has started.
     InThePast = "in_the_past", UNPROCESSABLE_ENTITY, false, "That time has passed";
-    /// Less than the minimum notice.
-    TooShortNotice = "too_short_notice", UNPROCESSABLE_ENTITY, false, "The space wants more notice";
-    /// Beyond the booking window.
+    TooShortNotice = "too_short_notice", UNPROCESSABLE_ENTITY, false, "The space requires more notice";
     TooFarAhead = "too_far_ahead", UNPROCESSABLE_ENTITY, false, "That is further ahead than the space takes bookings";
-    /// More slots than a booking may have.
     TooLong = "too_long", UNPROCESSABLE_ENTITY, false, "A booking may not be that long";
-    /// Fewer slots than a booking must have.
     TooShort = "too_short", UNPROCESSABLE_ENTITY, false, "A booking may not be that short";
-    /// A limit of the user is used up.
     QuotaExceeded = "quota_exceeded", CONFLICT, false, "The limit of bookings is used up";
-    /// The desk is taken out of service then.
     DeskBlocked = "desk_blocked", CONFLICT, false, "The desk cannot be booked at that time";
-    /// Someone has the desk.
     SlotTaken = "slot_taken", CONFLICT, false, "The desk is taken at that time";
-    /// Someone has the desk too shortly before or after.
-    BufferRequired = "buffer_required", CONFLICT, false, "The desk stays empty for a while between two people";
-    /// The user sits elsewhere.
+    BufferRequired = "buffer_required", CONFLICT, false, "The desk needs a gap between two people's bookings";
     UserAlreadyBooked = "user_already_booked", CONFLICT, false, "There is another booking at that time";
-    /// Some of several bookings that were asked for together cannot be had.
-    Conflicts = "conflicts", CONFLICT, false, "Not all of these bookings can be had, so none was made";
+    Conflicts = "conflicts", CONFLICT, false, "Some of these bookings are not possible, so none was made";
     /// A part of a request stands in the way of another one.
     AlreadyInRequest = "already_in_request", CONFLICT, false, "The desk or the person is in the same request twice at that time";
-    /// A seat of a group in another space.
     OtherSpace = "other_space", CONFLICT, false, "The desks of a group are all in one space";
-    /// It cannot be changed any more.
     AlreadyStarted = "already_started", CONFLICT, false, "The booking has already started";
     /// Only an administrator can still cancel it.
-    TooLateToCancel = "too_late_to_cancel", CONFLICT, false, "The booking starts too soon to be given up";
-    /// It was cancelled before.
+    TooLateToCancel = "too_late_to_cancel", CONFLICT, false, "The booking starts too soon to be cancelled";
     BookingCancelled = "booking_cancelled", CONFLICT, false, "The booking was cancelled";
-    /// The booking needs no check-in.
     CheckInOff = "check_in_off", CONFLICT, false, "There is nothing to check in to";
-    /// The check-in is not open yet.
     CheckInTooEarly = "check_in_too_early", CONFLICT, false, "It is too early to check in";
-    /// The check-in is over, and the desk is free again.
     CheckInTooLate = "check_in_too_late", CONFLICT, false, "It is too late to check in";
-    /// The code does not stand on this desk.
     WrongDeskCode = "wrong_desk_code", UNPROCESSABLE_ENTITY, false, "This is not the code of this desk";
-    /// None of the user's bookings is at this desk now.
     NoBookingHere = "no_booking_here", CONFLICT, false, "You have no booking of this desk today";
-    /// There is no need to wait.
     SlotFree = "slot_free", CONFLICT, false, "A desk is free, so there is nothing to wait for";
-    /// The webhook is paused or disabled.
     WebhookOff = "webhook_off", CONFLICT, false, "The webhook is switched off";
-    /// The user has an entry for the same.
-    AlreadyWaiting = "already_waiting", CONFLICT, false, "There is an entry for that at this time already";
-    /// Nothing waits to be confirmed.
-    NothingHeld = "nothing_held", CONFLICT, false, "Nothing is held that could be confirmed";
-    /// Someone changed it meanwhile.
-    VersionMismatch = "version_mismatch", PRECONDITION_FAILED, false, "It has been changed meanwhile";
+    AlreadyWaiting = "already_waiting", CONFLICT, false, "There is already a waitlist entry for that time";
+    NothingHeld = "nothing_held", CONFLICT, false, "There is no hold to confirm";
+    VersionMismatch = "version_mismatch", PRECONDITION_FAILED, false, "The resource has changed since it was read";
 
-    // What accounts and the layout of spaces say no to.
-    /// Only who was invited may register.
-    InvitationNeeded = "invitation_needed", FORBIDDEN, false, "Registering takes an invitation";
-    /// Only some domains may register.
+    // Refusals about accounts and the layout of spaces.
+    InvitationNeeded = "invitation_needed", FORBIDDEN, false, "Registration requires an invitation";
     EmailDomainRefused = "email_domain_refused", FORBIDDEN, false, "Addresses of this domain may not register";
-    /// The invitation does not admit.
-    InviteInvalid = "invite_invalid", FORBIDDEN, false, "The invitation is not good, or not any more";
-    /// There is a second factor.
+    InviteInvalid = "invite_invalid", FORBIDDEN, false, "The invitation is invalid or no longer valid";
     SecondFactorOn = "second_factor_on", CONFLICT, false, "There is a second factor already";
-    /// A letter's token that is not good.
-    TokenInvalid = "token_invalid", UNPROCESSABLE_ENTITY, false, "The token is not good, or not any more";
-    /// The address was verified.
-    EmailAlreadyVerified = "email_already_verified", CONFLICT, false, "The e-mail address is verified already";
-    /// The e-mail has an account.
-    EmailTaken = "email_taken", CONFLICT, false, "There is an account with this e-mail";
-    /// The slug has a space.
+    TokenInvalid = "token_invalid", UNPROCESSABLE_ENTITY, false, "The token is invalid or no longer valid";
+    EmailAlreadyVerified = "email_already_verified", CONFLICT, false, "The email address is already verified";
+    EmailTaken = "email_taken", CONFLICT, false, "There is an account with this email";
     SlugTaken = "slug_taken", CONFLICT, false, "There is a space with this slug";
-    /// The name has a hall.
     NameTaken = "name_taken", CONFLICT, false, "Another hall of the space has this name";
-    /// The label has a desk.
     LabelTaken = "label_taken", CONFLICT, false, "Another desk of the hall has this label";
-    /// The zone has desks.
     ZoneInUse = "zone_in_use", CONFLICT, false, "The zone still has desks";
-    /// Bookings stand where desks are to be blocked.
-    BookingsInTheWay = "bookings_in_the_way", CONFLICT, false, "Bookings stand where desks are to be blocked";
-    /// As many as the store takes of this kind.
-    Full = "full", CONFLICT, false, "There are as many of these as there may be";
-    /// The key was used for something else.
+    BookingsInTheWay = "bookings_in_the_way", CONFLICT, false, "Existing bookings overlap the block";
+    Full = "full", CONFLICT, false, "The limit for this kind of resource is reached";
     IdempotencyKeyReused = "idempotency_key_reused", UNPROCESSABLE_ENTITY, false, "This Idempotency-Key was used for another request";
-    /// The command does not hold together.
     BadCommand = "bad_command", UNPROCESSABLE_ENTITY, false, "The request contradicts itself";
 
     // The cluster, for operators.
-    /// The cluster exists.
     AlreadyInitialized = "already_initialized", CONFLICT, false, "The cluster is already initialized";
-    /// The cluster does not exist.
     NotInitialized = "not_initialized", SERVICE_UNAVAILABLE, true, "The cluster is not initialized yet";
-    /// The cluster cannot do this now.
-    ClusterRefused = "cluster_refused", CONFLICT, false, "The cluster does not do this";
-    /// The request needs a higher format than the active one.
+    ClusterRefused = "cluster_refused", CONFLICT, false, "The cluster refused the operation";
     UpgradePending = "upgrade_pending", CONFLICT, false, "This needs an upgrade that is not finished yet";
 
-    // What is wrong with us.
-    /// Too many failed tries, or letters.
-    TooManyAttempts = "too_many_attempts", TOO_MANY_REQUESTS, true, "Too many tries";
-    /// Too much to do.
-    Overloaded = "overloaded", SERVICE_UNAVAILABLE, true, "The node has too much to do";
+    // Overload and server errors.
+    /// Too many failed tries, or emails.
+    TooManyAttempts = "too_many_attempts", TOO_MANY_REQUESTS, true, "Too many attempts";
+    Overloaded = "overloaded", SERVICE_UNAVAILABLE, true, "The node is overloaded";
     /// Nobody leads, or the leader has lost the others, or was lost before it could answer.
     NoLeader = "no_leader", SERVICE_UNAVAILABLE, true, "No leader of the cluster answered in time";
     /// More is due by the clock than could be done while the client waited.
-    CatchingUp = "catching_up", SERVICE_UNAVAILABLE, true, "The cluster is catching up with what is due by the clock";
+    CatchingUp = "catching_up", SERVICE_UNAVAILABLE, true, "The cluster is catching up on overdue timers";
     /// It could not be finished or shown, or an operator's request was lost.
     OutcomeUnknown = "outcome_unknown", SERVICE_UNAVAILABLE, true, "It is not known whether the request took effect";
-    /// Older than was asked for.
-    TooStale = "too_stale", SERVICE_UNAVAILABLE, true, "This node cannot vouch for data that fresh";
-    /// The index is not here yet.
-    IndexNotReached = "index_not_reached", SERVICE_UNAVAILABLE, true, "This node has not reached the wanted index";
+    TooStale = "too_stale", SERVICE_UNAVAILABLE, true, "This node cannot guarantee data that fresh";
+    IndexNotReached = "index_not_reached", SERVICE_UNAVAILABLE, true, "This node has not reached the requested index";
     /// The node cannot read its state.
     Unavailable = "unavailable", SERVICE_UNAVAILABLE, true, "The node cannot serve";
-    /// It took too long.
     TimedOut = "timed_out", GATEWAY_TIMEOUT, true, "The request took too long";
-    /// A defect.
     Internal = "internal", INTERNAL_SERVER_ERROR, true, "Something went wrong on our side";
 }
 
@@ -299,7 +222,6 @@ impl Problem {
         }
     }
 
-    /// Fields that are not what they should be.
     pub fn fields(errors: Vec<FieldError>) -> Self {
         let detail = errors.first().map_or_else(
             || "some fields are not valid".to_owned(),
@@ -321,46 +243,45 @@ impl Problem {
         }
     }
 
-    /// One field that is not what it should be; `pointer` is a JSON pointer into the body.
+    /// One invalid field; `pointer` is a JSON pointer into the body.
     pub fn field(pointer: &str, code: &'static str, detail: impl Into<String>) -> Self {
         Self::fields(vec![FieldError::new(pointer, code, detail)])
     }
 
-    /// Says another sentence about this occurrence.
+    /// Replaces the detail.
     #[must_use]
     pub fn saying(mut self, detail: &str) -> Self {
         detail.clone_into(&mut self.detail);
         self
     }
 
-    /// Notes that what was refused would have been another's than the caller's.
+    /// Marks the refused request as made for another user.
     #[must_use]
     pub fn of_anothers(mut self) -> Self {
         self.is_anothers = true;
         self
     }
 
-    /// Whether what was refused would have been another's than the caller's.
+    /// Whether the refused request was made for another user.
     #[must_use]
     pub fn is_anothers(&self) -> bool {
         self.is_anothers
     }
 
-    /// Adds a member of its own.
+    /// Adds an extension member.
     #[must_use]
     pub fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.members.insert(name.to_owned(), value.into());
         self
     }
 
-    /// Says at which log index the state machine said no.
+    /// Sets the log index at which the state machine refused.
     #[must_use]
     pub fn at_index(mut self, index: u64) -> Self {
         self.index = (index > 0).then_some(index);
         self
     }
 
-    /// Says when to come back.
     #[must_use]
     pub fn retry_after_s(mut self, seconds: u64) -> Self {
         self.retry_after_s = Some(seconds);
@@ -381,13 +302,11 @@ impl Problem {
         self
     }
 
-    /// Its code.
     #[must_use]
     pub fn code(&self) -> Code {
         self.code
     }
 
-    /// Whether anything was changed.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         self.outcome
@@ -399,13 +318,11 @@ impl Problem {
         self.retry_after_s
     }
 
-    /// What is wrong with which field.
     #[must_use]
     pub fn errors(&self) -> &[FieldError] {
         &self.errors
     }
 
-    /// A member of its own.
     #[must_use]
     pub fn member(&self, name: &str) -> Option<&Value> {
         self.members.get(name)
@@ -442,11 +359,11 @@ impl Problem {
             status if status.is_client_error() => {
                 Self::new(Code::BadRequest, "the request is not valid")
             }
-            _ => Self::new(Code::Internal, "the request could not be worked on"),
+            _ => Self::new(Code::Internal, "the request could not be processed"),
         }
     }
 
-    /// The answer, whole. The shell calls this; it alone knows the request id.
+    /// Renders the JSON response. The middleware calls this, because only it knows the request id.
     pub(super) fn render(&self, request_id: &str) -> Response<Body> {
         let mut body = self.members.clone();
         let mut put = |name: &str, value: Value| body.insert(name.to_owned(), value);
@@ -505,7 +422,7 @@ impl Problem {
     }
 }
 
-/// The body is written by the shell, from the problem that travels with the response.
+/// The middleware writes the body, from the problem that travels with the response.
 impl IntoResponse for Problem {
     fn into_response(self) -> Response<Body> {
         let mut response = Response::new(Body::empty());
@@ -534,7 +451,7 @@ impl From<Failure> for Problem {
             }
             Failure::BadCredentials => Self::new(
                 Code::BadCredentials,
-                "no account has this e-mail and this password",
+                "no account has this email and this password",
             ),
             Failure::BadCode => Self::new(
                 Code::CodeRejected,
@@ -546,7 +463,7 @@ impl From<Failure> for Problem {
             }
             Failure::TooManyAttempts { retry_after_s } => Self::new(
                 Code::TooManyAttempts,
-                "too many tries have failed; wait before the next",
+                "too many attempts have failed; wait before trying again",
             )
             .retry_after_s(retry_after_s),
             Failure::UpgradePending(format) => Self::new(
@@ -555,10 +472,9 @@ impl From<Failure> for Problem {
                     "this needs format {format}; an operator finishes the upgrade with `mesto cluster upgrade`"
                 ),
             ),
-            Failure::Busy => Self::new(
-                Code::Overloaded,
-                "the node works at its limit; come back soon",
-            ),
+            Failure::Busy => {
+                Self::new(Code::Overloaded, "the node is at its limit; try again soon")
+            }
             Failure::After(cause) => after(*cause),
             Failure::Internal(what) => {
                 tracing::error!(what, "a request failed for a reason that is a defect");
@@ -571,7 +487,7 @@ impl From<Failure> for Problem {
     }
 }
 
-/// What a failure is that came after something had taken effect. The codes of a cluster or node in trouble promise that
+/// The problem for a failure that came after something had taken effect. The codes of a cluster or node in trouble promise that
 /// nothing was changed, so they are not used; what the state machine or a check said is said, only without the promise.
 fn after(cause: Failure) -> Problem {
     match cause {

@@ -1,4 +1,4 @@
-//! The one place that says what each refusal of the state machine means to a client.
+//! The mapping of the state machine's refusals to problems.
 
 use mesto_booking::{Interval, Refusal, reply::Quota, spaces::block::InTheWay};
 use mesto_service::{FieldError, Refused, RefusedPart};
@@ -55,12 +55,12 @@ pub(super) fn problem(refused: &Refused) -> Problem {
     problem.at_index(*index)
 }
 
-/// What stands in the way of who asks for what they have.
+/// The detail for a user who already has the desk.
 const OWN: &str = "you have this desk yourself at that time";
 /// The same where it is asked for somebody else.
 const THEIRS: &str = "the same person has this desk at that time";
 
-/// Whether others of the hall may do instead of the desk.
+/// Whether the problem lists other desks of the hall as alternatives.
 fn suggests(refusal: &Refusal) -> bool {
     matches!(
         refusal,
@@ -68,7 +68,7 @@ fn suggests(refusal: &Refusal) -> bool {
     )
 }
 
-/// What a refusal says in members of its own.
+/// The extension members of a refusal's problem.
 pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
     let said = match refusal {
         Refusal::VersionMismatch { current } => json!({"current_version": current}),

@@ -1,4 +1,4 @@
-//! Answers that went well.
+//! Successful responses: JSON, no content, and file downloads.
 
 use axum::{
     body::Body,
@@ -20,28 +20,26 @@ pub struct Answer<T> {
     version: Option<u32>,
 }
 
-/// Nothing to tell.
+/// 204 No Content.
 #[derive(Debug, Clone, Copy)]
 pub struct Done {
-    /// The log index that the answer reflects.
+    /// The log index that the response reflects.
     pub index: u64,
 }
 
-/// A text to be kept as a file.
+/// A file download.
 #[derive(Debug)]
 pub struct File {
     /// The log index that it reflects.
     pub index: u64,
     /// Its media type.
     pub kind: &'static str,
-    /// What to call it.
     pub name: String,
-    /// What is in it.
     pub text: String,
 }
 
 impl<T> Answer<T> {
-    /// 200, made from what was seen.
+    /// 200, with the body that `show` makes of the result.
     pub fn ok<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::OK,
@@ -52,7 +50,7 @@ impl<T> Answer<T> {
         }
     }
 
-    /// 201, made from what was seen.
+    /// 201, with the body that `show` makes of the result.
     pub fn created<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::CREATED,
@@ -60,7 +58,7 @@ impl<T> Answer<T> {
         }
     }
 
-    /// 202, made from what was seen.
+    /// 202, with the body that `show` makes of the result.
     pub fn accepted<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::ACCEPTED,
@@ -68,14 +66,14 @@ impl<T> Answer<T> {
         }
     }
 
-    /// Says where the thing is.
+    /// Sets `Location`.
     #[must_use]
     pub fn at(mut self, location: impl FnOnce(&T) -> String) -> Self {
         self.location = Some(location(&self.body));
         self
     }
 
-    /// Says which version of the thing this is.
+    /// Sets the `ETag` from a version.
     #[must_use]
     pub fn version(mut self, version: impl FnOnce(&T) -> u32) -> Self {
         self.version = Some(version(&self.body));

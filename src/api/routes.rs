@@ -20,11 +20,10 @@ pub fn openapi_document() -> &'static str {
     &ROUTES_AND_DOCUMENT.1
 }
 
-/// Both follow from the program alone, and take some milliseconds to make: once for all nodes of a process.
+/// Both are constant and take some milliseconds to build, so all nodes of a process share them.
 static ROUTES_AND_DOCUMENT: LazyLock<(Router<Arc<App>>, String)> =
     LazyLock::new(routes_and_document);
 
-/// The route table.
 fn routes_and_document() -> (Router<Arc<App>>, String) {
     let (routes, document) = OpenApiRouter::with_openapi(openapi::frame())
         // Registering, signing in and out.
@@ -38,7 +37,7 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(accounts::email_links::request_password_reset))
         .routes(routes!(accounts::email_links::reset_password))
         .routes(routes!(accounts::email_links::verify_email))
-        // Oneself.
+        // The user's own account.
         .routes(routes!(
             accounts::me::show,
             accounts::me::change,
@@ -63,7 +62,7 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
             accounts::credentials::remove_totp
         ))
         .routes(routes!(accounts::credentials::confirm_totp))
-        // Spaces, what is free in them, what changes in them.
+        // Spaces, availability and live changes.
         .routes(routes!(spaces::space::list))
         .routes(routes!(spaces::space::show))
         .routes(routes!(spaces::availability::show))
@@ -75,11 +74,11 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(bookings::booking::cancel))
         .routes(routes!(bookings::check_ins::check_in))
         .routes(routes!(bookings::check_ins::check_in_at_desk))
-        // Waiting lists.
+        // Waitlists.
         .routes(routes!(bookings::waitlist::join, bookings::waitlist::list))
         .routes(routes!(bookings::waitlist::show, bookings::waitlist::leave))
         .routes(routes!(bookings::waitlist::confirm))
-        // Several of them together.
+        // Groups and series.
         .routes(routes!(bookings::groups::suggest))
         .routes(routes!(bookings::groups::create))
         .routes(routes!(bookings::groups::show))
@@ -143,7 +142,7 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(cluster::health::livez))
         .routes(routes!(cluster::health::readyz))
         .routes(routes!(cluster::health::metrics))
-        // What explains all this.
+        // Documentation.
         .routes(routes!(docs::openapi))
         .routes(routes!(docs::problems))
         .split_for_parts();

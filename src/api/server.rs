@@ -1,8 +1,8 @@
-//! Connections: accepting them, bounding them, and letting them end.
+//! The HTTP server: the accept loop, connection limits and graceful shutdown.
 //!
-//! Each connection gets a bounded header and a bounded time to send it, which is what a client that trickles bytes runs
-//! into; a body is bounded by the time of the whole request. There are only so many connections at once; what comes
-//! beyond that waits in the listen queue of the operating system. HTTP/1.1 only: it is what proxies speak to a backend.
+//! A request's header is limited in size and in time, which stops clients that trickle bytes (slowloris); the request timeout
+//! bounds the body. Connections beyond the limit wait in the operating system's listen queue. The server speaks only HTTP/1.1,
+//! which is what proxies use with a backend.
 
 use std::{future::Future, io, net::SocketAddr, sync::Arc, time::Duration};
 

@@ -1,12 +1,11 @@
-//! Objects are objects, and lists have their length: what serde takes beyond that is refused here, for every request.
+//! Strict JSON deserialization: a struct must be an object, and a tuple must have its exact length.
 //!
-//! serde reads a struct from a list too, member by member, so `[null, null]` would be a whole invitation; it reads a
-//! name of a choice from `{"name": null}`; and where a list is longer than the tuple that it is read into, serde_json
-//! calls the body malformed, though it is JSON. [`Strict`] stands between serde_json and the types, lets all else
-//! through, and goes along into whatever is nested.
+//! serde also reads a struct from an array, so `[null, null]` would be a whole invitation. It reads an enum variant from
+//! `{"name": null}`. And if an array is longer than its tuple, serde_json calls the body malformed, although it is valid JSON.
+//! [`Strict`] sits between serde_json and the types, at every level of nesting, and passes everything else through.
 //!
-//! Choices are names. A choice that carries data is not read, and neither is looked into what serde gathers before it
-//! reads it (`flatten`, `untagged`): no request has such a thing.
+//! An enum variant must be a plain name. Variants with data are not supported, and values that serde buffers (`flatten`,
+//! `untagged`) are not checked: no request has either.
 
 use std::fmt;
 

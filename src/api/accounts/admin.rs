@@ -1,4 +1,4 @@
-//! Accounts as administrators see and change them.
+//! Administrators' endpoints for accounts: the user list, roles and suspension.
 
 use std::sync::Arc;
 
@@ -101,7 +101,7 @@ impl Parameters for Wanted {
 
 /// An account
 #[utoipa::path(get, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "show_user",
-    params(("user" = String, Path, description = "The user's id or e-mail address")),
+    params(("user" = String, Path, description = "The user's id or email address")),
     responses((status = 200, description = "The account", body = UserBody)))]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
@@ -115,10 +115,10 @@ pub(crate) async fn show(
 
 /// Change an account
 ///
-/// Its role, or whether it is barred, or both in one step. Barring closes its sessions; its bookings stay.
+/// Changes its role, its status, or both in one step. Suspending an account closes its sessions; its bookings stay.
 #[utoipa::path(patch, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "change_user", request_body = UserChangeRequest,
     params(
-        ("user" = String, Path, description = "The user's id or e-mail address"),
+        ("user" = String, Path, description = "The user's id or email address"),
         ("If-Match" = Option<String>, Header, description = "Only if the account still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
     ),
     responses(
@@ -142,10 +142,10 @@ pub(crate) async fn change(
 
 /// Give a user a role
 ///
-/// `front_desk` comes with the space in whose name its holder may see and manage bookings and blocks.
+/// `front_desk` needs a space. The user can then see and manage that space's bookings and blocks.
 #[utoipa::path(put, path = "/api/v1/admin/users/{user}/role", tag = "admin", operation_id = "set_user_role", request_body = RoleChange,
     params(
-        ("user" = String, Path, description = "The user's id or e-mail address"),
+        ("user" = String, Path, description = "The user's id or email address"),
         ("If-Match" = Option<String>, Header, description = "Only if the account still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
     ),
     responses((status = 200, description = "The user as it is now", body = UserBody)))]

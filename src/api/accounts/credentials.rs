@@ -1,4 +1,4 @@
-//! The ways in which a user shows who they are: sessions, API tokens, the second factor.
+//! Endpoints for credentials: sessions, API tokens and two-factor authentication (TOTP).
 
 use std::sync::Arc;
 
@@ -36,7 +36,7 @@ pub(crate) async fn sessions(
 
 /// Close a session of mine
 ///
-/// Its tokens are worth nothing from then on.
+/// Its tokens stop working.
 #[utoipa::path(delete, path = "/api/v1/me/sessions/{id}", tag = "me",
     params(("id" = String, Path, description = "The session's id")),
     responses((status = 204, description = "The session is closed")))]
@@ -54,13 +54,13 @@ pub(crate) async fn close_session(
     Ok(Done { index })
 }
 
-/// Make an API token
+/// Create an API token
 ///
-/// For a program that acts for me, within these scopes and as far as my role goes. It is shown this once; a retry with the same
+/// For a program that acts for me, within these scopes and as far as my role goes. It is shown only once; a retry with the same
 /// `Idempotency-Key` shows it again.
 #[utoipa::path(post, path = "/api/v1/me/tokens", tag = "me", request_body = NewTokenBody, responses(
     (status = 201, description = "The token", body = MadeTokenBody),
-    (status = 409, description = "`full`: there are as many as there may be"),
+    (status = 409, description = "`full`: the limit is reached"),
 ))]
 pub(crate) async fn create_token(
     State(app): State<Arc<App>>,
@@ -81,7 +81,7 @@ pub(crate) async fn create_token(
 ///
 /// All that have not expired, oldest first, at most 50.
 #[utoipa::path(get, path = "/api/v1/me/tokens", tag = "me", operation_id = "list_tokens", responses(
-    (status = 200, description = "The tokens, without what opens", body = ListBody<ApiTokenBody>),
+    (status = 200, description = "The tokens, without their secrets", body = ListBody<ApiTokenBody>),
 ))]
 pub(crate) async fn tokens(
     State(app): State<Arc<App>>,
@@ -98,7 +98,7 @@ pub(crate) async fn tokens(
 /// Revoke an API token of mine
 #[utoipa::path(delete, path = "/api/v1/me/tokens/{id}", tag = "me",
     params(("id" = String, Path, description = "The token's id")),
-    responses((status = 204, description = "The token is worth nothing any more")))]
+    responses((status = 204, description = "The token is revoked")))]
 pub(crate) async fn revoke_token(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -129,10 +129,10 @@ pub(crate) async fn totp(
     Ok(Answer::ok(seen, |factor| TotpBody::show(factor.as_ref())))
 }
 
-/// Set a second factor up
+/// Set up a second factor
 ///
-/// Answers the secret for an authenticator app (TOTP, RFC 6238: SHA-1, six digits, thirty seconds), this once. It is asked for once a first
-/// code has confirmed that the app has it; until then a new one takes its place.
+/// Returns the secret for an authenticator app (TOTP, RFC 6238: SHA-1, six digits, thirty seconds), only once. Sign-in requires a
+/// code after a first code has confirmed the setup; until then a new setup replaces this one.
 #[utoipa::path(post, path = "/api/v1/me/totp", tag = "me", responses(
     (status = 201, description = "The secret", body = NewTotpBody),
     (status = 409, description = "`second_factor_on`: remove it first"),
@@ -151,9 +151,9 @@ pub(crate) async fn set_up_totp(
 
 /// Turn my second factor on
 ///
-/// With a first code of the app. Answers the codes to recover with, each good once, this once.
+/// With a first code of the app. Returns the single-use recovery codes, only once.
 #[utoipa::path(post, path = "/api/v1/me/totp/confirm", tag = "me", request_body = CodeBody, responses(
-    (status = 200, description = "The codes to recover with", body = RecoveryBody),
+    (status = 200, description = "The recovery codes", body = RecoveryBody),
     (status = 401, description = "`code_rejected`"),
     (status = 404, description = "`not_found`: none was set up"),
     (status = 409, description = "`second_factor_on`"),
@@ -176,7 +176,7 @@ pub(crate) async fn confirm_totp(
 ///
 /// In a session that was opened, with a code, within the last fifteen minutes.
 #[utoipa::path(delete, path = "/api/v1/me/totp", tag = "me", responses(
-    (status = 204, description = "It is not asked for any more"),
+    (status = 204, description = "Sign-in no longer requires a code"),
     (status = 403, description = "`sign_in_too_old`: sign in again first"),
     (status = 404, description = "`not_found`: there is none"),
 ))]
@@ -194,11 +194,11 @@ pub(crate) async fn remove_totp(
 
 /// Turn a user's second factor off
 ///
-/// For people who have lost their phone and the codes to recover with. Make sure that it is they who ask.
+/// For people who have lost their phone and the recovery codes. Verify the person's identity first.
 #[utoipa::path(delete, path = "/api/v1/admin/users/{user}/totp", tag = "admin", operation_id = "remove_user_totp",
     params(("user" = String, Path, description = "The user's id")),
     responses(
-        (status = 204, description = "It is not asked for any more"),
+        (status = 204, description = "Sign-in no longer requires a code"),
         (status = 403, description = "`sign_in_too_old`: it is your own, and you signed in too long ago"),
 ))]
 pub(crate) async fn remove_totp_of(

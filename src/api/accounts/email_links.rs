@@ -1,4 +1,4 @@
-//! Letters: having one sent, and what its token is good for.
+//! Endpoints for password reset and email verification.
 
 use std::sync::Arc;
 
@@ -13,13 +13,13 @@ use crate::{
     response::{Answer, Done},
 };
 
-/// Forget a password
+/// Request a password reset
 ///
-/// Has a letter sent whose token sets a new password, within an hour and once; a newer letter takes its place. The answer is
-/// the same whether or not somebody has that address.
+/// Sends an email with a token that sets a new password. The token is valid once, for an hour; a newer email replaces it. The
+/// response is the same whether or not an account has that address.
 #[utoipa::path(post, path = "/api/v1/password-resets", tag = "accounts", security(()), request_body = ForgottenBody, responses(
-    (status = 202, description = "A letter is on its way, if somebody has that address", body = AcceptedBody),
-    (status = 429, description = "`too_many_attempts`: too many letters for this address, or asked for from here"),
+    (status = 202, description = "An email is on its way, if somebody has that address", body = AcceptedBody),
+    (status = 429, description = "`too_many_attempts`: too many emails to this address, or too many requests from this client"),
 ))]
 pub(crate) async fn request_password_reset(
     State(app): State<Arc<App>>,
@@ -38,7 +38,7 @@ pub(crate) async fn request_password_reset(
 
 /// Set a new password
 ///
-/// For whoever got a letter. Closes all sessions of the account, and takes its address for verified; a second factor stays.
+/// Needs the token from the email. Closes all sessions of the account, and marks its address as verified; a second factor stays.
 #[utoipa::path(post, path = "/api/v1/password-resets/confirm", tag = "accounts", security(()), request_body = PasswordResetBody, responses(
     (status = 204, description = "The password is set"),
     (status = 422, description = "`token_invalid`: it was used, has expired, or a newer one has taken its place"),
@@ -59,13 +59,13 @@ pub(crate) async fn reset_password(
     Ok(Done { index })
 }
 
-/// Ask for a letter that verifies my address
+/// Request a verification email
 ///
-/// Its token is good for a day and once; a newer letter takes its place.
+/// Its token is valid once, for a day; a newer email replaces it.
 #[utoipa::path(post, path = "/api/v1/me/email/verification", tag = "me", responses(
-    (status = 202, description = "A letter is on its way", body = AcceptedBody),
+    (status = 202, description = "An email is on its way", body = AcceptedBody),
     (status = 409, description = "`email_already_verified`"),
-    (status = 429, description = "`too_many_attempts`: too many letters"),
+    (status = 429, description = "`too_many_attempts`: too many emails"),
 ))]
 pub(crate) async fn request_email_verification(
     State(app): State<Arc<App>>,
@@ -81,7 +81,7 @@ pub(crate) async fn request_email_verification(
 
 /// Verify an address
 ///
-/// With the token of a letter, signed in or not.
+/// With the token of an email, signed in or not.
 #[utoipa::path(post, path = "/api/v1/email-verifications/confirm", tag = "accounts", security(()), request_body = VerificationBody, responses(
     (status = 204, description = "The address is verified"),
     (status = 422, description = "`token_invalid`: it was used, has expired, or a newer one has taken its place"),

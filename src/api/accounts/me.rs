@@ -1,4 +1,4 @@
-//! Everything about oneself.
+//! Endpoints for the user's own account: profile, password, data export and erasure.
 
 use std::sync::Arc;
 
@@ -95,8 +95,8 @@ pub(crate) async fn export(
 /// Erase my account
 ///
 /// Personal data, password and sessions go, upcoming bookings are cancelled; past bookings stay without a name. In a session that
-/// was opened within the last fifteen minutes. A retry with the same `Idempotency-Key` is told the same, though nobody is signed
-/// in any more.
+/// was opened within the last fifteen minutes. A retry with the same `Idempotency-Key` gets the same response, although nobody is
+/// signed in any more.
 #[utoipa::path(delete, path = "/api/v1/me", tag = "me", operation_id = "erase_me", responses(
     (status = 204, description = "The account is erased"),
     (status = 403, description = "`sign_in_too_old`: sign in again first"),

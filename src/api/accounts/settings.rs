@@ -1,4 +1,4 @@
-//! What is set for the whole cluster, and invitations to it. For administrators.
+//! Administrators' endpoints for cluster-wide settings and invitations.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use crate::{
 
 /// Settings of the cluster
 #[utoipa::path(get, path = "/api/v1/admin/settings", tag = "admin", operation_id = "show_settings", responses(
-    (status = 200, description = "What is set", body = SettingsBody),
+    (status = 200, description = "The settings", body = SettingsBody),
 ))]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
@@ -31,11 +31,11 @@ pub(crate) async fn show(
 
 /// Change settings of the cluster
 ///
-/// What is left out stays. They hold from the log entry on that changes them.
+/// What is left out stays. They apply from the log entry that changes them.
 #[utoipa::path(patch, path = "/api/v1/admin/settings", tag = "admin", operation_id = "change_settings", request_body = SettingsPatch,
     params(("If-Match" = Option<String>, Header, description = "Only if the settings still have this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#)),
     responses(
-        (status = 200, description = "What is set now", body = SettingsBody),
+        (status = 200, description = "The settings as they are now", body = SettingsBody),
         (status = 412, description = "`version_mismatch`"),
 ))]
 pub(crate) async fn change(
@@ -54,11 +54,11 @@ pub(crate) async fn change(
 
 /// Invite somebody
 ///
-/// The token lets one person register, whatever the settings say, with the role that is given here. It is shown this once; a retry with
-/// the same `Idempotency-Key` shows it again. Sending it is up to you.
+/// The token lets one person register, whatever the settings say, with the role that is given here. It is shown only once; a
+/// retry with the same `Idempotency-Key` shows it again. Sending it is up to you.
 #[utoipa::path(post, path = "/api/v1/admin/invites", tag = "admin", request_body = NewInviteBody, responses(
     (status = 201, description = "The invitation with its token", body = MadeInviteBody),
-    (status = 409, description = "`full`: there are as many as there may be"),
+    (status = 409, description = "`full`: the limit is reached"),
 ))]
 pub(crate) async fn create_invite(
     State(app): State<Arc<App>>,
@@ -77,7 +77,7 @@ pub(crate) async fn create_invite(
 
 /// Invitations
 ///
-/// Oldest first; those included that were used or have expired not long ago.
+/// Oldest first; including those that were used or expired recently.
 #[utoipa::path(get, path = "/api/v1/admin/invites", tag = "admin", operation_id = "list_invites",
     params(
         ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
@@ -100,7 +100,7 @@ pub(crate) async fn invites(
     }))
 }
 
-/// Take an invitation back
+/// Revoke an invitation
 ///
 /// Or remove a used one from the list.
 #[utoipa::path(delete, path = "/api/v1/admin/invites/{id}", tag = "admin",

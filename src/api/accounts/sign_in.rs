@@ -1,4 +1,4 @@
-//! Registering, signing in and out.
+//! Endpoints for registration, sign-in, token refresh and sign-out.
 
 use std::sync::Arc;
 
@@ -16,13 +16,13 @@ use crate::{
 /// Register
 ///
 /// Makes an account with the role of a member, or the one that the invitation gives. Whether it takes an invitation, or an address
-/// of some domain, is set for the whole cluster. A retry with the same `Idempotency-Key`, e-mail and password gets the
+/// of some domain, is set for the whole cluster. A retry with the same `Idempotency-Key`, email and password gets the
 /// account that the first try made.
 #[utoipa::path(post, path = "/api/v1/users", tag = "accounts", security(()), request_body = NewUser, responses(
     (status = 201, description = "The account", body = UserBody),
     (status = 403, description = "`invitation_needed`, `invite_invalid`, `email_domain_refused`"),
     (status = 409, description = "`email_taken`"),
-    (status = 429, description = "`too_many_attempts`: too much was refused that came from this address"),
+    (status = 429, description = "`too_many_attempts`: too many refused registrations from this address"),
 ))]
 pub(crate) async fn register(
     State(app): State<Arc<App>>,
@@ -43,9 +43,9 @@ pub(crate) async fn register(
 
 /// Sign in
 ///
-/// Opens a session. Where the account has a second factor, `code` is needed too: one of the authenticator app, or one to recover
-/// with; each is good once. What the client calls itself in `User-Agent` is kept with the session. A retry with the same
-/// `Idempotency-Key` gets the same session, as long as that was neither continued nor closed.
+/// Opens a session. Where the account has a second factor, `code` is needed too: one of the authenticator app, or a recovery
+/// code; each is good once. The `User-Agent` is stored with the session. A retry with the same `Idempotency-Key` gets the same
+/// session, as long as that was neither continued nor closed.
 #[utoipa::path(post, path = "/api/v1/sessions", tag = "accounts", security(()), request_body = Credentials, responses(
     (status = 201, description = "The session with its tokens", body = SessionBody),
     (status = 401, description = "`bad_credentials`, whichever of the two is wrong; `second_factor_required`; `code_rejected`"),
@@ -69,8 +69,8 @@ pub(crate) async fn sign_in(
 
 /// Refresh a session
 ///
-/// Exchanges a refresh token for a new pair of tokens. Each token is good once: showing one again closes its session.
-/// A retry with the same `Idempotency-Key` gets the same new refresh token, and does not.
+/// Exchanges a refresh token for a new pair of tokens. Each token is valid once: sending one again closes its session.
+/// A retry with the same `Idempotency-Key` gets the same new refresh token, and keeps the session open.
 #[utoipa::path(post, path = "/api/v1/sessions/refresh", tag = "accounts", operation_id = "refresh_session", security(()), request_body = Refresh, responses(
     (status = 201, description = "The session with its new tokens", body = SessionBody),
     (status = 401, description = "`session_unknown`, `refresh_token_reused`"),
@@ -93,7 +93,8 @@ pub(crate) async fn refresh(
 
 /// Sign out
 ///
-/// Closes the session of this access token. A retry with the same `Idempotency-Key` is told the same, though the session is closed.
+/// Closes the session of this access token. A retry with the same `Idempotency-Key` gets the same response, although the session
+/// is closed.
 #[utoipa::path(delete, path = "/api/v1/sessions/current", tag = "accounts", responses(
     (status = 204, description = "The session is closed"),
 ))]
@@ -111,7 +112,7 @@ pub(crate) async fn sign_out(
 
 /// Sign out everywhere
 ///
-/// Closes all sessions of this user. A retry with the same `Idempotency-Key` is told the same, though its session is closed.
+/// Closes all sessions of this user. A retry with the same `Idempotency-Key` gets the same response, although its session is closed.
 #[utoipa::path(delete, path = "/api/v1/sessions", tag = "accounts", responses(
     (status = 204, description = "All sessions are closed"),
 ))]

@@ -1,4 +1,4 @@
-//! Every booking, for administrators; for the front desk of a space, those of its space.
+//! Staff endpoints for bookings: the booking list, bulk cancel and import. A front desk sees only its own space.
 
 use std::sync::Arc;
 
@@ -22,14 +22,14 @@ use crate::{
 
 /// Every booking
 ///
-/// With whose it is; a front desk names its space. Newest first, with the cancelled ones; or, of one space, by start, those that hold a desk. A page may hold
-/// fewer than `limit`, even none, though more follow: go by `next_cursor`.
+/// Each with its user. A front desk must name its space. Newest first, with the cancelled ones; or, of one space, by start, those
+/// that hold a desk. A page may hold fewer than `limit`, even none, though more follow: go by `next_cursor`.
 #[utoipa::path(get, path = "/api/v1/admin/bookings", tag = "admin", operation_id = "list_all_bookings",
     params(
         ("space" = Option<String>, Query, description = "Of this space, by id or slug; needed with `order=start`", min_length = 1),
         ("hall" = Option<String>, Query, description = "In this hall, by id", pattern = "^hal_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
         ("desk" = Option<String>, Query, description = "Of this desk, by id", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
-        ("user" = Option<String>, Query, description = "Of this user, by id or e-mail address", min_length = 1),
+        ("user" = Option<String>, Query, description = "Of this user, by id or email address", min_length = 1),
         ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
         ("from" = Option<String>, Query, description = "Only those that end after this moment, RFC 3339 with an offset", format = DateTime),
         ("to" = Option<String>, Query, description = "Only those that start before this moment, RFC 3339 with an offset", format = DateTime),
@@ -123,7 +123,7 @@ impl Parameters for BookingList {
 /// Cancel many bookings
 ///
 /// Those of a space that overlap an interval and have not started, at most 100 at once: where `more` is true, ask again with
-/// `starts_at` set to `resume_at`. Their users are told the notice. Deadlines for cancelling do not hold.
+/// `starts_at` set to `resume_at`. Their users receive the notice. Cancellation deadlines do not apply.
 #[utoipa::path(post, path = "/api/v1/admin/bookings/cancel", tag = "admin", operation_id = "cancel_bookings", request_body = ClearingRequest, responses(
     (status = 200, description = "How many were cancelled", body = ClearedBody),
     (status = 404, description = "`not_found`: there is no such space, hall, zone or desk in it"),
@@ -142,16 +142,16 @@ pub(crate) async fn cancel(
     Ok(Answer::ok(seen, |cleared| ClearedBody::show(&cleared)))
 }
 
-/// Bring in bookings
+/// Import bookings
 ///
 /// A page of bookings of one space, past ones too. The booking window and the limits of users do not apply, all other rules do.
-/// Rows whose desk or user cannot be had then are left out, and the first 32 of them are named. But a row that is off the grid, outside
-/// opening hours, on a closure, or for a user who is not there refuses the whole page, and nothing of it is brought in.
+/// Rows whose desk or user is not free at that time are skipped, and the first 32 of them are listed. But a row that is off the
+/// grid, outside opening hours, on a closure, or for a user who does not exist fails the whole page, and nothing is imported.
 #[utoipa::path(post, path = "/api/v1/admin/bookings/import", tag = "admin", operation_id = "import_bookings", request_body = ImportRequest, responses(
-    (status = 200, description = "What became of the rows", body = ImportBody),
+    (status = 200, description = "The result of the import", body = ImportBody),
     (status = 404, description = "`not_found`: there is no such space"),
     (status = 409, description = "`stale_schedule`: the schedule kept changing meanwhile"),
-    (status = 422, description = "`invalid_fields` with the first row that refuses the page"),
+    (status = 422, description = "`invalid_fields` with the first row that fails the page"),
 ))]
 pub(crate) async fn import(
     State(app): State<Arc<App>>,

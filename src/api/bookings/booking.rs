@@ -1,4 +1,4 @@
-//! Bookings.
+//! Endpoints for single bookings: create, dry run, list, move and cancel.
 
 use std::sync::Arc;
 
@@ -54,10 +54,10 @@ pub(crate) async fn create(
     )
 }
 
-/// Ask what the rules say
+/// Check a booking (dry run)
 ///
-/// Of one or many intervals, for a new booking or for the move of one: every rule, in order of precedence, whether it is kept
-/// and why not. A read: it changes nothing, promises nothing, takes the consistency parameters and no `Idempotency-Key`.
+/// Checks one or more intervals, for a new booking or for a move. Lists every rule in order of precedence, whether it passes, and
+/// why not. A read: it changes nothing, promises nothing, takes the consistency parameters and no `Idempotency-Key`.
 #[utoipa::path(post, path = "/api/v1/bookings/check", tag = "bookings", operation_id = "check_booking", request_body = CheckRequest, responses(
     (status = 200, description = "What each rule says of each interval", body = CheckBody),
     (status = 403, description = "`forbidden`: only administrators ask for others, and the front desk of that space"),
@@ -139,7 +139,7 @@ pub(crate) async fn show(
 
 /// Move a booking
 ///
-/// To another time, another desk, or both, in one step: the old place is given up only if the new one is had.
+/// To another time, another desk, or both, in one step: the old place is released only if the new one can be booked.
 #[utoipa::path(patch, path = "/api/v1/bookings/{id}", tag = "bookings", operation_id = "move_booking", request_body = BookingChange,
     params(
         ("id" = String, Path, description = "Its id"),

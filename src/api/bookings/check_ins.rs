@@ -1,4 +1,4 @@
-//! Checking in, and the codes that stand on desks.
+//! Endpoints for check-in, and the QR codes of desks.
 
 use std::sync::Arc;
 
@@ -23,8 +23,8 @@ use crate::{
 
 /// Check in
 ///
-/// Says that its user has come. Possible within `check_in` of the booking; doing it again changes nothing. Who does not check
-/// in in time loses the desk.
+/// Records that the booking's user has arrived. Possible within `check_in` of the booking; doing it again changes nothing. A user
+/// who does not check in in time loses the desk.
 #[utoipa::path(post, path = "/api/v1/bookings/{id}/check-in", tag = "bookings",
     params(("id" = String, Path, description = "The booking's id")),
     responses(
@@ -69,7 +69,7 @@ pub(crate) async fn check_in_at_desk(
 
 /// The check-in code of a desk
 ///
-/// The same for ever. Whoever knows it can check in there without being there.
+/// It never changes. Whoever knows it can check in there without being there.
 #[utoipa::path(get, path = "/api/v1/admin/desks/{id}/check-in-code", tag = "admin", operation_id = "show_desk_code",
     params(("id" = String, Path, description = "The desk's id")),
     responses((status = 200, description = "The code", body = DeskCodeBody)))]

@@ -1,4 +1,4 @@
-//! Calendar feeds, and the token that opens one's own.
+//! Endpoints for calendar feeds (iCalendar) and their tokens.
 
 use std::sync::Arc;
 
@@ -27,8 +27,7 @@ use crate::{
 
 /// Open my calendar feed
 ///
-/// Makes a token that opens `GET /me/calendar.ics` and nothing else; an earlier one opens nothing from now on. It is shown
-/// this once.
+/// Creates a token that is valid only for `GET /me/calendar.ics`; an earlier token stops working. It is shown only once.
 #[utoipa::path(post, path = "/api/v1/me/calendar-token", tag = "me", operation_id = "open_calendar", responses(
     (status = 201, description = "The token, and the path of the feed", body = FeedBody),
 ))]
@@ -43,7 +42,7 @@ pub(crate) async fn open(
 
 /// Close my calendar feed
 ///
-/// Its token opens nothing any more. Closing a feed that is not open is fine.
+/// Its token stops working. Closing a feed that is not open is fine.
 #[utoipa::path(delete, path = "/api/v1/me/calendar-token", tag = "me", operation_id = "close_calendar", responses(
     (status = 204, description = "The feed is closed"),
 ))]
@@ -74,7 +73,7 @@ impl Parameters for WithToken {
 
 /// My calendar feed
 ///
-/// My bookings as iCalendar, for a calendar program to fetch again and again: those of the last 30 days and all to come, with
+/// My bookings as iCalendar, for a calendar program to poll: those of the last 30 days and all to come, with
 /// those that were cancelled.
 #[utoipa::path(get, path = "/api/v1/me/calendar.ics", tag = "me", operation_id = "show_calendar", security(()),
     params(
@@ -83,8 +82,8 @@ impl Parameters for WithToken {
     ),
     responses(
         (status = 200, description = "The calendar", body = String, content_type = "text/calendar"),
-        (status = 304, description = "It is as it was"),
-        (status = 401, description = "`unauthenticated`: the token in the address is not good, or not any more"),
+        (status = 304, description = "It has not changed"),
+        (status = 401, description = "`unauthenticated`: the token in the address is not valid, or no longer valid"),
 ))]
 pub(crate) async fn mine(
     State(app): State<Arc<App>>,
@@ -105,7 +104,7 @@ pub(crate) async fn mine(
     ),
     responses(
         (status = 200, description = "The calendar", body = String, content_type = "text/calendar"),
-        (status = 304, description = "It is as it was"),
+        (status = 304, description = "It has not changed"),
         (status = 403, description = "`forbidden`"),
 ))]
 pub(crate) async fn of_desk(

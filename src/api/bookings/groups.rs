@@ -1,4 +1,4 @@
-//! Several desks at once.
+//! Endpoints for group bookings and desk suggestions.
 
 use std::sync::Arc;
 
@@ -18,12 +18,12 @@ use crate::{
 /// Book several desks
 ///
 /// For oneself and for others, who are named by the addresses of their accounts: all seats, or none. Each booking is its own
-/// user's, under that user's limits. Where it cannot be done, `conflicts` lists every seat that cannot be had: `seat` (its
+/// user's, under that user's limits. Where it cannot be done, `conflicts` lists every seat that cannot be booked: `seat` (its
 /// number from 0), `desk`, `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have.
 #[utoipa::path(post, path = "/api/v1/bookings/group", tag = "bookings", operation_id = "create_group", request_body = GroupRequest, responses(
     (status = 201, description = "The group", body = GroupBody),
     (status = 404, description = "`not_found`: none of the desks is there"),
-    (status = 409, description = "`conflicts` with what stands in the way of each seat"),
+    (status = 409, description = "`conflicts` with the reason for each seat"),
 ))]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
@@ -79,13 +79,13 @@ pub(crate) async fn show(
 
 /// Cancel a group
 ///
-/// All of its bookings that can still be given up; what has started, or starts too soon, stays. For the person
+/// All of its bookings that can still be cancelled; what has started, or starts too soon, stays. For the person
 /// who made it, the front desk of the space, and administrators. Cancelling it again changes nothing.
 #[utoipa::path(post, path = "/api/v1/bookings/groups/{id}/cancel", tag = "bookings", operation_id = "cancel_group",
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The group as it is now", body = GroupBody),
-        (status = 409, description = "None of it can be given up any more: `already_started`, `too_late_to_cancel`"),
+        (status = 409, description = "None of it can be cancelled any more: `already_started`, `too_late_to_cancel`"),
 ))]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,

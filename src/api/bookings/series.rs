@@ -1,4 +1,4 @@
-//! One desk again and again.
+//! Endpoints for recurring bookings (series).
 
 use std::sync::Arc;
 
@@ -12,17 +12,17 @@ use crate::{
     response::Answer,
 };
 
-/// Book a desk again and again
+/// Create a recurring booking
 ///
-/// Every day or week, on some weekdays, until a date, at most 40 times: every time, or none. The clock on the space's wall
-/// shows the same each time. Where it cannot be done, `conflicts` lists every time that cannot be had: `occurrence` (its number
-/// from 0), `desk`, `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have. To go without
-/// some of them, name their dates in `except`.
+/// Every day or week, on some weekdays, until a date, at most 40 times: all occurrences, or none. Each has the same local time.
+/// Where it cannot be done, `conflicts` lists every occurrence that cannot be booked: `occurrence` (its number from 0), `desk`,
+/// `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have. To go without some of them, name
+/// their dates in `except`.
 #[utoipa::path(post, path = "/api/v1/bookings/series", tag = "bookings", operation_id = "create_series", request_body = SeriesRequest, responses(
     (status = 201, description = "The series", body = SeriesBody),
     (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space"),
     (status = 404, description = "`not_found`: there is no such desk"),
-    (status = 409, description = "`conflicts` with what stands in the way of each time"),
+    (status = 409, description = "`conflicts` with the reason for each occurrence"),
 ))]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
@@ -55,13 +55,13 @@ pub(crate) async fn show(
 
 /// Cancel the rest of a series
 ///
-/// All of its bookings, or those from a moment on, that can still be given up; what has started, or starts too soon, stays.
+/// All of its bookings, or those from a moment on, that can still be cancelled; what has started, or starts too soon, stays.
 /// Cancelling it again changes nothing. A single one is cancelled like any booking. The body may be left out.
 #[utoipa::path(post, path = "/api/v1/bookings/series/{id}/cancel", tag = "bookings", operation_id = "cancel_series", request_body = Option<SeriesCancelRequest>,
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
-        (status = 409, description = "None of that can be given up any more: `already_started`, `too_late_to_cancel`"),
+        (status = 409, description = "None of that can be cancelled any more: `already_started`, `too_late_to_cancel`"),
 ))]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,

@@ -1,4 +1,4 @@
-//! Waiting lists.
+//! Endpoints for waitlists and holds.
 
 use std::sync::Arc;
 
@@ -16,15 +16,16 @@ use crate::{
     wire::ListBody,
 };
 
-/// Wait for a desk
+/// Join a waitlist
 ///
-/// For one, or for any of a zone or hall with given features, that is not free. First come, first served: what becomes free
-/// goes to the first whom all rules let have it, as a booking, or, with `hold`, held for 15 minutes to be confirmed.
+/// Waits for one desk, or for any desk of a zone or hall with the given features. First come, first served: a desk that becomes
+/// free goes to the first user whom all rules allow to have it, as a booking or, with `hold`, as a hold to confirm within 15
+/// minutes.
 #[utoipa::path(post, path = "/api/v1/waitlist", tag = "waitlist", operation_id = "join_waitlist", request_body = WaitRequest, responses(
     (status = 201, description = "The entry", body = WaitBody),
     (status = 403, description = "`forbidden`: only administrators let others wait, and the front desk of that space"),
     (status = 404, description = "`not_found`: there is no such space, hall or zone, or no desk that would do"),
-    (status = 409, description = "`slot_free` with `desk`, which can be booked; `already_waiting` with `wait`: the user's own entry for the same desk, zone or hall at an overlapping time; `user_already_booked`, `quota_exceeded`, `space_closed`; `full`: the list, or one's own entries, are as many as there may be"),
+    (status = 409, description = "`slot_free` with `desk`, which can be booked; `already_waiting` with `wait`: the user's own entry for the same desk, zone or hall at an overlapping time; `user_already_booked`, `quota_exceeded`, `space_closed`; `full`: the waitlist or the user has reached the limit of entries"),
     (status = 422, description = "As for a booking, whose interval it must be"),
 ))]
 pub(crate) async fn join(
@@ -46,7 +47,7 @@ pub(crate) async fn join(
         .at(|body| format!("/api/v1/waitlist/{}", body.id)))
 }
 
-/// What I wait for
+/// My waitlist entries
 ///
 /// Oldest first, each with its place in the list.
 #[utoipa::path(get, path = "/api/v1/waitlist", tag = "waitlist", operation_id = "list_waitlist",
@@ -63,7 +64,7 @@ pub(crate) async fn list(
     }))
 }
 
-/// An entry of a waiting list
+/// A waitlist entry
 #[utoipa::path(get, path = "/api/v1/waitlist/{id}", tag = "waitlist", operation_id = "show_wait",
     params(("id" = String, Path, description = "The entry's id")),
     responses((status = 200, description = "The entry", body = WaitBody)))]
@@ -78,9 +79,9 @@ pub(crate) async fn show(
     Ok(Answer::ok(seen, |waiting| WaitBody::show(&waiting)))
 }
 
-/// Wait no longer
+/// Leave a waitlist
 ///
-/// What is held goes to the next.
+/// A desk that is held goes to the next in line.
 #[utoipa::path(delete, path = "/api/v1/waitlist/{id}", tag = "waitlist", operation_id = "leave_waitlist",
     params(("id" = String, Path, description = "The entry's id")),
     responses((status = 204, description = "The entry is gone")))]
@@ -98,9 +99,9 @@ pub(crate) async fn leave(
     Ok(Done { index })
 }
 
-/// Take what is held
+/// Confirm a hold
 ///
-/// Within 15 minutes, and before the interval starts; then it goes to the next.
+/// Within 15 minutes, and before the interval starts; after that the desk goes to the next in line.
 #[utoipa::path(post, path = "/api/v1/waitlist/{id}/confirm", tag = "waitlist", operation_id = "confirm_hold",
     params(("id" = String, Path, description = "The entry's id")),
     responses(

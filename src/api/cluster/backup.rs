@@ -1,7 +1,7 @@
-//! Backups, for whoever holds the operator's token.
+//! The backup endpoint, which needs the operator's token.
 //!
-//! A backup holds everything: the hashes of passwords, and the keys that sign access tokens. Who may set up spaces and
-//! roles is trusted with less than that, so an administrator is refused.
+//! A backup holds everything, including password hashes and the keys that sign access tokens. Administrators are trusted with
+//! less than that, so they are refused.
 
 use std::{io, sync::Arc, time::Duration};
 
@@ -22,15 +22,15 @@ use crate::{
     problem::{Code, Problem},
 };
 
-/// Pieces that are read ahead of whoever fetches them.
+/// How many chunks are read ahead of the client.
 const PIECES_AHEAD: usize = 2;
 
 /// Take a backup
 ///
-/// The whole state at one log index: `mesto backup` fetches it, `mesto restore` founds a new cluster on it. It holds all
-/// that was acknowledged before the call, or with `consistency=local` what this node has, which needs no quorum. The
-/// node builds it before the first byte comes. A stream that is broken off shows in the file, which has checksums and an
-/// end. It holds the keys that sign access tokens, so only the operator's token is good for this.
+/// The whole state at one log index: `mesto backup` fetches it, `mesto restore` restores it into a new cluster. It holds all that
+/// was acknowledged before the call, or with `consistency=local` what this node has, which needs no quorum. The node builds it
+/// before the first byte comes. The file has checksums and an end marker, so truncation is detected. It holds the keys that sign
+/// access tokens, so this call needs the operator's token.
 #[utoipa::path(get, path = "/api/v1/cluster/backup", tag = "cluster", operation_id = "take_backup", responses(
     (status = 200, description = "The backup; `Mesto-Index` is an index that it contains", body = Vec<u8>, content_type = "application/octet-stream"),
     (status = 409, description = "`cluster_refused`"),
@@ -44,7 +44,7 @@ pub(crate) async fn take(
     let turn = Arc::clone(&app.backups).try_acquire_owned().map_err(|_| {
         Problem::new(
             Code::Overloaded,
-            "as many backups are being fetched from this node as may",
+            "too many backups are being fetched from this node",
         )
     })?;
     let reached = app.service.read(None, query.consistency, |_| ()).await?;
@@ -60,7 +60,7 @@ pub(crate) async fn take(
     Ok(response)
 }
 
-/// Sends the pieces, and in the end, where there was a failure, one: the connection is cut then.
+/// Sends the chunks. A failure is sent as the last item, which cuts the connection.
 async fn hand_out(control: &dyn Control, sender: &Sender<io::Result<Bytes>>) {
     let mut pieces = match control.backup().await {
         Ok(pieces) => pieces,
@@ -69,13 +69,13 @@ async fn hand_out(control: &dyn Control, sender: &Sender<io::Result<Bytes>>) {
     let patience = Duration::from_millis(limits::BACKUP_STALL_MS);
     while let Some(piece) = pieces.next().await {
         if let Err(error) = &piece {
-            tracing::error!(%error, "a backup is broken off");
+            tracing::error!(%error, "a backup was aborted");
         }
         match sender.send_timeout(piece, patience).await {
             Ok(()) => {}
             Err(SendTimeoutError::Closed(_)) => return,
             Err(SendTimeoutError::Timeout(_)) => {
-                tracing::warn!("a backup is broken off, since nobody reads it");
+                tracing::warn!("a backup was aborted because the client stopped reading");
                 // What was sent lacks its end, which a reader of the file notices.
                 return;
             }

@@ -1,4 +1,4 @@
-//! What tells whether this node lives, serves, and how it is.
+//! Health checks: the liveness and readiness probes, and the Prometheus metrics endpoint.
 
 use std::{sync::Arc, time::Duration};
 
@@ -20,7 +20,7 @@ use crate::{
 /// How long a probe waits for the cluster.
 const PROBE: Duration = Duration::from_millis(1_000);
 
-/// The same below the API's own path, for clients that know no other. The document names each once.
+/// The probes again under `/api/v1`, for clients that know only that prefix. The OpenAPI document lists each probe once.
 pub(crate) fn under_the_api() -> Router<Arc<App>> {
     Router::new()
         .route("/api/v1/livez", get(livez))
@@ -34,19 +34,19 @@ pub(crate) fn is_probe(path: &str) -> bool {
     matches!(path, "/livez" | "/readyz" | "/metrics")
 }
 
-/// Alive
+/// Liveness
 ///
 /// The process is up and its event loop turns.
-#[utoipa::path(get, path = "/livez", tag = "health", operation_id = "check_alive", security(()), responses((status = 200, description = "It is")))]
+#[utoipa::path(get, path = "/livez", tag = "health", operation_id = "check_alive", security(()), responses((status = 200, description = "The process is alive")))]
 pub(crate) async fn livez() -> Response {
     axum::Json(json!({"status": "live"})).into_response()
 }
 
-/// Ready
+/// Readiness
 ///
 /// This node can serve a booking: it knows of nothing that prevents it, and a linearizable read goes through now. Otherwise the
-/// answer is 503, with the cause in `detail`. Either way `problems` names the kinds of problems that the node has.
-#[utoipa::path(get, path = "/readyz", tag = "health", operation_id = "check_ready", security(()), responses((status = 200, description = "It can")))]
+/// status is 503, with the cause in `detail`. Either way `problems` names the kinds of problems that the node has.
+#[utoipa::path(get, path = "/readyz", tag = "health", operation_id = "check_ready", security(()), responses((status = 200, description = "The node is ready")))]
 pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Problem> {
     let replica = app.service.replica();
     let read = match replica.refuses_clients() {
@@ -79,7 +79,7 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
     Err(problem.with("problems", kinds))
 }
 
-/// Refuses a client's request while this node's answers could be wrong. An operator may still ask for this node's own view and data.
+/// Refuses a client's request while this node's responses could be wrong. An operator may still ask for this node's own view and data.
 pub(crate) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
     let Some(kind) = app.service.replica().refuses_clients() else {
         return Ok(());

@@ -1,4 +1,4 @@
-//! The cluster, for operators.
+//! Operators' endpoints for the cluster: status, bootstrap, membership, leadership, snapshots and upgrades.
 
 pub(crate) mod backup;
 pub(crate) mod health;
@@ -20,7 +20,7 @@ use crate::{
     response::Answer,
 };
 
-/// Whom to hand leadership to.
+/// The target of a leadership transfer.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Transfer {
@@ -64,7 +64,7 @@ pub struct FormatBody {
     pub format: u32,
 }
 
-/// A cluster that was made.
+/// A new cluster.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ClusterId {
     /// The cluster's id.
@@ -78,7 +78,7 @@ pub struct SnapshotBody {
     pub index: u64,
 }
 
-/// What was done.
+/// Confirms an operation.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct Confirmation {
     /// Always true.
@@ -103,11 +103,11 @@ pub(super) async fn show(
     Ok((StatusCode::OK, axum::Json(app.service.replica().cluster())).into_response())
 }
 
-/// Make the cluster
+/// Initialize the cluster
 ///
 /// Once, on one node.
 #[utoipa::path(post, path = "/api/v1/cluster/init", tag = "cluster", operation_id = "init_cluster", responses(
-    (status = 200, description = "The cluster is made", body = ClusterId),
+    (status = 200, description = "The cluster is initialized", body = ClusterId),
     (status = 409, description = "`already_initialized`"),
 ))]
 pub(super) async fn init(
@@ -168,12 +168,11 @@ pub(super) async fn add_node(
 }
 
 /// Remove a node
-///
-/// For good: its id is never used again.
+/// Permanently: its id is never used again.
 #[utoipa::path(delete, path = "/api/v1/cluster/nodes/{id}", tag = "cluster",
     params(("id" = u64, Path, description = "Its id")),
     responses(
-        (status = 200, description = "The node is no member any more", body = Confirmation),
+        (status = 200, description = "The node is no longer a member", body = Confirmation),
         (status = 409, description = "`cluster_refused`"),
 ))]
 pub(super) async fn remove_node(

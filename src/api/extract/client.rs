@@ -17,15 +17,15 @@ use crate::{App, problem::Problem};
 /// A DNS name has 253 characters at the most.
 const MAX_HOST_BYTES: usize = 255;
 
-/// The host that a request names, if it could be one.
+/// The `Host` header, if it is well formed.
 pub fn host_of(headers: &HeaderMap) -> Option<&str> {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b".-:[]".contains(&byte);
     let host = headers.get(header::HOST)?.to_str().ok()?;
     (host.len() <= MAX_HOST_BYTES && host.bytes().all(is_plain)).then_some(host)
 }
 
-/// The address by which tries of a client are counted: that of the connection, or, where that is a trusted proxy's, the one whom
-/// the proxy names. Of an IPv6 address only the network, since whoever has one has all of it: 2^64 addresses.
+/// The client's address for rate limiting: that of the connection, or the one that a trusted proxy reports. An IPv6 address is
+/// cut to its /64 network, because one client controls all of it.
 #[derive(Debug, Clone, Copy)]
 pub struct ClientAddress(pub IpAddr);
 
@@ -55,8 +55,8 @@ fn network_of(address: IpAddr) -> IpAddr {
     }
 }
 
-/// The first address on the way back from us that is no trusted proxy's. Each proxy adds whom it was asked by at the end of
-/// `X-Forwarded-For`, so whatever stands before that address could have been made up by whoever has it.
+/// The nearest address that is not a trusted proxy. Each proxy appends its own client to `X-Forwarded-For`, so the entries before
+/// that address could be forged.
 fn behind_proxies(connected: IpAddr, headers: &HeaderMap, trusted: &[Network]) -> IpAddr {
     let mut nearest = connected.to_canonical();
     let lines = headers.get_all("x-forwarded-for").iter().rev();
@@ -76,7 +76,7 @@ fn behind_proxies(connected: IpAddr, headers: &HeaderMap, trusted: &[Network]) -
     nearest
 }
 
-/// What the client calls itself in `User-Agent`, cut to the length that is kept. What cannot be kept is left out.
+/// The `User-Agent`, cut to the length that is stored; `None` if it is not a valid label.
 #[derive(Debug, Clone)]
 pub struct ClientName(pub Option<ClientLabel>);
 
@@ -129,7 +129,7 @@ mod tests {
         assert_eq!(client("10.0.0.1", &["5.6.7.8, unknown"]), "10.0.0.1");
         assert_eq!(client("10.0.0.1", &[]), "10.0.0.1");
         assert_eq!(client("10.0.0.1", &["10.0.0.2"]), "10.0.0.2");
-        // What the client has sent is nobody's text, and hides nothing.
+        // Invalid UTF-8 from the client does not hide the proxy's entry.
         let mut headers = HeaderMap::new();
         let sent = HeaderValue::from_bytes(b"\xff, 5.6.7.8").expect("a header value");
         headers.insert("x-forwarded-for", sent);
@@ -158,7 +158,7 @@ mod tests {
         for good in ["desks.example:8101", "[::1]:80", &"a".repeat(255)] {
             assert_eq!(host(good).as_deref(), Some(good));
         }
-        // What is longer fits no code that is printed.
+        // A longer host would not fit into a QR code.
         for bad in ["a/b", "a b", "<", &"a".repeat(256)] {
             assert_eq!(host(bad), None, "{bad}");
         }

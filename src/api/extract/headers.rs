@@ -1,4 +1,4 @@
-//! What the headers of a request ask for.
+//! Parsing of request headers: the idempotency key, `If-Match` and log indexes.
 
 use axum::http::{HeaderMap, HeaderName, header};
 use mesto_service::IdempotencyKey;
@@ -48,9 +48,6 @@ pub fn log_index(headers: &HeaderMap, name: &str) -> Result<Option<u64>, Problem
 }
 
 /// The version that `If-Match` asks for. `*` asks for none; a tag that is not one of ours matches nothing.
-///
-/// # Errors
-/// Where the header is not an entity tag.
 pub fn if_match(headers: &HeaderMap) -> Result<Option<u32>, Problem> {
     let mut values = headers.get_all(header::IF_MATCH).iter();
     let Some(value) = values.next() else {
@@ -69,7 +66,7 @@ pub fn if_match(headers: &HeaderMap) -> Result<Option<u32>, Problem> {
     if text == "*" {
         return Ok(None);
     }
-    // Ours are strong. A proxy that packs answers makes weak ones of them, of the same version.
+    // Ours are strong. A proxy that compresses responses makes them weak, with the same version.
     let tag = text.strip_prefix("W/").unwrap_or(text);
     let inner = tag
         .strip_prefix('"')

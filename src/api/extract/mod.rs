@@ -1,9 +1,8 @@
-//! What handlers take out of a request, each failure of it a problem.
+//! Request extractors: JSON bodies, queries, path segments and idempotency keys. Each failure is a [`Problem`].
 //!
-//! Bodies are bounded before they are parsed, must say that they are JSON, and take no unknown field. A write takes no
+//! A body is limited in size before it is parsed, must be declared as JSON, and may have no unknown field. A write takes no
 //! query string and may carry an `Idempotency-Key`; a read takes the consistency parameters and its own, and no other.
-//! A body that is asked for twice with the same key is compared in a canonical form, in which the order of members and
-//! white space do not count.
+//! Two bodies under the same key are compared in a canonical form, which ignores white space and the order of members.
 
 mod client;
 mod headers;
@@ -43,18 +42,15 @@ use crate::{
 /// A JSON body of the usual length, and what makes the write safe to retry.
 #[derive(Debug)]
 pub struct Json<T> {
-    /// The body.
     pub value: T,
     /// The client's key, and the fingerprint of the request.
     pub write: Write,
 }
 
-/// A JSON body that only asks: with the consistency parameters of a read, and without a key.
+/// The JSON body of a read: with the consistency parameters of a read, and without a key.
 #[derive(Debug)]
 pub struct Ask<T> {
-    /// The body.
     pub value: T,
-    /// How fresh the answer must be.
     pub consistency: Consistency,
 }
 
@@ -200,7 +196,7 @@ impl FromRequest<Arc<App>> for NoBody {
     }
 }
 
-/// What a write is, apart from its body.
+/// The parts of a write other than its body.
 struct Start {
     context: Context,
     method: String,
@@ -220,7 +216,7 @@ impl Start {
     }
 }
 
-/// What belongs to a request, whatever it asks; the layer around it has put it there.
+/// The request's context, which the middleware has inserted.
 pub fn context_of(extensions: &Extensions) -> Context {
     let context = extensions.get::<Context>().cloned();
     context.unwrap_or_else(|| Context::new("none"))
@@ -255,16 +251,13 @@ async fn json<T: DeserializeOwned>(
     })
 }
 
-/// The id in a path. What is not an id names nothing.
-///
-/// # Errors
-/// `not_found`.
+/// Parses an id in a path. A malformed id is `not_found`.
 pub fn id_in_path<T: std::str::FromStr>(text: &str, what: &str) -> Result<T, Problem> {
     text.parse()
         .map_err(|_| Problem::new(Code::NotFound, format!("there is no such {what}")))
 }
 
-/// One text of the path.
+/// One path parameter.
 #[derive(Debug)]
 pub struct PathText(pub String);
 
@@ -279,7 +272,7 @@ impl FromRequestParts<Arc<App>> for PathText {
     }
 }
 
-/// Two texts of the path, in order.
+/// Two path parameters, in order.
 #[derive(Debug)]
 pub struct PathTexts(pub String, pub String);
 
@@ -294,10 +287,6 @@ impl FromRequestParts<Arc<App>> for PathTexts {
     }
 }
 
-/// Ends a request whose fields were collected.
-///
-/// # Errors
-/// All that was noted.
 pub fn finish<T>(fields: Fields, value: Option<T>) -> Result<T, Problem> {
     fields.finish(value).map_err(Problem::from)
 }

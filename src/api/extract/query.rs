@@ -1,4 +1,4 @@
-//! The queries of reads: the consistency parameters and each call's own, and no other.
+//! Parsing of query strings: the consistency parameters, pagination and each call's own parameters.
 
 use std::{collections::BTreeMap, ops::RangeInclusive, sync::Arc};
 
@@ -19,7 +19,6 @@ use crate::{
 pub struct Query<T> {
     /// The call's own parameters.
     pub value: T,
-    /// How fresh the answer must be.
     pub consistency: Consistency,
 }
 
@@ -28,9 +27,6 @@ pub trait Parameters: Sized {
     /// Their names, and whether each may be repeated.
     const NAMES: &'static [(&'static str, bool)];
     /// Takes them out of what was sent.
-    ///
-    /// # Errors
-    /// Says what is wrong.
     fn take(given: &mut Given) -> Result<Self, Problem>;
 }
 
@@ -41,9 +37,7 @@ pub struct Plain;
 /// A page of a list.
 #[derive(Debug)]
 pub struct PageOf<C> {
-    /// Where it begins.
     pub cursor: Option<C>,
-    /// How many items.
     pub limit: usize,
 }
 
@@ -73,10 +67,6 @@ impl Given {
         self.0.remove(name).unwrap_or_default()
     }
 
-    /// An id.
-    ///
-    /// # Errors
-    /// Where it is not one of this kind.
     pub fn id<T: std::str::FromStr>(&mut self, name: &str) -> Result<Option<T>, Problem> {
         let Some(text) = self.one(name) else {
             return Ok(None);
@@ -85,10 +75,6 @@ impl Given {
         id.map_err(|_| bad_query(name, "it must be an id of this kind"))
     }
 
-    /// A whole number.
-    ///
-    /// # Errors
-    /// Where it is not one, or not within the bounds.
     pub fn number(
         &mut self,
         name: &str,
@@ -114,7 +100,6 @@ impl Given {
     }
 }
 
-/// A parameter that is not what it should be.
 pub fn bad_query(name: &str, why: &str) -> Problem {
     Problem::new(Code::InvalidQuery, format!("{name}: {why}")).with("parameter", name)
 }

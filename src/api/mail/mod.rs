@@ -1,4 +1,4 @@
-//! What users are written about, and letters that are stuck.
+//! Endpoints for notification preferences and for the outbox of failed emails.
 
 pub mod wire;
 
@@ -16,9 +16,9 @@ use crate::{
     response::{Answer, Done},
 };
 
-/// What I am written about
+/// My notification preferences
 #[utoipa::path(get, path = "/api/v1/me/notifications", tag = "me", operation_id = "show_notifications", responses(
-    (status = 200, description = "Which letters, in which language", body = NotificationsBody),
+    (status = 200, description = "Which emails are sent, and in which language", body = NotificationsBody),
 ))]
 pub(super) async fn preferences(
     State(app): State<Arc<App>>,
@@ -29,9 +29,9 @@ pub(super) async fn preferences(
     Ok(Answer::ok(seen, |wanted| NotificationsBody::show(&wanted)))
 }
 
-/// Choose what I am written about
+/// Set my notification preferences
 ///
-/// What is left out is as for people who never chose: written, and in the cluster's language.
+/// A field that is left out gets its default: the email is sent, in the cluster's language.
 #[utoipa::path(put, path = "/api/v1/me/notifications", tag = "me", operation_id = "set_notifications", request_body = NotificationsBody, responses(
     (status = 200, description = "As it is now", body = NotificationsBody),
 ))]
@@ -50,10 +50,10 @@ pub(super) async fn set_preferences(
     Ok(Answer::ok(seen, |wanted| NotificationsBody::show(&wanted)))
 }
 
-/// Letters that are stuck
+/// Failed emails
 ///
-/// How far the mail has worked off the ledger, and a page of the letters that could not be handed over, oldest first: those
-/// that are tried again, and those that were given up. And the webhooks that cannot deliver.
+/// How far the mailer has processed the ledger, and a page of the emails that could not be sent, oldest first: those that will be
+/// retried, and those that were given up. Also lists the failing webhooks.
 #[utoipa::path(get, path = "/api/v1/admin/outbox", tag = "admin", operation_id = "show_outbox",
     params(
         ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
@@ -73,11 +73,11 @@ pub(super) async fn show(
     Ok(Answer::ok(seen, |state| OutboxBody::show(&state)))
 }
 
-/// Try a stuck letter again
+/// Retry a failed email
 ///
-/// At once, and as if for the first time.
+/// Retries at once, and resets the count of attempts.
 #[utoipa::path(post, path = "/api/v1/admin/outbox/{id}/retry", tag = "admin", operation_id = "retry_letter",
-    params(("id" = String, Path, description = "The letter's id")),
+    params(("id" = String, Path, description = "The email's id")),
     responses((status = 204, description = "It will be tried")))]
 pub(super) async fn retry(
     State(app): State<Arc<App>>,
@@ -85,7 +85,7 @@ pub(super) async fn retry(
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<Done, Problem> {
-    let letter = id_in_path(&id, "letter")?;
+    let letter = id_in_path(&id, "email")?;
     let index = app
         .service
         .decide_email(&admin, &request.write, letter, true)
@@ -93,9 +93,9 @@ pub(super) async fn retry(
     Ok(Done { index })
 }
 
-/// Give a stuck letter up
+/// Discard a failed email
 #[utoipa::path(delete, path = "/api/v1/admin/outbox/{id}", tag = "admin", operation_id = "drop_letter",
-    params(("id" = String, Path, description = "The letter's id")),
+    params(("id" = String, Path, description = "The email's id")),
     responses((status = 204, description = "It is gone")))]
 pub(super) async fn drop(
     State(app): State<Arc<App>>,
@@ -103,7 +103,7 @@ pub(super) async fn drop(
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<Done, Problem> {
-    let letter = id_in_path(&id, "letter")?;
+    let letter = id_in_path(&id, "email")?;
     let index = app
         .service
         .decide_email(&admin, &request.write, letter, false)

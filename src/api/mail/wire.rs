@@ -1,4 +1,4 @@
-//! What users are written about, and letters that are stuck, on the wire.
+//! Request and response bodies of notification preferences and the outbox of failed emails.
 
 use mesto_booking::{
     ids::index_of,
@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use crate::{webhooks::wire::WebhookBody, wire::show_utc};
 
-/// Which letters somebody gets, in which language.
+/// Which emails a user gets, and in which language.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NotificationsBody {
@@ -30,16 +30,16 @@ pub struct NotificationsBody {
     /// When a desk was given away because nobody came.
     #[serde(default = "yes")]
     pub no_show: bool,
-    /// When who waited has got a desk.
+    /// When the user got a desk from a waitlist.
     #[serde(default = "yes")]
     pub promoted: bool,
-    /// When a desk is held for somebody who waited.
+    /// When a waitlist holds a desk for the user.
     #[serde(default = "yes")]
     pub held: bool,
-    /// When what was held was not taken in time.
+    /// When a hold was not confirmed in time.
     #[serde(default = "yes")]
     pub hold_expired: bool,
-    /// When who waited has waited in vain.
+    /// When a waitlist entry ended without a desk.
     #[serde(default = "yes")]
     pub wait_ended: bool,
     /// How many minutes before a booking starts to be reminded of it, 5 to 10080; `null` or left out: not at all.
@@ -48,7 +48,7 @@ pub struct NotificationsBody {
     pub reminder_minutes: Option<u16>,
 }
 
-/// A language of letters.
+/// A language of emails.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum LanguageBody {
@@ -58,30 +58,30 @@ pub enum LanguageBody {
     Ru,
 }
 
-/// How the mail stands.
+/// The state of outgoing email and webhooks.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct OutboxBody {
-    /// The log index up to which the ledger has been worked off.
+    /// The log index up to which the ledger has been processed.
     pub worked_off: u64,
-    /// How many letters are tried again.
+    /// How many emails will be retried.
     pub waiting: u16,
-    /// How many letters were given up.
+    /// How many emails were given up.
     pub dead: u16,
     /// A page of both, oldest first.
     pub items: Vec<StuckLetterBody>,
     /// Where the next page begins.
     pub next_cursor: Option<String>,
-    /// Webhooks whose next message could not be delivered, those included that gave up; the same on each page.
+    /// Webhooks whose next message could not be delivered, including those that gave up; the same on each page.
     pub webhooks: Vec<WebhookBody>,
 }
 
-/// A letter that could not be handed over.
+/// An email that could not be sent.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct StuckLetterBody {
     /// Its id.
     #[schema(example = "ltr_0000000002000")]
     pub id: String,
-    /// What it is about: The name of a kind of letter, as in `/me/notifications`.
+    /// The kind of email, as in `/me/notifications`.
     pub topic: Option<&'static str>,
     /// About which booking, where it is about one.
     pub booking: Option<String>,
@@ -102,7 +102,6 @@ fn yes() -> bool {
 }
 
 impl NotificationsBody {
-    /// What was said.
     #[must_use]
     pub fn parse(&self) -> Preferences {
         let wanted = |topic: &Topic| match topic {
@@ -129,7 +128,6 @@ impl NotificationsBody {
         }
     }
 
-    /// As it is shown.
     #[must_use]
     pub fn show(preferences: &Preferences) -> Self {
         let wanted = |topic| !preferences.silent.contains(&topic);
@@ -152,7 +150,6 @@ impl NotificationsBody {
 }
 
 impl OutboxBody {
-    /// As it is shown.
     #[must_use]
     pub fn show(state: &MailState) -> Self {
         Self {

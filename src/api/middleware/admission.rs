@@ -13,7 +13,7 @@ use crate::{
     problem::{Code, Problem},
 };
 
-/// Requests that are worked on at once, and those that wait for an index before that.
+/// Limits the requests in flight, and those that wait for a log index before admission.
 #[derive(Debug)]
 pub(crate) struct Admission {
     turns: Arc<Semaphore>,
@@ -24,8 +24,8 @@ pub(crate) struct Admission {
     pub(crate) streams: ConcurrencyQuota<IpAddr>,
 }
 
-/// Room for requests whose body does not come at once. They have a turn and do nothing with it: if each could, a thousand
-/// half-sent requests would keep everybody else out.
+/// Limits the requests whose body arrives slowly. They hold a permit while idle: without a limit, a thousand half-sent requests
+/// would keep everybody else out.
 #[derive(Debug, Clone)]
 pub(crate) struct SlowBodies(pub(crate) Arc<Semaphore>);
 
@@ -44,14 +44,13 @@ impl Admission {
         }
     }
 
-    /// How many requests are worked on now.
     #[must_use]
     pub(crate) fn in_flight(&self) -> usize {
         self.limit.saturating_sub(self.turns.available_permits())
     }
 }
 
-/// Checks what can be checked before any work is done, and takes a turn.
+/// Checks what can be checked before any work is done, and takes a permit.
 pub(super) async fn admit(
     app: &App,
     head: &Parts,
@@ -73,7 +72,7 @@ pub(super) async fn admit(
     if let Some(wanted) = log_index(&head.headers, "Mesto-Min-Index")? {
         wait_for_index(app, wanted).await?;
     }
-    // What tells whether the node lives must not depend on how busy it is.
+    // Health checks must not depend on how busy the node is.
     if is_probe(uri.path()) {
         return Ok(None);
     }
@@ -82,12 +81,12 @@ pub(super) async fn admit(
     turn.map(Some).map_err(|_| {
         Problem::new(
             Code::Overloaded,
-            "the node works on as many requests as it takes; come back soon",
+            "the node has too many requests in flight; try again soon",
         )
     })
 }
 
-/// Waits until the node has got as far as the client wants. Who waits is not worked on and takes no turn; anyone may
+/// Waits until the node has applied the index that the client asks for. A waiting request takes no permit; anyone may
 /// send the header, so the waits have a bound of their own, and an index that cannot be reached in time is not waited
 /// for.
 async fn wait_for_index(app: &App, wanted: u64) -> Result<(), Problem> {
@@ -101,7 +100,7 @@ async fn wait_for_index(app: &App, wanted: u64) -> Result<(), Problem> {
     let _wait = app.admission.index_waits.try_acquire().map_err(|_| {
         Problem::new(
             Code::Overloaded,
-            "as many requests wait for an index as may; come back soon",
+            "too many requests are waiting for an index; try again soon",
         )
     })?;
     let deadline = Duration::from_millis(app.service.limits().min_index_wait_ms);

@@ -1,4 +1,4 @@
-//! What goes over the line smaller than it is: gzip, for whoever takes it.
+//! gzip compression of responses, and `Accept-Encoding` negotiation.
 
 use std::io::Write;
 
@@ -11,18 +11,17 @@ use flate2::{Compression, write::GzEncoder};
 
 use super::etag;
 
-/// A document that is the same for everyone as long as the node runs: packed once, and sent to nobody twice.
+/// A document that is the same for everyone as long as the node runs: compressed once, and served with an `ETag`.
 pub(crate) struct Document {
     kind: &'static str,
     bytes: Bytes,
-    /// The same for those who take gzip; none where that makes it no smaller.
+    /// `None` if compression makes it no smaller.
     packed: Option<Bytes>,
-    /// A weak one: it stands for the content, packed or not.
+    /// Weak, because it stands for the content whether or not it is compressed.
     tag: HeaderValue,
 }
 
 impl Document {
-    /// A document of this media type.
     pub(crate) fn new(kind: &'static str, bytes: impl Into<Bytes>) -> Self {
         let bytes = bytes.into();
         let hash = blake3::hash(&bytes).to_hex();
@@ -35,7 +34,7 @@ impl Document {
         }
     }
 
-    /// The document, in the shape that the client takes, unless it has it.
+    /// The document in an encoding that the client accepts, or 304 if the client has it.
     pub(crate) fn answer(&self, asked: &HeaderMap) -> Response<Body> {
         let mut response = Response::new(Body::empty());
         let headers = response.headers_mut();
@@ -58,7 +57,7 @@ impl Document {
     }
 }
 
-/// The bytes, packed; none where that makes them no smaller.
+/// Compresses the bytes; `None` if that makes them no smaller.
 pub fn gzip(bytes: &[u8], level: Compression) -> Option<Bytes> {
     let mut packer = GzEncoder::new(Vec::with_capacity(bytes.len() / 4), level);
     packer.write_all(bytes).ok()?;
@@ -66,7 +65,7 @@ pub fn gzip(bytes: &[u8], level: Compression) -> Option<Bytes> {
     (packed.len() < bytes.len()).then(|| packed.into())
 }
 
-/// Whether a client takes gzip: names it, or anything, and does not rule it out.
+/// Whether `Accept-Encoding` names gzip or `*` with a weight above zero.
 pub fn takes_gzip(headers: &HeaderMap) -> bool {
     let lines = headers.get_all(header::ACCEPT_ENCODING).iter();
     let items = lines

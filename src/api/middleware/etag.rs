@@ -1,11 +1,10 @@
-//! Whether a client has already what it asks for: `If-None-Match`, as RFC 9110 has it in section 13.1.2.
+//! `ETag` matching for conditional requests: `If-None-Match` (RFC 9110, section 13.1.2).
 
 use axum::http::{HeaderMap, HeaderValue, header};
 
 /// Whether the client names this entity tag: in a list, in several lines, weakly or not, or as `*`, which is any.
 ///
-/// The comparison is the weak one: `W/"a"` and `"a"` are the same content. What is not a list of tags names none from where it
-/// stops being one.
+/// The comparison is the weak one: `W/"a"` and `"a"` are the same content. A malformed list is read up to the first error.
 #[must_use]
 pub fn is_known(headers: &HeaderMap, tag: &HeaderValue) -> bool {
     let Some((wanted, _)) = next_tag(tag.as_bytes()) else {

@@ -1,4 +1,4 @@
-//! What is counted of the requests, beside what the node registers of its own.
+//! Prometheus metrics of HTTP requests, served together with the node's own.
 
 use std::time::Duration;
 
@@ -19,7 +19,6 @@ const BUCKETS_S: [f64; 13] = [
 
 type Durations = Family<Route, Histogram, fn() -> Histogram>;
 
-/// The metrics of one node.
 #[derive(Debug)]
 pub struct Metrics {
     registry: Registry,
@@ -64,12 +63,12 @@ impl Metrics {
         );
         registry.register(
             "mesto_http_request_duration_seconds",
-            "Time to answer by route",
+            "Response time by route",
             durations.clone(),
         );
         registry.register(
             "mesto_http_requests_in_flight",
-            "Requests that are worked on",
+            "Requests in flight",
             in_flight.clone(),
         );
         registry.register(
@@ -82,11 +81,7 @@ impl Metrics {
             "The last log index that this node has applied",
             applied.clone(),
         );
-        registry.register(
-            "mesto_state",
-            "How much of everything there is",
-            totals.clone(),
-        );
+        registry.register("mesto_state", "Stored records by kind", totals.clone());
         Self {
             registry,
             requests,
@@ -98,7 +93,7 @@ impl Metrics {
         }
     }
 
-    /// Counts an answer.
+    /// Counts a response.
     pub fn observe(&self, method: &Method, route: &str, status: u16, elapsed: Duration) {
         // A method that nobody has heard of must not make a series of its own.
         let known = [

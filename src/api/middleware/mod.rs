@@ -1,9 +1,8 @@
-//! What surrounds every request: identity, admission, time, panics, problems, and the one log line.
+//! The middleware around every request: request id, admission, timeout, panic recovery, error responses and logging.
 //!
-//! The shell is the outermost layer. It bounds how many requests are worked on at once and how long each may take,
-//! gives the request its id, waits for `Mesto-Min-Index`, turns whatever goes wrong inside (a refusal, an answer of the
-//! framework's own, a panic, a time-out) into one shape, and writes one log line. The line names the route and never
-//! the query, a header or a body, so that no token can get into it.
+//! It is the outermost layer. It turns every failure inside it (a refusal, one of the framework's own responses, a panic, a
+//! timeout) into a problem, and writes one log line. The line names the route and never the query, a header or a body, so that
+//! no token can get into it.
 
 pub(crate) mod admission;
 pub mod compression;
@@ -34,9 +33,9 @@ use crate::{
     problem::{Code, Problem},
 };
 
-/// The log index that an answer reflects.
+/// The log index that a response reflects.
 pub const MESTO_INDEX: HeaderName = HeaderName::from_static("mesto-index");
-/// The log index that an answer must reflect at least.
+/// The log index that a response must reflect at least.
 pub const MESTO_MIN_INDEX: HeaderName = HeaderName::from_static("mesto-min-index");
 /// The id that follows a request through logs and forwards.
 pub const X_REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
@@ -44,26 +43,26 @@ pub const X_REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 /// These wait until a snapshot is built. To ask again would not help: that asks for a newer one.
 const SNAPSHOT_PATHS: [&str; 2] = ["/api/v1/cluster/snapshot", "/admin/cluster/snapshot"];
 
-/// The index that an answer reflects, left by a handler for the shell.
+/// The log index that a response reflects. A handler sets this extension for the middleware.
 #[derive(Debug, Clone, Copy)]
 pub struct AnswerIndex(pub u64);
 
-/// Left on an answer that is a finished page, whatever its status: nothing is made of it any more.
+/// Marks a response as a finished page, which the middleware leaves as it is, whatever its status.
 #[derive(Debug, Clone, Copy)]
 pub struct Rendered;
 
-/// Who asked, left by authentication for the log line.
+/// The authenticated user or operator, for the request log.
 #[derive(Debug, Clone, Default)]
 pub struct Principal(Arc<OnceLock<String>>);
 
 impl Principal {
-    /// Notes who asked; the first note stays.
+    /// Records the principal; only the first call counts.
     pub fn note(&self, who: &dyn std::fmt::Display) {
         self.0.get_or_init(|| who.to_string());
     }
 }
 
-/// The layer itself.
+/// The middleware function.
 pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -> Response<Body> {
     // Taken apart, because a body cannot be looked at by two tasks and so must not be borrowed across a wait.
     let (mut head, body) = request.into_parts();
@@ -130,11 +129,13 @@ async fn run(app: &App, request: Request, next: Next) -> Response<Body> {
             )
             .into_response()
         }
-        Err(_) => Problem::new(Code::TimedOut, "the answer was not ready in time").into_response(),
+        Err(_) => {
+            Problem::new(Code::TimedOut, "the response was not ready in time").into_response()
+        }
     }
 }
 
-/// Takes the client's request id where it is of use, and makes one where it is not.
+/// Takes the client's request id if it is valid, and generates one otherwise.
 fn request_id(app: &App, headers: &HeaderMap) -> String {
     headers
         .get(X_REQUEST_ID)
@@ -150,7 +151,7 @@ fn request_id(app: &App, headers: &HeaderMap) -> String {
         )
 }
 
-/// Gives every answer its shape and its headers. A failure becomes a page if there is an `error_page`, and JSON otherwise.
+/// Adds the headers of every response. A failure becomes a page if there is an `error_page`, and JSON otherwise.
 fn finish(
     app: &App,
     response: Response<Body>,
@@ -221,7 +222,7 @@ fn into_problem_where_needed(
     }
 }
 
-/// The problem's own answer, with what the first answer knew: the methods that are allowed and the index.
+/// Copies the `Allow` header and the log index from the handler's response to the error response, and adds the code for the log.
 fn dressed(
     mut answer: Response<Body>,
     problem: &Problem,

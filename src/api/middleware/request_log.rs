@@ -1,6 +1,6 @@
 //! The log line of each request.
 //!
-//! A request has one line: at WARN if the answer is 5xx, else at INFO. Probes come every second and are logged at DEBUG, except
+//! A request has one line: at WARN if the response is 5xx, else at INFO. Probes come every second and are logged at DEBUG, except
 //! for one failing probe a minute.
 
 use std::time::{Duration, Instant};
@@ -15,7 +15,6 @@ const TARGET: &str = "mesto::http::shell";
 /// The least time between two warnings about failing probes.
 const PROBE_WARNING_INTERVAL: Duration = Duration::from_secs(60);
 
-/// The fields of the line.
 pub(crate) struct Line<'a> {
     pub(crate) method: &'a Method,
     pub(crate) route: &'a str,

@@ -1,4 +1,4 @@
-//! How much a space is used.
+//! The endpoint for usage statistics of a space, as JSON or CSV.
 
 use std::sync::Arc;
 
@@ -89,7 +89,7 @@ impl Parameters for Asked {
     }
 }
 
-/// How much a space is used
+/// Usage statistics of a space
 ///
 /// Over whole local months: bookings, cancellations, no-shows, lead times, and occupancy by month, zone, weekday, hour and desk,
 /// of the minutes for which the space is open by its hours and closures of today. With `format=csv` or `Accept: text/csv` one

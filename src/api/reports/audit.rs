@@ -1,4 +1,4 @@
-//! Who did what when, and the proof of it.
+//! Endpoints for the audit log and the verification of its hash chain.
 
 use std::sync::Arc;
 
@@ -20,14 +20,14 @@ use crate::{
 
 /// The audit trail
 ///
-/// Everything that was done, the newest first: who, when, what, by log index. A page may hold fewer than `limit`, even none,
+/// Every change, newest first: the actor, the time, the event and its log index. A page may hold fewer than `limit`, even none,
 /// though more follow: go by `next_cursor`. Nothing is ever removed from it.
 #[utoipa::path(get, path = "/api/v1/admin/audit", tag = "admin", operation_id = "list_audit_trail",
     params(
         ("space" = Option<String>, Query, description = "About this space, by id or slug", min_length = 1),
-        ("actor" = Option<String>, Query, description = "What this user did, by id or e-mail address; or `operator`, `system`", min_length = 1),
+        ("actor" = Option<String>, Query, description = "What this user did, by id or email address; or `operator`, `system`", min_length = 1),
         ("booking" = Option<String>, Query, description = "About this booking, by id", pattern = "^bkg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
-        ("account" = Option<String>, Query, description = "About this account, its bookings or what it waits for, by id or e-mail address", min_length = 1),
+        ("account" = Option<String>, Query, description = "About this account, its bookings or what it waits for, by id or email address", min_length = 1),
         ("kind" = Option<String>, Query, description = "Of this kind"),
         ("from" = Option<u64>, Query, description = "From this log index on", minimum = 0),
         ("to" = Option<u64>, Query, description = "Up to this log index", minimum = 0),
@@ -115,12 +115,12 @@ impl Parameters for From {
     }
 }
 
-/// The proof of the audit trail
+/// Verify the audit trail
 ///
 /// Every record carries the hash of itself and of the hash before it. This node recomputes them from the beginning, at most 5,000
 /// a call: go on with `next_cursor` until `complete`. Then every record is as it was written, none was left out, and the last is
-/// the one that the head names; or `broken` says where not. Keep `records` and `chain` elsewhere: who made the whole ledger anew
-/// cannot have made these.
+/// the one that the head names; or `broken` says where not. Store `records` and `chain` elsewhere: they reveal a ledger that was
+/// rewritten as a whole.
 #[utoipa::path(get, path = "/api/v1/admin/audit/proof", tag = "admin", operation_id = "prove_audit_trail",
     params(("cursor" = Option<String>, Query, description = "`next_cursor` of the call before")),
     responses((status = 200, description = "How far it is proven", body = ProofBody)))]

@@ -76,7 +76,6 @@ pub(crate) async fn change(
     Ok(Answer::ok(seen, |space| SpaceBody::show(&space)).version(|space| space.schedule_revision))
 }
 
-/// The format of a file.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Format {
     Json,
@@ -136,7 +135,7 @@ pub(crate) async fn export(
     })
 }
 
-/// Make a hall
+/// Create a hall
 ///
 /// With its plan, zones and desks: all of it or nothing.
 #[utoipa::path(post, path = "/api/v1/admin/spaces/{slug}/halls", tag = "admin", request_body = FloorDocument,
@@ -166,7 +165,7 @@ pub(crate) async fn create_hall(
 
 /// A hall
 ///
-/// With all its desks, those included that are switched off. Its version, the `ETag`, counts changes of its desks too.
+/// With all its desks, including inactive ones. Its version, the `ETag`, counts changes of its desks too.
 #[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/halls/{hall}", tag = "admin",
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
@@ -189,11 +188,11 @@ pub(crate) async fn show_hall(
     Ok(answer.version(|hall| hall.version))
 }
 
-/// Put a hall
+/// Replace a hall
 ///
-/// With its plan, zones and desks: all of it or nothing. Zones and desks are recognised by their ids, and can be called
-/// otherwise; those without an id are new. A zone that is left out is removed, which only one without desks can be; a desk that
-/// is left out stays as it is, because bookings refer to it: switch it off instead.
+/// With its plan, zones and desks: all of it or nothing. Zones and desks are recognised by their ids, and can be renamed; those
+/// without an id are new. A zone that is left out is removed, which only one without desks can be; a desk that is left out stays
+/// as it is, because bookings refer to it: switch it off instead.
 #[utoipa::path(put, path = "/api/v1/admin/spaces/{slug}/halls/{hall}", tag = "admin", request_body = FloorDocument,
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
@@ -259,9 +258,9 @@ pub(crate) async fn switch_desk(
     Ok(Answer::ok(seen, |desk| DeskBody::show(&desk)).version(|desk| desk.version))
 }
 
-/// Put a space
+/// Create or replace a space
 ///
-/// Makes a space or changes one, with all its halls, zones and desks, recognised by slug, name and label. Putting the
+/// Creates or updates a space, with all its halls, zones and desks, recognised by slug, name and label. Putting the
 /// same document again changes nothing; one that was interrupted is finished by putting it again. An exported file is such a
 /// document; in TOML it is sent as `application/toml`.
 #[utoipa::path(put, path = "/api/v1/admin/spaces/{slug}", tag = "admin", request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))),
@@ -270,7 +269,7 @@ pub(crate) async fn switch_desk(
         (status = 200, description = "The space as it is now", body = SpaceBody),
         (status = 201, description = "The space, which is new", body = SpaceBody),
         (status = 400, description = "`malformed_toml`"),
-        (status = 409, description = "`full`: there are as many halls or desks as there may be"),
+        (status = 409, description = "`full`: the limit of halls or desks is reached"),
         (status = 412, description = "`version_mismatch`: someone else changed it meanwhile"),
 ))]
 pub(crate) async fn put_space(
@@ -296,9 +295,9 @@ pub(crate) async fn put_space(
     })
 }
 
-/// Make a space
+/// Create a space
 ///
-/// As putting one, but refused where the slug is taken: an exported file with another slug makes a twin of its space.
+/// Like `PUT`, but refused if the slug is taken. An exported file with another slug creates a copy of its space.
 #[utoipa::path(post, path = "/api/v1/admin/spaces", tag = "admin", request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))), responses(
     (status = 201, description = "The space", body = SpaceBody),
     (status = 400, description = "`malformed_toml`"),

@@ -24,7 +24,7 @@ use crate::{
     problem::Problem,
 };
 
-/// What is free
+/// Availability
 ///
 /// Desks of a space with a free slot on a local date, and which slots those are. Slots that have started are left out.
 #[utoipa::path(get, path = "/api/v1/spaces/{space}/availability", tag = "spaces", operation_id = "show_availability", security((), ("bearer" = [])),
@@ -36,11 +36,11 @@ use crate::{
         ("hall" = Option<String>, Query, description = "Only this hall, by id or name", min_length = 1),
         ("zone" = Option<String>, Query, description = "Only this zone, by id, name or kind", min_length = 1),
         ("feature" = Option<Vec<String>>, Query, description = "Only desks with this feature; may be repeated"),
-        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the answer that you already have"),
+        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the response that you already have"),
     ),
     responses(
-        (status = 200, description = "What is free", body = AvailabilityBody),
-        (status = 304, description = "It is as it was"),
+        (status = 200, description = "The free desks and slots", body = AvailabilityBody),
+        (status = 304, description = "It has not changed"),
         (status = 404, description = "`not_found`: there is no such space, or it has no such hall or zone"),
 ))]
 pub(crate) async fn show(

@@ -1,4 +1,4 @@
-//! Desks that administrators, or the front desk of the space, take out of service for a while.
+//! Staff endpoints for blocks, which take desks out of service for an interval.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ use crate::{
     params(("slug" = String, Path, description = "The space's slug or id")),
     responses(
         (status = 201, description = "The block", body = BlockMadeBody),
-        (status = 409, description = "`bookings_in_the_way` with `bookings`; `full`: one of the desks has as many blocks as it may have"),
+        (status = 409, description = "`bookings_in_the_way` with `bookings`; `full`: one of the desks has reached its limit of blocks"),
         (status = 422, description = "`in_the_past`: it has ended"),
 ))]
 pub(crate) async fn create(
@@ -46,7 +46,7 @@ pub(crate) async fn create(
 
 /// Blocks of a space
 ///
-/// Oldest first; those included that ended not long ago.
+/// Oldest first; including those that ended recently.
 #[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/blocks", tag = "admin", operation_id = "list_blocks",
     params(
         ("slug" = String, Path, description = "The space's slug or id"),

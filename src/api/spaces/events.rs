@@ -48,7 +48,7 @@ impl Parameters for From {
 #[utoipa::path(get, path = "/api/v1/spaces/{space}/events", tag = "spaces", operation_id = "follow_space", security((), ("bearer" = [])),
     params(
         ("space" = String, Path, description = "Its id or slug"),
-        ("after" = Option<u64>, Query, description = "The log index after which to begin; `Last-Event-ID` goes before it"),
+        ("after" = Option<u64>, Query, description = "The log index after which to begin; `Last-Event-ID` takes precedence"),
         ("Last-Event-ID" = Option<u64>, Header, description = "The id of the last event that was seen"),
     ),
     responses((status = 200, description = "The stream", body = String, content_type = "text/event-stream")))]
@@ -63,7 +63,7 @@ pub(crate) async fn follow(
     let share = app.admission.streams.take(&client).ok_or_else(|| {
         Problem::new(
             Code::Overloaded,
-            "as many streams as may be are open from your address",
+            "too many event streams are open from your address",
         )
     })?;
     let after = log_index(&headers, "Last-Event-ID")?.or(query.value.after);

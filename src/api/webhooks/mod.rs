@@ -1,4 +1,4 @@
-//! Webhooks: programs of others that are told what happens. For administrators.
+//! Administrators' endpoints for webhooks.
 
 pub mod wire;
 
@@ -21,13 +21,13 @@ use crate::{
     wire::ListBody,
 };
 
-/// Make a webhook
+/// Create a webhook
 ///
-/// It is told of what happens from now on: the guide docs/api/webhooks.md tells what is sent, and how to check
-/// the signature. The secret that signs is shown this once; a retry with the same `Idempotency-Key` shows it again.
+/// It receives events from now on. docs/api/webhooks.md describes the messages and how to check the signature. The signing secret
+/// is shown only once; a retry with the same `Idempotency-Key` shows it again.
 #[utoipa::path(post, path = "/api/v1/admin/webhooks", tag = "admin", operation_id = "create_webhook", request_body = NewWebhookBody, responses(
     (status = 201, description = "The webhook with its secret", body = MadeWebhookBody),
-    (status = 409, description = "`full`: there are as many as there may be"),
+    (status = 409, description = "`full`: the limit is reached"),
 ))]
 pub(super) async fn create(
     State(app): State<Arc<App>>,
@@ -47,7 +47,7 @@ pub(super) async fn create(
 
 /// Webhooks
 ///
-/// Oldest first, each with how far it has come and what is wrong with it.
+/// Oldest first, each with its progress and its last error.
 #[utoipa::path(get, path = "/api/v1/admin/webhooks", tag = "admin", operation_id = "list_webhooks",
     params(
         ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
@@ -90,7 +90,7 @@ pub(super) async fn show(
 
 /// Change a webhook
 ///
-/// What is left out stays. Switched on, it goes on where it stopped, at once.
+/// What is left out stays. A webhook that is enabled again resumes at once where it stopped.
 #[utoipa::path(patch, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "change_webhook", request_body = WebhookPatch,
     params(
         ("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
@@ -134,10 +134,10 @@ pub(super) async fn remove(
     Ok(Done { index })
 }
 
-/// Give a webhook a new secret
+/// Rotate a webhook's secret
 ///
-/// It signs at once, and the old one beside it for as long as asked, so that the receiver can change over. It is shown as at
-/// first.
+/// The new secret signs at once. The old one also signs during the overlap, so that the receiver can switch. The secret is shown
+/// only once, as on creation.
 #[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/rotate-secret", tag = "admin", operation_id = "rotate_webhook_secret", request_body = Option<RotateBody>,
     params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
     responses((status = 200, description = "The webhook with its new secret", body = MadeWebhookBody)))]
@@ -157,10 +157,9 @@ pub(super) async fn rotate(
     Ok(answer.version(|body| body.shown.version))
 }
 
-/// Try a webhook
+/// Ping a webhook
 ///
-/// Delivers a message of the kind `ping`, which means nothing, in its turn: behind what waits already. What became of it is
-/// seen at the webhook.
+/// Queues a test message of the kind `ping` behind the pending messages. Read the webhook to see the result.
 #[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/ping", tag = "admin", operation_id = "ping_webhook",
     params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
     responses(
@@ -183,10 +182,10 @@ pub(super) async fn ping(
     }))
 }
 
-/// Go on from a log index
+/// Replay a webhook from a log index
 ///
-/// Back, and what was delivered since is delivered once more, under the same ids; or ahead, and what lies between is passed over:
-/// an index that is not there yet stands for the end.
+/// An earlier index delivers the messages since then again, under the same ids. A later index skips the messages before it. An
+/// index that does not exist yet means the end.
 #[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/replay", tag = "admin", operation_id = "replay_webhook", request_body = ReplayBody,
     params(("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")),
     responses((status = 202, description = "The webhook as it is now", body = WebhookBody)))]
@@ -205,9 +204,9 @@ pub(super) async fn replay(
     Ok(Answer::accepted(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }
 
-/// Deliver one message once more
+/// Replay one message
 ///
-/// Before anything else that waits, under the same id.
+/// Delivers it before the pending messages, under the same id.
 #[utoipa::path(post, path = "/api/v1/admin/webhooks/{id}/messages/{message}/replay", tag = "admin", operation_id = "replay_webhook_message",
     params(
         ("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
@@ -215,7 +214,7 @@ pub(super) async fn replay(
     ),
     responses(
         (status = 202, description = "The webhook as it is now", body = WebhookBody),
-        (status = 409, description = "`full`: as many wait as may"),
+        (status = 409, description = "`full`: too many messages are queued for replay"),
 ))]
 pub(super) async fn replay_message(
     State(app): State<Arc<App>>,

@@ -1,4 +1,4 @@
-//! Webhooks on the wire.
+//! Request and response bodies of webhooks.
 
 use mesto_booking::{
     ids::MessageId,
@@ -99,16 +99,16 @@ pub struct WebhookBody {
     /// Its id.
     #[schema(example = "whk_0000000002000")]
     pub id: String,
-    /// The id of the space of which it is told; `null` for all.
+    /// The id of the space whose events it receives; `null` for all.
     pub space: Option<String>,
     /// Where to.
     pub url: String,
     /// Which events; `null` for all.
     pub events: Option<Vec<&'static str>>,
-    /// `active`; `paused` by an administrator; `disabled` by itself, after too many tries in vain or a `410 Gone`.
+    /// `active`; `paused` by an administrator; `disabled` by itself, after too many failed attempts or a `410 Gone`.
     #[schema(example = "active")]
     pub state: &'static str,
-    /// The log index up to which the ledger has been worked off.
+    /// The log index up to which the ledger has been processed.
     pub worked_off: u64,
     /// The messages that are delivered once more, before anything else.
     pub replaying: Vec<String>,
@@ -116,7 +116,7 @@ pub struct WebhookBody {
     pub delivered: u64,
     /// When the last was.
     pub delivered_at: Option<String>,
-    /// What is wrong; `null` if the last try went well.
+    /// The failure; `null` if the last attempt succeeded.
     pub failing: Option<FailingBody>,
     /// Until when the secret before this one signs too.
     pub old_secret_until: Option<String>,
@@ -129,7 +129,7 @@ pub struct WebhookBody {
     pub version: u32,
 }
 
-/// Tries in vain, one after the other.
+/// Consecutive failed attempts.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct FailingBody {
     /// How many.
@@ -147,10 +147,10 @@ pub struct FailingBody {
     pub status: Option<u16>,
 }
 
-/// A webhook with its secret, which is shown this once.
+/// A webhook with its secret, which is shown only once.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MadeWebhookBody {
-    /// What signs: `whsec_` and 32 bytes in Base64.
+    /// The signing secret: `whsec_` and 32 bytes in Base64.
     #[schema(example = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSwMfKQ9r8GKYo=")]
     pub secret: String,
     /// The webhook.
@@ -159,10 +159,6 @@ pub struct MadeWebhookBody {
 }
 
 impl NewWebhookBody {
-    /// The parsed webhook.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<NewWebhook, Failure> {
         let mut fields = Fields::new();
         let url = address(&mut fields, &self.url);
@@ -176,10 +172,6 @@ impl NewWebhookBody {
 }
 
 impl WebhookPatch {
-    /// The parsed change.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self, expected_version: Option<u32>) -> Result<WebhookChange, Failure> {
         let mut fields = Fields::new();
         let url = match &self.url {
@@ -200,10 +192,6 @@ impl WebhookPatch {
 }
 
 impl ReplayBody {
-    /// From which log index.
-    ///
-    /// # Errors
-    /// Where it is larger than any.
     pub fn parse(&self) -> Result<u64, Failure> {
         if LOG_INDEXES.contains(&self.from_index) {
             return Ok(self.from_index);
@@ -214,10 +202,6 @@ impl ReplayBody {
 }
 
 impl RotateBody {
-    /// For how many hours.
-    ///
-    /// # Errors
-    /// Where that is too long.
     pub fn parse(&self) -> Result<u16, Failure> {
         let hours = self.overlap_hours.unwrap_or(WEBHOOK_OVERLAP_HOURS_DEFAULT);
         let most = MAX_OVERLAP_MS / HOUR_MS;
@@ -230,7 +214,6 @@ impl RotateBody {
 }
 
 impl WebhookBody {
-    /// A webhook.
     #[must_use]
     pub fn show(hook: &Webhook) -> Self {
         Self {
@@ -253,7 +236,6 @@ impl WebhookBody {
 }
 
 impl FailingBody {
-    /// Tries in vain.
     #[must_use]
     pub fn show(failing: &Failing) -> Self {
         let (trouble, status) = match failing.trouble {
@@ -275,7 +257,6 @@ impl FailingBody {
 }
 
 impl MadeWebhookBody {
-    /// A webhook with its secret.
     #[must_use]
     pub fn show(hook: &Webhook, secret: &SigningSecret) -> Self {
         Self {
@@ -285,7 +266,6 @@ impl MadeWebhookBody {
     }
 }
 
-/// The name of a state.
 fn show_state(state: State) -> &'static str {
     match state {
         State::Active => "active",
@@ -294,14 +274,14 @@ fn show_state(state: State) -> &'static str {
     }
 }
 
-/// An address that both we and the client that delivers can read, in the form that it reads.
+/// A URL that both the domain and the HTTP client can parse, in the client's normalized form.
 fn address(fields: &mut Fields, text: &str) -> Option<WebhookUrl> {
     let parsed: Option<WebhookUrl> = fields.parse("/url", text);
     let parsed = parsed?;
     match url::Url::parse(parsed.as_str()) {
         Ok(url) => fields.parse("/url", url.as_str()),
         Err(_) => {
-            fields.refuse("/url", "malformed", "this is no URL");
+            fields.refuse("/url", "malformed", "this is not a URL");
             None
         }
     }

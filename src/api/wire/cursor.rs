@@ -8,7 +8,7 @@ use mesto_booking::{Instant, query::UserCursor};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cursor<T>(pub T);
 
-/// A text that no list gave.
+/// The text is not a cursor of this list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CursorError;
 

@@ -1,8 +1,8 @@
-//! The shapes of requests and answers in JSON, and their way to and from parsed values.
+//! Validation of request fields, and the JSON types that all features share: lists, problems and times.
 //!
-//! Shapes stay here: what the service takes and gives are values of the domain. A request is read twice, first as JSON
-//! of the right types, where unknown fields are refused, then field by field into parsed values; every field that is
-//! not what it should be is named with its JSON pointer.
+//! Wire types stay in this package: the service takes and returns domain values. A request is read twice: first as JSON of the
+//! right types, where unknown fields are refused, then field by field into parsed values. Each invalid field is reported with
+//! its JSON pointer.
 
 mod cursor;
 
@@ -17,17 +17,16 @@ use utoipa::ToSchema;
 
 pub use self::cursor::{Cursor, CursorError};
 
-/// Collects what is wrong with a body, field by field.
+/// Collects the field errors of a request body.
 #[derive(Debug, Default)]
 pub struct Fields {
     errors: Vec<FieldError>,
 }
 
-/// The most errors that one answer lists.
+/// The most errors that one response lists.
 const ERRORS_MAX: usize = 32;
 
 impl Fields {
-    /// Nothing wrong so far.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
@@ -91,10 +90,6 @@ impl Fields {
         None
     }
 
-    /// The value, if nothing was wrong.
-    ///
-    /// # Errors
-    /// All that was noted.
     pub fn finish<T>(self, value: Option<T>) -> Result<T, Failure> {
         match value {
             Some(value) if self.errors.is_empty() => Ok(value),
@@ -104,9 +99,6 @@ impl Fields {
 }
 
 /// Parses RFC 3339 with an offset, whole seconds: when something starts or ends.
-///
-/// # Errors
-/// Says what is wrong, for people.
 pub fn parse_instant(text: &str) -> Result<Instant, &'static str> {
     let timestamp = parse_timestamp(text)?;
     if timestamp.subsec_nanosecond() != 0 {
@@ -117,9 +109,6 @@ pub fn parse_instant(text: &str) -> Result<Instant, &'static str> {
 
 /// Parses RFC 3339 with an offset, to the millisecond: what is compared with other times, like the present moment that a program
 /// sends.
-///
-/// # Errors
-/// Says what is wrong, for people.
 pub fn parse_bound(text: &str) -> Result<Instant, &'static str> {
     instant(parse_timestamp(text)?)
 }
@@ -162,7 +151,7 @@ pub struct ListBody<T> {
     pub next_cursor: Option<String>,
 }
 
-/// A failure, as RFC 9457 has it. Some codes add members of their own.
+/// An error (RFC 9457 problem details). Some codes add members of their own.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ProblemBody {
     /// Where the code is explained.
@@ -170,7 +159,7 @@ pub struct ProblemBody {
     pub r#type: String,
     /// One sentence, the same for every occurrence.
     pub title: String,
-    /// The status of the answer.
+    /// The HTTP status.
     #[schema(minimum = 400, maximum = 599)]
     pub status: u16,
     /// What was wrong this time.
@@ -182,14 +171,14 @@ pub struct ProblemBody {
     pub request_id: String,
     /// Whether the same request may succeed later.
     pub retryable: bool,
-    /// `not_applied`: certainly nothing happened. `unknown`: ask again with the same key.
+    /// `not_applied`: certainly nothing happened. `unknown`: retry with the same `Idempotency-Key`.
     #[schema(example = "not_applied")]
     pub outcome: String,
     /// What is wrong with which field.
     pub errors: Vec<FieldErrorBody>,
 }
 
-/// One field that is not what it should be.
+/// An invalid field.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct FieldErrorBody {
     /// A JSON pointer into the body.
@@ -198,7 +187,7 @@ pub struct FieldErrorBody {
     /// Stable, snake case.
     #[schema(example = "malformed")]
     pub code: String,
-    /// For people.
+    /// A human-readable message.
     pub detail: String,
 }
 

@@ -1,4 +1,4 @@
-//! Accounts and sessions on the wire.
+//! Request and response bodies of accounts and sign-in.
 
 use mesto_booking::{
     accounts::account::{Role, User, UserStatus},
@@ -31,13 +31,13 @@ use crate::{
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewUser {
-    /// An e-mail address; letter case does not count.
+    /// An email address; letter case does not count.
     #[schema(example = "member@example.com", max_length = 254)]
     pub email: String,
     /// 8 to 128 characters.
     #[schema(example = "correct horse battery", min_length = 8, max_length = 128, format = Password)]
     pub password: String,
-    /// What to call the user.
+    /// The user's display name.
     #[serde(default)]
     #[schema(min_length = 1, max_length = 100)]
     pub display_name: Option<String>,
@@ -51,13 +51,13 @@ pub struct NewUser {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Credentials {
-    /// The account's e-mail address.
+    /// The account's email address.
     #[schema(example = "member@example.com")]
     pub email: String,
     /// Its password.
     #[schema(example = "correct horse battery", format = Password)]
     pub password: String,
-    /// A code of the second factor: six digits of the authenticator app, or one to recover with.
+    /// A code of the second factor: six digits of the authenticator app, or a recovery code.
     #[serde(default)]
     #[schema(max_length = 40)]
     pub code: Option<String>,
@@ -75,7 +75,7 @@ pub struct Refresh {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Profile {
-    /// What to call the user; `null` for nothing.
+    /// The user's display name; `null` for nothing.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
     pub display_name: Option<Option<String>>,
@@ -123,15 +123,15 @@ pub struct UserBody {
     /// Its id.
     #[schema(example = "usr_0000000002000")]
     pub id: String,
-    /// Its e-mail address, in lower case.
+    /// Its email address, in lower case.
     pub email: Option<String>,
-    /// What to call the user.
+    /// The user's display name.
     pub display_name: Option<String>,
     /// What the user may do.
     pub role: RoleBody,
     /// The id of the space whose front desk it is, with the role `front_desk`.
     pub space: Option<String>,
-    /// Whether it was shown that the address is the user's.
+    /// Whether the address is verified.
     pub email_verified: bool,
     /// `active`, `disabled` or `erased`.
     pub status: String,
@@ -141,7 +141,7 @@ pub struct UserBody {
     pub version: u32,
 }
 
-/// An open session. The tokens are shown this once.
+/// An open session. The tokens are shown only once.
 #[derive(Serialize, ToSchema)]
 pub struct SessionBody {
     /// For `Authorization: Bearer`.
@@ -162,23 +162,23 @@ pub struct SessionBody {
 pub struct ExportBody {
     /// The account.
     pub user: UserBody,
-    /// When it was shown that the address is the user's.
+    /// When the address was verified.
     pub email_verified_at: Option<String>,
     /// Open sessions.
     pub sessions: Vec<OpenSessionBody>,
-    /// API tokens, without what opens.
+    /// API tokens, without their secrets.
     pub api_tokens: Vec<ApiTokenBody>,
-    /// The second factor, without what proves it.
+    /// The second factor, without its secret.
     pub second_factor: TotpBody,
-    /// Letters with a token that was not used.
+    /// Emails with a token that was not used.
     pub letters: Vec<LetterBody>,
     /// Invitations that the user made, used or was sent.
     pub invites: Vec<InviteBody>,
-    /// Which letters the user wants.
+    /// Which emails the user wants.
     pub notifications: NotificationsBody,
     /// Since when the calendar feed is open; `null` where it is not.
     pub calendar_since: Option<String>,
-    /// What the user waits for.
+    /// The user's waitlist entries.
     pub waitlist: Vec<WaitBody>,
     /// Bookings, newest first.
     pub bookings: Vec<BookingBody>,
@@ -187,10 +187,6 @@ pub struct ExportBody {
 }
 
 impl NewUser {
-    /// The parsed account.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(self) -> Result<NewAccount, Failure> {
         let mut fields = Fields::new();
         let email = fields.text("/email", &self.email);
@@ -211,10 +207,6 @@ impl NewUser {
 }
 
 impl Credentials {
-    /// The parsed credentials.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(self, label: Option<ClientLabel>) -> Result<SignInRequest, Failure> {
         let mut fields = Fields::new();
         let email = fields.text("/email", &self.email);
@@ -231,9 +223,6 @@ impl Credentials {
 
 impl Profile {
     /// The parsed change; nothing where nothing is to be changed.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(self) -> Result<Option<Option<DisplayName>>, Failure> {
         let mut fields = Fields::new();
         let display_name = match self.display_name {
@@ -248,10 +237,6 @@ impl Profile {
 }
 
 impl PasswordChange {
-    /// The current and the new password.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(self) -> Result<(Password, Password), Failure> {
         let mut fields = Fields::new();
         let current = claimed(&mut fields, "/current_password", self.current_password);
@@ -261,10 +246,6 @@ impl PasswordChange {
 }
 
 impl RoleChange {
-    /// The role that is meant.
-    ///
-    /// # Errors
-    /// Where a space is missing, or too many.
     pub fn parse(&self) -> Result<RequestedRole, Failure> {
         let mut fields = Fields::new();
         let role = fields.role(Some(self.role), self.space.as_ref());
@@ -287,11 +268,15 @@ impl Fields {
                 Some(Some(RequestedRole::FrontDesk(space.clone())))
             }
             (Some(RoleBody::FrontDesk), None) => {
-                self.refuse("/space", "missing_field", "a front desk is that of a space");
+                self.refuse(
+                    "/space",
+                    "missing_field",
+                    "the role front_desk needs a space",
+                );
                 None
             }
             (_, Some(_)) => {
-                let why = "only a front desk is that of a space";
+                let why = "only the role front_desk takes a space";
                 self.refuse("/space", "not_taken", why);
                 None
             }
@@ -309,7 +294,6 @@ pub(crate) fn show_role(role: Role) -> (RoleBody, Option<String>) {
 }
 
 impl UserBody {
-    /// An account.
     #[must_use]
     pub fn show(user: &User) -> Self {
         let status = match user.status {
@@ -333,7 +317,6 @@ impl UserBody {
 }
 
 impl SessionBody {
-    /// An open session, with its tokens.
     #[must_use]
     pub fn show(session: &SignedIn) -> Self {
         Self {
@@ -347,7 +330,6 @@ impl SessionBody {
 }
 
 impl ExportBody {
-    /// Everything that is stored about a user.
     #[must_use]
     pub fn show(export: &Export) -> Self {
         Self {

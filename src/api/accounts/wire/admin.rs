@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use super::account::RoleBody;
 use crate::wire::Fields;
 
-/// What is to be changed about an account.
+/// Changes to an account.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct UserChangeRequest {
@@ -19,17 +19,13 @@ pub struct UserChangeRequest {
     #[serde(default)]
     #[schema(example = "nevsky")]
     pub space: Option<String>,
-    /// `active` or `disabled`, which is barred.
+    /// `active` or `disabled`, which suspends the account.
     #[serde(default)]
     #[schema(pattern = "^(active|disabled)$")]
     pub status: Option<String>,
 }
 
 impl UserChangeRequest {
-    /// The parsed change.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be; a change of nothing is one.
     pub fn parse(&self, expected_version: Option<u32>) -> Result<UserChange, Failure> {
         let mut fields = Fields::new();
         if self.role.is_none() && self.status.is_none() {
@@ -54,7 +50,6 @@ impl UserChangeRequest {
     }
 }
 
-/// The kind of role that a text names.
 #[must_use]
 pub fn parse_role(text: &str) -> Option<RoleKind> {
     match serde_json::from_value(text.into()).ok()? {
@@ -64,7 +59,6 @@ pub fn parse_role(text: &str) -> Option<RoleKind> {
     }
 }
 
-/// The status of an account that a text names.
 #[must_use]
 pub fn parse_user_status(text: &str) -> Option<UserStatus> {
     match text {

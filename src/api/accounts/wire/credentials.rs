@@ -1,4 +1,4 @@
-//! Sessions, API tokens, second factors and letters on the wire.
+//! Request and response bodies of sessions, API tokens, second factors and email tokens.
 
 use mesto_booking::{
     accounts::{
@@ -38,7 +38,7 @@ pub struct OpenSessionBody {
     pub rotated_at: String,
     /// When it ends unless refreshed.
     pub expires_at: String,
-    /// What the client called itself at sign-in.
+    /// The `User-Agent` at sign-in.
     pub user_agent: Option<String>,
     /// Whether it is the one in which this was asked.
     pub current: bool,
@@ -48,10 +48,10 @@ pub struct OpenSessionBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewTokenBody {
-    /// What to call it.
+    /// Its name.
     #[schema(example = "nightly report", min_length = 1, max_length = 60)]
     pub name: String,
-    /// What it is good for.
+    /// Its scopes.
     #[schema(min_items = 1)]
     pub scopes: Vec<ScopeBody>,
     /// For how many days, 1 to 366; 90 if left out.
@@ -60,7 +60,7 @@ pub struct NewTokenBody {
     pub expires_in_days: Option<u16>,
 }
 
-/// What an API token is good for.
+/// A scope of an API token.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ScopeBody {
@@ -72,15 +72,15 @@ pub enum ScopeBody {
     Admin,
 }
 
-/// An API token without what opens.
+/// An API token without its secret.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ApiTokenBody {
     /// Its id.
     #[schema(example = "tok_0000000002000")]
     pub id: String,
-    /// What its user calls it.
+    /// Its name.
     pub name: String,
-    /// What it is good for.
+    /// Its scopes.
     pub scopes: Vec<ScopeBody>,
     /// Its last four characters.
     #[schema(example = "x7Qa")]
@@ -91,13 +91,13 @@ pub struct ApiTokenBody {
     pub expires_at: String,
 }
 
-/// A new API token. What opens is shown this once.
+/// A new API token. Its secret is shown only once.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MadeTokenBody {
     /// The token, for `Authorization: Bearer`.
     #[schema(example = "mesto_0000000002000_…")]
     pub token: String,
-    /// All that is kept of it.
+    /// Its stored fields.
     #[serde(flatten)]
     pub shown: ApiTokenBody,
 }
@@ -111,11 +111,11 @@ pub struct TotpBody {
     pub enabled_at: Option<String>,
     /// Whether one was set up and waits for its first code.
     pub pending: bool,
-    /// How many codes to recover with are left.
+    /// How many recovery codes are left.
     pub recovery_codes_left: usize,
 }
 
-/// A second factor that was set up. The secret is shown this once.
+/// A second factor that was set up. The secret is shown only once.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct NewTotpBody {
     /// The secret in base 32, to be typed into an authenticator app.
@@ -135,42 +135,42 @@ pub struct CodeBody {
     pub code: String,
 }
 
-/// Codes to recover with where the phone is lost. They are shown this once.
+/// Recovery codes, for when the phone is lost. They are shown only once.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct RecoveryBody {
     /// Each is good once, instead of a code of the app.
     pub recovery_codes: Vec<String>,
 }
 
-/// Whose password is forgotten.
+/// A request for a password reset.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ForgottenBody {
-    /// The account's e-mail address.
+    /// The account's email address.
     #[schema(example = "member@example.com", max_length = 254)]
     pub email: String,
 }
 
-/// A new password for whoever got a letter.
+/// A new password, with the token from the reset email.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PasswordResetBody {
-    /// The token of the letter.
+    /// The token of the email.
     pub token: String,
     /// 8 to 128 characters.
     #[schema(min_length = 8, max_length = 128, format = Password)]
     pub password: String,
 }
 
-/// What shows that an address is somebody's.
+/// An email verification.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VerificationBody {
-    /// The token of the letter.
+    /// The token of the email.
     pub token: String,
 }
 
-/// A letter is on its way, if there is somebody to write to.
+/// The request was accepted. An email is sent if an account has the address.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AcceptedBody {
     /// Always `accepted`.
@@ -178,7 +178,7 @@ pub struct AcceptedBody {
     pub status: String,
 }
 
-/// A letter with a token that was not used.
+/// An email with a token that was not used.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LetterBody {
     /// `password_reset` or `email_verification`.
@@ -230,10 +230,6 @@ impl From<Scope> for ScopeBody {
 }
 
 impl NewTokenBody {
-    /// The parsed token.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(self) -> Result<NewApiToken, Failure> {
         let mut fields = Fields::new();
         let name = fields.text("/name", &self.name);
@@ -243,7 +239,7 @@ impl NewTokenBody {
             MAX_API_TOKEN_TTL_MS / DAY_MS,
         );
         if self.scopes.is_empty() {
-            fields.refuse("/scopes", "empty", "a token is good for something");
+            fields.refuse("/scopes", "empty", "name at least one scope");
         }
         let scopes = self.scopes.into_iter().map(Scope::from).collect();
         let token = name.zip(days);
@@ -252,7 +248,6 @@ impl NewTokenBody {
 }
 
 impl ApiTokenBody {
-    /// An API token.
     #[must_use]
     pub fn show(token: &ApiToken) -> Self {
         Self {
@@ -267,7 +262,6 @@ impl ApiTokenBody {
 }
 
 impl MadeTokenBody {
-    /// A new API token, with what opens.
     #[must_use]
     pub fn show(token: &ApiToken, secret: &Secret) -> Self {
         Self {
@@ -278,7 +272,6 @@ impl MadeTokenBody {
 }
 
 impl TotpBody {
-    /// A second factor, or that there is none.
     #[must_use]
     pub fn show(factor: Option<&SecondFactor>) -> Self {
         let enabled_at = factor.and_then(|factor| factor.confirmed_at);
@@ -292,7 +285,6 @@ impl TotpBody {
 }
 
 impl NewTotpBody {
-    /// What an authenticator app is told.
     #[must_use]
     pub fn show(factor: &NewFactor) -> Self {
         Self {
@@ -303,7 +295,6 @@ impl NewTotpBody {
 }
 
 impl RecoveryBody {
-    /// Codes to recover with.
     #[must_use]
     pub fn show(codes: &[Secret]) -> Self {
         Self {
@@ -313,10 +304,6 @@ impl RecoveryBody {
 }
 
 impl ForgottenBody {
-    /// The address.
-    ///
-    /// # Errors
-    /// Where it is none.
     pub fn parse(&self) -> Result<Email, Failure> {
         let mut fields = Fields::new();
         let email = fields.text("/email", &self.email);
@@ -325,10 +312,6 @@ impl ForgottenBody {
 }
 
 impl PasswordResetBody {
-    /// The token and the password.
-    ///
-    /// # Errors
-    /// Where the password is too short or too long.
     pub fn parse(self) -> Result<(String, Password), Failure> {
         let mut fields = Fields::new();
         let password = chosen(&mut fields, "/password", self.password);
@@ -337,7 +320,6 @@ impl PasswordResetBody {
 }
 
 impl AcceptedBody {
-    /// The one answer.
     #[must_use]
     pub fn new() -> Self {
         Self {
@@ -353,7 +335,6 @@ impl Default for AcceptedBody {
 }
 
 impl LetterBody {
-    /// A letter.
     #[must_use]
     pub fn show(token: &OneTimeToken) -> Self {
         let purpose = match token.purpose {

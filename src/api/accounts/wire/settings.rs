@@ -1,4 +1,4 @@
-//! Settings of the cluster, and invitations, on the wire.
+//! Request and response bodies of cluster-wide settings and invitations.
 
 use mesto_booking::{
     accounts::invite::{Invite, MAX_INVITE_TTL_MS},
@@ -18,14 +18,14 @@ use utoipa::ToSchema;
 use super::account::{RoleBody, show_role};
 use crate::wire::{Fields, show_utc};
 
-/// What is set for the whole cluster.
+/// Cluster-wide settings.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SettingsBody {
     /// Who may register.
     pub registration: RegistrationBody,
     /// Whether an address must be verified before its user books for themselves.
     pub verify_email: bool,
-    /// The language of letters to those who have chosen none: `en` or `ru`.
+    /// The language of emails to those who have chosen none: `en` or `ru`.
     pub language: LanguageBody,
     /// Counts changes, from 0; also the `ETag`.
     pub version: u32,
@@ -41,7 +41,7 @@ pub struct SettingsPatch {
     /// Whether an address must be verified before its user books for themselves.
     #[serde(default)]
     pub verify_email: Option<bool>,
-    /// The language of letters to those who have chosen none.
+    /// The language of emails to those who have chosen none.
     #[serde(default)]
     pub language: Option<LanguageBody>,
 }
@@ -50,7 +50,7 @@ pub struct SettingsPatch {
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RegistrationBody {
-    /// Everybody, who was invited, or whose address is of one of the domains.
+    /// Everybody, invited people only, or people with an address in one of the domains.
     pub policy: PolicyBody,
     /// With the policy `domains`, and empty or left out with others: 1 to 20.
     #[serde(default)]
@@ -64,9 +64,9 @@ pub struct RegistrationBody {
 pub enum PolicyBody {
     /// Everybody.
     Open,
-    /// Who was invited.
+    /// Invited people only.
     Invitation,
-    /// Whose address is of one of some domains.
+    /// People with an address in one of the listed domains.
     Domains,
 }
 
@@ -125,18 +125,17 @@ pub struct InviteBody {
     pub used_at: Option<String>,
 }
 
-/// A new invitation. Its token is shown this once.
+/// A new invitation. Its token is shown only once.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MadeInviteBody {
     /// For `invite` of `POST /users`.
     pub token: String,
-    /// All that is kept of it.
+    /// Its stored fields.
     #[serde(flatten)]
     pub shown: InviteBody,
 }
 
 impl SettingsBody {
-    /// What is set.
     #[must_use]
     pub fn show(settings: &Settings) -> Self {
         let (policy, domains) = match &settings.registration {
@@ -160,10 +159,6 @@ impl SettingsBody {
 }
 
 impl SettingsPatch {
-    /// The parsed change.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(self, expected_version: Option<u32>) -> Result<SettingsChange, Failure> {
         let mut fields = Fields::new();
         let registration = match self.registration {
@@ -211,10 +206,6 @@ impl RegistrationBody {
 }
 
 impl NewInviteBody {
-    /// The parsed invitation.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(self) -> Result<NewInvite, Failure> {
         let mut fields = Fields::new();
         let role = self.role.unwrap_or(RoleBody::Member);
@@ -234,7 +225,6 @@ impl NewInviteBody {
 }
 
 impl InviteBody {
-    /// An invitation.
     #[must_use]
     pub fn show(invite: &Invite) -> Self {
         let (role, space) = show_role(invite.role);
@@ -253,7 +243,6 @@ impl InviteBody {
 }
 
 impl MadeInviteBody {
-    /// A new invitation, with its token.
     #[must_use]
     pub fn show(invite: &Invite, token: &Secret) -> Self {
         Self {

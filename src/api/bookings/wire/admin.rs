@@ -18,20 +18,19 @@ use utoipa::ToSchema;
 use super::booking::{BookingBody, optional};
 use crate::wire::{Fields, show_instant};
 
-/// A booking, and whose it is.
+/// A booking with its user.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ListedBookingBody {
     /// The booking.
     #[serde(flatten)]
     pub booking: BookingBody,
-    /// The user's e-mail address; `null` once erased.
+    /// The user's email address; `null` once erased.
     pub user_email: Option<String>,
-    /// What the user is called.
+    /// The user's display name.
     pub user_name: Option<String>,
 }
 
 impl ListedBookingBody {
-    /// A booking, and whose it is.
     #[must_use]
     pub fn show(listed: &Listed) -> Self {
         let user = listed.user.as_ref();
@@ -50,10 +49,10 @@ pub struct ClearingRequest {
     /// The space, by id or slug.
     #[schema(example = "nevsky", min_length = 1)]
     pub space: String,
-    /// Those that overlap the time from here,
+    /// The start of the interval. Bookings that overlap it are cancelled.
     #[schema(format = DateTime)]
     pub starts_at: String,
-    /// to here, at most 400 days.
+    /// The end of the interval, at most 400 days after its start.
     #[schema(format = DateTime)]
     pub ends_at: String,
     /// Only in this hall, by id.
@@ -66,29 +65,25 @@ pub struct ClearingRequest {
     #[serde(default)]
     #[schema(max_items = 64)]
     pub desks: Vec<String>,
-    /// What those are told who lose a booking.
+    /// A message to the users whose bookings are cancelled.
     #[serde(default)]
     #[schema(min_length = 1, max_length = 280)]
     pub notice: Option<String>,
 }
 
-/// What became of bookings that were to be cancelled.
+/// The result of a bulk cancel.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ClearedBody {
-    /// How many were.
+    /// How many bookings were cancelled.
     pub cancelled: u32,
     /// Whether there may be more.
     pub more: bool,
-    /// The `starts_at` to ask again with, where there may be more.
+    /// The `starts_at` for the next request, if there may be more.
     #[schema(format = DateTime)]
     pub resume_at: Option<String>,
 }
 
 impl ClearingRequest {
-    /// The parsed request.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<NewBulkCancel, Failure> {
         let mut fields = Fields::new();
         if self.desks.len() > MAX_BULK_CANCEL_DESKS {
@@ -134,7 +129,6 @@ impl ClearingRequest {
 }
 
 impl ClearedBody {
-    /// What became of it.
     #[must_use]
     pub fn show(cleared: &BulkCancelled) -> Self {
         let resume_at = cleared.resume_at;
@@ -146,7 +140,7 @@ impl ClearedBody {
     }
 }
 
-/// Bookings to bring in, all of one space.
+/// Bookings to import, all of one space.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ImportRequest {
@@ -158,11 +152,11 @@ pub struct ImportRequest {
     pub bookings: Vec<ImportItem>,
 }
 
-/// A booking to bring in.
+/// A booking to import.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ImportItem {
-    /// For whom: an id or an e-mail address.
+    /// For whom: an id or an email address.
     #[schema(min_length = 1)]
     pub user: String,
     /// The desk's id.
@@ -177,7 +171,7 @@ pub struct ImportItem {
     pub ends_at: Option<String>,
 }
 
-/// What became of an import.
+/// The result of an import.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ImportBody {
     /// How many were booked.
@@ -199,10 +193,6 @@ pub struct RefusedRow {
 }
 
 impl ImportRequest {
-    /// The parsed rows.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<Vec<ImportLine>, Failure> {
         let mut fields = Fields::new();
         if !(1..=MAX_IMPORT_ROWS).contains(&self.bookings.len()) {
@@ -232,7 +222,6 @@ impl ImportRequest {
 }
 
 impl ImportBody {
-    /// What became of an import.
     #[must_use]
     pub fn show(imported: &Imported) -> Self {
         let rows = imported.first_refusals.iter();

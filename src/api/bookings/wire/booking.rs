@@ -31,7 +31,7 @@ pub struct BookingRequest {
     #[serde(default)]
     #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
     pub ends_at: Option<String>,
-    /// For whom, by id or e-mail address; oneself if left out. Administrators book for everybody, the front desk of a space there.
+    /// For whom, by id or email address; oneself if left out. Administrators book for everybody, the front desk of a space there.
     #[serde(default)]
     #[schema(
         example = "member@example.com",
@@ -70,7 +70,7 @@ pub struct BookingBody {
     pub hall: String,
     /// The desk's id.
     pub desk: String,
-    /// What stands on the desk.
+    /// The desk's label.
     #[schema(example = "A-12")]
     pub desk_label: String,
     /// The user's id.
@@ -104,11 +104,11 @@ pub struct BookingBody {
     pub index: u64,
     /// The id of the desk's zone when the booking was placed, if it had one.
     pub zone: Option<String>,
-    /// What an administrator said when it was cancelled with others, if anything.
+    /// The notice of the bulk cancel that cancelled it, if any.
     pub notice: Option<String>,
-    /// From when until when its user checks in; null where that is not asked.
+    /// The check-in window; `null` if no check-in is required.
     pub check_in: Option<CheckInWindowBody>,
-    /// When its user came, if that was said.
+    /// When its user checked in.
     #[schema(format = DateTime)]
     pub checked_in_at: Option<String>,
     /// Whether its user did not come in time, so that the desk is free again; such a booking is `past`.
@@ -116,21 +116,21 @@ pub struct BookingBody {
     /// When the desk was taken away because nobody came.
     #[schema(format = DateTime)]
     pub released_at: Option<String>,
-    /// What it is held for, if it has to be confirmed yet.
+    /// The hold, if the booking still has to be confirmed.
     pub hold: Option<HoldBody>,
 }
 
-/// A booking that is held for somebody who waited for it: confirm it by the entry of the waiting list.
+/// A booking that a waitlist offers. Confirm it through the waitlist entry.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct HoldBody {
-    /// The entry of the waiting list.
+    /// The waitlist entry.
     pub wait: String,
     /// Until when it has to be confirmed; then it is cancelled.
     #[schema(format = DateTime)]
     pub expires_at: String,
 }
 
-/// When one checks in to a booking.
+/// The check-in window of a booking.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct CheckInWindowBody {
     /// From when on.
@@ -143,9 +143,6 @@ pub struct CheckInWindowBody {
 
 impl BookingRequest {
     /// Takes the address out of `user`, if it is one and not an id.
-    ///
-    /// # Errors
-    /// Where it is neither.
     pub fn take_address(&mut self) -> Result<Option<Email>, Failure> {
         let Some(text) = self.user.take_if(|user| user.contains('@')) else {
             return Ok(None);
@@ -155,10 +152,6 @@ impl BookingRequest {
         fields.finish(address).map(Some)
     }
 
-    /// The parsed booking.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<NewBooking, Failure> {
         let mut fields = Fields::new();
         let desk = fields.parse("/desk", &self.desk);
@@ -178,10 +171,6 @@ impl BookingRequest {
 }
 
 impl BookingChange {
-    /// The parsed change.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be; a change of nothing is one.
     pub fn parse(
         &self,
         booking: BookingId,
@@ -211,7 +200,6 @@ impl BookingChange {
 }
 
 impl BookingBody {
-    /// A booking.
     #[must_use]
     pub fn show(shown: &ShownBooking) -> Self {
         let (booking, zone) = (&shown.details.booking, &shown.details.time_zone);
@@ -250,7 +238,6 @@ impl BookingBody {
     }
 }
 
-/// How a status is written.
 #[must_use]
 pub fn status_text(status: BookingStatus) -> &'static str {
     match status {
@@ -260,7 +247,6 @@ pub fn status_text(status: BookingStatus) -> &'static str {
     }
 }
 
-/// The status that a text names.
 #[must_use]
 pub fn parse_status(text: &str) -> Option<BookingStatus> {
     [

@@ -1,4 +1,4 @@
-//! Checking in on the wire.
+//! Request and response bodies of check-in, and QR codes as SVG.
 
 use std::fmt::Write as _;
 
@@ -13,7 +13,7 @@ use crate::wire::Fields;
 /// How many modules of white a QR code has around it, by its standard.
 const QUIET_ZONE: i32 = 4;
 
-/// What stands on a desk.
+/// A check-in by a desk's code.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DeskCheckInRequest {
@@ -27,7 +27,7 @@ pub struct DeskCheckInRequest {
 pub struct DeskCodeBody {
     /// The desk's id.
     pub desk: String,
-    /// What stands on the desk.
+    /// The desk's label.
     pub desk_label: String,
     /// The code.
     pub code: String,
@@ -36,10 +36,6 @@ pub struct DeskCodeBody {
 }
 
 impl DeskCheckInRequest {
-    /// The parsed code.
-    ///
-    /// # Errors
-    /// It is no code.
     pub fn parse(&self) -> Result<DeskCode, Failure> {
         let mut fields = Fields::new();
         let code = fields.parse("/code", &self.code);
@@ -48,7 +44,6 @@ impl DeskCheckInRequest {
 }
 
 impl DeskCodeBody {
-    /// The code of a desk.
     #[must_use]
     pub fn show(desk: &Desk, code: DeskCode) -> Self {
         Self {

@@ -1,4 +1,4 @@
-//! Dry runs on the wire.
+//! Request and response bodies of the dry run of a booking.
 
 use mesto_booking::{
     Interval, Refusal,
@@ -20,7 +20,7 @@ use crate::{
     wire::{Fields, show_instant},
 };
 
-/// Intervals to be judged.
+/// Intervals to check against the booking rules.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CheckRequest {
@@ -39,12 +39,12 @@ pub struct CheckRequest {
     #[serde(default)]
     #[schema(pattern = "^usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub user: Option<String>,
-    /// At most 50; each is judged for itself.
+    /// At most 50; each is checked independently.
     #[schema(min_items = 1, max_items = 50)]
     pub intervals: Vec<IntervalRequest>,
 }
 
-/// An interval to be judged.
+/// An interval to check.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct IntervalRequest {
@@ -57,7 +57,7 @@ pub struct IntervalRequest {
     pub ends_at: Option<String>,
 }
 
-/// What the rules say.
+/// The result of a dry run.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct CheckBody {
     /// The desk's id.
@@ -68,7 +68,7 @@ pub struct CheckBody {
     pub intervals: Vec<CheckedBody>,
 }
 
-/// What the rules say of an interval.
+/// The result for one interval.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct CheckedBody {
     /// From when.
@@ -77,7 +77,7 @@ pub struct CheckedBody {
     /// Until when.
     #[schema(format = DateTime)]
     pub ends_at: String,
-    /// Whether all rules are kept.
+    /// Whether all rules pass.
     pub allowed: bool,
     /// The code that it would be refused with: that of the first rule that is broken.
     #[schema(example = "slot_taken")]
@@ -86,7 +86,7 @@ pub struct CheckedBody {
     pub rules: Vec<RuleBody>,
 }
 
-/// What a rule says of an interval.
+/// The result of one rule for one interval.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct RuleBody {
     /// Its name.
@@ -100,16 +100,12 @@ pub struct RuleBody {
     pub code: Option<String>,
     /// Why, where it fails.
     pub detail: Option<String>,
-    /// What the problem would say in members of its own.
+    /// The extra members that the problem would have.
     #[schema(value_type = Object)]
     pub members: Map<String, Value>,
 }
 
 impl CheckRequest {
-    /// The parsed question.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<DryRunQuery, Failure> {
         let mut fields = Fields::new();
         let desk: Option<Option<DeskId>> = match &self.desk {
@@ -158,7 +154,6 @@ impl CheckRequest {
 }
 
 impl CheckBody {
-    /// What the rules say.
     #[must_use]
     pub fn show(checked: &DryRunResult) -> Self {
         let zone = &checked.time_zone;

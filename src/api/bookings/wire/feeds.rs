@@ -1,4 +1,4 @@
-//! Calendar feeds on the wire.
+//! The response body of a new calendar feed.
 
 use mesto_service::bookings::feeds::OpenFeed;
 use serde::Serialize;
@@ -19,7 +19,6 @@ pub struct FeedBody {
 }
 
 impl FeedBody {
-    /// The feed as it is shown to who opened it.
     #[must_use]
     pub fn show(feed: &OpenFeed) -> Self {
         let token = feed.token.reveal();

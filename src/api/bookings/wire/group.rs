@@ -1,4 +1,4 @@
-//! Groups on the wire.
+//! Request and response bodies of group bookings.
 
 use mesto_booking::bookings::group_and_series::MAX_SEATS;
 use mesto_service::{
@@ -61,10 +61,6 @@ pub struct GroupBody {
 }
 
 impl GroupRequest {
-    /// The parsed group.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<NewGroup, Failure> {
         let mut fields = Fields::new();
         let starts_at = fields.instant("/starts_at", &self.starts_at);
@@ -98,7 +94,6 @@ impl GroupRequest {
 }
 
 impl GroupBody {
-    /// A group.
     #[must_use]
     pub fn show(shown: &ShownGroup) -> Self {
         let group = &shown.group;

@@ -1,4 +1,4 @@
-//! Series on the wire.
+//! Request and response bodies of recurring bookings (series).
 
 use std::collections::BTreeSet;
 
@@ -25,7 +25,7 @@ use crate::wire::{Fields, show_instant};
 
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
-/// A desk to be booked again and again, every time or none. When it repeats is said by `every` and `until`, or by `rrule`.
+/// A recurring booking: all occurrences, or none. The recurrence is given by `every` and `until`, or by `rrule`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SeriesRequest {
@@ -35,10 +35,10 @@ pub struct SeriesRequest {
         pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
     )]
     pub desk: String,
-    /// When the first time starts. What the clock on the space's wall shows then holds of all of them.
+    /// When the first occurrence starts. All occurrences start at the same local time.
     #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
     pub starts_at: String,
-    /// When that ends. One slot if left out. All of them end when the clock on the wall shows that.
+    /// When that ends. One slot if left out. All occurrences end at the same local time.
     #[serde(default)]
     #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
     pub ends_at: Option<String>,
@@ -109,10 +109,6 @@ pub struct SeriesBody {
 }
 
 impl SeriesRequest {
-    /// The parsed series.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<NewSeries, Failure> {
         let mut fields = Fields::new();
         let desk = fields.parse("/desk", &self.desk);
@@ -153,7 +149,7 @@ impl SeriesRequest {
             ("/until", self.until.is_some()),
         ] {
             if is_there {
-                fields.refuse(name, "mismatch", "a rule says that");
+                fields.refuse(name, "mismatch", "rrule replaces this field");
             }
         }
         let parsed = rule.parse::<Pattern>();
@@ -232,10 +228,6 @@ fn weekdays(fields: &mut Fields, names: &[String]) -> Option<Weekdays> {
 }
 
 impl SeriesCancelRequest {
-    /// From when on.
-    ///
-    /// # Errors
-    /// It is no time.
     pub fn parse(&self) -> Result<Option<Instant>, Failure> {
         let mut fields = Fields::new();
         let from = optional(self.from.as_deref(), |text| fields.bound("/from", text));
@@ -244,7 +236,6 @@ impl SeriesCancelRequest {
 }
 
 impl SeriesBody {
-    /// A series.
     #[must_use]
     pub fn show(shown: &ShownSeries) -> Self {
         let series = &shown.series;

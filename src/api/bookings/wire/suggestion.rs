@@ -1,4 +1,4 @@
-//! Suggestions on the wire.
+//! Request and response bodies of desk suggestions.
 
 use std::collections::BTreeSet;
 
@@ -78,13 +78,13 @@ pub struct SuggestionBody {
 pub struct SuggestedDeskBody {
     /// Its id.
     pub desk: String,
-    /// What stands on it.
+    /// Its label.
     pub label: String,
     /// The hall's id.
     pub hall: String,
     /// The zone's id, if it has one.
     pub zone: Option<String>,
-    /// What it has.
+    /// Its amenities.
     pub features: Vec<String>,
     /// Plan units from the left.
     pub x: u16,
@@ -93,10 +93,6 @@ pub struct SuggestedDeskBody {
 }
 
 impl SuggestRequest {
-    /// The parsed question.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<SuggestionQuery, Failure> {
         let mut fields = Fields::new();
         let starts_at = fields.instant("/starts_at", &self.starts_at);
@@ -130,7 +126,6 @@ impl SuggestRequest {
 }
 
 impl SuggestBody {
-    /// What is suggested.
     #[must_use]
     pub fn show(suggested: &Suggested) -> Self {
         let zone = &suggested.space.details.time_zone;

@@ -1,4 +1,4 @@
-//! Waiting lists on the wire.
+//! Request and response bodies of waitlist entries.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 
 use crate::wire::{Fields, show_instant};
 
-/// What somebody wants to wait for. Exactly one of `desk`, `zone` and `hall` says where.
+/// A new waitlist entry. Exactly one of `desk`, `zone` and `hall` says where.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WaitRequest {
@@ -52,7 +52,7 @@ pub struct WaitRequest {
     pub user: Option<String>,
 }
 
-/// An entry of a waiting list.
+/// A waitlist entry.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct WaitBody {
     /// Its id.
@@ -68,7 +68,7 @@ pub struct WaitBody {
     pub zone: Option<String>,
     /// The desk's id, if only one would do.
     pub desk: Option<String>,
-    /// What a desk must have.
+    /// The amenities that a desk must have.
     pub features: Vec<String>,
     /// From when, in the space's local time.
     #[schema(format = DateTime)]
@@ -96,10 +96,6 @@ pub struct WaitBody {
 }
 
 impl WaitRequest {
-    /// What is wanted.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<NewWait, Failure> {
         let mut fields = Fields::new();
         let wanted = self.wish(&mut fields);
@@ -146,7 +142,6 @@ impl WaitRequest {
 }
 
 impl WaitBody {
-    /// An entry.
     #[must_use]
     pub fn show(waiting: &Waiting) -> Self {
         let Waiting {

@@ -1,4 +1,4 @@
-//! Bodies: how much of them is read, how long, and what is said of JSON that is not as it should be.
+//! Reading of request bodies within size and time limits, and JSON errors with their pointers.
 
 use std::{pin::pin, time::Duration};
 
@@ -18,7 +18,7 @@ use crate::{
     strict_json::Strict,
 };
 
-/// What has been parsed into a type already, so that this cannot fail; maps are sorted by key.
+/// The body with maps sorted by key. It has been parsed into a type already, so this cannot fail.
 pub(super) fn canonical(body: &[u8]) -> Result<String, Problem> {
     let value: Value = serde_json::from_slice(body).map_err(|error| malformed(&error))?;
     Ok(value.to_string())
@@ -43,7 +43,7 @@ pub(super) fn is_json(headers: &HeaderMap) -> bool {
     is_of_kind(headers, "application/json")
 }
 
-/// Whether a body is said to be of a kind, whatever parameters follow.
+/// Whether `Content-Type` is this media type, ignoring its parameters.
 pub fn is_of_kind(headers: &HeaderMap, wanted: &str) -> bool {
     let kind = headers
         .get(header::CONTENT_TYPE)
@@ -54,9 +54,6 @@ pub fn is_of_kind(headers: &HeaderMap, wanted: &str) -> bool {
 }
 
 /// A whole body, bounded in bytes and time.
-///
-/// # Errors
-/// Says which bound it broke.
 pub async fn read(request: Request, limits: &Limits, max_bytes: usize) -> Result<Bytes, Problem> {
     let too_long = || {
         Problem::new(
@@ -87,7 +84,7 @@ pub async fn read(request: Request, limits: &Limits, max_bytes: usize) -> Result
                 Some(slow) => Some(slow.0.try_acquire().map_err(|_| {
                     Problem::new(
                         Code::Overloaded,
-                        "too many bodies are awaited; send it at once",
+                        "too many request bodies are arriving slowly; send the body at once",
                     )
                 })?),
                 None => None,
@@ -115,12 +112,12 @@ pub async fn read(request: Request, limits: &Limits, max_bytes: usize) -> Result
     }
 }
 
-/// Reads what nobody wants, for a while. Many programs look for an answer only once they have sent everything, and would find the
+/// Drains a refused body, for a while. Many clients read the response only once they have sent everything, and would find the
 /// connection closed instead.
 async fn discard(body: Body) {
     let mut body = Limited::new(body, DISCARDED_BYTES);
     let whole = async { while let Some(Ok(_)) = body.frame().await {} };
-    // Whoever sends more, or slowly, is hung up on.
+    // A client that sends more, or slowly, is disconnected.
     let _ = tokio::time::timeout(Duration::from_millis(DISCARDING_MS), whole).await;
 }
 
@@ -213,7 +210,7 @@ fn escape(name: &str) -> String {
     name.replace('~', "~0").replace('/', "~1")
 }
 
-/// A name that a client made up, no longer than is useful in an answer.
+/// A name that a client made up, no longer than is useful in a response.
 pub(super) fn bounded(name: &str) -> std::borrow::Cow<'_, str> {
     match name.char_indices().nth(64) {
         Some((end, _)) => format!("{}…", &name[..end]).into(),

@@ -1,4 +1,4 @@
-//! Bodies of another shape, and of the right one.
+//! Tests of strict JSON parsing.
 
 use std::collections::BTreeMap;
 

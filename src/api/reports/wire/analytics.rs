@@ -12,7 +12,7 @@ use crate::spaces::wire::SpaceSummary;
 
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
-/// The use of a space, or of a part of it. Shares are in thousandths, `null` where there is nothing to have a share of.
+/// The use of a space, or of a part of it. Shares are in thousandths, `null` if the total is zero.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AnalyticsBody {
     /// The space.
@@ -41,18 +41,18 @@ pub struct AnalyticsBody {
     pub desks_left_out: usize,
 }
 
-/// What was booked, of what could have been.
+/// Booked time compared with bookable time.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct UseBody {
     /// Bookings that were not cancelled.
     pub bookings: u32,
-    /// Bookings that were.
+    /// Bookings that were cancelled.
     pub cancelled: u32,
     /// Bookings to which nobody came.
     pub no_shows: u32,
-    /// Minutes for which desks were held.
+    /// Minutes for which desks were booked.
     pub minutes: u64,
-    /// Minutes for which they could have been.
+    /// Minutes for which desks could have been booked.
     pub open_minutes: u64,
     /// The share of these minutes.
     pub occupancy_permille: Option<u64>,
@@ -97,9 +97,9 @@ pub struct WeekdayUseBody {
     /// `mon` to `sun`.
     #[schema(example = "mon")]
     pub weekday: &'static str,
-    /// Minutes for which desks were held.
+    /// Minutes for which desks were booked.
     pub minutes: u64,
-    /// Minutes for which they could have been.
+    /// Minutes for which desks could have been booked.
     pub open_minutes: u64,
     /// The share.
     pub occupancy_permille: Option<u64>,
@@ -110,9 +110,9 @@ pub struct WeekdayUseBody {
 pub struct HourUseBody {
     /// The hour, from 0 to 23.
     pub hour: usize,
-    /// Minutes for which desks were held.
+    /// Minutes for which desks were booked.
     pub minutes: u64,
-    /// Minutes for which they could have been.
+    /// Minutes for which desks could have been booked.
     pub open_minutes: u64,
     /// The share.
     pub occupancy_permille: Option<u64>,
@@ -121,7 +121,7 @@ pub struct HourUseBody {
 /// Bookings by lead time.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LeadTimeBody {
-    /// At least so many hours before the start; `null` for what was brought in after it.
+    /// At least so many hours before the start; `null` for bookings that were imported after it.
     pub from_hours: Option<u64>,
     /// Less than so many hours before the start; `null` for any number more.
     pub under_hours: Option<u64>,
@@ -134,7 +134,7 @@ pub struct LeadTimeBody {
 pub struct DeskUseBody {
     /// The desk's id.
     pub desk: String,
-    /// What stands on it.
+    /// Its label.
     pub label: String,
     /// The hall's id.
     pub hall: String,
@@ -148,7 +148,6 @@ pub struct DeskUseBody {
 }
 
 impl AnalyticsBody {
-    /// The use of a space.
     #[must_use]
     pub fn show(analytics: &Analytics) -> Self {
         let shown = analytics.desks.len().min(ANALYTICS_DESKS_MAX);

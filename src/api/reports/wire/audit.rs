@@ -1,4 +1,4 @@
-//! The ledger on the wire.
+//! Response bodies and cursors of the audit log.
 
 use std::{fmt, str::FromStr};
 
@@ -21,7 +21,7 @@ use crate::wire::{Cursor, CursorError, show_utc};
 /// Something that was done.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AuditRecordBody {
-    /// The log index that brought it about.
+    /// The log index that caused it.
     pub index: u64,
     /// Its place among the records of that index.
     pub ordinal: u16,
@@ -33,7 +33,7 @@ pub struct AuditRecordBody {
     pub actor: &'static str,
     /// The user's id, where it was one.
     pub user: Option<String>,
-    /// The user's e-mail address now; `null` once erased.
+    /// The user's email address now; `null` once erased.
     pub user_email: Option<String>,
     /// The space's id, where it was about one.
     pub space: Option<String>,
@@ -65,7 +65,7 @@ pub struct ProofBody {
     pub chain: String,
     /// What is wrong, where something is.
     pub broken: Option<BreakBody>,
-    /// Where the ledger ends by its own word.
+    /// The end of the ledger, as its head records it.
     pub head: ChainHeadBody,
     /// Where to go on; `null` at the end, and where the chain is broken.
     pub next_cursor: Option<String>,
@@ -155,7 +155,6 @@ fn parse_chain(text: &str) -> Option<ChainHash> {
 }
 
 impl AuditRecordBody {
-    /// A record.
     #[must_use]
     pub fn show(shown: &ShownRecord) -> Self {
         let event = &shown.record.event;

@@ -7,17 +7,11 @@ use super::analytics::{DeskUseBody, UseBody, ZoneUseBody, hours, lead_times, wee
 /// A table of the numbers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Table {
-    /// By desk.
     Desks,
-    /// By zone.
     Zones,
-    /// By month.
     Months,
-    /// By weekday.
     Weekdays,
-    /// By hour.
     Hours,
-    /// By lead time.
     LeadTimes,
 }
 
@@ -31,7 +25,6 @@ impl Table {
         (Self::LeadTimes, "lead_times"),
     ];
 
-    /// The table of this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         let mut all = Self::ALL.iter();
@@ -39,7 +32,6 @@ impl Table {
             .map(|(table, _)| *table)
     }
 
-    /// Its name.
     #[must_use]
     pub fn name(self) -> &'static str {
         Self::ALL
@@ -146,7 +138,7 @@ impl Csv {
         self.text.push_str(field);
     }
 
-    /// A text that somebody chose. One that a spreadsheet would take for a formula begins with an apostrophe.
+    /// Writes user-supplied text. Text that a spreadsheet would read as a formula gets a leading apostrophe (CSV injection).
     fn text(&mut self, text: &str) {
         let formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
         let guarded = if formula {

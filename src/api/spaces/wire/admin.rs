@@ -10,7 +10,7 @@ use crate::wire::show_instant;
 /// A space in an administrator's list.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AdminSpaceBody {
-    /// What every list says about it.
+    /// The summary of the space.
     #[serde(flatten)]
     pub summary: SpaceSummary,
     /// Raised by each change of its hours and rules, and of its zones'.
@@ -20,12 +20,11 @@ pub struct AdminSpaceBody {
     pub created_at: String,
     /// How many halls it has.
     pub halls: usize,
-    /// How many desks, those included that are switched off.
+    /// How many desks it has, including inactive ones.
     pub desks: usize,
 }
 
 impl AdminSpaceBody {
-    /// A space with how much is in it.
     #[must_use]
     pub fn show(counts: &SpaceCounts) -> Self {
         let space = &counts.space;
@@ -43,6 +42,6 @@ impl AdminSpaceBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DeskSwitch {
-    /// From now on.
+    /// The new value.
     pub active: bool,
 }

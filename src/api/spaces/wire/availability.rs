@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use super::SpaceSummary;
 use crate::wire::show_instant;
 
-/// What is free on one local day.
+/// Availability on one local day.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AvailabilityBody {
     /// The space.
@@ -44,20 +44,19 @@ pub struct SlotBody {
 pub struct FreeDeskBody {
     /// Its id.
     pub desk: String,
-    /// What stands on it.
+    /// Its label.
     pub label: String,
     /// The hall's id.
     pub hall: String,
     /// The zone's id, if it has one.
     pub zone: Option<String>,
-    /// What it has.
+    /// Its amenities.
     pub features: Vec<String>,
     /// Which slots are free: indexes into `slots`, from 0.
     pub free: Vec<usize>,
 }
 
 impl AvailabilityBody {
-    /// What is free.
     #[must_use]
     pub fn show(availability: &Availability, date: String) -> Self {
         let space = &availability.whole.space;

@@ -1,4 +1,4 @@
-//! Blocks of desks on the wire.
+//! Request and response bodies of blocks.
 
 use std::collections::BTreeSet;
 
@@ -29,7 +29,7 @@ pub struct BlockRequest {
     /// Until when.
     #[schema(format = DateTime)]
     pub ends_at: String,
-    /// What those are told who want such a desk.
+    /// The reason that is shown to users who try to book the desks.
     #[serde(default)]
     #[schema(min_length = 1, max_length = 40)]
     pub reason: Option<String>,
@@ -55,7 +55,7 @@ pub struct BlockBody {
     /// Until when, in the space's local time.
     #[schema(format = DateTime)]
     pub ends_at: String,
-    /// What those are told who want such a desk.
+    /// The reason that is shown to users who try to book the desks.
     pub reason: Option<String>,
     /// When it was made.
     #[schema(format = DateTime)]
@@ -73,10 +73,6 @@ pub struct BlockMadeBody {
 }
 
 impl BlockRequest {
-    /// The parsed block.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<NewBlock, Failure> {
         let mut fields = Fields::new();
         if !(1..=MAX_DESKS_PER_BLOCK).contains(&self.desks.len()) {
@@ -111,7 +107,6 @@ impl BlockRequest {
 }
 
 impl BlockBody {
-    /// A block.
     #[must_use]
     pub fn show(shown: &ShownBlock) -> Self {
         let ShownBlock { block, time_zone } = shown;

@@ -1,4 +1,4 @@
-//! A change of some of what a space is.
+//! The request body of a partial update of a space.
 
 use mesto_booking::{
     spaces::{
@@ -18,7 +18,7 @@ use super::{
 };
 use crate::wire::Fields;
 
-/// What is to be changed about a space; what is left out stays.
+/// Changes to a space; what is left out stays.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SpaceChange {
@@ -26,7 +26,7 @@ pub struct SpaceChange {
     #[serde(default)]
     #[schema(max_length = 40, pattern = "^[a-z][a-z0-9]*(-[a-z0-9]+)*$")]
     pub slug: Option<String>,
-    /// What people call it.
+    /// Its display name.
     #[serde(default)]
     #[schema(min_length = 1, max_length = 60)]
     pub name: Option<String>,
@@ -42,10 +42,10 @@ pub struct SpaceChange {
     #[serde(default)]
     #[schema(value_type = Option<BTreeMap<String, Vec<Vec<String>>>>)]
     pub opening_hours: Option<HoursBody>,
-    /// Dates without opening, all of them.
+    /// Dates on which the space is closed, all of them.
     #[serde(default)]
     pub closures: Option<Vec<ClosureBody>>,
-    /// The limits of booking, all of them: one that is left out has its default.
+    /// The booking rules, all of them: one that is left out has its default.
     #[serde(default)]
     pub rules: Option<RulesBody>,
     /// Whether it takes bookings at all.
@@ -53,7 +53,6 @@ pub struct SpaceChange {
     pub open: Option<bool>,
 }
 
-/// A parsed change.
 #[derive(Debug)]
 pub struct Change {
     slug: Option<Slug>,
@@ -67,10 +66,6 @@ pub struct Change {
 }
 
 impl SpaceChange {
-    /// The parsed change.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be; a change of nothing is one.
     pub fn parse(&self) -> Result<Change, Failure> {
         let mut fields = Fields::new();
         if self.is_empty() {
@@ -113,9 +108,6 @@ impl SpaceChange {
 
 impl Change {
     /// What a space is after it.
-    ///
-    /// # Errors
-    /// The first that is out of bounds then.
     pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
         let details = SpaceDetails {
             slug: self.slug.clone().unwrap_or(details.slug),

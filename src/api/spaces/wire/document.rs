@@ -1,4 +1,4 @@
-//! Spaces as an administrator writes them.
+//! The document that describes a whole space, for creating, replacing and exporting it.
 
 use std::collections::BTreeSet;
 
@@ -32,7 +32,7 @@ pub struct SpaceDocument {
         pattern = "^[a-z][a-z0-9]*(-[a-z0-9]+)*$"
     )]
     pub slug: String,
-    /// What people call it.
+    /// Its display name.
     #[schema(min_length = 1, max_length = 60)]
     pub name: String,
     /// An IANA time zone.
@@ -45,11 +45,11 @@ pub struct SpaceDocument {
     /// Opening hours by weekday.
     #[schema(value_type = BTreeMap<String, Vec<Vec<String>>>)]
     pub opening_hours: HoursBody,
-    /// Dates without opening, all of them.
+    /// Dates on which the space is closed, all of them.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Vec<ClosureBody>, required = false)]
     pub closures: Option<Vec<ClosureBody>>,
-    /// The limits of booking, all of them: one that is left out has its default.
+    /// The booking rules, all of them: one that is left out has its default.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = RulesBody, required = false)]
     pub rules: Option<RulesBody>,
@@ -117,7 +117,7 @@ pub struct DeskDocument {
     /// The name of its zone, if it has one.
     #[serde(default)]
     pub zone: Option<String>,
-    /// What it has.
+    /// Its amenities.
     #[serde(default)]
     pub features: Vec<String>,
     /// Whether it can be booked.
@@ -127,10 +127,6 @@ pub struct DeskDocument {
 }
 
 impl SpaceDocument {
-    /// The parsed plan of the space.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<SpacePlan, Failure> {
         let mut fields = Fields::new();
         let details = self.details(&mut fields);

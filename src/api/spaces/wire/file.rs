@@ -1,6 +1,6 @@
-//! A space as a file: the document of a space that is there, and documents in TOML.
+//! Export of a space as a document, and conversion between JSON and TOML.
 //!
-//! What is exported is what can be put again: names, not ids. TOML has no `null`, which in a zone's rules lifts the space's
+//! An exported document can be put again: it has names, not ids. TOML has no `null`, which in a zone's rules lifts the space's
 //! limit; there it is written `"unlimited"`.
 
 use mesto_booking::spaces::layout::{Desk, Hall};
@@ -16,7 +16,6 @@ use super::{
 const UNLIMITED: &str = "unlimited";
 
 impl SpaceDocument {
-    /// The document of a space.
     #[must_use]
     pub fn show(whole: &WholeSpace) -> Self {
         let details = &whole.space.details;
@@ -83,9 +82,6 @@ pub fn show_toml(document: &SpaceDocument) -> String {
 }
 
 /// The JSON that a text in TOML stands for.
-///
-/// # Errors
-/// Where it is no TOML: what is wrong, and where, for people.
 pub fn json_of_toml(text: &str) -> Result<Value, String> {
     let mut value: Value = toml::from_str(text).map_err(|error| error.message().to_owned())?;
     for rules in zone_rules(&mut value) {

@@ -1,4 +1,4 @@
-//! One hall with all that is in it, as an editor of floor plans writes it.
+//! The request body of one hall with its zones and desks, as the floor plan editor sends it.
 
 use std::collections::BTreeSet;
 
@@ -73,7 +73,7 @@ pub struct FloorDeskDocument {
     /// Its zone, if it has one: the id of one of this document's zones, or the name, which a new zone has only.
     #[serde(default)]
     pub zone: Option<String>,
-    /// What it has.
+    /// Its amenities.
     #[serde(default)]
     pub features: Vec<String>,
     /// Whether it can be booked.
@@ -83,10 +83,6 @@ pub struct FloorDeskDocument {
 }
 
 impl FloorDocument {
-    /// The parsed floor.
-    ///
-    /// # Errors
-    /// Names every field that is not what it should be.
     pub fn parse(&self) -> Result<FloorDraft, Failure> {
         let mut fields = Fields::new();
         let name = fields.text("/name", &self.name);

@@ -1,4 +1,4 @@
-//! Opening hours on the wire.
+//! Parsing and formatting of opening hours.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Spaces on the wire: as an administrator writes them, and as everyone reads them.
+//! Request and response bodies for spaces.
 
 mod admin;
 mod availability;

@@ -1,4 +1,4 @@
-//! Floor plans on the wire.
+//! Floor plans in requests and responses.
 
 use mesto_booking::spaces::layout::{Plan, PlanLabel, Point, Wall};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! The limits of booking on the wire: those of a space, and those of a zone that differs from it.
+//! Booking rules and closures of spaces and zones, in requests and responses.
 
 use mesto_booking::{
     spaces::{
@@ -14,20 +14,20 @@ use utoipa::ToSchema;
 use super::hours::{HoursBody, parse_hours, show_hours};
 use crate::wire::Fields;
 
-/// A date without opening.
+/// A date on which a space or zone is closed.
 #[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ClosureBody {
     /// The local date.
     #[schema(example = "2026-01-01", format = Date)]
     pub date: String,
-    /// What visitors are told.
+    /// The reason that is shown to users.
     #[serde(default)]
     #[schema(min_length = 1, max_length = 40)]
     pub reason: Option<String>,
 }
 
-/// The limits of booking in a space.
+/// The booking rules in a space.
 #[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct RulesBody {
@@ -53,15 +53,15 @@ pub struct RulesBody {
     /// starts.
     #[schema(maximum = 44640)]
     pub cancel_notice_minutes: u32,
-    /// When one checks in to a booking; null: one need not.
+    /// The check-in window; `null` if no check-in is required.
     pub check_in: Option<CheckInBody>,
 }
 
-/// When one checks in to a booking. Who does not come in time loses the desk.
+/// The check-in rule. A user who does not check in in time loses the desk.
 #[derive(Debug, Clone, Copy, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CheckInBody {
-    /// How long before its start one can.
+    /// How many minutes before the start check-in opens.
     #[schema(maximum = 1440)]
     pub opens_minutes_before: u16,
     /// How long after its start the desk is free again if nobody came; at its end at the latest.

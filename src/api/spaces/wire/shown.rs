@@ -1,4 +1,4 @@
-//! Spaces as everyone reads them.
+//! Response bodies of spaces, halls, zones and desks.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ pub struct SpaceSummary {
     pub id: String,
     /// Its name in paths.
     pub slug: String,
-    /// What people call it.
+    /// Its display name.
     pub name: String,
     /// Its IANA time zone.
     pub time_zone: String,
@@ -38,15 +38,15 @@ pub struct SpaceSummary {
 /// A whole space.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SpaceBody {
-    /// What a list says about it.
+    /// The summary of the space.
     #[serde(flatten)]
     pub summary: SpaceSummary,
     /// Opening hours by weekday.
     #[schema(value_type = BTreeMap<String, Vec<Vec<String>>>)]
     pub opening_hours: HoursBody,
-    /// Dates without opening.
+    /// Dates on which the space is closed.
     pub closures: Vec<ClosureBody>,
-    /// The limits of booking.
+    /// The booking rules.
     pub rules: RulesBody,
     /// Raised by each change of the above, of a zone's rules, and of which of them hold of a desk.
     pub schedule_revision: u32,
@@ -61,7 +61,7 @@ pub struct SpaceBody {
 pub struct HallBody {
     /// Its id.
     pub id: String,
-    /// What people call it.
+    /// Its display name.
     pub name: String,
     /// Its floor plan.
     pub plan: PlanBody,
@@ -78,7 +78,7 @@ pub struct HallBody {
 pub struct ZoneBody {
     /// Its id.
     pub id: String,
-    /// What people call it.
+    /// Its display name.
     pub name: String,
     /// What it is for.
     pub kind: String,
@@ -91,7 +91,7 @@ pub struct ZoneBody {
 pub struct DeskBody {
     /// Its id.
     pub id: String,
-    /// What stands on it.
+    /// Its label.
     pub label: String,
     /// Where its middle is on the plan.
     pub x: u16,
@@ -101,7 +101,7 @@ pub struct DeskBody {
     pub rotation: u16,
     /// The id of its zone, if it has one.
     pub zone: Option<String>,
-    /// What it has.
+    /// Its amenities.
     pub features: Vec<String>,
     /// Whether it can be booked.
     pub active: bool,
@@ -110,7 +110,6 @@ pub struct DeskBody {
 }
 
 impl SpaceSummary {
-    /// What a list says about a space.
     #[must_use]
     pub fn show(space: &Space) -> Self {
         Self {
@@ -125,7 +124,6 @@ impl SpaceSummary {
 }
 
 impl SpaceBody {
-    /// A whole space.
     #[must_use]
     pub fn show(whole: &WholeSpace) -> Self {
         let WholeSpace {
@@ -154,7 +152,6 @@ impl SpaceBody {
 }
 
 impl HallBody {
-    /// A hall with its desks.
     #[must_use]
     pub fn show(hall: &Hall, desks: &[Desk], rules: &BTreeMap<ZoneId, ZoneRules>) -> Self {
         let zone = |zone: &Zone| ZoneBody {
@@ -177,7 +174,6 @@ impl HallBody {
 }
 
 impl DeskBody {
-    /// A desk.
     #[must_use]
     pub fn show(desk: &Desk) -> Self {
         Self {
