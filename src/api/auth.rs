@@ -22,10 +22,10 @@ pub struct SignedIn(pub Caller);
 /// A user who ends their own sessions. The first attempt of the same call may have closed the session already; such a retry may
 /// learn no more than that attempt did.
 #[derive(Debug, Clone, Copy)]
-pub enum Leaving {
+pub enum SigningOut {
     SignedIn(Caller),
     /// With a valid token of a closed session.
-    Gone(UserId),
+    SessionClosed(UserId),
 }
 
 /// Needs no token, but a token that is sent must be valid.
@@ -42,13 +42,13 @@ pub struct Operator;
 
 /// The front desk of some space, an administrator or the operator.
 #[derive(Debug, Clone, Copy)]
-pub struct Staffed(pub Staff);
+pub struct StaffMember(pub Staff);
 
 impl FromRequestParts<Arc<App>> for SignedIn {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let token = needed_bearer(&parts.headers)?;
+        let token = required_bearer(&parts.headers)?;
         let caller = app.service.authenticate(token).await?;
         note(parts, &caller.user);
         check_scope(parts, &caller)?;
@@ -56,7 +56,7 @@ impl FromRequestParts<Arc<App>> for SignedIn {
     }
 }
 
-impl FromRequestParts<Arc<App>> for Leaving {
+impl FromRequestParts<Arc<App>> for SigningOut {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
@@ -72,7 +72,7 @@ impl FromRequestParts<Arc<App>> for Leaving {
             return Err(problem);
         };
         let holder = app.service.holder(token).await;
-        holder.map(Self::Gone).map_err(|_| problem)
+        holder.map(Self::SessionClosed).map_err(|_| problem)
     }
 }
 
@@ -94,7 +94,7 @@ impl FromRequestParts<Arc<App>> for Administrator {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let token = needed_bearer(&parts.headers)?;
+        let token = required_bearer(&parts.headers)?;
         let admin = app.service.authenticate_admin(token).await?;
         match &admin {
             Admin::User(caller) => {
@@ -121,11 +121,11 @@ impl FromRequestParts<Arc<App>> for Operator {
     }
 }
 
-impl FromRequestParts<Arc<App>> for Staffed {
+impl FromRequestParts<Arc<App>> for StaffMember {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let token = needed_bearer(&parts.headers)?;
+        let token = required_bearer(&parts.headers)?;
         let staff = app.service.authenticate_staff(token).await?;
         match &staff {
             Staff::User(caller) => {
@@ -184,7 +184,7 @@ fn note(parts: &Parts, who: &dyn std::fmt::Display) {
     }
 }
 
-fn needed_bearer(headers: &HeaderMap) -> Result<&str, Problem> {
+fn required_bearer(headers: &HeaderMap) -> Result<&str, Problem> {
     let missing = || Problem::new(Code::Unauthenticated, "sign in and send the access token");
     bearer(headers)?.ok_or_else(missing)
 }

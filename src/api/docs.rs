@@ -33,7 +33,7 @@ const POLICY: &str = "default-src 'self'; style-src 'self' 'unsafe-inline'; img-
 pub(super) async fn openapi(headers: HeaderMap) -> Response<Body> {
     static DOCUMENT: LazyLock<Document> =
         LazyLock::new(|| Document::new("application/json", openapi_document()));
-    DOCUMENT.answer(&headers)
+    DOCUMENT.respond(&headers)
 }
 
 /// The list of problems
@@ -70,14 +70,14 @@ pub(super) async fn problems() -> Response<Body> {
 }
 
 /// Swagger UI.
-pub(super) fn browser() -> Router<Arc<App>> {
+pub(super) fn swagger_ui() -> Router<Arc<App>> {
     let router: Router<Arc<App>> = SwaggerUi::new(BROWSER_PATH)
         .config(Config::from(DOCUMENT_PATH))
         .into();
-    router.layer(middleware::from_fn(only_from_here))
+    router.layer(middleware::from_fn(content_security_policy))
 }
 
-async fn only_from_here(request: Request, next: Next) -> Response<Body> {
+async fn content_security_policy(request: Request, next: Next) -> Response<Body> {
     let mut response = next.run(request).await;
     response.headers_mut().insert(
         header::CONTENT_SECURITY_POLICY,

@@ -129,8 +129,8 @@ pub fn router(
         pages: Box::new(pages),
     });
     routes::api()
-        .merge(docs::browser())
-        .merge(cluster::health::under_the_api())
+        .merge(docs::swagger_ui())
+        .merge(cluster::health::prefixed_probes())
         .merge(app.pages.routes(&app))
         .layer(axum::middleware::from_fn_with_state(
             Arc::clone(&app),

@@ -46,11 +46,11 @@ use crate::{
         (name = "docs", description = "API documentation"),
     ),
 )]
-struct Frame;
+struct Base;
 
 /// The document without its operations.
-pub(super) fn frame() -> Document {
-    let mut document = Frame::openapi();
+pub(super) fn base() -> Document {
+    let mut document = Base::openapi();
     let scheme = HttpBuilder::new()
         .scheme(HttpAuthScheme::Bearer)
         .bearer_format("JWT")
@@ -77,7 +77,7 @@ pub(super) fn complete(document: Document) -> String {
     name_items(&mut document["components"]["schemas"]);
     let schemas = document["components"]["schemas"].as_object_mut();
     for schema in schemas.into_iter().flat_map(Map::values_mut) {
-        name_moments(schema);
+        mark_date_times(schema);
     }
     for part in Part::ALL {
         share(&mut document, part);
@@ -103,7 +103,7 @@ fn name_items(schemas: &mut Value) {
 }
 
 /// Gives every string named `..._at` the format `date-time`, so that generated clients parse it.
-fn name_moments(schema: &mut Value) {
+fn mark_date_times(schema: &mut Value) {
     let properties = schema.get_mut("properties").and_then(Value::as_object_mut);
     for (name, property) in properties.into_iter().flatten() {
         let kind = &property["type"];
@@ -114,7 +114,7 @@ fn name_moments(schema: &mut Value) {
     }
     // A body that holds all fields of another one.
     let parts = schema.get_mut("allOf").and_then(Value::as_array_mut);
-    parts.into_iter().flatten().for_each(name_moments);
+    parts.into_iter().flatten().for_each(mark_date_times);
 }
 
 /// The parts of an operation that can be shared as components.
@@ -202,7 +202,7 @@ fn share(document: &mut Value, part: Part) {
 fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Value>) {
     let method = Method::from_bytes(method.to_uppercase().as_bytes()).unwrap_or(Method::GET);
     let mut codes = common_codes(path, &method, operation);
-    let has_tag = takes(operation, "If-Match") || takes(operation, "If-None-Match");
+    let has_etag = takes(operation, "If-Match") || takes(operation, "If-None-Match");
     let parameters = operation.entry("parameters").or_insert_with(|| json!([]));
     let mut names_something = path.contains('{');
     if let Some(parameters) = parameters.as_array_mut() {
@@ -228,7 +228,7 @@ fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Valu
             describe(response, code);
         }
         for (status, response) in responses {
-            complete_response(status, response, has_tag);
+            complete_response(status, response, has_etag);
         }
     }
 }
@@ -449,7 +449,7 @@ fn describe(response: &mut Value, code: Code) {
 }
 
 /// Schemas whose responses have an `ETag`.
-const WITH_TAG: [&str; 7] = [
+const WITH_ETAG: [&str; 7] = [
     "BookingBody",
     "UserBody",
     "HallBody",
@@ -472,13 +472,13 @@ const WITH_LOCATION: [&str; 8] = [
 ];
 
 /// Gives each response its headers, and each failure its body.
-fn complete_response(status: &str, response: &mut Value, has_tag: bool) {
+fn complete_response(status: &str, response: &mut Value, has_etag: bool) {
     let text =
         |description: &str| json!({"description": description, "schema": {"type": "string"}});
     let body = response["content"]["application/json"]["schema"]["$ref"].as_str();
     let body = body.and_then(|name| name.rsplit('/').next()).unwrap_or("");
     let is_success = status.starts_with('2') || status == "304";
-    let has_tag = is_success && (has_tag || WITH_TAG.contains(&body));
+    let has_etag = is_success && (has_etag || WITH_ETAG.contains(&body));
     let has_location = status == "201" && WITH_LOCATION.contains(&body);
     let headers = response
         .as_object_mut()
@@ -492,7 +492,7 @@ fn complete_response(status: &str, response: &mut Value, has_tag: bool) {
             headers["Retry-After"] =
                 json!({"description": "Seconds", "schema": {"type": "integer"}});
         }
-        if has_tag {
+        if has_etag {
             headers["ETag"] = text("The version of the resource");
         }
         if has_location {

@@ -250,14 +250,14 @@ impl Problem {
 
     /// Replaces the detail.
     #[must_use]
-    pub fn saying(mut self, detail: &str) -> Self {
+    pub fn with_detail(mut self, detail: &str) -> Self {
         detail.clone_into(&mut self.detail);
         self
     }
 
     /// Marks the refused request as made for another user.
     #[must_use]
-    pub fn of_anothers(mut self) -> Self {
+    pub fn for_another_user(mut self) -> Self {
         self.is_anothers = true;
         self
     }
@@ -297,7 +297,7 @@ impl Problem {
 
     /// Says that nothing happened, because the request was one that changes nothing.
     #[must_use]
-    pub fn of_a_read(mut self) -> Self {
+    pub fn outcome_not_applied(mut self) -> Self {
         self.outcome = Outcome::NotApplied;
         self
     }
@@ -627,7 +627,7 @@ mod tests {
                 "{problem:?}"
             );
         }
-        let read = Problem::from(internal()).of_a_read();
+        let read = Problem::from(internal()).outcome_not_applied();
         assert_eq!(read.outcome, Outcome::NotApplied, "a read changes nothing");
     }
 }

@@ -32,15 +32,15 @@ pub(super) fn problem(refused: &Refused) -> Problem {
         _ => Problem::new(code, refusal.to_string()),
     };
     let mut problem = match (own, is_anothers) {
-        (Some(_), false) => problem.saying(OWN),
-        (Some(_), true) => problem.saying(THEIRS),
+        (Some(_), false) => problem.with_detail(OWN),
+        (Some(_), true) => problem.with_detail(THEIRS),
         (None, _) => problem,
     };
     if let Some(booking) = own {
         problem = problem.with("booking", booking.to_string());
     }
     if *is_anothers {
-        problem = problem.of_anothers();
+        problem = problem.for_another_user();
     }
     for (name, value) in members(refusal) {
         problem = problem.with(&name, value);

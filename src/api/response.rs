@@ -12,7 +12,7 @@ use crate::middleware::AnswerIndex;
 
 /// A JSON body with its status, and the log index that it reflects.
 #[derive(Debug)]
-pub struct Answer<T> {
+pub struct JsonResponse<T> {
     status: StatusCode,
     index: u64,
     body: T,
@@ -22,14 +22,14 @@ pub struct Answer<T> {
 
 /// 204 No Content.
 #[derive(Debug, Clone, Copy)]
-pub struct Done {
+pub struct NoContent {
     /// The log index that the response reflects.
     pub index: u64,
 }
 
 /// A file download.
 #[derive(Debug)]
-pub struct File {
+pub struct Download {
     /// The log index that it reflects.
     pub index: u64,
     /// Its media type.
@@ -38,31 +38,31 @@ pub struct File {
     pub text: String,
 }
 
-impl<T> Answer<T> {
+impl<T> JsonResponse<T> {
     /// 200, with the body that `show` makes of the result.
-    pub fn ok<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
+    pub fn ok<S>(result: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::OK,
-            index: seen.index,
-            body: show(seen.value),
+            index: result.index,
+            body: show(result.value),
             location: None,
             version: None,
         }
     }
 
     /// 201, with the body that `show` makes of the result.
-    pub fn created<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
+    pub fn created<S>(result: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::CREATED,
-            ..Self::ok(seen, show)
+            ..Self::ok(result, show)
         }
     }
 
     /// 202, with the body that `show` makes of the result.
-    pub fn accepted<S>(seen: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
+    pub fn accepted<S>(result: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
         Self {
             status: StatusCode::ACCEPTED,
-            ..Self::ok(seen, show)
+            ..Self::ok(result, show)
         }
     }
 
@@ -81,7 +81,7 @@ impl<T> Answer<T> {
     }
 }
 
-impl<T: Serialize> IntoResponse for Answer<T> {
+impl<T: Serialize> IntoResponse for JsonResponse<T> {
     fn into_response(self) -> Response<Body> {
         let text = serde_json::to_vec(&self.body)
             .expect("bodies hold nothing but texts, numbers and lists");
@@ -109,7 +109,7 @@ impl<T: Serialize> IntoResponse for Answer<T> {
     }
 }
 
-impl IntoResponse for Done {
+impl IntoResponse for NoContent {
     fn into_response(self) -> Response<Body> {
         let mut response = Response::new(Body::empty());
         *response.status_mut() = StatusCode::NO_CONTENT;
@@ -118,7 +118,7 @@ impl IntoResponse for Done {
     }
 }
 
-impl IntoResponse for File {
+impl IntoResponse for Download {
     fn into_response(self) -> Response<Body> {
         let mut response = Response::new(Body::from(self.text));
         response.extensions_mut().insert(AnswerIndex(self.index));

@@ -1,7 +1,7 @@
 //! The route table of the API, and the OpenAPI document that is generated from it.
 //!
 //! Each line names a handler. The handler's method and path are declared above it with its documentation, so the document and the
-//! routes cannot disagree. Only the documentation's browser and the probes' second paths are routed elsewhere.
+//! routes cannot disagree. Only Swagger UI and the probes' second paths are routed elsewhere.
 
 use std::sync::{Arc, LazyLock};
 
@@ -25,7 +25,7 @@ static ROUTES_AND_DOCUMENT: LazyLock<(Router<Arc<App>>, String)> =
     LazyLock::new(routes_and_document);
 
 fn routes_and_document() -> (Router<Arc<App>>, String) {
-    let (routes, document) = OpenApiRouter::with_openapi(openapi::frame())
+    let (routes, document) = OpenApiRouter::with_openapi(openapi::base())
         // Registering, signing in and out.
         .routes(routes!(accounts::sign_in::register))
         .routes(routes!(
@@ -106,7 +106,7 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(bookings::check_ins::qr))
         .routes(routes!(mail::show))
         .routes(routes!(mail::retry))
-        .routes(routes!(mail::drop))
+        .routes(routes!(mail::discard))
         .routes(routes!(webhooks::create, webhooks::list))
         .routes(routes!(webhooks::show, webhooks::change, webhooks::remove))
         .routes(routes!(webhooks::rotate))

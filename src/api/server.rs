@@ -35,7 +35,7 @@ pub async fn serve(
     grace: Duration,
 ) {
     let limits = service.limits().clone();
-    let places = Arc::new(Semaphore::new(limits.connections));
+    let permits = Arc::new(Semaphore::new(limits.connections));
     let connections = GracefulShutdown::new();
     let mut server = http1::Builder::new();
     server
@@ -46,8 +46,8 @@ pub async fn serve(
         .keep_alive(true);
     tokio::pin!(stop);
     loop {
-        let (stream, address, place) = tokio::select! {
-            accepted = accept(&listener, &places) => match accepted {
+        let (stream, address, permit) = tokio::select! {
+            accepted = accept(&listener, &permits) => match accepted {
                 Ok(accepted) => accepted,
                 Err(error) => {
                     tracing::warn!(%error, "a connection could not be accepted");
@@ -64,7 +64,7 @@ pub async fn serve(
         tokio::spawn(async move {
             // A client that goes away in the middle is its own affair.
             let _ = watched.await;
-            drop(place);
+            drop(permit);
         });
     }
     drop(listener);
@@ -79,13 +79,13 @@ pub async fn serve(
 
 async fn accept(
     listener: &TcpListener,
-    places: &Arc<Semaphore>,
+    permits: &Arc<Semaphore>,
 ) -> io::Result<(TcpStream, SocketAddr, OwnedSemaphorePermit)> {
-    let place = Arc::clone(places)
+    let permit = Arc::clone(permits)
         .acquire_owned()
         .await
         .map_err(io::Error::other)?;
     let (stream, address) = listener.accept().await?;
     stream.set_nodelay(true)?;
-    Ok((stream, address, place))
+    Ok((stream, address, permit))
 }

@@ -13,16 +13,17 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Given, Json, PageOf, Parameters, PathText, Plain, Query, bad_query, if_match,
+        Administrator, Json, NoParameters, PageOf, Parameters, PathText, Query, RawQuery,
+        bad_query, if_match,
     },
     problem::Problem,
-    response::Answer,
+    response::JsonResponse,
     wire::{Cursor, ListBody},
 };
 
 /// Which accounts, from where on.
 #[derive(Debug)]
-pub(crate) struct Wanted {
+pub(crate) struct UserQuery {
     filter: UserFilter,
     after: Option<UserCursor>,
     limit: usize,
@@ -44,24 +45,24 @@ pub(crate) struct Wanted {
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    query: Query<Wanted>,
-) -> Result<Answer<ListBody<UserBody>>, Problem> {
-    let Wanted {
+    query: Query<UserQuery>,
+) -> Result<JsonResponse<ListBody<UserBody>>, Problem> {
+    let UserQuery {
         filter,
         after,
         limit,
     } = query.value;
-    let seen = app
+    let result = app
         .service
         .users(&admin, query.consistency, &filter, after.as_ref(), limit)
         .await?;
-    Ok(Answer::ok(seen, |page| ListBody {
+    Ok(JsonResponse::ok(result, |page| ListBody {
         items: page.items.iter().map(UserBody::show).collect(),
         next_cursor: page.next.map(|next| Cursor(next).to_string()),
     }))
 }
 
-impl Parameters for Wanted {
+impl Parameters for UserQuery {
     const NAMES: &'static [(&'static str, bool)] = &[
         ("role", false),
         ("status", false),
@@ -70,23 +71,23 @@ impl Parameters for Wanted {
         ("limit", false),
     ];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        let role = given.one("role");
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let role = query.one("role");
         let role = role.map(|text| {
             parse_role(&text).ok_or_else(|| bad_query("role", "there is no such role"))
         });
-        let status = given.one("status");
+        let status = query.one("status");
         let status = status.map(|text| {
             parse_user_status(&text)
                 .ok_or_else(|| bad_query("status", "it is active, disabled or erased"))
         });
-        let email = match given.one("email") {
+        let email = match query.one("email") {
             Some(text) if text.is_empty() || text.len() > 254 => {
                 return Err(bad_query("email", "it must be the beginning of an address"));
             }
             text => text.map(|text| text.to_lowercase()),
         };
-        let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(given)?;
+        let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(query)?;
         Ok(Self {
             filter: UserFilter {
                 role: role.transpose()?,
@@ -107,10 +108,10 @@ pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(user): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<UserBody>, Problem> {
-    let seen = app.service.user(&admin, query.consistency, &user).await?;
-    Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<UserBody>, Problem> {
+    let result = app.service.user(&admin, query.consistency, &user).await?;
+    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
 }
 
 /// Change an account
@@ -131,13 +132,13 @@ pub(crate) async fn change(
     PathText(user): PathText,
     headers: HeaderMap,
     request: Json<UserChangeRequest>,
-) -> Result<Answer<UserBody>, Problem> {
+) -> Result<JsonResponse<UserBody>, Problem> {
     let change = request.value.parse(if_match(&headers)?)?;
-    let seen = app
+    let result = app
         .service
         .change_user(&admin, &request.write, &user, change)
         .await?;
-    Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
+    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
 }
 
 /// Give a user a role
@@ -155,9 +156,9 @@ pub(crate) async fn set_role(
     PathText(user): PathText,
     headers: HeaderMap,
     request: Json<RoleChange>,
-) -> Result<Answer<UserBody>, Problem> {
+) -> Result<JsonResponse<UserBody>, Problem> {
     let (role, write) = (request.value.parse()?, &request.write);
-    let seen = match if_match(&headers)? {
+    let result = match if_match(&headers)? {
         None => app.service.set_role(&admin, write, &user, &role).await?,
         expected_version => {
             let change = UserChange {
@@ -170,5 +171,5 @@ pub(crate) async fn set_role(
                 .await?
         }
     };
-    Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
+    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
 }

@@ -10,9 +10,9 @@ use super::wire::credentials::{
 };
 use crate::{
     App,
-    extract::{Administrator, Json, NoBody, PathText, Plain, Query, SignedIn, id_in_path},
+    extract::{Administrator, Json, NoBody, NoParameters, PathText, Query, SignedIn, id_in_path},
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
     wire::ListBody,
 };
 
@@ -25,10 +25,10 @@ use crate::{
 pub(crate) async fn sessions(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    query: Query<Plain>,
-) -> Result<Answer<ListBody<OpenSessionBody>>, Problem> {
-    let seen = app.service.sessions(&caller, query.consistency).await?;
-    Ok(Answer::ok(seen, |sessions| ListBody {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<ListBody<OpenSessionBody>>, Problem> {
+    let result = app.service.sessions(&caller, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |sessions| ListBody {
         items: OpenSessionBody::show_all(&sessions),
         next_cursor: None,
     }))
@@ -45,13 +45,13 @@ pub(crate) async fn close_session(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let session = id_in_path(&id, "session")?;
     let index = app
         .service
         .close_session(&caller, &request.write, session)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// Create an API token
@@ -66,13 +66,13 @@ pub(crate) async fn create_token(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: Json<NewTokenBody>,
-) -> Result<Answer<MadeTokenBody>, Problem> {
+) -> Result<JsonResponse<MadeTokenBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .create_api_token(&caller, &request.write, wanted)
         .await?;
-    Ok(Answer::created(seen, |(token, secret)| {
+    Ok(JsonResponse::created(result, |(token, secret)| {
         MadeTokenBody::show(&token, &secret)
     }))
 }
@@ -86,10 +86,10 @@ pub(crate) async fn create_token(
 pub(crate) async fn tokens(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    query: Query<Plain>,
-) -> Result<Answer<ListBody<ApiTokenBody>>, Problem> {
-    let seen = app.service.api_tokens(&caller, query.consistency).await?;
-    Ok(Answer::ok(seen, |tokens| ListBody {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<ListBody<ApiTokenBody>>, Problem> {
+    let result = app.service.api_tokens(&caller, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |tokens| ListBody {
         items: tokens.iter().map(ApiTokenBody::show).collect(),
         next_cursor: None,
     }))
@@ -104,13 +104,13 @@ pub(crate) async fn revoke_token(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let token = id_in_path(&id, "API token")?;
     let index = app
         .service
         .delete_api_token(&caller, &request.write, token)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// My second factor
@@ -120,13 +120,15 @@ pub(crate) async fn revoke_token(
 pub(crate) async fn totp(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    query: Query<Plain>,
-) -> Result<Answer<TotpBody>, Problem> {
-    let seen = app
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<TotpBody>, Problem> {
+    let result = app
         .service
         .second_factor(&caller, query.consistency)
         .await?;
-    Ok(Answer::ok(seen, |factor| TotpBody::show(factor.as_ref())))
+    Ok(JsonResponse::ok(result, |factor| {
+        TotpBody::show(factor.as_ref())
+    }))
 }
 
 /// Set up a second factor
@@ -141,12 +143,14 @@ pub(crate) async fn set_up_totp(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: NoBody,
-) -> Result<Answer<NewTotpBody>, Problem> {
-    let seen = app
+) -> Result<JsonResponse<NewTotpBody>, Problem> {
+    let result = app
         .service
         .set_up_second_factor(&caller, &request.write)
         .await?;
-    Ok(Answer::created(seen, |factor| NewTotpBody::show(&factor)))
+    Ok(JsonResponse::created(result, |factor| {
+        NewTotpBody::show(&factor)
+    }))
 }
 
 /// Turn my second factor on
@@ -163,13 +167,13 @@ pub(crate) async fn confirm_totp(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: Json<CodeBody>,
-) -> Result<Answer<RecoveryBody>, Problem> {
+) -> Result<JsonResponse<RecoveryBody>, Problem> {
     let code = &request.value.code;
-    let seen = app
+    let result = app
         .service
         .confirm_second_factor(&caller, &request.write, code)
         .await?;
-    Ok(Answer::ok(seen, |codes| RecoveryBody::show(&codes)))
+    Ok(JsonResponse::ok(result, |codes| RecoveryBody::show(&codes)))
 }
 
 /// Turn my second factor off
@@ -184,12 +188,12 @@ pub(crate) async fn remove_totp(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let index = app
         .service
         .remove_second_factor(&caller, &request.write)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// Turn a user's second factor off
@@ -206,11 +210,11 @@ pub(crate) async fn remove_totp_of(
     Administrator(admin): Administrator,
     PathText(user): PathText,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let user = id_in_path(&user, "user")?;
     let index = app
         .service
         .remove_second_factor_of(&admin, &request.write, user)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }

@@ -10,7 +10,7 @@ use crate::{
     App,
     extract::{ClientAddress, Json, NoBody, SignedIn},
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
 };
 
 /// Request a password reset
@@ -26,7 +26,7 @@ pub(crate) async fn request_password_reset(
     Extension(context): Extension<Context>,
     ClientAddress(address): ClientAddress,
     request: Json<ForgottenBody>,
-) -> Result<Answer<AcceptedBody>, Problem> {
+) -> Result<JsonResponse<AcceptedBody>, Problem> {
     let email = request.value.parse()?;
     let key = request.write.key.as_ref();
     let index = app
@@ -49,14 +49,14 @@ pub(crate) async fn reset_password(
     Extension(context): Extension<Context>,
     ClientAddress(address): ClientAddress,
     request: Json<PasswordResetBody>,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let (token, password) = request.value.parse()?;
     let key = request.write.key.as_ref();
     let index = app
         .service
         .reset_password(&context, address, key, &token, password)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// Request a verification email
@@ -71,7 +71,7 @@ pub(crate) async fn request_email_verification(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: NoBody,
-) -> Result<Answer<AcceptedBody>, Problem> {
+) -> Result<JsonResponse<AcceptedBody>, Problem> {
     let index = app
         .service
         .request_email_verification(&caller, &request.write)
@@ -91,15 +91,15 @@ pub(crate) async fn verify_email(
     State(app): State<Arc<App>>,
     ClientAddress(address): ClientAddress,
     request: Json<VerificationBody>,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let index = app
         .service
         .verify_email(address, &request.write, &request.value.token)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
-fn accepted(index: u64) -> Answer<AcceptedBody> {
-    let seen = Indexed { value: (), index };
-    Answer::accepted(seen, |()| AcceptedBody::new())
+fn accepted(index: u64) -> JsonResponse<AcceptedBody> {
+    let result = Indexed { value: (), index };
+    JsonResponse::accepted(result, |()| AcceptedBody::new())
 }

@@ -8,9 +8,9 @@ use mesto_service::Context;
 use super::wire::account::{ExportBody, PasswordChange, Profile, UserBody};
 use crate::{
     App,
-    extract::{Json, Leaving, NoBody, Plain, Query, SignedIn, if_match},
+    extract::{Json, NoBody, NoParameters, Query, SignedIn, SigningOut, if_match},
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
 };
 
 /// My account
@@ -20,10 +20,10 @@ use crate::{
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    query: Query<Plain>,
-) -> Result<Answer<UserBody>, Problem> {
-    let seen = app.service.me(&caller, query.consistency).await?;
-    Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<UserBody>, Problem> {
+    let result = app.service.me(&caller, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
 }
 
 /// Change my account
@@ -38,9 +38,9 @@ pub(crate) async fn change(
     SignedIn(caller): SignedIn,
     headers: HeaderMap,
     request: Json<Profile>,
-) -> Result<Answer<UserBody>, Problem> {
+) -> Result<JsonResponse<UserBody>, Problem> {
     let expected_version = if_match(&headers)?;
-    let seen = match request.value.parse()? {
+    let result = match request.value.parse()? {
         Some(name) => {
             app.service
                 .rename(&caller, &request.write, name, expected_version)
@@ -52,7 +52,7 @@ pub(crate) async fn change(
                 .await?
         }
     };
-    Ok(Answer::ok(seen, |user| UserBody::show(&user)).version(|user| user.version))
+    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
 }
 
 /// Change my password
@@ -67,14 +67,14 @@ pub(crate) async fn change_password(
     Extension(context): Extension<Context>,
     SignedIn(caller): SignedIn,
     request: Json<PasswordChange>,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let (current, new) = request.value.parse()?;
     let key = request.write.key.as_ref();
     let index = app
         .service
         .change_password(&context, &caller, key, current, new)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// Export my data
@@ -86,10 +86,10 @@ pub(crate) async fn change_password(
 pub(crate) async fn export(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    query: Query<Plain>,
-) -> Result<Answer<ExportBody>, Problem> {
-    let seen = app.service.export(&caller, query.consistency).await?;
-    Ok(Answer::ok(seen, |export| ExportBody::show(&export)))
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<ExportBody>, Problem> {
+    let result = app.service.export(&caller, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |export| ExportBody::show(&export)))
 }
 
 /// Erase my account
@@ -103,12 +103,12 @@ pub(crate) async fn export(
 ))]
 pub(crate) async fn erase(
     State(app): State<Arc<App>>,
-    who: Leaving,
+    who: SigningOut,
     NoBody { write }: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let index = match who {
-        Leaving::SignedIn(caller) => app.service.erase(&caller, &write).await?,
-        Leaving::Gone(user) => app.service.erased(user, &write).await?,
+        SigningOut::SignedIn(caller) => app.service.erase(&caller, &write).await?,
+        SigningOut::SessionClosed(user) => app.service.erased(user, &write).await?,
     };
-    Ok(Done { index })
+    Ok(NoContent { index })
 }

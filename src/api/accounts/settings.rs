@@ -10,9 +10,11 @@ use super::wire::settings::{
 };
 use crate::{
     App,
-    extract::{Administrator, Json, NoBody, PageOf, PathText, Plain, Query, id_in_path, if_match},
+    extract::{
+        Administrator, Json, NoBody, NoParameters, PageOf, PathText, Query, id_in_path, if_match,
+    },
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
     wire::ListBody,
 };
 
@@ -23,10 +25,13 @@ use crate::{
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    query: Query<Plain>,
-) -> Result<Answer<SettingsBody>, Problem> {
-    let seen = app.service.settings(&admin, query.consistency).await?;
-    Ok(Answer::ok(seen, |settings| SettingsBody::show(&settings)).version(|body| body.version))
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<SettingsBody>, Problem> {
+    let result = app.service.settings(&admin, query.consistency).await?;
+    Ok(
+        JsonResponse::ok(result, |settings| SettingsBody::show(&settings))
+            .version(|body| body.version),
+    )
 }
 
 /// Change settings of the cluster
@@ -43,13 +48,16 @@ pub(crate) async fn change(
     Administrator(admin): Administrator,
     headers: HeaderMap,
     request: Json<SettingsPatch>,
-) -> Result<Answer<SettingsBody>, Problem> {
+) -> Result<JsonResponse<SettingsBody>, Problem> {
     let change = request.value.parse(if_match(&headers)?)?;
-    let seen = app
+    let result = app
         .service
         .change_settings(&admin, &request.write, change)
         .await?;
-    Ok(Answer::ok(seen, |settings| SettingsBody::show(&settings)).version(|body| body.version))
+    Ok(
+        JsonResponse::ok(result, |settings| SettingsBody::show(&settings))
+            .version(|body| body.version),
+    )
 }
 
 /// Invite somebody
@@ -64,13 +72,13 @@ pub(crate) async fn create_invite(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     request: Json<NewInviteBody>,
-) -> Result<Answer<MadeInviteBody>, Problem> {
+) -> Result<JsonResponse<MadeInviteBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .create_invite(&admin, &request.write, wanted)
         .await?;
-    Ok(Answer::created(seen, |(invite, token)| {
+    Ok(JsonResponse::created(result, |(invite, token)| {
         MadeInviteBody::show(&invite, &token)
     }))
 }
@@ -88,13 +96,13 @@ pub(crate) async fn invites(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<InviteId>>,
-) -> Result<Answer<ListBody<InviteBody>>, Problem> {
+) -> Result<JsonResponse<ListBody<InviteBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let seen = app
+    let result = app
         .service
         .invites(&admin, query.consistency, cursor, limit)
         .await?;
-    Ok(Answer::ok(seen, |page| ListBody {
+    Ok(JsonResponse::ok(result, |page| ListBody {
         items: page.items.iter().map(InviteBody::show).collect(),
         next_cursor: page.next.map(|next| next.to_string()),
     }))
@@ -111,11 +119,11 @@ pub(crate) async fn remove_invite(
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let invite = id_in_path(&id, "invitation")?;
     let index = app
         .service
         .delete_invite(&admin, &request.write, invite)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }

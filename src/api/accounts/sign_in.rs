@@ -8,9 +8,9 @@ use mesto_service::Context;
 use super::wire::account::{Credentials, NewUser, Refresh, SessionBody, UserBody};
 use crate::{
     App,
-    extract::{ClientAddress, ClientName, Json, Leaving, NoBody},
+    extract::{ClientAddress, ClientName, Json, NoBody, SigningOut},
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
 };
 
 /// Register
@@ -29,14 +29,14 @@ pub(crate) async fn register(
     Extension(context): Extension<Context>,
     ClientAddress(address): ClientAddress,
     request: Json<NewUser>,
-) -> Result<Answer<UserBody>, Problem> {
+) -> Result<JsonResponse<UserBody>, Problem> {
     let account = request.value.parse()?;
     let key = request.write.key.as_ref();
-    let seen = app
+    let result = app
         .service
         .register(&context, key, address, account)
         .await?;
-    Ok(Answer::created(seen, |user| UserBody::show(&user))
+    Ok(JsonResponse::created(result, |user| UserBody::show(&user))
         .at(|_| "/api/v1/me".to_owned())
         .version(|user| user.version))
 }
@@ -57,14 +57,16 @@ pub(crate) async fn sign_in(
     ClientAddress(address): ClientAddress,
     ClientName(label): ClientName,
     request: Json<Credentials>,
-) -> Result<Answer<SessionBody>, Problem> {
+) -> Result<JsonResponse<SessionBody>, Problem> {
     let key = request.write.key.clone();
     let wanted = request.value.parse(label)?;
-    let seen = app
+    let result = app
         .service
         .sign_in(&context, key.as_ref(), address, wanted)
         .await?;
-    Ok(Answer::created(seen, |session| SessionBody::show(&session)))
+    Ok(JsonResponse::created(result, |session| {
+        SessionBody::show(&session)
+    }))
 }
 
 /// Refresh a session
@@ -79,8 +81,8 @@ pub(crate) async fn refresh(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
     request: Json<Refresh>,
-) -> Result<Answer<SessionBody>, Problem> {
-    let seen = app
+) -> Result<JsonResponse<SessionBody>, Problem> {
+    let result = app
         .service
         .refresh(
             &context,
@@ -88,7 +90,9 @@ pub(crate) async fn refresh(
             &request.value.refresh_token,
         )
         .await?;
-    Ok(Answer::created(seen, |session| SessionBody::show(&session)))
+    Ok(JsonResponse::created(result, |session| {
+        SessionBody::show(&session)
+    }))
 }
 
 /// Sign out
@@ -100,14 +104,14 @@ pub(crate) async fn refresh(
 ))]
 pub(crate) async fn sign_out(
     State(app): State<Arc<App>>,
-    who: Leaving,
+    who: SigningOut,
     NoBody { write }: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let index = match who {
-        Leaving::SignedIn(caller) => app.service.sign_out(&caller, &write).await?,
-        Leaving::Gone(user) => app.service.signed_out(user, &write).await?,
+        SigningOut::SignedIn(caller) => app.service.sign_out(&caller, &write).await?,
+        SigningOut::SessionClosed(user) => app.service.signed_out(user, &write).await?,
     };
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// Sign out everywhere
@@ -118,16 +122,16 @@ pub(crate) async fn sign_out(
 ))]
 pub(crate) async fn sign_out_everywhere(
     State(app): State<Arc<App>>,
-    who: Leaving,
+    who: SigningOut,
     NoBody { write }: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let service = &app.service;
     let index = match who {
-        Leaving::SignedIn(caller) => {
+        SigningOut::SignedIn(caller) => {
             let closed = service.sign_out_everywhere(&caller, &write);
             closed.await?
         }
-        Leaving::Gone(user) => service.signed_out(user, &write).await?,
+        SigningOut::SessionClosed(user) => service.signed_out(user, &write).await?,
     };
-    Ok(Done { index })
+    Ok(NoContent { index })
 }

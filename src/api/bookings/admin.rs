@@ -13,10 +13,10 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Given, Json, LargeJson, PageOf, Parameters, Query, Staffed, bad_query,
+        Administrator, Json, LargeJson, PageOf, Parameters, Query, RawQuery, StaffMember, bad_query,
     },
     problem::Problem,
-    response::Answer,
+    response::JsonResponse,
     wire::{Cursor, ListBody, parse_bound},
 };
 
@@ -40,14 +40,14 @@ use crate::{
     responses((status = 200, description = "A page of bookings", body = ListBody<ListedBookingBody>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
-    Staffed(staff): Staffed,
+    StaffMember(staff): StaffMember,
     query: Query<BookingList>,
-) -> Result<Answer<ListBody<ListedBookingBody>>, Problem> {
-    let seen = app
+) -> Result<JsonResponse<ListBody<ListedBookingBody>>, Problem> {
+    let result = app
         .service
         .list_bookings(&staff, query.consistency, &query.value)
         .await?;
-    Ok(Answer::ok(seen, |(items, next)| ListBody {
+    Ok(JsonResponse::ok(result, |(items, next)| ListBody {
         items: items.iter().map(ListedBookingBody::show).collect(),
         next_cursor: next.map(|next| match next {
             Next::Newest(id) => id.to_string(),
@@ -70,38 +70,38 @@ impl Parameters for BookingList {
         ("limit", false),
     ];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        let mut name = |name: &str| match given.one(name) {
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let mut name = |name: &str| match query.one(name) {
             Some(text) if text.is_empty() || text.len() > 254 => {
                 Err(bad_query(name, "it must be a name or an id"))
             }
             text => Ok(text),
         };
         let (space, user) = (name("space")?, name("user")?);
-        let hall = given.id("hall")?;
-        let desk = given.id("desk")?;
-        let status = given.one("status");
+        let hall = query.id("hall")?;
+        let desk = query.id("desk")?;
+        let status = query.one("status");
         let status = status.map(|text| {
             parse_status(&text)
                 .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))
         });
-        let mut moment = |name: &str| match given.one(name) {
+        let mut moment = |name: &str| match query.one(name) {
             None => Ok(None),
             Some(text) => parse_bound(&text)
                 .map(Some)
                 .map_err(|why| bad_query(name, why)),
         };
         let (from, to) = (moment("from")?, moment("to")?);
-        let (order, limit) = match given.one("order").as_deref() {
+        let (order, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
-                let PageOf { cursor, limit } = PageOf::<BookingId>::take(given)?;
+                let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
                 (Order::Newest(cursor), limit)
             }
             Some("start") if space.is_none() => {
                 return Err(bad_query("space", "order=start needs it"));
             }
             Some("start") => {
-                let PageOf { cursor, limit } = PageOf::<Cursor<StartCursor>>::take(given)?;
+                let PageOf { cursor, limit } = PageOf::<Cursor<StartCursor>>::take(query)?;
                 (Order::Start(cursor.map(|Cursor(place)| place)), limit)
             }
             Some(_) => return Err(bad_query("order", "it is newest or start")),
@@ -131,15 +131,17 @@ impl Parameters for BookingList {
 ))]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
-    Staffed(staff): Staffed,
+    StaffMember(staff): StaffMember,
     request: Json<ClearingRequest>,
-) -> Result<Answer<ClearedBody>, Problem> {
+) -> Result<JsonResponse<ClearedBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .bulk_cancel(&staff, &request.write, wanted)
         .await?;
-    Ok(Answer::ok(seen, |cleared| ClearedBody::show(&cleared)))
+    Ok(JsonResponse::ok(result, |cleared| {
+        ClearedBody::show(&cleared)
+    }))
 }
 
 /// Import bookings
@@ -157,11 +159,13 @@ pub(crate) async fn import(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     LargeJson(request): LargeJson<ImportRequest>,
-) -> Result<Answer<ImportBody>, Problem> {
+) -> Result<JsonResponse<ImportBody>, Problem> {
     let lines = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .import(&admin, &request.write, &request.value.space, &lines)
         .await?;
-    Ok(Answer::ok(seen, |imported| ImportBody::show(&imported)))
+    Ok(JsonResponse::ok(result, |imported| {
+        ImportBody::show(&imported)
+    }))
 }

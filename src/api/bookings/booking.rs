@@ -16,11 +16,11 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Ask, Given, Json, NoBody, PageOf, Parameters, PathText, Plain, Query, SignedIn, bad_query,
-        id_in_path, if_match,
+        Json, JsonRead, NoBody, NoParameters, PageOf, Parameters, PathText, Query, RawQuery,
+        SignedIn, bad_query, id_in_path, if_match,
     },
     problem::Problem,
-    response::Answer,
+    response::JsonResponse,
     wire::ListBody,
 };
 
@@ -37,21 +37,21 @@ pub(crate) async fn create(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     Json { mut value, write }: Json<BookingRequest>,
-) -> Result<Answer<BookingBody>, Problem> {
+) -> Result<JsonResponse<BookingBody>, Problem> {
     let address = value.take_address()?;
     let wanted = value.parse()?;
     let service = &app.service;
-    let seen = match address {
+    let result = match address {
         Some(address) => {
             let booked = service.book_for(&caller, &write, &address, wanted);
             booked.await?
         }
         None => service.book(&caller, &write, wanted).await?,
     };
-    Ok(
-        answer(Answer::created(seen, |shown| BookingBody::show(&shown)))
-            .at(|body| format!("/api/v1/bookings/{}", body.id)),
-    )
+    Ok(with_etag(JsonResponse::created(result, |shown| {
+        BookingBody::show(&shown)
+    }))
+    .at(|body| format!("/api/v1/bookings/{}", body.id)))
 }
 
 /// Check a booking (dry run)
@@ -66,14 +66,16 @@ pub(crate) async fn create(
 pub(crate) async fn check(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    request: Ask<CheckRequest>,
-) -> Result<Answer<CheckBody>, Problem> {
+    request: JsonRead<CheckRequest>,
+) -> Result<JsonResponse<CheckBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .check(&caller, request.consistency, &wanted)
         .await?;
-    Ok(Answer::ok(seen, |checked| CheckBody::show(&checked)))
+    Ok(JsonResponse::ok(result, |checked| {
+        CheckBody::show(&checked)
+    }))
 }
 
 /// My bookings
@@ -90,12 +92,12 @@ pub(crate) async fn list(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     query: Query<Listing>,
-) -> Result<Answer<ListBody<BookingBody>>, Problem> {
-    let seen = app
+) -> Result<JsonResponse<ListBody<BookingBody>>, Problem> {
+    let result = app
         .service
         .bookings(&caller, query.consistency, query.value)
         .await?;
-    Ok(Answer::ok(seen, |(items, next)| ListBody {
+    Ok(JsonResponse::ok(result, |(items, next)| ListBody {
         items: items.iter().map(BookingBody::show).collect(),
         next_cursor: next.map(|next| next.to_string()),
     }))
@@ -105,15 +107,15 @@ impl Parameters for Listing {
     const NAMES: &'static [(&'static str, bool)] =
         &[("status", false), ("cursor", false), ("limit", false)];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        let status: Option<BookingStatus> = match given.one("status") {
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let status: Option<BookingStatus> = match query.one("status") {
             None => None,
             Some(text) => Some(
                 parse_status(&text)
                     .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))?,
             ),
         };
-        let PageOf { cursor, limit } = PageOf::<BookingId>::take(given)?;
+        let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
         Ok(Self {
             status,
             before: cursor,
@@ -130,11 +132,11 @@ pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<BookingBody>, Problem> {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let seen = app.service.booking(&caller, query.consistency, id).await?;
-    Ok(shown(seen))
+    let result = app.service.booking(&caller, query.consistency, id).await?;
+    Ok(shown(result))
 }
 
 /// Move a booking
@@ -156,14 +158,14 @@ pub(crate) async fn change(
     PathText(id): PathText,
     headers: HeaderMap,
     request: Json<BookingChange>,
-) -> Result<Answer<BookingBody>, Problem> {
+) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
     let wanted = request.value.parse(id, if_match(&headers)?)?;
-    let seen = app
+    let result = app
         .service
         .move_booking(&caller, &request.write, wanted)
         .await?;
-    Ok(shown(seen))
+    Ok(shown(result))
 }
 
 /// Cancel a booking
@@ -185,19 +187,19 @@ pub(crate) async fn cancel(
     PathText(id): PathText,
     headers: HeaderMap,
     request: NoBody,
-) -> Result<Answer<BookingBody>, Problem> {
+) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let seen = app
+    let result = app
         .service
         .cancel(&caller, &request.write, id, if_match(&headers)?)
         .await?;
-    Ok(shown(seen))
+    Ok(shown(result))
 }
 
-fn shown(seen: Indexed<ShownBooking>) -> Answer<BookingBody> {
-    answer(Answer::ok(seen, |shown| BookingBody::show(&shown)))
+fn shown(result: Indexed<ShownBooking>) -> JsonResponse<BookingBody> {
+    with_etag(JsonResponse::ok(result, |shown| BookingBody::show(&shown)))
 }
 
-fn answer(answer: Answer<BookingBody>) -> Answer<BookingBody> {
-    answer.version(|body| body.version)
+fn with_etag(response: JsonResponse<BookingBody>) -> JsonResponse<BookingBody> {
+    response.version(|body| body.version)
 }

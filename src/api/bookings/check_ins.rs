@@ -15,10 +15,12 @@ use super::wire::{
 };
 use crate::{
     App,
-    extract::{Administrator, Json, NoBody, PathText, Plain, Query, SignedIn, host_of, id_in_path},
+    extract::{
+        Administrator, Json, NoBody, NoParameters, PathText, Query, SignedIn, host_of, id_in_path,
+    },
     middleware::AnswerIndex,
     problem::Problem,
-    response::Answer,
+    response::JsonResponse,
 };
 
 /// Check in
@@ -36,10 +38,10 @@ pub(crate) async fn check_in(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Answer<BookingBody>, Problem> {
+) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let seen = app.service.check_in(&caller, &request.write, id).await?;
-    Ok(Answer::ok(seen, |shown| BookingBody::show(&shown)).version(|body| body.version))
+    let result = app.service.check_in(&caller, &request.write, id).await?;
+    Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }
 
 /// Check in at a desk
@@ -57,14 +59,14 @@ pub(crate) async fn check_in_at_desk(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: Json<DeskCheckInRequest>,
-) -> Result<Answer<BookingBody>, Problem> {
+) -> Result<JsonResponse<BookingBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
     let code = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .check_in_at_desk(&caller, &request.write, desk, code)
         .await?;
-    Ok(Answer::ok(seen, |shown| BookingBody::show(&shown)).version(|body| body.version))
+    Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }
 
 /// The check-in code of a desk
@@ -77,14 +79,14 @@ pub(crate) async fn code(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<DeskCodeBody>, Problem> {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<DeskCodeBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let seen = app
+    let result = app
         .service
         .desk_code(&admin, query.consistency, desk)
         .await?;
-    Ok(Answer::ok(seen, |(desk, code)| {
+    Ok(JsonResponse::ok(result, |(desk, code)| {
         DeskCodeBody::show(&desk, code)
     }))
 }
@@ -100,14 +102,14 @@ pub(crate) async fn qr(
     Administrator(admin): Administrator,
     PathText(id): PathText,
     headers: HeaderMap,
-    query: Query<Plain>,
+    query: Query<NoParameters>,
 ) -> Result<Response<Body>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let seen = app
+    let result = app
         .service
         .desk_code(&admin, query.consistency, desk)
         .await?;
-    let (desk, code) = seen.value;
+    let (desk, code) = result.value;
     let link = format!(
         "{}{}",
         origin(&headers),
@@ -115,7 +117,7 @@ pub(crate) async fn qr(
     );
     let kind = HeaderValue::from_static("image/svg+xml");
     let mut response = ([(header::CONTENT_TYPE, kind)], qr_svg(&link)).into_response();
-    response.extensions_mut().insert(AnswerIndex(seen.index));
+    response.extensions_mut().insert(AnswerIndex(result.index));
     Ok(response)
 }
 

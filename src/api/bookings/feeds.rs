@@ -17,12 +17,12 @@ use super::wire::feeds::FeedBody;
 use crate::{
     App,
     extract::{
-        Administrator, Given, NoBody, Parameters, PathText, Plain, Query, SignedIn, bad_query,
-        id_in_path,
+        Administrator, NoBody, NoParameters, Parameters, PathText, Query, RawQuery, SignedIn,
+        bad_query, id_in_path,
     },
     middleware::{AnswerIndex, etag},
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
 };
 
 /// Open my calendar feed
@@ -35,9 +35,9 @@ pub(crate) async fn open(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: NoBody,
-) -> Result<Answer<FeedBody>, Problem> {
-    let seen = app.service.open_feed(&caller, &request.write).await?;
-    Ok(Answer::created(seen, |feed| FeedBody::show(&feed)))
+) -> Result<JsonResponse<FeedBody>, Problem> {
+    let result = app.service.open_feed(&caller, &request.write).await?;
+    Ok(JsonResponse::created(result, |feed| FeedBody::show(&feed)))
 }
 
 /// Close my calendar feed
@@ -50,9 +50,9 @@ pub(crate) async fn close(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let index = app.service.close_feed(&caller, &request.write).await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// The token in a feed's address.
@@ -62,8 +62,8 @@ pub(crate) struct WithToken(FeedToken);
 impl Parameters for WithToken {
     const NAMES: &'static [(&'static str, bool)] = &[("token", false)];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        let token = given
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let token = query
             .one("token")
             .ok_or_else(|| bad_query("token", "it is needed"))?;
         let token = FeedToken::parse(&token).ok_or(Failure::Unauthenticated)?;
@@ -90,8 +90,8 @@ pub(crate) async fn mine(
     headers: HeaderMap,
     query: Query<WithToken>,
 ) -> Result<Response<Body>, Problem> {
-    let seen = app.service.feed(query.consistency, &query.value.0).await?;
-    Ok(calendar(&headers, &seen))
+    let result = app.service.feed(query.consistency, &query.value.0).await?;
+    Ok(calendar(&headers, &result))
 }
 
 /// A desk's calendar
@@ -112,20 +112,20 @@ pub(crate) async fn of_desk(
     Administrator(admin): Administrator,
     PathText(desk): PathText,
     headers: HeaderMap,
-    query: Query<Plain>,
+    query: Query<NoParameters>,
 ) -> Result<Response<Body>, Problem> {
     let desk = id_in_path(&desk, "desk")?;
-    let seen = app
+    let result = app
         .service
         .feed_of_desk(&admin, query.consistency, desk)
         .await?;
-    Ok(calendar(&headers, &seen))
+    Ok(calendar(&headers, &result))
 }
 
 /// The calendar, unless it is what the client has already. A program that fetches a feed every quarter of an hour gets the
 /// same text until something changes.
-fn calendar(headers: &HeaderMap, seen: &Indexed<Calendar>) -> Response<Body> {
-    let text = seen.value.render();
+fn calendar(headers: &HeaderMap, result: &Indexed<Calendar>) -> Response<Body> {
+    let text = result.value.render();
     let hash = blake3::hash(text.as_bytes()).to_hex();
     let tag = format!("\"{}\"", &hash[..32]);
     let tag = HeaderValue::try_from(tag).expect("a hash is visible ASCII");
@@ -141,6 +141,6 @@ fn calendar(headers: &HeaderMap, seen: &Indexed<Calendar>) -> Response<Body> {
         header::CACHE_CONTROL,
         HeaderValue::from_static("private, no-cache"),
     );
-    response.extensions_mut().insert(AnswerIndex(seen.index));
+    response.extensions_mut().insert(AnswerIndex(result.index));
     response
 }

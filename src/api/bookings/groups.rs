@@ -10,9 +10,9 @@ use super::wire::{
 };
 use crate::{
     App,
-    extract::{Ask, Json, NoBody, PathText, Plain, Query, SignedIn, id_in_path},
+    extract::{Json, JsonRead, NoBody, NoParameters, PathText, Query, SignedIn, id_in_path},
     problem::Problem,
-    response::Answer,
+    response::JsonResponse,
 };
 
 /// Book several desks
@@ -29,14 +29,16 @@ pub(crate) async fn create(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: Json<GroupRequest>,
-) -> Result<Answer<GroupBody>, Problem> {
+) -> Result<JsonResponse<GroupBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .book_group(&caller, &request.write, &wanted)
         .await?;
-    Ok(Answer::created(seen, |shown| GroupBody::show(&shown))
-        .at(|body| format!("/api/v1/bookings/groups/{}", body.id)))
+    Ok(
+        JsonResponse::created(result, |shown| GroupBody::show(&shown))
+            .at(|body| format!("/api/v1/bookings/groups/{}", body.id)),
+    )
 }
 
 /// Desks near each other
@@ -50,14 +52,16 @@ pub(crate) async fn create(
 pub(crate) async fn suggest(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    request: Ask<SuggestRequest>,
-) -> Result<Answer<SuggestBody>, Problem> {
+    request: JsonRead<SuggestRequest>,
+) -> Result<JsonResponse<SuggestBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .suggest(&caller, request.consistency, &wanted)
         .await?;
-    Ok(Answer::ok(seen, |suggested| SuggestBody::show(&suggested)))
+    Ok(JsonResponse::ok(result, |suggested| {
+        SuggestBody::show(&suggested)
+    }))
 }
 
 /// A group
@@ -70,11 +74,11 @@ pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<GroupBody>, Problem> {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<GroupBody>, Problem> {
     let id = id_in_path(&id, "group")?;
-    let seen = app.service.group(&caller, query.consistency, id).await?;
-    Ok(Answer::ok(seen, |shown| GroupBody::show(&shown)))
+    let result = app.service.group(&caller, query.consistency, id).await?;
+    Ok(JsonResponse::ok(result, |shown| GroupBody::show(&shown)))
 }
 
 /// Cancel a group
@@ -92,11 +96,11 @@ pub(crate) async fn cancel(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Answer<GroupBody>, Problem> {
+) -> Result<JsonResponse<GroupBody>, Problem> {
     let id = id_in_path(&id, "group")?;
-    let seen = app
+    let result = app
         .service
         .cancel_group(&caller, &request.write, id)
         .await?;
-    Ok(Answer::ok(seen, |shown| GroupBody::show(&shown)))
+    Ok(JsonResponse::ok(result, |shown| GroupBody::show(&shown)))
 }

@@ -7,9 +7,9 @@ use axum::extract::State;
 use super::wire::series::{SeriesBody, SeriesCancelRequest, SeriesRequest};
 use crate::{
     App,
-    extract::{Json, JsonOrNothing, PathText, Plain, Query, SignedIn, id_in_path},
+    extract::{Json, JsonOrNothing, NoParameters, PathText, Query, SignedIn, id_in_path},
     problem::Problem,
-    response::Answer,
+    response::JsonResponse,
 };
 
 /// Create a recurring booking
@@ -28,14 +28,16 @@ pub(crate) async fn create(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: Json<SeriesRequest>,
-) -> Result<Answer<SeriesBody>, Problem> {
+) -> Result<JsonResponse<SeriesBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .book_series(&caller, &request.write, &wanted)
         .await?;
-    Ok(Answer::created(seen, |shown| SeriesBody::show(&shown))
-        .at(|body| format!("/api/v1/bookings/series/{}", body.id)))
+    Ok(
+        JsonResponse::created(result, |shown| SeriesBody::show(&shown))
+            .at(|body| format!("/api/v1/bookings/series/{}", body.id)),
+    )
 }
 
 /// A series
@@ -46,11 +48,11 @@ pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<SeriesBody>, Problem> {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<SeriesBody>, Problem> {
     let id = id_in_path(&id, "series")?;
-    let seen = app.service.series(&caller, query.consistency, id).await?;
-    Ok(Answer::ok(seen, |shown| SeriesBody::show(&shown)))
+    let result = app.service.series(&caller, query.consistency, id).await?;
+    Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }
 
 /// Cancel the rest of a series
@@ -68,12 +70,12 @@ pub(crate) async fn cancel(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: JsonOrNothing<SeriesCancelRequest>,
-) -> Result<Answer<SeriesBody>, Problem> {
+) -> Result<JsonResponse<SeriesBody>, Problem> {
     let JsonOrNothing(request) = request;
     let (id, from) = (id_in_path(&id, "series")?, request.value.parse()?);
-    let seen = app
+    let result = app
         .service
         .cancel_series(&caller, &request.write, id, from)
         .await?;
-    Ok(Answer::ok(seen, |shown| SeriesBody::show(&shown)))
+    Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

@@ -10,9 +10,9 @@ use super::wire::{
 };
 use crate::{
     App,
-    extract::{Json, NoBody, PathText, Plain, Query, SignedIn, id_in_path},
+    extract::{Json, NoBody, NoParameters, PathText, Query, SignedIn, id_in_path},
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
     wire::ListBody,
 };
 
@@ -32,9 +32,9 @@ pub(crate) async fn join(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: Json<WaitRequest>,
-) -> Result<Answer<WaitBody>, Problem> {
+) -> Result<JsonResponse<WaitBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .join_waitlist(
             &caller,
@@ -43,8 +43,10 @@ pub(crate) async fn join(
             &wanted,
         )
         .await?;
-    Ok(Answer::created(seen, |waiting| WaitBody::show(&waiting))
-        .at(|body| format!("/api/v1/waitlist/{}", body.id)))
+    Ok(
+        JsonResponse::created(result, |waiting| WaitBody::show(&waiting))
+            .at(|body| format!("/api/v1/waitlist/{}", body.id)),
+    )
 }
 
 /// My waitlist entries
@@ -55,10 +57,10 @@ pub(crate) async fn join(
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    query: Query<Plain>,
-) -> Result<Answer<ListBody<WaitBody>>, Problem> {
-    let seen = app.service.waitlist(&caller, query.consistency).await?;
-    Ok(Answer::ok(seen, |waits| ListBody {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<ListBody<WaitBody>>, Problem> {
+    let result = app.service.waitlist(&caller, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |waits| ListBody {
         items: waits.iter().map(WaitBody::show).collect(),
         next_cursor: None,
     }))
@@ -72,11 +74,11 @@ pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<WaitBody>, Problem> {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<WaitBody>, Problem> {
     let id = id_in_path(&id, "waitlist entry")?;
-    let seen = app.service.waiting(&caller, query.consistency, id).await?;
-    Ok(Answer::ok(seen, |waiting| WaitBody::show(&waiting)))
+    let result = app.service.waiting(&caller, query.consistency, id).await?;
+    Ok(JsonResponse::ok(result, |waiting| WaitBody::show(&waiting)))
 }
 
 /// Leave a waitlist
@@ -90,13 +92,13 @@ pub(crate) async fn leave(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let id = id_in_path(&id, "waitlist entry")?;
     let index = app
         .service
         .leave_waitlist(&caller, &request.write, id)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// Confirm a hold
@@ -113,11 +115,11 @@ pub(crate) async fn confirm(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Answer<BookingBody>, Problem> {
+) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "waitlist entry")?;
-    let seen = app
+    let result = app
         .service
         .confirm_hold(&caller, &request.write, id)
         .await?;
-    Ok(Answer::ok(seen, |shown| BookingBody::show(&shown)).version(|body| body.version))
+    Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }

@@ -17,13 +17,13 @@ use tokio::sync::mpsc::{self, Sender, error::SendTimeoutError};
 
 use crate::{
     App, cluster,
-    extract::{Operator, Plain, Query},
+    extract::{NoParameters, Operator, Query},
     middleware::AnswerIndex,
     problem::{Code, Problem},
 };
 
 /// How many chunks are read ahead of the client.
-const PIECES_AHEAD: usize = 2;
+const CHUNKS_AHEAD: usize = 2;
 
 /// Take a backup
 ///
@@ -38,20 +38,20 @@ const PIECES_AHEAD: usize = 2;
 pub(crate) async fn take(
     State(app): State<Arc<App>>,
     _: Operator,
-    query: Query<Plain>,
+    query: Query<NoParameters>,
 ) -> Result<Response, Problem> {
     let control = Arc::clone(cluster::control(&app)?);
-    let turn = Arc::clone(&app.backups).try_acquire_owned().map_err(|_| {
+    let permit = Arc::clone(&app.backups).try_acquire_owned().map_err(|_| {
         Problem::new(
             Code::Overloaded,
             "too many backups are being fetched from this node",
         )
     })?;
     let reached = app.service.read(None, query.consistency, |_| ()).await?;
-    let (sender, mut receiver) = mpsc::channel(PIECES_AHEAD);
+    let (sender, mut receiver) = mpsc::channel(CHUNKS_AHEAD);
     tokio::spawn(async move {
-        hand_out(control.as_ref(), &sender).await;
-        drop(turn);
+        send_chunks(control.as_ref(), &sender).await;
+        drop(permit);
     });
     let body = Body::from_stream(stream::poll_fn(move |context| receiver.poll_recv(context)));
     let kind = HeaderValue::from_static("application/octet-stream");
@@ -61,17 +61,17 @@ pub(crate) async fn take(
 }
 
 /// Sends the chunks. A failure is sent as the last item, which cuts the connection.
-async fn hand_out(control: &dyn Control, sender: &Sender<io::Result<Bytes>>) {
-    let mut pieces = match control.backup().await {
-        Ok(pieces) => pieces,
+async fn send_chunks(control: &dyn Control, sender: &Sender<io::Result<Bytes>>) {
+    let mut chunks = match control.backup().await {
+        Ok(chunks) => chunks,
         Err(error) => stream::iter([Err(io::Error::other(error))]).boxed(),
     };
-    let patience = Duration::from_millis(limits::BACKUP_STALL_MS);
-    while let Some(piece) = pieces.next().await {
-        if let Err(error) = &piece {
+    let stall_timeout = Duration::from_millis(limits::BACKUP_STALL_MS);
+    while let Some(chunk) = chunks.next().await {
+        if let Err(error) = &chunk {
             tracing::error!(%error, "a backup was aborted");
         }
-        match sender.send_timeout(piece, patience).await {
+        match sender.send_timeout(chunk, stall_timeout).await {
             Ok(()) => {}
             Err(SendTimeoutError::Closed(_)) => return,
             Err(SendTimeoutError::Timeout(_)) => {

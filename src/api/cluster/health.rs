@@ -21,7 +21,7 @@ use crate::{
 const PROBE: Duration = Duration::from_millis(1_000);
 
 /// The probes again under `/api/v1`, for clients that know only that prefix. The OpenAPI document lists each probe once.
-pub(crate) fn under_the_api() -> Router<Arc<App>> {
+pub(crate) fn prefixed_probes() -> Router<Arc<App>> {
     Router::new()
         .route("/api/v1/livez", get(livez))
         .route("/api/v1/readyz", get(readyz))
@@ -68,7 +68,7 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
         Err(error @ (ReadError::NoLeader | ReadError::Timeout | ReadError::NotInitialized))
             if !causes.is_empty() =>
         {
-            Problem::from(error).saying(&causes)
+            Problem::from(error).with_detail(&causes)
         }
         Err(ReadError::NoLeader) => Problem::new(
             Code::NoLeader,

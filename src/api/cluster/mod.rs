@@ -15,9 +15,9 @@ use utoipa::ToSchema;
 
 use crate::{
     App,
-    extract::{Administrator, Json, NoBody, PathText, Plain, Query, id_in_path},
+    extract::{Administrator, Json, NoBody, NoParameters, PathText, Query, id_in_path},
     problem::{Code, Problem},
-    response::Answer,
+    response::JsonResponse,
 };
 
 /// The target of a leadership transfer.
@@ -97,7 +97,7 @@ pub struct Confirmation {
 pub(super) async fn show(
     State(app): State<Arc<App>>,
     _: Administrator,
-    _: Query<Plain>,
+    _: Query<NoParameters>,
 ) -> Result<axum::response::Response, Problem> {
     use axum::response::IntoResponse;
     Ok((StatusCode::OK, axum::Json(app.service.replica().cluster())).into_response())
@@ -114,9 +114,9 @@ pub(super) async fn init(
     State(app): State<Arc<App>>,
     _: Administrator,
     _: NoBody,
-) -> Result<Answer<ClusterId>, Problem> {
+) -> Result<JsonResponse<ClusterId>, Problem> {
     let cluster_id = control(&app)?.initialize().await?;
-    Ok(answer(&app, ClusterId { cluster_id }))
+    Ok(respond(&app, ClusterId { cluster_id }))
 }
 
 /// Hand over leadership
@@ -128,9 +128,9 @@ pub(super) async fn transfer_leader(
     State(app): State<Arc<App>>,
     _: Administrator,
     request: Json<Transfer>,
-) -> Result<Answer<Confirmation>, Problem> {
+) -> Result<JsonResponse<Confirmation>, Problem> {
     control(&app)?.transfer_leader(request.value.to).await?;
-    Ok(answer(&app, Confirmation { done: true }))
+    Ok(respond(&app, Confirmation { done: true }))
 }
 
 /// Take a snapshot
@@ -144,9 +144,9 @@ pub(super) async fn snapshot(
     State(app): State<Arc<App>>,
     _: Administrator,
     _: NoBody,
-) -> Result<Answer<SnapshotBody>, Problem> {
+) -> Result<JsonResponse<SnapshotBody>, Problem> {
     let index = control(&app)?.snapshot().await?;
-    Ok(answer(&app, SnapshotBody { index }))
+    Ok(respond(&app, SnapshotBody { index }))
 }
 
 /// Add a node
@@ -160,11 +160,11 @@ pub(super) async fn add_node(
     State(app): State<Arc<App>>,
     _: Administrator,
     request: Json<NodeRequest>,
-) -> Result<Answer<Confirmation>, Problem> {
+) -> Result<JsonResponse<Confirmation>, Problem> {
     let NodeRequest { id, http, peer } = request.value;
     check_addresses(Some(&http), Some(&peer))?;
     control(&app)?.add_node(NewNode { id, http, peer }).await?;
-    Ok(answer(&app, Confirmation { done: true }))
+    Ok(respond(&app, Confirmation { done: true }))
 }
 
 /// Remove a node
@@ -180,10 +180,10 @@ pub(super) async fn remove_node(
     _: Administrator,
     PathText(id): PathText,
     _: NoBody,
-) -> Result<Answer<Confirmation>, Problem> {
+) -> Result<JsonResponse<Confirmation>, Problem> {
     let id = id_in_path(&id, "node")?;
     control(&app)?.remove_node(id).await?;
-    Ok(answer(&app, Confirmation { done: true }))
+    Ok(respond(&app, Confirmation { done: true }))
 }
 
 /// Change a node's addresses
@@ -200,12 +200,12 @@ pub(super) async fn update_node(
     _: Administrator,
     PathText(id): PathText,
     request: Json<NodeChange>,
-) -> Result<Answer<Confirmation>, Problem> {
+) -> Result<JsonResponse<Confirmation>, Problem> {
     let id = id_in_path(&id, "node")?;
     let NodeChange { http, peer } = request.value;
     check_addresses(http.as_deref(), peer.as_deref())?;
     control(&app)?.update_node(id, http, peer).await?;
-    Ok(answer(&app, Confirmation { done: true }))
+    Ok(respond(&app, Confirmation { done: true }))
 }
 
 /// Raise the format
@@ -219,10 +219,10 @@ pub(super) async fn upgrade(
     State(app): State<Arc<App>>,
     _: Administrator,
     _: NoBody,
-) -> Result<Answer<FormatBody>, Problem> {
+) -> Result<JsonResponse<FormatBody>, Problem> {
     control(&app)?.upgrade().await?;
     let format = app.service.replica().format();
-    Ok(answer(&app, FormatBody { format }))
+    Ok(respond(&app, FormatBody { format }))
 }
 
 fn check_addresses(http: Option<&str>, peer: Option<&str>) -> Result<(), Problem> {
@@ -240,8 +240,8 @@ pub fn control(app: &App) -> Result<&Arc<dyn Control>, Problem> {
     app.control.as_ref().ok_or_else(refused)
 }
 
-fn answer<T>(app: &App, value: T) -> Answer<T> {
-    Answer::ok(
+fn respond<T>(app: &App, value: T) -> JsonResponse<T> {
+    JsonResponse::ok(
         Indexed {
             value,
             index: *app.applied.borrow(),

@@ -22,13 +22,13 @@ pub use self::json::{is_of_kind, read};
 pub use self::{
     client::{ClientAddress, ClientName, host_of},
     headers::{IDEMPOTENCY_KEY, if_match, log_index},
-    query::{Given, LOG_INDEXES, PageOf, Parameters, Plain, Query, bad_query},
+    query::{LOG_INDEXES, NoParameters, PageOf, Parameters, Query, RawQuery, bad_query},
 };
 use self::{
     headers::idempotency_key,
     json::{bounded, canonical, is_json, json_body, malformed, parse},
 };
-pub use crate::auth::{Administrator, Anyone, Leaving, Operator, SignedIn, Staffed};
+pub use crate::auth::{Administrator, Anyone, Operator, SignedIn, SigningOut, StaffMember};
 use mesto_booking::Fingerprint;
 use mesto_service::{Consistency, Context, FieldError, IdempotencyKey, Write, limits::Limits};
 
@@ -49,7 +49,7 @@ pub struct Json<T> {
 
 /// The JSON body of a read: with the consistency parameters of a read, and without a key.
 #[derive(Debug)]
-pub struct Ask<T> {
+pub struct JsonRead<T> {
     pub value: T,
     pub consistency: Consistency,
 }
@@ -86,12 +86,12 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for Json<T> {
     }
 }
 
-impl<T: DeserializeOwned> FromRequest<Arc<App>> for Ask<T> {
+impl<T: DeserializeOwned> FromRequest<Arc<App>> for JsonRead<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let (mut parts, body) = request.into_parts();
-        let query = Query::<Plain>::from_request_parts(&mut parts, app).await?;
+        let query = Query::<NoParameters>::from_request_parts(&mut parts, app).await?;
         let request = Request::from_parts(parts, body);
         let limits = app.service.limits();
         let body = json_body(request, limits, limits.body_bytes).await?;
@@ -125,7 +125,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for Document<T> {
                 .await
                 .map(|LargeJson(json)| Self(json));
         }
-        let start = start_of(&request)?;
+        let head = write_head(&request)?;
         let limits = app.service.limits();
         let body = read(request, limits, limits.page_body_bytes).await?;
         let text = std::str::from_utf8(&body)
@@ -135,7 +135,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for Document<T> {
         let canonical = json.to_string();
         Ok(Self(Json {
             value: parse(canonical.as_bytes())?,
-            write: start.write(canonical.as_bytes()),
+            write: head.write(canonical.as_bytes()),
         }))
     }
 }
@@ -148,7 +148,7 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<App>> for JsonOrNothing<T> {
         if is_json(request.headers()) {
             return json(request, limits, limits.body_bytes).await.map(Self);
         }
-        let start = start_of(&request)?;
+        let head = write_head(&request)?;
         if !read(request, limits, limits.body_bytes).await?.is_empty() {
             return Err(Problem::new(
                 Code::UnsupportedMediaType,
@@ -157,7 +157,7 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<App>> for JsonOrNothing<T> {
         }
         Ok(Self(Json {
             value: T::default(),
-            write: start.write(b"{}"),
+            write: head.write(b"{}"),
         }))
     }
 }
@@ -166,7 +166,7 @@ impl FromRequest<Arc<App>> for NoBody {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
-        let start = start_of(&request)?;
+        let head = write_head(&request)?;
         let body = read(
             request,
             app.service.limits(),
@@ -191,20 +191,20 @@ impl FromRequest<Arc<App>> for NoBody {
             }
         }
         Ok(Self {
-            write: start.write(b""),
+            write: head.write(b""),
         })
     }
 }
 
 /// The parts of a write other than its body.
-struct Start {
+struct WriteHead {
     context: Context,
     method: String,
     path: String,
     key: Option<IdempotencyKey>,
 }
 
-impl Start {
+impl WriteHead {
     fn write(self, canonical: &[u8]) -> Write {
         let fingerprint =
             Fingerprint::of(&[self.method.as_bytes(), self.path.as_bytes(), canonical]);
@@ -222,7 +222,7 @@ pub fn context_of(extensions: &Extensions) -> Context {
     context.unwrap_or_else(|| Context::new("none"))
 }
 
-fn start_of(request: &Request) -> Result<Start, Problem> {
+fn write_head(request: &Request) -> Result<WriteHead, Problem> {
     let query = request.uri().query().unwrap_or("").as_bytes();
     if let Some((name, _)) = form_urlencoded::parse(query).next() {
         return Err(bad_query(
@@ -230,7 +230,7 @@ fn start_of(request: &Request) -> Result<Start, Problem> {
             "a write takes no query parameters",
         ));
     }
-    Ok(Start {
+    Ok(WriteHead {
         context: context_of(request.extensions()),
         method: request.method().to_string(),
         path: request.uri().path().to_owned(),
@@ -243,11 +243,11 @@ async fn json<T: DeserializeOwned>(
     limits: &Limits,
     max_bytes: usize,
 ) -> Result<Json<T>, Problem> {
-    let start = start_of(&request)?;
+    let head = write_head(&request)?;
     let body = json_body(request, limits, max_bytes).await?;
     Ok(Json {
         value: parse(&body)?,
-        write: start.write(canonical(&body)?.as_bytes()),
+        write: head.write(canonical(&body)?.as_bytes()),
     })
 }
 

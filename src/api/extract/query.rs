@@ -27,12 +27,12 @@ pub trait Parameters: Sized {
     /// Their names, and whether each may be repeated.
     const NAMES: &'static [(&'static str, bool)];
     /// Takes them out of what was sent.
-    fn take(given: &mut Given) -> Result<Self, Problem>;
+    fn take(query: &mut RawQuery) -> Result<Self, Problem>;
 }
 
 /// No parameters of its own.
 #[derive(Debug)]
-pub struct Plain;
+pub struct NoParameters;
 
 /// A page of a list.
 #[derive(Debug)]
@@ -46,9 +46,9 @@ pub const LOG_INDEXES: RangeInclusive<u64> = 0..=i64::MAX.cast_unsigned();
 
 /// Parameters as they were sent.
 #[derive(Debug, Default)]
-pub struct Given(BTreeMap<String, Vec<String>>);
+pub struct RawQuery(BTreeMap<String, Vec<String>>);
 
-impl Given {
+impl RawQuery {
     /// A parameter that may be sent once.
     pub fn one(&mut self, name: &str) -> Option<String> {
         self.0.remove(name).and_then(|mut values| values.pop())
@@ -104,10 +104,10 @@ pub fn bad_query(name: &str, why: &str) -> Problem {
     Problem::new(Code::InvalidQuery, format!("{name}: {why}")).with("parameter", name)
 }
 
-impl Parameters for Plain {
+impl Parameters for NoParameters {
     const NAMES: &'static [(&'static str, bool)] = &[];
 
-    fn take(_given: &mut Given) -> Result<Self, Problem> {
+    fn take(_given: &mut RawQuery) -> Result<Self, Problem> {
         Ok(Self)
     }
 }
@@ -115,14 +115,14 @@ impl Parameters for Plain {
 impl<C: std::str::FromStr> Parameters for PageOf<C> {
     const NAMES: &'static [(&'static str, bool)] = &[("cursor", false), ("limit", false)];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        given.skip_empty("cursor");
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        query.skip_empty("cursor");
         let most = u64::try_from(PAGE_ITEMS_MAX).unwrap_or(u64::MAX);
-        let limit = given.number("limit", 1..=most)?;
+        let limit = query.number("limit", 1..=most)?;
         let limit = limit
             .and_then(|limit| usize::try_from(limit).ok())
             .unwrap_or(PAGE_ITEMS_DEFAULT);
-        let cursor = match given.one("cursor") {
+        let cursor = match query.one("cursor") {
             None => None,
             Some(text) => Some(text.parse().map_err(|_| {
                 Problem::new(
@@ -139,30 +139,30 @@ impl<T: Parameters> FromRequestParts<Arc<App>> for Query<T> {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _app: &Arc<App>) -> Result<Self, Problem> {
-        let mut given = Given::default();
+        let mut query = RawQuery::default();
         for (name, value) in form_urlencoded::parse(parts.uri.query().unwrap_or("").as_bytes()) {
             let known = T::NAMES.iter().find(|(known, _)| *known == name);
             let repeatable = known.is_some_and(|(_, repeatable)| *repeatable);
             if known.is_none() && name != "consistency" && name != "max_staleness_ms" {
                 return Err(bad_query(&bounded(&name), "this call does not take it"));
             }
-            let values = given.0.entry(name.clone().into_owned()).or_default();
+            let values = query.0.entry(name.clone().into_owned()).or_default();
             values.push(value.into_owned());
             if values.len() > 1 && !repeatable {
                 return Err(bad_query(&name, "it may be sent once"));
             }
         }
-        let consistency = consistency(&mut given)?;
+        let consistency = consistency(&mut query)?;
         Ok(Self {
-            value: T::take(&mut given)?,
+            value: T::take(&mut query)?,
             consistency,
         })
     }
 }
 
-fn consistency(given: &mut Given) -> Result<Consistency, Problem> {
-    let max_staleness_ms = given.number("max_staleness_ms", 0..=u64::MAX)?;
-    match (given.one("consistency").as_deref(), max_staleness_ms) {
+fn consistency(query: &mut RawQuery) -> Result<Consistency, Problem> {
+    let max_staleness_ms = query.number("max_staleness_ms", 0..=u64::MAX)?;
+    match (query.one("consistency").as_deref(), max_staleness_ms) {
         (Some("local"), max_staleness_ms) => Ok(Consistency::Local { max_staleness_ms }),
         (Some("linearizable") | None, None) => Ok(Consistency::Linearizable),
         (Some("linearizable") | None, Some(_)) => Err(bad_query(
@@ -182,7 +182,7 @@ mod tests {
         let page = |cursor: &str, limit: &str| {
             let sent = [("cursor", cursor), ("limit", limit)];
             let sent = sent.map(|(name, value)| (name.to_owned(), vec![value.to_owned()]));
-            let page = PageOf::<u8>::take(&mut Given(BTreeMap::from(sent)));
+            let page = PageOf::<u8>::take(&mut RawQuery(BTreeMap::from(sent)));
             page.map(|page| (page.cursor, page.limit))
                 .map_err(|problem| problem.code())
         };

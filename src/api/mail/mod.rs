@@ -11,9 +11,11 @@ use mesto_service::Indexed;
 use self::wire::{NotificationsBody, OutboxBody};
 use crate::{
     App,
-    extract::{Administrator, Json, NoBody, PageOf, PathText, Plain, Query, SignedIn, id_in_path},
+    extract::{
+        Administrator, Json, NoBody, NoParameters, PageOf, PathText, Query, SignedIn, id_in_path,
+    },
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
 };
 
 /// My notification preferences
@@ -23,10 +25,12 @@ use crate::{
 pub(super) async fn preferences(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    query: Query<Plain>,
-) -> Result<Answer<NotificationsBody>, Problem> {
-    let seen = app.service.preferences(&caller, query.consistency).await?;
-    Ok(Answer::ok(seen, |wanted| NotificationsBody::show(&wanted)))
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<NotificationsBody>, Problem> {
+    let result = app.service.preferences(&caller, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |wanted| {
+        NotificationsBody::show(&wanted)
+    }))
 }
 
 /// Set my notification preferences
@@ -39,15 +43,17 @@ pub(super) async fn set_preferences(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     request: Json<NotificationsBody>,
-) -> Result<Answer<NotificationsBody>, Problem> {
+) -> Result<JsonResponse<NotificationsBody>, Problem> {
     let wanted = request.value.parse();
     let value = wanted.clone();
     let index = app
         .service
         .set_preferences(&caller, &request.write, wanted)
         .await?;
-    let seen = Indexed { value, index };
-    Ok(Answer::ok(seen, |wanted| NotificationsBody::show(&wanted)))
+    let result = Indexed { value, index };
+    Ok(JsonResponse::ok(result, |wanted| {
+        NotificationsBody::show(&wanted)
+    }))
 }
 
 /// Failed emails
@@ -64,13 +70,13 @@ pub(super) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<EmailId>>,
-) -> Result<Answer<OutboxBody>, Problem> {
+) -> Result<JsonResponse<OutboxBody>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let seen = app
+    let result = app
         .service
         .mail_state(&admin, query.consistency, cursor, limit)
         .await?;
-    Ok(Answer::ok(seen, |state| OutboxBody::show(&state)))
+    Ok(JsonResponse::ok(result, |state| OutboxBody::show(&state)))
 }
 
 /// Retry a failed email
@@ -84,29 +90,29 @@ pub(super) async fn retry(
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Done, Problem> {
-    let letter = id_in_path(&id, "email")?;
+) -> Result<NoContent, Problem> {
+    let email = id_in_path(&id, "email")?;
     let index = app
         .service
-        .decide_email(&admin, &request.write, letter, true)
+        .decide_email(&admin, &request.write, email, true)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// Discard a failed email
 #[utoipa::path(delete, path = "/api/v1/admin/outbox/{id}", tag = "admin", operation_id = "drop_letter",
     params(("id" = String, Path, description = "The email's id")),
     responses((status = 204, description = "It is gone")))]
-pub(super) async fn drop(
+pub(super) async fn discard(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Done, Problem> {
-    let letter = id_in_path(&id, "email")?;
+) -> Result<NoContent, Problem> {
+    let email = id_in_path(&id, "email")?;
     let index = app
         .service
-        .decide_email(&admin, &request.write, letter, false)
+        .decide_email(&admin, &request.write, email, false)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }

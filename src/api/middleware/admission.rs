@@ -16,7 +16,7 @@ use crate::{
 /// Limits the requests in flight, and those that wait for a log index before admission.
 #[derive(Debug)]
 pub(crate) struct Admission {
-    turns: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
     limit: usize,
     index_waits: Semaphore,
     pub(super) slow_bodies: SlowBodies,
@@ -34,7 +34,7 @@ impl Admission {
     #[must_use]
     pub(crate) fn new(limit: usize, streams: usize) -> Self {
         Self {
-            turns: Arc::new(Semaphore::new(limit)),
+            permits: Arc::new(Semaphore::new(limit)),
             limit,
             slow_bodies: SlowBodies(Arc::new(Semaphore::new(
                 limit.div_ceil(limits::SLOW_BODIES_PART),
@@ -46,7 +46,7 @@ impl Admission {
 
     #[must_use]
     pub(crate) fn in_flight(&self) -> usize {
-        self.limit.saturating_sub(self.turns.available_permits())
+        self.limit.saturating_sub(self.permits.available_permits())
     }
 }
 
@@ -77,8 +77,8 @@ pub(super) async fn admit(
         return Ok(None);
     }
     check_serving(app, uri)?;
-    let turn = Arc::clone(&app.admission.turns).try_acquire_owned();
-    turn.map(Some).map_err(|_| {
+    let permit = Arc::clone(&app.admission.permits).try_acquire_owned();
+    permit.map(Some).map_err(|_| {
         Problem::new(
             Code::Overloaded,
             "the node has too many requests in flight; try again soon",

@@ -13,56 +13,62 @@ use super::etag;
 
 /// A document that is the same for everyone as long as the node runs: compressed once, and served with an `ETag`.
 pub(crate) struct Document {
-    kind: &'static str,
+    media_type: &'static str,
     bytes: Bytes,
     /// `None` if compression makes it no smaller.
-    packed: Option<Bytes>,
+    compressed: Option<Bytes>,
     /// Weak, because it stands for the content whether or not it is compressed.
     tag: HeaderValue,
 }
 
 impl Document {
-    pub(crate) fn new(kind: &'static str, bytes: impl Into<Bytes>) -> Self {
+    pub(crate) fn new(media_type: &'static str, bytes: impl Into<Bytes>) -> Self {
         let bytes = bytes.into();
         let hash = blake3::hash(&bytes).to_hex();
         let tag = format!("W/\"{}\"", &hash[..20]);
         Self {
-            kind,
-            packed: gzip(&bytes, Compression::best()),
+            media_type,
+            compressed: gzip(&bytes, Compression::best()),
             bytes,
             tag: HeaderValue::try_from(tag).expect("a hash is visible ASCII"),
         }
     }
 
     /// The document in an encoding that the client accepts, or 304 if the client has it.
-    pub(crate) fn answer(&self, asked: &HeaderMap) -> Response<Body> {
+    pub(crate) fn respond(&self, request_headers: &HeaderMap) -> Response<Body> {
         let mut response = Response::new(Body::empty());
         let headers = response.headers_mut();
         headers.insert(header::ETAG, self.tag.clone());
         headers.insert(header::VARY, HeaderValue::from_static("Accept-Encoding"));
         let check = HeaderValue::from_static("public, no-cache");
         headers.insert(header::CACHE_CONTROL, check);
-        if etag::is_known(asked, &self.tag) {
+        if etag::is_known(request_headers, &self.tag) {
             *response.status_mut() = StatusCode::NOT_MODIFIED;
             return response;
         }
-        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.kind));
-        let packed = self.packed.as_ref().filter(|_| takes_gzip(asked));
-        if packed.is_some() {
+        headers.insert(
+            header::CONTENT_TYPE,
+            HeaderValue::from_static(self.media_type),
+        );
+        let compressed = self
+            .compressed
+            .as_ref()
+            .filter(|_| takes_gzip(request_headers));
+        if compressed.is_some() {
             let encoding = HeaderValue::from_static("gzip");
             headers.insert(header::CONTENT_ENCODING, encoding);
         }
-        *response.body_mut() = Body::from(packed.unwrap_or(&self.bytes).clone());
+        *response.body_mut() = Body::from(compressed.unwrap_or(&self.bytes).clone());
         response
     }
 }
 
 /// Compresses the bytes; `None` if that makes them no smaller.
 pub fn gzip(bytes: &[u8], level: Compression) -> Option<Bytes> {
-    let mut packer = GzEncoder::new(Vec::with_capacity(bytes.len() / 4), level);
-    packer.write_all(bytes).ok()?;
-    let packed = packer.finish().ok()?;
-    (packed.len() < bytes.len()).then(|| packed.into())
+    let mut encoder = GzEncoder::new(Vec::with_capacity(bytes.len() / 4), level);
+    encoder.write_all(bytes).ok()?;
+    let compressed = encoder.finish().ok()?;
+    (compressed.len() < bytes.len()).then(|| compressed.into())
 }
 
 /// Whether `Accept-Encoding` names gzip or `*` with a weight above zero.
@@ -92,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn gzip_goes_only_to_who_takes_it() {
+    fn gzip_is_sent_only_to_clients_that_accept_it() {
         let takes = |line: &'static str| {
             let mut headers = HeaderMap::new();
             headers.insert(header::ACCEPT_ENCODING, HeaderValue::from_static(line));
@@ -121,7 +127,7 @@ mod tests {
         let document = Document::new("text/plain", text.clone());
         let ask = async |name: header::HeaderName, value: &HeaderValue| {
             let headers = HeaderMap::from_iter([(name, value.clone())]);
-            let (head, body) = document.answer(&headers).into_parts();
+            let (head, body) = document.respond(&headers).into_parts();
             let body = axum::body::to_bytes(body, text.len()).await;
             (head, body.expect("it is no longer than the text"))
         };
@@ -130,13 +136,15 @@ mod tests {
         assert_eq!(head.headers.get(header::CONTENT_ENCODING), None);
         assert_eq!(plain, text);
         let gzip = HeaderValue::from_static("gzip");
-        let (head, packed) = ask(header::ACCEPT_ENCODING, &gzip).await;
+        let (head, compressed) = ask(header::ACCEPT_ENCODING, &gzip).await;
         assert_eq!(head.headers[header::CONTENT_ENCODING], "gzip");
         assert_eq!(head.headers[header::VARY], "Accept-Encoding");
-        let mut unpacked = String::new();
-        let mut reader = flate2::read::GzDecoder::new(&*packed);
-        reader.read_to_string(&mut unpacked).expect("it is gzip");
-        assert_eq!(unpacked, text);
+        let mut decompressed = String::new();
+        let mut reader = flate2::read::GzDecoder::new(&*compressed);
+        reader
+            .read_to_string(&mut decompressed)
+            .expect("it is gzip");
+        assert_eq!(decompressed, text);
         let tag = &head.headers[header::ETAG];
         let (head, nothing) = ask(header::IF_NONE_MATCH, tag).await;
         assert_eq!(head.status, StatusCode::NOT_MODIFIED);
@@ -146,6 +154,9 @@ mod tests {
     #[test]
     fn what_does_not_shrink_stays_as_it_is() {
         assert!(gzip(b"x", Compression::best()).is_none());
-        assert!(gzip(&[b'x'; 4_000], Compression::fast()).is_some_and(|packed| packed.len() < 100));
+        assert!(
+            gzip(&[b'x'; 4_000], Compression::fast())
+                .is_some_and(|compressed| compressed.len() < 100)
+        );
     }
 }

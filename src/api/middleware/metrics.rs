@@ -133,8 +133,8 @@ impl Metrics {
         self.waiting.set(gauge(app.service.passwords().waiting()));
         self.applied
             .set(i64::try_from(*app.applied.borrow()).unwrap_or(i64::MAX));
-        if let Ok(seen) = app.service.read_local(|view| query::totals(view.store)) {
-            let totals = seen.value;
+        if let Ok(result) = app.service.read_local(|view| query::totals(view.store)) {
+            let totals = result.value;
             for (kind, count) in [
                 ("users", totals.users),
                 ("sessions", totals.sessions),

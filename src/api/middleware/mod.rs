@@ -81,7 +81,7 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
     // Whatever is logged while the request is worked on carries its id.
     let span = tracing::info_span!("request", request_id);
     let response = match admission::admit(&app, &head).await {
-        Ok(_turn) => {
+        Ok(_permit) => {
             let uri = head.uri.clone();
             let running = run(&app, Request::from_parts(head, body), next);
             let response = running.instrument(span).await;
@@ -190,15 +190,15 @@ fn into_problem_where_needed(
 ) -> Response<Body> {
     let shown = |problem: Problem, response: &Response<Body>| {
         let problem = if is_read {
-            problem.of_a_read()
+            problem.outcome_not_applied()
         } else {
             problem
         };
-        let answer = match error_page {
+        let rendered = match error_page {
             Some(page) => page.render(&problem, response, request_id, is_read),
             None => problem.render(request_id),
         };
-        dressed(answer, &problem, response)
+        copy_context(rendered, &problem, response)
     };
     if let Some(problem) = response.extensions_mut().remove::<Problem>() {
         return shown(problem, &response);
@@ -223,19 +223,19 @@ fn into_problem_where_needed(
 }
 
 /// Copies the `Allow` header and the log index from the handler's response to the error response, and adds the code for the log.
-fn dressed(
-    mut answer: Response<Body>,
+fn copy_context(
+    mut rendered: Response<Body>,
     problem: &Problem,
-    first: &Response<Body>,
+    original: &Response<Body>,
 ) -> Response<Body> {
-    if let Some(allow) = first.headers().get(header::ALLOW) {
-        answer.headers_mut().insert(header::ALLOW, allow.clone());
+    if let Some(allow) = original.headers().get(header::ALLOW) {
+        rendered.headers_mut().insert(header::ALLOW, allow.clone());
     }
-    if let Some(index) = first.extensions().get::<AnswerIndex>() {
-        answer.extensions_mut().insert(*index);
+    if let Some(index) = original.extensions().get::<AnswerIndex>() {
+        rendered.extensions_mut().insert(*index);
     }
-    answer.extensions_mut().insert(problem.code());
-    answer
+    rendered.extensions_mut().insert(problem.code());
+    rendered
 }
 
 fn record(

@@ -16,20 +16,20 @@ use super::wire::{
 };
 use crate::{
     App,
-    extract::{Administrator, Given, Parameters, PathText, Query, bad_query},
+    extract::{Administrator, Parameters, PathText, Query, RawQuery, bad_query},
     problem::Problem,
-    response::{Answer, File},
+    response::{Download, JsonResponse},
 };
 
 /// What is asked for, and in which form.
 #[derive(Debug)]
-pub(crate) struct Asked {
+pub(crate) struct ReportQuery {
     wanted: AnalyticsQuery,
     csv: Option<bool>,
     table: Table,
 }
 
-impl Parameters for Asked {
+impl Parameters for ReportQuery {
     const NAMES: &'static [(&'static str, bool)] = &[
         ("from", false),
         ("to", false),
@@ -39,9 +39,9 @@ impl Parameters for Asked {
         ("table", false),
     ];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         let mut month = |name: &str| {
-            let text = given
+            let text = query
                 .one(name)
                 .ok_or_else(|| bad_query(name, "it is needed"))?;
             let month = text.parse();
@@ -56,20 +56,20 @@ impl Parameters for Asked {
             let why = format!("there may be {ANALYTICS_MONTHS_MAX} months at once");
             return Err(bad_query("to", &why));
         }
-        let mut name = |name: &str| match given.one(name) {
+        let mut name = |name: &str| match query.one(name) {
             Some(text) if text.is_empty() || text.len() > 128 => {
                 Err(bad_query(name, "it must be a name or an id"))
             }
             text => Ok(text),
         };
         let (hall, zone) = (name("hall")?, name("zone")?);
-        let csv = match given.one("format").as_deref() {
+        let csv = match query.one("format").as_deref() {
             None => None,
             Some("json") => Some(false),
             Some("csv") => Some(true),
             Some(_) => return Err(bad_query("format", "it is json or csv")),
         };
-        let table = match given.one("table") {
+        let table = match query.one("table") {
             None => Table::Desks,
             Some(text) => Table::named(&text).ok_or_else(|| {
                 let tables = "it is desks, zones, months, weekdays, hours or lead_times";
@@ -110,27 +110,27 @@ pub(crate) async fn show(
     Administrator(admin): Administrator,
     PathText(space): PathText,
     headers: HeaderMap,
-    query: Query<Asked>,
+    query: Query<ReportQuery>,
 ) -> Result<Response, Problem> {
-    let Asked {
+    let ReportQuery {
         wanted,
         csv: as_csv,
         table,
     } = query.value;
-    let seen = app
+    let result = app
         .service
         .analytics(&admin, query.consistency, &space, &wanted)
         .await?;
     if !as_csv.unwrap_or_else(|| accepts_csv(&headers)) {
-        let answer = Answer::ok(seen, |analytics| AnalyticsBody::show(&analytics));
-        return Ok(answer.into_response());
+        let response = JsonResponse::ok(result, |analytics| AnalyticsBody::show(&analytics));
+        return Ok(response.into_response());
     }
-    let slug = &seen.value.space.details.slug;
-    let file = File {
-        index: seen.index,
+    let slug = &result.value.space.details.slug;
+    let file = Download {
+        index: result.index,
         kind: "text/csv; charset=utf-8",
         name: format!("{slug}-{}-{}-{}.csv", table.name(), wanted.from, wanted.to),
-        text: csv(&seen.value, table),
+        text: csv(&result.value, table),
     };
     Ok(file.into_response())
 }

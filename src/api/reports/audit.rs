@@ -12,9 +12,9 @@ use mesto_service::reports::audit::{ActorFilter, AuditQuery};
 use super::wire::audit::{AuditRecordBody, ProofBody};
 use crate::{
     App,
-    extract::{Administrator, Given, LOG_INDEXES, PageOf, Parameters, Query, bad_query},
+    extract::{Administrator, LOG_INDEXES, PageOf, Parameters, Query, RawQuery, bad_query},
     problem::Problem,
-    response::Answer,
+    response::JsonResponse,
     wire::{Cursor, ListBody},
 };
 
@@ -39,12 +39,12 @@ pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<AuditQuery>,
-) -> Result<Answer<ListBody<AuditRecordBody>>, Problem> {
-    let seen = app
+) -> Result<JsonResponse<ListBody<AuditRecordBody>>, Problem> {
+    let result = app
         .service
         .audit(&admin, query.consistency, &query.value)
         .await?;
-    Ok(Answer::ok(seen, |page| ListBody {
+    Ok(JsonResponse::ok(result, |page| ListBody {
         items: page.items.iter().map(AuditRecordBody::show).collect(),
         next_cursor: page.next.map(|next| Cursor(next).to_string()),
     }))
@@ -63,8 +63,8 @@ impl Parameters for AuditQuery {
         ("limit", false),
     ];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        let mut name = |name: &str| match given.one(name) {
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let mut name = |name: &str| match query.one(name) {
             Some(text) if text.is_empty() || text.len() > 254 => {
                 Err(bad_query(name, "it must be a name or an id"))
             }
@@ -77,16 +77,16 @@ impl Parameters for AuditQuery {
             _ => ActorFilter::User(text),
         });
         let account = name("account")?;
-        let booking = given.id("booking")?;
-        let kind = match given.one("kind") {
+        let booking = query.id("booking")?;
+        let kind = match query.one("kind") {
             Some(text) if !EventKind::is_name(&text) => {
                 return Err(bad_query("kind", "there is no such kind"));
             }
             kind => kind,
         };
-        let from = given.number("from", LOG_INDEXES)?;
-        let to = given.number("to", LOG_INDEXES)?;
-        let PageOf { cursor, limit } = PageOf::<Cursor<Place>>::take(given)?;
+        let from = query.number("from", LOG_INDEXES)?;
+        let to = query.number("to", LOG_INDEXES)?;
+        let PageOf { cursor, limit } = PageOf::<Cursor<Place>>::take(query)?;
         Ok(Self {
             space,
             actor,
@@ -103,13 +103,13 @@ impl Parameters for AuditQuery {
 
 /// From where on to prove.
 #[derive(Debug)]
-pub(crate) struct From(Walked);
+pub(crate) struct ProofQuery(Walked);
 
-impl Parameters for From {
+impl Parameters for ProofQuery {
     const NAMES: &'static [(&'static str, bool)] = &[("cursor", false)];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        let page: PageOf<Cursor<Walked>> = PageOf::take(given)?;
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let page: PageOf<Cursor<Walked>> = PageOf::take(query)?;
         let from = page.cursor.map_or(Walked::START, |Cursor(walked)| walked);
         Ok(Self(from))
     }
@@ -127,12 +127,14 @@ impl Parameters for From {
 pub(crate) async fn prove(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    query: Query<From>,
-) -> Result<Answer<ProofBody>, Problem> {
-    let From(from) = query.value;
-    let seen = app
+    query: Query<ProofQuery>,
+) -> Result<JsonResponse<ProofBody>, Problem> {
+    let ProofQuery(from) = query.value;
+    let result = app
         .service
         .verify_ledger(&admin, query.consistency, from)
         .await?;
-    Ok(Answer::ok(seen, |proof| ProofBody::show(&proof, from)))
+    Ok(JsonResponse::ok(result, |proof| {
+        ProofBody::show(&proof, from)
+    }))
 }

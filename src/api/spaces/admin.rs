@@ -12,11 +12,11 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Document, Given, Json, LargeJson, PageOf, Parameters, PathText, PathTexts,
-        Plain, Query, bad_query, id_in_path, if_match,
+        Administrator, Document, Json, LargeJson, NoParameters, PageOf, Parameters, PathText,
+        PathTexts, Query, RawQuery, bad_query, id_in_path, if_match,
     },
     problem::Problem,
-    response::{Answer, File},
+    response::{Download, JsonResponse},
     wire::ListBody,
 };
 
@@ -33,13 +33,13 @@ pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<SpaceId>>,
-) -> Result<Answer<ListBody<AdminSpaceBody>>, Problem> {
+) -> Result<JsonResponse<ListBody<AdminSpaceBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let seen = app
+    let result = app
         .service
         .counted_spaces(&admin, query.consistency, cursor, limit)
         .await?;
-    Ok(Answer::ok(seen, |page| ListBody {
+    Ok(JsonResponse::ok(result, |page| ListBody {
         items: page.items.iter().map(AdminSpaceBody::show).collect(),
         next_cursor: page.next.map(|next| next.to_string()),
     }))
@@ -64,16 +64,17 @@ pub(crate) async fn change(
     PathText(space): PathText,
     headers: HeaderMap,
     request: Json<SpaceChange>,
-) -> Result<Answer<SpaceBody>, Problem> {
+) -> Result<JsonResponse<SpaceBody>, Problem> {
     let change = request.value.parse()?;
     let expected = if_match(&headers)?;
-    let seen = app
+    let result = app
         .service
         .change_space(&admin, &request.write, &space, expected, |details| {
             change.apply(details)
         })
         .await?;
-    Ok(Answer::ok(seen, |space| SpaceBody::show(&space)).version(|space| space.schedule_revision))
+    Ok(JsonResponse::ok(result, |space| SpaceBody::show(&space))
+        .version(|space| space.schedule_revision))
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -85,8 +86,8 @@ pub(crate) enum Format {
 impl Parameters for Format {
     const NAMES: &'static [(&'static str, bool)] = &[("format", false)];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        match given.one("format").as_deref() {
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        match query.one("format").as_deref() {
             None | Some("json") => Ok(Self::Json),
             Some("toml") => Ok(Self::Toml),
             Some(_) => Err(bad_query("format", "it is json or toml")),
@@ -108,12 +109,12 @@ pub(crate) async fn export(
     Administrator(admin): Administrator,
     PathText(space): PathText,
     query: Query<Format>,
-) -> Result<File, Problem> {
-    let seen = app
+) -> Result<Download, Problem> {
+    let result = app
         .service
         .exported_space(&admin, query.consistency, &space)
         .await?;
-    let document = SpaceDocument::show(&seen.value);
+    let document = SpaceDocument::show(&result.value);
     let slug = &document.slug;
     let (text, kind, name) = match query.value {
         Format::Json => (
@@ -127,8 +128,8 @@ pub(crate) async fn export(
             format!("{slug}.toml"),
         ),
     };
-    Ok(File {
-        index: seen.index,
+    Ok(Download {
+        index: result.index,
         kind,
         name,
         text,
@@ -149,16 +150,16 @@ pub(crate) async fn create_hall(
     Administrator(admin): Administrator,
     PathText(space): PathText,
     LargeJson(request): LargeJson<FloorDocument>,
-) -> Result<Answer<HallBody>, Problem> {
+) -> Result<JsonResponse<HallBody>, Problem> {
     let floor = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .put_floor(&admin, &request.write, (&space, None), floor, None)
         .await?;
-    let answer = Answer::created(seen, |floor| {
+    let response = JsonResponse::created(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
     });
-    Ok(answer
+    Ok(response
         .at(|hall| format!("/api/v1/admin/spaces/{space}/halls/{}", hall.id))
         .version(|hall| hall.version))
 }
@@ -176,16 +177,16 @@ pub(crate) async fn show_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathTexts(space, hall): PathTexts,
-    query: Query<Plain>,
-) -> Result<Answer<HallBody>, Problem> {
-    let seen = app
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<HallBody>, Problem> {
+    let result = app
         .service
         .floor(&admin, query.consistency, &space, &hall)
         .await?;
-    let answer = Answer::ok(seen, |floor| {
+    let response = JsonResponse::ok(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
     });
-    Ok(answer.version(|hall| hall.version))
+    Ok(response.version(|hall| hall.version))
 }
 
 /// Replace a hall
@@ -210,17 +211,17 @@ pub(crate) async fn put_hall(
     PathTexts(space, hall): PathTexts,
     headers: HeaderMap,
     LargeJson(request): LargeJson<FloorDocument>,
-) -> Result<Answer<HallBody>, Problem> {
+) -> Result<JsonResponse<HallBody>, Problem> {
     let floor = request.value.parse()?;
     let place = (space.as_str(), Some(hall.as_str()));
-    let seen = app
+    let result = app
         .service
         .put_floor(&admin, &request.write, place, floor, if_match(&headers)?)
         .await?;
-    let answer = Answer::ok(seen, |floor| {
+    let response = JsonResponse::ok(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
     });
-    Ok(answer.version(|hall| hall.version))
+    Ok(response.version(|hall| hall.version))
 }
 
 /// A desk
@@ -231,11 +232,11 @@ pub(crate) async fn show_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<DeskBody>, Problem> {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<DeskBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let seen = app.service.desk(&admin, query.consistency, desk).await?;
-    Ok(Answer::ok(seen, |desk| DeskBody::show(&desk)).version(|desk| desk.version))
+    let result = app.service.desk(&admin, query.consistency, desk).await?;
+    Ok(JsonResponse::ok(result, |desk| DeskBody::show(&desk)).version(|desk| desk.version))
 }
 
 /// Switch a desk on or off
@@ -249,13 +250,13 @@ pub(crate) async fn switch_desk(
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: Json<DeskSwitch>,
-) -> Result<Answer<DeskBody>, Problem> {
+) -> Result<JsonResponse<DeskBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let seen = app
+    let result = app
         .service
         .switch_desk(&admin, &request.write, desk, request.value.active)
         .await?;
-    Ok(Answer::ok(seen, |desk| DeskBody::show(&desk)).version(|desk| desk.version))
+    Ok(JsonResponse::ok(result, |desk| DeskBody::show(&desk)).version(|desk| desk.version))
 }
 
 /// Create or replace a space
@@ -277,7 +278,7 @@ pub(crate) async fn put_space(
     Administrator(admin): Administrator,
     PathText(slug): PathText,
     Document(request): Document<SpaceDocument>,
-) -> Result<Answer<SpaceBody>, Problem> {
+) -> Result<JsonResponse<SpaceBody>, Problem> {
     let plan = request.value.parse()?;
     if plan.details.slug.as_str() != slug {
         return Err(Problem::field(
@@ -286,12 +287,12 @@ pub(crate) async fn put_space(
             "the slug of the document is not that of the path",
         ));
     }
-    let (seen, is_new) = app.service.put_space(&admin, &request.write, plan).await?;
+    let (result, is_new) = app.service.put_space(&admin, &request.write, plan).await?;
     let show = |space| SpaceBody::show(&space);
     Ok(if is_new {
-        located(Answer::created(seen, show))
+        with_location(JsonResponse::created(result, show))
     } else {
-        Answer::ok(seen, show)
+        JsonResponse::ok(result, show)
     })
 }
 
@@ -307,17 +308,17 @@ pub(crate) async fn create_space(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     Document(request): Document<SpaceDocument>,
-) -> Result<Answer<SpaceBody>, Problem> {
+) -> Result<JsonResponse<SpaceBody>, Problem> {
     let plan = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .create_space(&admin, &request.write, plan)
         .await?;
-    Ok(located(Answer::created(seen, |space| {
+    Ok(with_location(JsonResponse::created(result, |space| {
         SpaceBody::show(&space)
     })))
 }
 
-fn located(answer: Answer<SpaceBody>) -> Answer<SpaceBody> {
-    answer.at(|space| format!("/api/v1/spaces/{}", space.summary.id))
+fn with_location(response: JsonResponse<SpaceBody>) -> JsonResponse<SpaceBody> {
+    response.at(|space| format!("/api/v1/spaces/{}", space.summary.id))
 }

@@ -19,7 +19,7 @@ use mesto_service::{
 use super::wire::{AvailabilityBody, parse_minute};
 use crate::{
     App,
-    extract::{Anyone, Given, Parameters, PathText, Query, bad_query},
+    extract::{Anyone, Parameters, PathText, Query, RawQuery, bad_query},
     middleware::{AnswerIndex, etag},
     problem::Problem,
 };
@@ -58,8 +58,8 @@ pub(crate) async fn show(
     let free = app
         .service
         .availability(query.consistency, &space, wanted, show);
-    let seen = free.await?;
-    let text = seen.value;
+    let result = free.await?;
+    let text = result.value;
     let tag = HeaderValue::try_from(format!("\"{}\"", text.hash)).expect("a hash is visible ASCII");
     let mut response = if etag::is_known(&headers, &tag) {
         StatusCode::NOT_MODIFIED.into_response()
@@ -70,7 +70,7 @@ pub(crate) async fn show(
     let headers = response.headers_mut();
     headers.insert(header::ETAG, tag);
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
-    response.extensions_mut().insert(AnswerIndex(seen.index));
+    response.extensions_mut().insert(AnswerIndex(result.index));
     Ok(response)
 }
 
@@ -84,14 +84,14 @@ impl Parameters for AvailabilityQuery {
         ("feature", true),
     ];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
-        let date = given
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let date = query
             .one("date")
             .ok_or_else(|| bad_query("date", "it is needed"))?;
         let date: LocalDate = date
             .parse()
             .map_err(|_| bad_query("date", "it must be a date from 1970-01-01 on, YYYY-MM-DD"))?;
-        let mut minute = |name: &str, default: u16| match given.one(name) {
+        let mut minute = |name: &str, default: u16| match query.one(name) {
             None => Ok(default),
             Some(text) => {
                 parse_minute(&text).ok_or_else(|| bad_query(name, "it must be a local time, HH:MM"))
@@ -101,14 +101,14 @@ impl Parameters for AvailabilityQuery {
         if from_minute >= to_minute {
             return Err(bad_query("to", "it must be later than from"));
         }
-        let mut name = |name: &str| match given.one(name) {
+        let mut name = |name: &str| match query.one(name) {
             Some(text) if text.is_empty() || text.len() > 128 => {
                 Err(bad_query(name, "it must be a name or an id"))
             }
             text => Ok(text),
         };
         let (hall, zone) = (name("hall")?, name("zone")?);
-        let features = given.all("feature");
+        let features = query.all("feature");
         if features.len() > FILTER_FEATURES_MAX {
             return Err(bad_query("feature", "there are too many of them"));
         }

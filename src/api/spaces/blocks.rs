@@ -8,9 +8,9 @@ use mesto_booking::ids::BlockId;
 use super::wire::block::{BlockBody, BlockMadeBody, BlockRequest};
 use crate::{
     App,
-    extract::{Json, NoBody, PageOf, PathText, PathTexts, Query, Staffed, id_in_path},
+    extract::{Json, NoBody, PageOf, PathText, PathTexts, Query, StaffMember, id_in_path},
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
     wire::ListBody,
 };
 
@@ -27,21 +27,22 @@ use crate::{
 ))]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
-    Staffed(staff): Staffed,
+    StaffMember(staff): StaffMember,
     PathText(space): PathText,
     request: Json<BlockRequest>,
-) -> Result<Answer<BlockMadeBody>, Problem> {
+) -> Result<JsonResponse<BlockMadeBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .create_block(&staff, &request.write, &space, wanted)
         .await?;
-    Ok(Answer::created(seen, |(shown, bookings_cancelled)| {
-        BlockMadeBody {
+    Ok(JsonResponse::created(
+        result,
+        |(shown, bookings_cancelled)| BlockMadeBody {
             block: BlockBody::show(&shown),
             bookings_cancelled,
-        }
-    }))
+        },
+    ))
 }
 
 /// Blocks of a space
@@ -56,16 +57,16 @@ pub(crate) async fn create(
     responses((status = 200, description = "A page of blocks", body = ListBody<BlockBody>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
-    Staffed(staff): Staffed,
+    StaffMember(staff): StaffMember,
     PathText(space): PathText,
     query: Query<PageOf<BlockId>>,
-) -> Result<Answer<ListBody<BlockBody>>, Problem> {
+) -> Result<JsonResponse<ListBody<BlockBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let seen = app
+    let result = app
         .service
         .blocks(&staff, query.consistency, &space, cursor, limit)
         .await?;
-    Ok(Answer::ok(seen, |(items, next)| ListBody {
+    Ok(JsonResponse::ok(result, |(items, next)| ListBody {
         items: items.iter().map(BlockBody::show).collect(),
         next_cursor: next.map(|next| next.to_string()),
     }))
@@ -82,14 +83,14 @@ pub(crate) async fn list(
     responses((status = 204, description = "The block is gone")))]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
-    Staffed(staff): Staffed,
+    StaffMember(staff): StaffMember,
     PathTexts(space, id): PathTexts,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let block = id_in_path(&id, "block")?;
     let index = app
         .service
         .delete_block(&staff, &request.write, &space, block)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }

@@ -20,23 +20,25 @@ use serde_json::{Value, json};
 
 use crate::{
     App,
-    extract::{Anyone, ClientAddress, Given, LOG_INDEXES, Parameters, PathText, Query, log_index},
+    extract::{
+        Anyone, ClientAddress, LOG_INDEXES, Parameters, PathText, Query, RawQuery, log_index,
+    },
     problem::{Code, Problem},
     wire::show_instant,
 };
 
 /// From which index an event stream goes on.
 #[derive(Debug)]
-pub(crate) struct From {
+pub(crate) struct EventsQuery {
     after: Option<u64>,
 }
 
-impl Parameters for From {
+impl Parameters for EventsQuery {
     const NAMES: &'static [(&'static str, bool)] = &[("after", false)];
 
-    fn take(given: &mut Given) -> Result<Self, Problem> {
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         Ok(Self {
-            after: given.number("after", LOG_INDEXES)?,
+            after: query.number("after", LOG_INDEXES)?,
         })
     }
 }
@@ -58,9 +60,9 @@ pub(crate) async fn follow(
     PathText(space): PathText,
     headers: HeaderMap,
     ClientAddress(client): ClientAddress,
-    query: Query<From>,
+    query: Query<EventsQuery>,
 ) -> Result<Response, Problem> {
-    let share = app.admission.streams.take(&client).ok_or_else(|| {
+    let permit = app.admission.streams.take(&client).ok_or_else(|| {
         Problem::new(
             Code::Overloaded,
             "too many event streams are open from your address",
@@ -72,19 +74,19 @@ pub(crate) async fn follow(
     let zone = subscription.time_zone.clone();
     let stream = subscription.items().map(move |item| {
         // Held as long as the stream is.
-        let _share = &share;
+        let _permit = &permit;
         Ok::<Event, Infallible>(show_item(&item, &zone))
     });
-    let silence = Duration::from_millis(app.service.limits().event_keep_alive_ms);
-    Ok(sse(stream, silence))
+    let keep_alive = Duration::from_millis(app.service.limits().event_keep_alive_ms);
+    Ok(sse(stream, keep_alive))
 }
 
 fn sse(
     stream: impl Stream<Item = Result<Event, Infallible>> + Send + 'static,
-    silence: Duration,
+    keep_alive: Duration,
 ) -> Response {
     Sse::new(stream)
-        .keep_alive(KeepAlive::new().interval(silence).text("still here"))
+        .keep_alive(KeepAlive::new().interval(keep_alive).text("still here"))
         .into_response()
 }
 

@@ -8,9 +8,9 @@ use mesto_booking::ids::SpaceId;
 use super::wire::{SpaceBody, SpaceSummary};
 use crate::{
     App,
-    extract::{Anyone, PageOf, PathText, Plain, Query},
+    extract::{Anyone, NoParameters, PageOf, PathText, Query},
     problem::Problem,
-    response::Answer,
+    response::JsonResponse,
     wire::ListBody,
 };
 
@@ -27,12 +27,12 @@ pub(crate) async fn list(
     State(app): State<Arc<App>>,
     _: Anyone,
     query: Query<PageOf<SpaceId>>,
-) -> Result<Answer<ListBody<SpaceSummary>>, Problem> {
-    let seen = app
+) -> Result<JsonResponse<ListBody<SpaceSummary>>, Problem> {
+    let result = app
         .service
         .spaces(query.consistency, query.value.cursor, query.value.limit)
         .await?;
-    Ok(Answer::ok(seen, |page| ListBody {
+    Ok(JsonResponse::ok(result, |page| ListBody {
         items: page.items.iter().map(SpaceSummary::show).collect(),
         next_cursor: page.next.map(|next| next.to_string()),
     }))
@@ -48,8 +48,8 @@ pub(crate) async fn show(
     State(app): State<Arc<App>>,
     _: Anyone,
     PathText(space): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<SpaceBody>, Problem> {
-    let seen = app.service.space(query.consistency, &space).await?;
-    Ok(Answer::ok(seen, |space| SpaceBody::show(&space)))
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<SpaceBody>, Problem> {
+    let result = app.service.space(query.consistency, &space).await?;
+    Ok(JsonResponse::ok(result, |space| SpaceBody::show(&space)))
 }

@@ -13,11 +13,11 @@ use self::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Json, JsonOrNothing, NoBody, PageOf, PathText, PathTexts, Plain, Query,
-        id_in_path, if_match,
+        Administrator, Json, JsonOrNothing, NoBody, NoParameters, PageOf, PathText, PathTexts,
+        Query, id_in_path, if_match,
     },
     problem::Problem,
-    response::{Answer, Done},
+    response::{JsonResponse, NoContent},
     wire::ListBody,
 };
 
@@ -33,14 +33,16 @@ pub(super) async fn create(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     request: Json<NewWebhookBody>,
-) -> Result<Answer<MadeWebhookBody>, Problem> {
+) -> Result<JsonResponse<MadeWebhookBody>, Problem> {
     let wanted = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .create_webhook(&admin, &request.write, wanted)
         .await?;
-    let answer = Answer::created(seen, |(hook, secret)| MadeWebhookBody::show(&hook, &secret));
-    Ok(answer
+    let response = JsonResponse::created(result, |(hook, secret)| {
+        MadeWebhookBody::show(&hook, &secret)
+    });
+    Ok(response
         .at(|body| format!("/api/v1/admin/webhooks/{}", body.shown.id))
         .version(|body| body.shown.version))
 }
@@ -58,13 +60,13 @@ pub(super) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<WebhookId>>,
-) -> Result<Answer<ListBody<WebhookBody>>, Problem> {
+) -> Result<JsonResponse<ListBody<WebhookBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let seen = app
+    let result = app
         .service
         .webhooks(&admin, query.consistency, cursor, limit)
         .await?;
-    Ok(Answer::ok(seen, |page| ListBody {
+    Ok(JsonResponse::ok(result, |page| ListBody {
         items: page.items.iter().map(WebhookBody::show).collect(),
         next_cursor: page.next.map(|next| next.to_string()),
     }))
@@ -78,14 +80,14 @@ pub(super) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
-    query: Query<Plain>,
-) -> Result<Answer<WebhookBody>, Problem> {
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
-    let seen = app
+    let result = app
         .service
         .webhook(&admin, query.consistency, webhook)
         .await?;
-    Ok(Answer::ok(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
+    Ok(JsonResponse::ok(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }
 
 /// Change a webhook
@@ -106,14 +108,14 @@ pub(super) async fn change(
     PathText(id): PathText,
     headers: HeaderMap,
     request: Json<WebhookPatch>,
-) -> Result<Answer<WebhookBody>, Problem> {
+) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let change = request.value.parse(if_match(&headers)?)?;
-    let seen = app
+    let result = app
         .service
         .change_webhook(&admin, &request.write, webhook, change)
         .await?;
-    Ok(Answer::ok(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
+    Ok(JsonResponse::ok(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }
 
 /// Remove a webhook
@@ -125,13 +127,13 @@ pub(super) async fn remove(
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Done, Problem> {
+) -> Result<NoContent, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let index = app
         .service
         .delete_webhook(&admin, &request.write, webhook)
         .await?;
-    Ok(Done { index })
+    Ok(NoContent { index })
 }
 
 /// Rotate a webhook's secret
@@ -146,15 +148,17 @@ pub(super) async fn rotate(
     Administrator(admin): Administrator,
     PathText(id): PathText,
     JsonOrNothing(request): JsonOrNothing<RotateBody>,
-) -> Result<Answer<MadeWebhookBody>, Problem> {
+) -> Result<JsonResponse<MadeWebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let hours = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .rotate_webhook_secret(&admin, &request.write, webhook, hours)
         .await?;
-    let answer = Answer::ok(seen, |(hook, secret)| MadeWebhookBody::show(&hook, &secret));
-    Ok(answer.version(|body| body.shown.version))
+    let response = JsonResponse::ok(result, |(hook, secret)| {
+        MadeWebhookBody::show(&hook, &secret)
+    });
+    Ok(response.version(|body| body.shown.version))
 }
 
 /// Ping a webhook
@@ -171,13 +175,13 @@ pub(super) async fn ping(
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: NoBody,
-) -> Result<Answer<PingBody>, Problem> {
+) -> Result<JsonResponse<PingBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
-    let seen = app
+    let result = app
         .service
         .ping_webhook(&admin, &request.write, webhook)
         .await?;
-    Ok(Answer::accepted(seen, |message| PingBody {
+    Ok(JsonResponse::accepted(result, |message| PingBody {
         message: message.to_string(),
     }))
 }
@@ -194,14 +198,17 @@ pub(super) async fn replay(
     Administrator(admin): Administrator,
     PathText(id): PathText,
     request: Json<ReplayBody>,
-) -> Result<Answer<WebhookBody>, Problem> {
+) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let index = request.value.parse()?;
-    let seen = app
+    let result = app
         .service
         .replay_webhook(&admin, &request.write, webhook, index)
         .await?;
-    Ok(Answer::accepted(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
+    Ok(
+        JsonResponse::accepted(result, |hook| WebhookBody::show(&hook))
+            .version(|body| body.version),
+    )
 }
 
 /// Replay one message
@@ -221,12 +228,15 @@ pub(super) async fn replay_message(
     Administrator(admin): Administrator,
     PathTexts(id, message): PathTexts,
     request: NoBody,
-) -> Result<Answer<WebhookBody>, Problem> {
+) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let message = id_in_path(&message, "message")?;
-    let seen = app
+    let result = app
         .service
         .replay_message(&admin, &request.write, webhook, message)
         .await?;
-    Ok(Answer::accepted(seen, |hook| WebhookBody::show(&hook)).version(|body| body.version))
+    Ok(
+        JsonResponse::accepted(result, |hook| WebhookBody::show(&hook))
+            .version(|body| body.version),
+    )
 }

@@ -73,14 +73,14 @@ pub async fn read(request: Request, limits: &Limits, max_bytes: usize) -> Result
         return Err(too_long());
     }
     // A body gets half of the request's time, so that a slow one is told so while it is certain that nothing happened.
-    let patience = Duration::from_millis(limits.request_ms / 2);
-    let soon = patience.min(Duration::from_millis(SLOW_BODY_MS));
+    let time_limit = Duration::from_millis(limits.request_ms / 2);
+    let soon = time_limit.min(Duration::from_millis(SLOW_BODY_MS));
     let slow = request.extensions().get::<SlowBodies>().cloned();
     let mut body = pin!(axum::body::to_bytes(request.into_body(), max_bytes));
     let arrived = match tokio::time::timeout(soon, &mut body).await {
         Ok(arrived) => Ok(arrived),
         Err(_) => {
-            let _place = match &slow {
+            let _permit = match &slow {
                 Some(slow) => Some(slow.0.try_acquire().map_err(|_| {
                     Problem::new(
                         Code::Overloaded,
@@ -89,7 +89,7 @@ pub async fn read(request: Request, limits: &Limits, max_bytes: usize) -> Result
                 })?),
                 None => None,
             };
-            tokio::time::timeout(patience - soon, body).await
+            tokio::time::timeout(time_limit - soon, body).await
         }
     };
     match arrived {
