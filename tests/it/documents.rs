@@ -1,4 +1,4 @@
-//! What documents point at is there: files, headings, and the tests that they name as proof.
+//! Checks that the links in the docs lead to existing files, headings and tests.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -54,9 +54,11 @@ fn anchors(text: &str) -> BTreeSet<String> {
     let headings = text.lines().filter(|line| line.starts_with('#'));
     let anchor = |heading: &str| {
         let words = heading.trim_start_matches('#').trim().to_lowercase();
-        let kept = words.chars().filter_map(|letter| match letter {
+        let kept = words.chars().filter_map(|character| match character {
             ' ' => Some('-'),
-            letter if letter.is_alphanumeric() || matches!(letter, '-' | '_') => Some(letter),
+            character if character.is_alphanumeric() || matches!(character, '-' | '_') => {
+                Some(character)
+            }
             _ => None,
         });
         kept.collect()

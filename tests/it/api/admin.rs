@@ -1,4 +1,4 @@
-//! What administrators list and change, as clients meet it: accounts, every booking, spaces in parts.
+//! Tests of the administrators' endpoints: the user list, the booking list, bulk cancel, halls and export.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -88,7 +88,7 @@ async fn accounts_are_listed_by_role_status_and_the_beginning_of_an_address() {
 }
 
 #[tokio::test]
-async fn role_and_barring_change_in_one_step_under_the_version_that_was_seen() {
+async fn role_and_suspension_change_in_one_step_under_if_match() {
     let world = World::new();
     let root = world.admin("root@example.com").await;
     let anna = world.member("anna@example.com").await;
@@ -243,7 +243,7 @@ async fn every_booking_is_listed_with_whose_it_is() {
 }
 
 #[tokio::test]
-async fn many_bookings_are_cancelled_at_once_with_a_word() {
+async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let desks = world.desks().await;
@@ -643,7 +643,7 @@ async fn elaborate(world: &World) -> Value {
 }
 
 #[tokio::test]
-async fn an_exported_space_is_imported_as_its_twin() {
+async fn an_exported_space_is_imported_as_a_copy() {
     let world = World::new();
     elaborate(&world).await;
     let export = |slug: &str, format: &str| {
@@ -762,7 +762,7 @@ async fn only_administrators_and_operators_get_in() {
 }
 
 #[tokio::test]
-async fn cancelling_many_goes_on_from_where_it_says() {
+async fn bulk_cancel_resumes_from_resume_at() {
     let world = World::furnished().await;
     // Where more bookings are left than one entry cancels, `resume_at` is the present moment, which has a fraction.
     let all = json!({"space": "nevsky", "starts_at": format!("{TOMORROW}T08:00:00.123+03:00"), "ends_at": at("22:00")});

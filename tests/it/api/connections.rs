@@ -1,4 +1,4 @@
-//! The server on real sockets: what a connection may do, and how it ends.
+//! Tests of the HTTP server on real sockets: connection limits, slow clients and shutdown.
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
@@ -14,7 +14,7 @@ use tokio::{
 use super::fixture::{PASSWORD, World};
 
 /// Longer than anything here may take.
-const PATIENCE: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 struct Server {
     world: World,
@@ -33,7 +33,7 @@ impl Server {
         let (router, service) = (world.router.clone(), Arc::clone(&world.service));
         let stopped = async move { drop(stopped.await) };
         let task = tokio::spawn(mesto_api::serve(
-            listener, router, service, stopped, PATIENCE,
+            listener, router, service, stopped, TIMEOUT,
         ));
         Self {
             world,
@@ -63,7 +63,7 @@ impl Server {
 async fn rest(mut stream: TcpStream) -> String {
     let mut bytes = Vec::new();
     // A reset after the answer is an end like any other.
-    let _ = timeout(PATIENCE, stream.read_to_end(&mut bytes))
+    let _ = timeout(TIMEOUT, stream.read_to_end(&mut bytes))
         .await
         .expect("the server closes in time");
     String::from_utf8_lossy(&bytes).into_owned()
@@ -74,7 +74,7 @@ async fn until(stream: &mut TcpStream, text: &str) -> String {
     let mut seen = String::new();
     let mut buffer = [0; 1024];
     while !seen.contains(text) {
-        let count = timeout(PATIENCE, stream.read(&mut buffer))
+        let count = timeout(TIMEOUT, stream.read(&mut buffer))
             .await
             .expect("it comes in time")
             .expect("it can be read");
@@ -153,7 +153,7 @@ async fn stopping_ends_streams_and_refuses_new_connections() {
         .await;
     until(&mut events, "event: ready").await;
     server.stop.send(()).expect("the server runs");
-    timeout(PATIENCE, server.task)
+    timeout(TIMEOUT, server.task)
         .await
         .expect("it stops in time")
         .expect("it does not panic");
@@ -186,7 +186,7 @@ async fn live_changes_come_over_the_wire() {
 }
 
 #[tokio::test]
-async fn who_sends_too_much_hears_so_at_the_end() {
+async fn an_oversized_body_is_drained_and_then_refused() {
     let server = Server::start(Limits::default()).await;
     let body = "x".repeat(8 << 20);
     let head = format!(
@@ -202,7 +202,7 @@ async fn who_sends_too_much_hears_so_at_the_end() {
 
 /// A request of which half has come has a turn and does nothing with it.
 #[tokio::test]
-async fn half_sent_requests_leave_turns_for_the_rest() {
+async fn half_sent_requests_leave_permits_for_the_rest() {
     let server = Server::start(Limits {
         requests_in_flight: 4,
         ..Limits::default()
@@ -257,11 +257,11 @@ async fn one_client_has_half_of_the_streams_and_no_more() {
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     };
-    timeout(PATIENCE, again).await.expect("its place is free");
+    timeout(TIMEOUT, again).await.expect("its place is free");
 }
 
 #[tokio::test]
-async fn who_guesses_a_password_does_not_keep_its_owner_out() {
+async fn password_guessing_does_not_lock_the_owner_out() {
     let server = Server::start(Limits {
         failed_sign_ins_per_account: 2,
         ..Limits::default()

@@ -1,4 +1,4 @@
-//! Spaces and bookings as the contract has them, call by call, against a node in one process.
+//! Tests of the basic contract of spaces and bookings, call by call.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -177,7 +177,7 @@ async fn availability_holds_free_desks_and_slots_that_have_not_started() {
 }
 
 #[tokio::test]
-async fn each_rule_of_booking_has_its_answer() {
+async fn each_rule_of_booking_has_its_problem() {
     let world = World::furnished().await;
     let (anna, boris) = (
         world.member("anna@example.com").await,
@@ -298,26 +298,26 @@ async fn the_front_desk_books_for_an_address_and_members_learn_nothing_of_it() {
         world.member("anna@example.com").await,
         world.member("boris@example.com").await,
     );
-    let clerk = world.front_desk("clerk@example.com", "nevsky").await;
+    let staff = world.front_desk("clerk@example.com", "nevsky").await;
     let desks = world.desks().await;
     let book = |token: &str, user: &str, from: &str| {
         let body = json!({"desk": desks[0], "starts_at": at(from), "user": user});
         post("/api/v1/bookings").token(token).json(&body)
     };
-    let call = book(&clerk, "Anna@Example.com", "10:00").key("for-anna");
+    let call = book(&staff, "Anna@Example.com", "10:00").key("for-anna");
     let booked = world.send(call.clone()).await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     let me = world.send(get("/api/v1/me").token(&anna)).await;
     assert_eq!(booked.body["user"], me.body["id"]);
     let own = world.send(book(&boris, "boris@example.com", "11:00")).await;
     assert_eq!(own.status, StatusCode::CREATED, "{own:?}");
-    let nobody = world.send(book(&clerk, "nobody@example.com", "12:00"));
+    let nobody = world.send(book(&staff, "nobody@example.com", "12:00"));
     nobody.await.is_problem(404, "not_found");
     for address in ["anna@example.com", "nobody@example.com"] {
         let refused = world.send(book(&boris, address, "12:00")).await;
         refused.is_problem(403, "forbidden");
     }
-    let malformed = world.send(book(&clerk, "anna@", "12:00")).await;
+    let malformed = world.send(book(&staff, "anna@", "12:00")).await;
     malformed.is_problem(422, "invalid_fields");
     assert_eq!(malformed.body["errors"][0]["pointer"], "/user");
 
@@ -582,7 +582,7 @@ async fn times_and_pages_are_taken_as_programs_write_them() {
 }
 
 #[tokio::test]
-async fn bookings_are_brought_in_by_the_page() {
+async fn bookings_are_imported_by_the_page() {
     let world = World::furnished().await;
     world.register("anna@example.com").await;
     let desks = world.desks().await;

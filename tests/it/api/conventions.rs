@@ -1,4 +1,4 @@
-//! What all calls have in common: consistency, events, headers, limits, documents.
+//! Tests of what all calls share: consistency, event streams, headers, load shedding and the OpenAPI document.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -96,7 +96,7 @@ async fn a_wanted_index_is_waited_for_and_not_for_ever() {
 }
 
 #[tokio::test]
-async fn waiting_for_an_index_takes_no_turn_and_is_bounded_by_itself() {
+async fn waiting_for_an_index_takes_no_permit_and_has_its_own_limit() {
     let world = World::with(Limits {
         requests_in_flight: 1,
         ..Limits::default()
@@ -295,7 +295,7 @@ async fn the_cluster_is_shown_to_operators_and_admins_only() {
 }
 
 #[tokio::test]
-async fn every_answer_has_an_id_an_index_and_safe_headers() {
+async fn every_response_has_an_id_an_index_and_safe_headers() {
     let world = World::furnished().await;
     for uri in [
         "/api/v1/spaces",
@@ -463,7 +463,7 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
 }
 
 /// A part of the document, or what it refers to.
-fn told<'a>(document: &'a Value, part: &'a Value) -> &'a Value {
+fn resolve<'a>(document: &'a Value, part: &'a Value) -> &'a Value {
     let pointer = part["$ref"].as_str().and_then(|at| at.strip_prefix('#'));
     pointer.map_or(part, |at| document.pointer(at).expect("it is there"))
 }
@@ -476,7 +476,7 @@ fn the_document_promises_each_call_its_own_problems() {
         let responses = &document["paths"][path][method]["responses"];
         let mut responses = responses.as_object().expect("responses").values();
         responses.any(|response| {
-            let description = &told(&document, response)["description"];
+            let description = &resolve(&document, response)["description"];
             let description = description.as_str().expect("a description");
             description.contains(&format!("`{code}`"))
         })
@@ -528,7 +528,7 @@ async fn the_document_names_the_headers_that_are_sent() {
     let compare = |method: &str, path: &str, answer: &Answer| {
         assert!(answer.status.is_success(), "{method} {path}: {answer:?}");
         let responses = &document["paths"][path][method]["responses"];
-        let response = told(&document, &responses[answer.status.as_str()]);
+        let response = resolve(&document, &responses[answer.status.as_str()]);
         for header in ["ETag", "Location"] {
             let is_named = response["headers"].get(header).is_some();
             let is_sent = !answer.header(header).is_empty();

@@ -1,4 +1,4 @@
-//! A node in one process for tests of the API: the real router over a replica in memory, a clock that tests turn.
+//! The fixture of API tests: the real router over an in-memory replica, with a manual clock.
 
 use std::sync::Arc;
 

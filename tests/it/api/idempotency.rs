@@ -1,4 +1,4 @@
-//! What a retry under an `Idempotency-Key` is told: the first answer, whatever has changed since.
+//! Tests of idempotency keys: a retry gets the first response, whatever has changed since.
 
 use axum::http::StatusCode;
 use mesto_service::replica::Fault;
@@ -7,7 +7,7 @@ use serde_json::json;
 use super::fixture::{OPERATOR, World, at, booking, delete, get, patch, post, put};
 
 #[tokio::test]
-async fn the_same_key_gets_the_same_answer() {
+async fn the_same_key_gets_the_same_response() {
     let world = World::furnished().await;
     let (anna, boris) = (
         world.member("anna@example.com").await,
@@ -79,7 +79,7 @@ async fn the_same_key_gets_the_same_answer() {
 }
 
 #[tokio::test]
-async fn a_lost_answer_is_unknown_and_the_same_key_finds_out() {
+async fn a_lost_response_is_unknown_and_the_same_key_finds_out() {
     let world = World::furnished().await;
     let token = world.member("anna@example.com").await;
     let desks = world.desks().await;
@@ -128,7 +128,7 @@ async fn a_lost_answer_is_unknown_and_the_same_key_finds_out() {
 }
 
 #[tokio::test]
-async fn a_retry_gets_the_first_answer_even_if_it_could_not_be_asked_any_more() {
+async fn a_retry_gets_the_first_response_even_if_the_request_is_no_longer_valid() {
     let world = World::furnished().await;
     let token = world.member("anna@example.com").await;
     let desks = world.desks().await;
@@ -162,7 +162,7 @@ async fn a_retry_gets_the_first_answer_even_if_it_could_not_be_asked_any_more() 
 }
 
 #[tokio::test]
-async fn a_retry_gets_the_first_answer_though_rights_or_people_are_gone() {
+async fn a_retry_gets_the_first_response_though_rights_or_people_are_gone() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let boss = world.admin("boss@example.com").await;

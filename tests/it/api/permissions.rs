@@ -1,4 +1,4 @@
-//! Who may make which call: every route of the document, with everyone there is, row by row.
+//! Tests of authorization: every route of the OpenAPI document, called as every kind of user.
 //!
 //! A call that gets past its gate may fail for any other reason; one that does not answers 401 or 403, and nothing else. So the
 //! table says, for each method and path, who gets past. A route that is not in it fails the test, as does a row of a route that
@@ -25,7 +25,7 @@ const EVERYONE: [&str; 9] = [
     "admin token",
 ];
 
-/// Who gets past the gate: a letter each, in the order of [`EVERYONE`], and `-` for who does not. The tokens are an
+/// Who gets past the gate: one character each, in the order of [`EVERYONE`], and `-` for who does not. The tokens are an
 /// administrator's, so that only their scopes stop them.
 const TABLE: &[(&str, &str, &str)] = &[
     // Registering, signing in and out.
@@ -214,15 +214,15 @@ fn every_operation_has_a_name_of_its_own() {
 }
 
 #[tokio::test]
-async fn everyone_gets_past_the_gates_that_are_theirs_and_no_others() {
+async fn every_route_admits_exactly_the_roles_and_scopes_of_its_row() {
     let mut wrong = Vec::new();
     for (method, path, row) in TABLE {
         assert_eq!(row.len(), EVERYONE.len(), "{method} {path}");
         // Some calls end the session that they are made with, or shut the caller out.
-        let town = Town::new().await;
+        let users = Users::new().await;
         for (who, expected) in EVERYONE.iter().zip(row.chars()) {
-            let token = town.token(who).await;
-            let answer = town.call(method, path, token.as_deref()).await;
+            let token = users.token(who).await;
+            let answer = users.call(method, path, token.as_deref()).await;
             let code = answer.body["code"].as_str().unwrap_or("");
             let gates = ["unauthenticated", "forbidden", "insufficient_scope"];
             let past = !gates.contains(&code);
@@ -242,11 +242,11 @@ async fn everyone_gets_past_the_gates_that_are_theirs_and_no_others() {
 }
 
 /// Two spaces and everyone there is.
-struct Town {
+struct Users {
     world: World,
 }
 
-impl Town {
+impl Users {
     async fn new() -> Self {
         let world = World::furnished().await;
         let mut moika = nevsky();
@@ -348,14 +348,14 @@ fn body(path: &str) -> Option<Value> {
 
 /// Whose entry of a waiting list one may end, that entry one may see, and nobody else may do either.
 #[tokio::test]
-async fn whoever_may_end_what_somebody_waits_for_may_see_it() {
+async fn whoever_may_remove_a_waitlist_entry_may_see_it() {
     for (who, may) in [
         ("member", false),
         ("desk here", true),
         ("desk elsewhere", false),
         ("admin", true),
     ] {
-        let world = Town::new().await.world;
+        let world = Users::new().await.world;
         let anna = world.member("anna@example.com").await;
         let boris = world.member("boris@example.com").await;
         let desk = &world.desks().await[0];
@@ -368,10 +368,10 @@ async fn whoever_may_end_what_somebody_waits_for_may_see_it() {
             "/api/v1/waitlist/{}",
             wait.body["id"].as_str().expect("an id")
         );
-        let town = Town { world };
-        let token = town.token(who).await.expect("a token");
-        let seen = town.world.send(other("GET", &uri).token(&token)).await;
-        let ended = town.world.send(other("DELETE", &uri).token(&token)).await;
+        let users = Users { world };
+        let token = users.token(who).await.expect("a token");
+        let seen = users.world.send(other("GET", &uri).token(&token)).await;
+        let ended = users.world.send(other("DELETE", &uri).token(&token)).await;
         let of = |status: StatusCode| status.is_success();
         assert_eq!(
             (of(seen.status), of(ended.status)),

@@ -1,4 +1,4 @@
-//! The API as a client of a cluster sees it, for tests.
+//! An API client for tests of real clusters.
 
 use std::time::Duration;
 

@@ -83,7 +83,7 @@ async fn a_hung_first_node_is_named_and_passed_over() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_majority_commands_say_so_and_5xx_answers_are_warnings() {
+async fn without_a_majority_commands_say_so_and_5xx_responses_are_warnings() {
     let mut cluster = Cluster::start("[http]\nread_ms = 500\nwrite_ms = 500").await;
     let survivor = cluster.leader().await;
     for id in cluster.ids().into_iter().filter(|id| *id != survivor) {

@@ -1,4 +1,4 @@
-//! Losing nodes while people book.
+//! Tests of failover: nodes are killed, stopped and paused while clients book.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

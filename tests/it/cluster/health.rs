@@ -1,4 +1,4 @@
-//! What real nodes say when something is wrong: in `/readyz`, in their log, and in a metric.
+//! Tests of how real nodes report faults: in `/readyz`, in the log and in a metric.
 
 use std::fs;
 use std::path::Path;

@@ -3,12 +3,12 @@
 //! Each test has its own folder, its own free ports and its own nodes, which end with the test, whatever its outcome.
 
 pub(crate) mod api;
+mod bookings;
 mod commands;
-mod disaster;
 mod failover;
 mod health;
-mod main_job;
 pub(crate) mod processes;
 mod recovery;
 mod reload;
-mod waiting;
+mod restore;
+mod waitlist;

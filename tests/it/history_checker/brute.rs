@@ -1,4 +1,4 @@
-//! Every order, tried.
+//! A brute-force linearizability check that tries every order.
 
 use std::collections::BTreeSet;
 

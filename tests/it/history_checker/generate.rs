@@ -1,4 +1,4 @@
-//! Histories that are fine by construction, and what spoils them.
+//! Generates histories that are correct by construction, and corrupts them.
 
 use std::collections::VecDeque;
 

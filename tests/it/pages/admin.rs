@@ -1,4 +1,4 @@
-//! The pages of those who run a space, without scripts: who may see them, and what is done there.
+//! Tests of the admin pages without scripts: access and actions.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -88,7 +88,7 @@ fn sent(call: Call, form: &Form) -> Call {
 }
 
 #[tokio::test]
-async fn only_administrators_see_any_of_it() {
+async fn only_administrators_see_the_admin_pages() {
     let world = World::furnished().await;
     let hall = hall(&world).await;
     let mut stranger = Browser::new(&world);
@@ -260,7 +260,7 @@ async fn a_space_is_made_and_changed_and_mistakes_are_named() {
 }
 
 #[tokio::test]
-async fn people_are_barred_and_let_in_again() {
+async fn users_are_suspended_and_reactivated() {
     let world = World::furnished().await;
     let mut anna = Browser::signed_in(&world, "anna@example.com").await;
     let mut root = admin(&world).await;
@@ -296,7 +296,7 @@ async fn people_are_barred_and_let_in_again() {
 }
 
 #[tokio::test]
-async fn a_front_desk_books_for_somebody_cancels_one_and_clears_a_day() {
+async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
     let world = World::furnished().await;
     let mut anna = Browser::signed_in(&world, "anna@example.com").await;
     world.front_desk("desk@example.com", "nevsky").await;
@@ -391,13 +391,13 @@ async fn who_cancelled_for_somebody_is_offered_nothing_instead_for_themselves() 
     let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
     let path = format!("/bookings/{}", booked.body["id"].as_str().expect("an id"));
     world.front_desk("desk@example.com", "nevsky").await;
-    let mut clerk = Browser::signed_in_as(&world, "desk@example.com").await;
-    let cancel = clerk.open(&path).await.form(&format!("{path}/cancel"));
-    let cancelled = clerk.submit(&cancel).await;
-    let undo = clerk.follow(&cancelled).await.form(&format!("{path}/undo"));
+    let mut staff = Browser::signed_in_as(&world, "desk@example.com").await;
+    let cancel = staff.open(&path).await.form(&format!("{path}/cancel"));
+    let cancelled = staff.submit(&cancel).await;
+    let undo = staff.follow(&cancelled).await.form(&format!("{path}/undo"));
     let taken = world.book(&boris, &desks[0], "10:00", "12:00").await;
     assert_eq!(taken.status, StatusCode::CREATED, "{taken:?}");
-    let late = clerk.submit(&undo).await;
+    let late = staff.submit(&undo).await;
     assert_eq!(late.status, StatusCode::CONFLICT, "{}", late.text);
     assert!(
         late.forms("/bookings").is_empty() && late.links("/spaces/nevsky/wait").is_empty(),

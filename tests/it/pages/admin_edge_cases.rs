@@ -1,5 +1,4 @@
-//! The pages of those who run a space where it is not the usual case: two who change one thing at a time, more spaces and blocks than a
-//! page holds, a desk that somebody sits at, a form whose answer is no page to come back to, a booking that is somebody else's.
+//! Tests of edge cases of the admin pages: concurrent edits, pagination, desks in use and other users' bookings.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -138,8 +137,8 @@ async fn every_space_is_known_however_many_there_are() {
         assert!(world.send(call.json(&space)).await.status.is_success());
     }
     world.front_desk("desk@example.com", "space-100").await;
-    let mut clerk = Browser::signed_in_as(&world, "desk@example.com").await;
-    let list = clerk.open("/admin/bookings").await;
+    let mut staff = Browser::signed_in_as(&world, "desk@example.com").await;
+    let list = staff.open("/admin/bookings").await;
     assert_eq!(list.status, StatusCode::OK, "{}", list.text);
     assert!(list.text.contains("/admin/spaces/space-100/book"));
 
@@ -220,7 +219,7 @@ async fn who_blocks_a_desk_in_use_is_told_by_whom_and_from_when_on_it_can_be() {
 }
 
 #[tokio::test]
-async fn any_state_is_any_and_who_comes_is_what_is_shown_first() {
+async fn the_booking_list_starts_with_upcoming_bookings_and_can_show_any_state() {
     let world = World::furnished().await;
     let desks = world.desks().await;
     let anna = world.member("anna@example.com").await;
@@ -239,7 +238,7 @@ async fn any_state_is_any_and_who_comes_is_what_is_shown_first() {
 }
 
 #[tokio::test]
-async fn who_changes_the_language_of_an_answer_comes_back_to_a_page() {
+async fn changing_the_language_after_a_form_leads_back_to_a_page() {
     let world = World::furnished().await;
     let mut root = admin(&world).await;
     let page = "/admin/cluster";
@@ -378,7 +377,7 @@ async fn what_is_wrong_with_a_space_is_said_at_the_field_and_by_its_name() {
         "20:00–24:00, then 00:00–06:00",
         "URL slug: Use only lowercase letters",
         "Closures: Line 2: Start with a date",
-        // The hint stays: it says how to mend it.
+        // The hint stays: it says how to fix it.
         "Used in links. Lowercase letters",
     ] {
         assert!(wrong.text.contains(said), "{said}: {}", wrong.text);
@@ -457,20 +456,20 @@ async fn somebody_elses_booking_is_not_spoken_of_as_ones_own() {
     let id = booked.body["id"].as_str().expect("an id");
     let path = format!("/bookings/{id}");
     world.front_desk("desk@example.com", "nevsky").await;
-    let mut clerk = Browser::signed_in_as(&world, "desk@example.com").await;
-    let page = clerk.open(&path).await;
+    let mut staff = Browser::signed_in_as(&world, "desk@example.com").await;
+    let page = staff.open(&path).await;
     says(&page, "<dt>Member</dt>");
     says(&page, "anna@example.com");
-    let way = clerk.open(&format!("{path}/move")).await;
-    let plan = clerk.follow(&way).await;
+    let way = staff.open(&format!("{path}/move")).await;
+    let plan = staff.follow(&way).await;
     says(&plan, "A-1: Current desk · Quiet");
     says(&plan, "They keep it until the change is confirmed");
     let form = page.form(&format!("{path}/cancel"));
-    let cancelled = clerk.submit(&form).await;
-    let gone = clerk.follow(&cancelled).await;
+    let cancelled = staff.submit(&form).await;
+    let gone = staff.follow(&cancelled).await;
     says(&gone, "Member's booking cancelled");
-    let back = clerk.submit(&gone.form(&format!("{path}/undo"))).await;
-    says(&clerk.follow(&back).await, "Member's booking restored");
+    let back = staff.submit(&gone.form(&format!("{path}/undo"))).await;
+    says(&staff.follow(&back).await, "Member's booking restored");
 
     let mut anna = Browser::signed_in_as(&world, "anna@example.com").await;
     let own = anna.open(back.header("location")).await;

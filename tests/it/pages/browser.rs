@@ -48,7 +48,7 @@ impl<'a> Browser<'a> {
         browser
     }
 
-    pub(crate) fn dressed(&self, call: Call) -> Call {
+    pub(crate) fn with_headers(&self, call: Call) -> Call {
         let cookies: Vec<String> = self
             .cookies
             .iter()
@@ -61,7 +61,7 @@ impl<'a> Browser<'a> {
     }
 
     pub(crate) async fn send(&mut self, call: Call) -> Answer {
-        let answer = self.world.send(self.dressed(call)).await;
+        let answer = self.world.send(self.with_headers(call)).await;
         self.keep(&answer.headers);
         answer
     }

@@ -1,4 +1,4 @@
-//! What letters lead to, in a browser without scripts: and signing in with a second factor.
+//! Tests of the pages that emails link to, and of signing in with a second factor.
 
 use axum::http::StatusCode;
 use serde_json::json;

@@ -1,5 +1,4 @@
-//! What members' pages lead to, without scripts: the time that a desk is booked for, the same time at another desk, what becomes
-//! free while one looks, the way back after signing in.
+//! Tests of the links on members' pages: booking times, alternative desks, freed slots and the return after sign-in.
 
 use axum::http::StatusCode;
 use serde_json::json;
@@ -156,7 +155,7 @@ async fn who_signs_in_comes_back_to_where_that_was_wanted() {
 }
 
 #[tokio::test]
-async fn a_new_password_shakes_off_who_has_a_copy_of_the_browser_s_session() {
+async fn a_new_password_invalidates_copies_of_the_browser_s_session() {
     let world = World::furnished().await;
     let mut anna = Browser::signed_in(&world, "anna@example.com").await;
     let mut copy = Browser::new(&world);

@@ -1,4 +1,4 @@
-//! The journeys of a member without scripts, and what keeps them safe.
+//! Tests of members' pages without scripts, and of their security: CSRF, cookies and the content security policy.
 
 use std::io::Read;
 
@@ -199,7 +199,7 @@ async fn the_timeline_books_slots_that_follow_each_other_and_nothing_else() {
 }
 
 #[tokio::test]
-async fn a_form_of_another_site_is_refused_and_changes_nothing() {
+async fn csrf_a_form_of_another_site_is_refused_and_changes_nothing() {
     let world = World::furnished().await;
     let mut browser = Browser::signed_in(&world, "anna@example.com").await;
     let link = plan(&mut browser)
@@ -245,7 +245,7 @@ async fn a_form_of_another_site_is_refused_and_changes_nothing() {
 }
 
 #[tokio::test]
-async fn pages_run_nothing_but_our_own_and_nobody_frames_them() {
+async fn the_content_security_policy_forbids_foreign_scripts_and_framing() {
     let world = World::furnished().await;
     let mut browser = Browser::signed_in(&world, "anna@example.com").await;
     for path in [
@@ -360,10 +360,10 @@ async fn a_cookie_is_for_tls_only_where_the_operator_says_so() {
             .join("\n")
     };
     let browser = Browser::new(&world);
-    let plain = world.send(browser.dressed(get("/sign-in"))).await;
+    let plain = world.send(browser.with_headers(get("/sign-in"))).await;
     assert!(!lines(plain).contains("Secure"));
     let call = browser
-        .dressed(get("/sign-in"))
+        .with_headers(get("/sign-in"))
         .header("x-forwarded-proto", "https");
     let said = lines(world.send(call).await);
     assert!(
@@ -372,14 +372,14 @@ async fn a_cookie_is_for_tls_only_where_the_operator_says_so() {
     );
     // Another host of the domain can put a cookie without the prefix, and none with it: over TLS that opens no session.
     let mut browser = Browser::signed_in(&world, "anna@example.com").await;
-    let planted = browser.dressed(get("/bookings"));
+    let planted = browser.with_headers(get("/bookings"));
     let planted = planted.header("x-forwarded-proto", "https");
     assert_eq!(world.send(planted).await.status, StatusCode::SEE_OTHER);
     let prefixed = std::mem::take(&mut browser.cookies).into_iter();
     browser.cookies = prefixed
         .map(|(name, value)| (format!("__Host-{name}"), value))
         .collect();
-    let ours = browser.dressed(get("/bookings"));
+    let ours = browser.with_headers(get("/bookings"));
     let ours = ours.header("x-forwarded-proto", "https");
     assert_eq!(world.send(ours).await.status, StatusCode::OK);
 }
@@ -496,7 +496,7 @@ async fn without_a_leader_pages_show_what_there_is_and_ask_again() {
 }
 
 #[tokio::test]
-async fn assets_are_kept_by_their_hash_and_checked_by_their_tag() {
+async fn assets_are_cached_by_their_hash_and_revalidated_by_etag() {
     let world = World::new();
     let mut browser = Browser::new(&world);
     let page = browser.open("/").await;
@@ -535,7 +535,7 @@ async fn assets_are_kept_by_their_hash_and_checked_by_their_tag() {
 }
 
 /// What is sent to a client that takes gzip: how it is encoded, its length, and what it says.
-async fn packed(world: &World, path: &str) -> (HeaderMap, usize, String) {
+async fn get_gzipped(world: &World, path: &str) -> (HeaderMap, usize, String) {
     let request = Request::builder()
         .uri(path)
         .header("accept", "text/html")
@@ -552,7 +552,7 @@ async fn packed(world: &World, path: &str) -> (HeaderMap, usize, String) {
 }
 
 #[tokio::test]
-async fn pages_and_assets_are_packed_for_who_takes_it() {
+async fn pages_and_assets_are_gzipped_for_clients_that_accept_it() {
     let world = World::furnished().await;
     let mut browser = Browser::new(&world);
     let plan = format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00");
@@ -560,7 +560,7 @@ async fn pages_and_assets_are_packed_for_who_takes_it() {
     assert!(page.headers.get("content-encoding").is_none());
     let style = page.links("/assets/mesto-").remove(0);
     for (path, whole) in [(&style, browser.open(&style).await), (&plan, page)] {
-        let (headers, length, text) = packed(&world, path).await;
+        let (headers, length, text) = get_gzipped(&world, path).await;
         assert_eq!(headers["content-encoding"], "gzip", "{path}");
         let vary = headers["vary"].to_str().expect("text");
         assert!(vary.contains("Accept-Encoding"), "{path}: {vary}");
@@ -575,7 +575,7 @@ async fn pages_and_assets_are_packed_for_who_takes_it() {
 }
 
 #[tokio::test]
-async fn the_token_of_forms_looks_different_in_every_page_and_is_good_all_the_same() {
+async fn the_csrf_token_differs_in_every_page_and_stays_valid() {
     let world = World::furnished().await;
     let mut browser = Browser::signed_in(&world, "anna@example.com").await;
     let first = browser.open("/profile").await.form("/profile/name");
@@ -662,7 +662,7 @@ async fn the_address_of_the_calendar_is_shown_once_and_opens_it() {
 }
 
 #[tokio::test]
-async fn a_name_that_is_refused_stays_to_be_mended() {
+async fn a_refused_name_stays_in_its_field() {
     let world = World::furnished().await;
     let mut browser = Browser::signed_in(&world, "anna@example.com").await;
     let form = browser.open("/profile").await.form("/profile/name");
@@ -676,7 +676,7 @@ async fn a_name_that_is_refused_stays_to_be_mended() {
 }
 
 #[tokio::test]
-async fn a_token_for_programs_is_shown_once_and_revoked() {
+async fn an_api_token_is_shown_once_and_revoked() {
     let world = World::furnished().await;
     let mut browser = Browser::signed_in(&world, "anna@example.com").await;
     let form = browser

@@ -1,5 +1,4 @@
-//! What members' pages say of times, places and people where that is not plain: spaces in several time zones, days that cannot be
-//! booked yet, desks that are blocked, times at which one has a desk already.
+//! Tests of how members' pages show time zones, days beyond the booking window, blocked desks and existing bookings.
 
 use axum::http::StatusCode;
 use serde_json::json;

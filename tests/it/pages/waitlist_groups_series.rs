@@ -1,5 +1,4 @@
-//! More than one desk at one time, without scripts: waiting, several at once, one again and again; and more bookings than a page of
-//! the service holds.
+//! Tests of the pages of waitlists, group bookings and series, and of long booking lists.
 
 use axum::http::StatusCode;
 
@@ -26,7 +25,7 @@ fn form(page: &Answer, start: &str, end: &str) -> Form {
 }
 
 #[tokio::test]
-async fn who_waits_gets_the_desk_and_who_is_held_one_takes_it_or_gives_it_back() {
+async fn a_waitlist_books_the_desk_or_offers_a_hold_to_confirm_or_decline() {
     let world = World::furnished().await;
     let desks = world.desks().await;
     let other = world.member("other@example.com").await;
@@ -276,7 +275,7 @@ async fn a_series_lists_what_is_in_the_way_goes_without_it_and_is_one_line() {
 }
 
 #[tokio::test]
-async fn everybody_chooses_which_letters_to_get() {
+async fn everybody_chooses_which_emails_to_get() {
     let world = World::furnished().await;
     let mut anna = Browser::signed_in(&world, "anna@example.com").await;
     let form = anna.open("/profile").await.form("/profile/letters");

@@ -1,5 +1,4 @@
-//! The pages of webhooks, without scripts: what is said of one that has, has not yet, or can no longer deliver, and that no
-//! form loses what was typed.
+//! Tests of the webhook pages: delivery states, and forms that keep their input.
 
 use std::sync::{
     Arc,

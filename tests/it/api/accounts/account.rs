@@ -1,4 +1,4 @@
-//! Accounts and sessions as the contract has them, against a node in one process.
+//! Tests of registration, sign-in, sessions, passwords and their rate limits.
 
 use std::{
     collections::BTreeSet,

@@ -446,7 +446,7 @@ async fn codes_are_guessed_no_more_often_than_passwords() {
 }
 
 #[tokio::test]
-async fn a_second_factor_is_turned_off_by_who_has_just_shown_it() {
+async fn turning_off_a_second_factor_needs_a_recent_sign_in() {
     let world = World::new();
     let token = world.member("anna@example.com").await;
     let (secret, _) = turn_on(&world, &token).await;
@@ -506,7 +506,7 @@ async fn a_second_factor_is_turned_off_by_who_has_just_shown_it() {
 }
 
 #[tokio::test]
-async fn the_export_tells_all_of_it_and_the_erasure_leaves_none() {
+async fn credentials_are_in_the_export_and_gone_after_erasure() {
     let world = World::furnished().await;
     let token = world.member("anna@example.com").await;
     let (_, codes) = turn_on(&world, &token).await;

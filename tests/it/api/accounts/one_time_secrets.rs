@@ -1,4 +1,4 @@
-//! What is shown once: to whom, how often, and never again.
+//! Tests of secrets that are shown only once, under retries and races.
 //!
 //! Each call that tells a secret is asked the same three questions: is a retry told the same, wherever it asks; do tries that
 //! race agree; and does a key that is used again days later bring something new.
@@ -15,10 +15,10 @@ use crate::api::fixture::{Answer, Call, OPERATOR, PASSWORD, START_MS, World, del
 
 const ANNA: &str = "anna@example.com";
 /// Answers are remembered for two days at most.
-const FORGOTTEN_MS: u64 = 2 * DAY_MS + 1;
+const KEY_EXPIRED_MS: u64 = 2 * DAY_MS + 1;
 
 /// The calls whose answers tell a secret, and where it stands in them. All of them can be made again.
-const TELLING: [(&str, &str); 5] = [
+const SECRET_CALLS: [(&str, &str); 5] = [
     ("/api/v1/me/tokens", "/token"),
     ("/api/v1/me/calendar-token", "/token"),
     ("/api/v1/me/totp", "/secret"),
@@ -60,7 +60,7 @@ async fn a_retry_is_told_the_same_secret_on_any_node_and_a_key_of_days_ago_bring
     let other = world.beside();
     let mut token = world.member(ANNA).await;
     let mut first = Vec::new();
-    for (path, pointer) in TELLING {
+    for (path, pointer) in SECRET_CALLS {
         let told = secret(&world.send(call(path, &token)).await, pointer);
         for node in [&world, &other] {
             let again = secret(&node.send(call(path, &token)).await, pointer);
@@ -69,9 +69,9 @@ async fn a_retry_is_told_the_same_secret_on_any_node_and_a_key_of_days_ago_bring
         assert!(!world.state().contains(&told), "{path}: it is stored");
         first.push(told);
     }
-    world.clock.advance_ms(FORGOTTEN_MS);
+    world.clock.advance_ms(KEY_EXPIRED_MS);
     token = world.access(ANNA).await;
-    for ((path, pointer), first) in TELLING.into_iter().zip(first) {
+    for ((path, pointer), first) in SECRET_CALLS.into_iter().zip(first) {
         let told = secret(&other.send(call(path, &token)).await, pointer);
         assert_ne!(told, first, "{path}: the same secret after days");
         let again = secret(&world.send(call(path, &token)).await, pointer);
@@ -84,7 +84,7 @@ async fn tries_that_race_under_one_key_are_told_one_secret() {
     let world = World::new();
     let other = world.beside();
     let token = world.member(ANNA).await;
-    for (path, pointer) in TELLING {
+    for (path, pointer) in SECRET_CALLS {
         let send = |node| World::send(node, call(path, &token));
         let (a, b, c, d) = tokio::join!(send(&world), send(&other), send(&world), send(&other));
         let told = secret(&a, pointer);
@@ -100,7 +100,7 @@ async fn tries_that_race_under_one_key_are_told_one_secret() {
 async fn a_revoked_token_never_comes_back() {
     let world = World::new();
     let token = world.member(ANNA).await;
-    let (path, pointer) = TELLING[0];
+    let (path, pointer) = SECRET_CALLS[0];
     let made = world.send(call(path, &token)).await;
     let revoked = secret(&made, pointer);
     let id = made.body["id"].as_str().expect("an id");
@@ -119,7 +119,7 @@ async fn a_revoked_token_never_comes_back() {
         "a retry gets the first answer, and nothing is made"
     );
     is_dead().await;
-    world.clock.advance_ms(FORGOTTEN_MS);
+    world.clock.advance_ms(KEY_EXPIRED_MS);
     let token = world.access(ANNA).await;
     let new = secret(&world.send(call(path, &token)).await, pointer);
     // Only the secret counts, which stands behind the id.
@@ -130,7 +130,7 @@ async fn a_revoked_token_never_comes_back() {
 }
 
 #[tokio::test]
-async fn codes_to_recover_with_are_told_again_and_never_come_back() {
+async fn recovery_codes_are_repeated_on_retry_and_never_come_back() {
     let world = World::new();
     let other = world.beside();
     let mut told = Vec::new();
@@ -149,13 +149,13 @@ async fn codes_to_recover_with_are_told_again_and_never_come_back() {
         told.push(codes.body["recovery_codes"].clone());
         let off = delete("/api/v1/me/totp").token(&token);
         assert_eq!(world.send(off).await.status, StatusCode::NO_CONTENT);
-        world.clock.advance_ms(FORGOTTEN_MS);
+        world.clock.advance_ms(KEY_EXPIRED_MS);
     }
     assert_ne!(told[0], told[1]);
 }
 
 #[tokio::test]
-async fn a_letter_that_is_asked_for_again_brings_the_same_token_and_days_later_another() {
+async fn a_retried_email_request_has_the_same_token_until_its_key_expires() {
     let world = World::new();
     let other = world.beside();
     world.register(ANNA).await;
@@ -175,7 +175,7 @@ async fn a_letter_that_is_asked_for_again_brings_the_same_token_and_days_later_a
     };
     let done = world.send(reset(&first)).await;
     assert_eq!(done.status, StatusCode::NO_CONTENT, "{done:?}");
-    world.clock.advance_ms(FORGOTTEN_MS);
+    world.clock.advance_ms(KEY_EXPIRED_MS);
     let second = ask(&world).await;
     assert_ne!(second, first);
     world
@@ -186,7 +186,7 @@ async fn a_letter_that_is_asked_for_again_brings_the_same_token_and_days_later_a
 
 /// The node's clock and the leader's stand on two sides of the midnight at which answers are forgotten, either way round.
 #[tokio::test]
-async fn a_sign_in_that_is_retried_around_the_hour_of_forgetting_ends_with_a_session_that_stands() {
+async fn a_sign_in_retried_while_its_key_expires_ends_with_a_valid_session() {
     // The midnight that ends the day after the one of the start: until then, and no longer, the answer is remembered.
     let forgotten_at = (START_MS / DAY_MS + 2) * DAY_MS;
     for (leader_ms, node_ms) in [(0, 0), (-1, 1), (1, -1), (-1, -1), (1, 1)] {
@@ -194,7 +194,7 @@ async fn a_sign_in_that_is_retried_around_the_hour_of_forgetting_ends_with_a_ses
         let cost = PasswordCost::LEAST;
         let world = World::led_by(&leader, clock, Limits::default(), cost);
         world.register(ANNA).await;
-        let (path, pointer) = TELLING[4];
+        let (path, pointer) = SECRET_CALLS[4];
         let first = secret(&world.send(call(path, "")).await, pointer);
         let until = |by_ms: i64| (forgotten_at - START_MS).saturating_add_signed(by_ms * 5);
         leader.advance_ms(until(leader_ms));

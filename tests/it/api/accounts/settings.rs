@@ -359,7 +359,7 @@ async fn the_front_desk_sees_its_guests_and_no_other_account() {
 
 /// A key of days ago, whose answer is forgotten, is as good as new: whatever is asked under it is another invitation.
 #[tokio::test]
-async fn a_key_of_days_ago_makes_another_invitation() {
+async fn an_expired_idempotency_key_makes_another_invitation() {
     let world = World::furnished().await;
     world.admin("admin@example.com").await;
     let wanted = |email: &str| json!({"email": email, "role": "member", "expires_in_days": 30});

@@ -1,14 +1,14 @@
-//! Lists where objects are meant.
+//! Tests that an array is refused wherever an object is expected.
 
 use super::*;
 
 /// A list is no object, though serde reads a struct from one: `[null, null]` was a whole invitation once.
 #[tokio::test]
 async fn no_call_takes_a_list_for_its_object() {
-    let stage = Stage::set().await;
-    let token = stage.world.admin("admin@example.com").await;
-    let document = stage.world.send(get("/api/v1/openapi.json")).await.body;
-    let before = stage.world.state();
+    let setup = Setup::new().await;
+    let token = setup.world.admin("admin@example.com").await;
+    let document = setup.world.send(get("/api/v1/openapi.json")).await.body;
+    let before = setup.world.state();
     let mut with_bodies = 0;
     for (path, item) in document["paths"].as_object().expect("paths") {
         for (method, operation) in item.as_object().expect("operations") {
@@ -25,7 +25,7 @@ async fn no_call_takes_a_list_for_its_object() {
                 let call = other(&method.to_uppercase(), path)
                     .token(&token)
                     .json(&body);
-                let answer = stage.world.send(call).await;
+                let answer = setup.world.send(call).await;
                 let errors = &answer.body["errors"];
                 assert_eq!(
                     (
@@ -43,17 +43,17 @@ async fn no_call_takes_a_list_for_its_object() {
         with_bodies >= 30,
         "only {with_bodies} operations take a body"
     );
-    assert_eq!(stage.world.state(), before);
+    assert_eq!(setup.world.state(), before);
 }
 
 /// The same within a body, where the pointer says which list it is.
 #[tokio::test]
 async fn no_call_takes_a_list_for_an_object_within() {
-    let stage = Stage::set().await;
+    let setup = Setup::new().await;
     let group = |seats: Value| {
         let body = json!({"starts_at": at("10:00"), "seats": seats});
         post("/api/v1/bookings/group")
-            .token(&stage.token)
+            .token(&setup.token)
             .json(&body)
     };
     let settings = |registration: Value| {
@@ -61,11 +61,11 @@ async fn no_call_takes_a_list_for_an_object_within() {
             .token(OPERATOR)
             .json(&json!({"registration": registration}))
     };
-    let seat = json!({"desk": stage.desk});
-    for kind in [
+    let seat = json!({"desk": setup.desk});
+    for case in [
         field(
             "a seat",
-            group(json!([seat, [stage.desk, null]])),
+            group(json!([seat, [setup.desk, null]])),
             "/seats/1",
         ),
         field(
@@ -106,12 +106,12 @@ async fn no_call_takes_a_list_for_an_object_within() {
             "/opening_hours/mon/1",
         ),
     ] {
-        let answer = stage.world.send(kind.call.clone()).await;
-        check(&kind, &answer).expect("the documented problem");
+        let answer = setup.world.send(case.call.clone()).await;
+        check(&case, &answer).expect("the documented problem");
         assert_eq!(
             answer.body["errors"][0]["code"], "wrong_type",
             "{}",
-            kind.name
+            case.name
         );
     }
 }

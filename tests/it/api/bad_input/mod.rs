@@ -10,7 +10,7 @@ use super::fixture::{
 };
 
 /// What the bad requests are made from.
-struct Stage {
+struct Setup {
     world: World,
     token: String,
     desk: String,
@@ -18,7 +18,7 @@ struct Stage {
 }
 
 /// One kind of bad input: what it is, the request, and the status and code that it must get.
-struct Kind {
+struct Case {
     name: &'static str,
     call: Call,
     status: u16,
@@ -27,8 +27,8 @@ struct Kind {
     pointer: Option<&'static str>,
 }
 
-fn kind(name: &'static str, call: Call, status: u16, code: &'static str) -> Kind {
-    Kind {
+fn case(name: &'static str, call: Call, status: u16, code: &'static str) -> Case {
+    Case {
         name,
         call,
         status,
@@ -37,8 +37,8 @@ fn kind(name: &'static str, call: Call, status: u16, code: &'static str) -> Kind
     }
 }
 
-fn field(name: &'static str, call: Call, pointer: &'static str) -> Kind {
-    Kind {
+fn field(name: &'static str, call: Call, pointer: &'static str) -> Case {
+    Case {
         name,
         call,
         status: 422,
@@ -47,8 +47,8 @@ fn field(name: &'static str, call: Call, pointer: &'static str) -> Kind {
     }
 }
 
-impl Stage {
-    async fn set() -> Self {
+impl Setup {
+    async fn new() -> Self {
         let world = World::furnished().await;
         let token = world.member("anna@example.com").await;
         let desk = world.desks().await[0].clone();
@@ -101,87 +101,87 @@ fn put_space(change: impl FnOnce(&mut Value)) -> Call {
 }
 
 /// Bodies that are not JSON, or not the JSON that is wanted.
-fn bodies(stage: &Stage) -> Vec<Kind> {
-    let book = || stage.book();
-    let good = stage.good().to_string();
+fn bodies(setup: &Setup) -> Vec<Case> {
+    let book = || setup.book();
+    let good = setup.good().to_string();
     let duplicate = format!("{{\"desk\":\"a\",{}", &good[1..]);
     let deep = format!("{{\"desk\":{}1{}}}", "[".repeat(5_000), "]".repeat(5_000));
     let long = json!({"desk": "d".repeat(70_000), "starts_at": at("10:00")});
     vec![
-        kind("an empty body", book().body(b""), 400, "malformed_json"),
-        kind(
+        case("an empty body", book().body(b""), 400, "malformed_json"),
+        case(
             "a body cut in the middle",
             book().body(b"{\"desk\": \"ds"),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "text",
             book().body(b"a desk, please"),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "a trailing comma",
             book().body(b"{\"desk\": \"x\",}"),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "single quotes",
             book().body(b"{'desk': 'x'}"),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "two documents",
             book().body(format!("{good}{good}").as_bytes()),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "bytes that are not UTF-8",
             book().body(b"{\"desk\": \"\xff\xfe\"}"),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "half a surrogate",
             book().body(b"{\"desk\": \"\\ud800\"}"),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "a control character in a text",
             book().body(b"{\"desk\": \"a\x01b\"}"),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "a number that is none",
             book().body(b"{\"desk\": NaN}"),
             400,
             "malformed_json",
         ),
-        kind(
+        case(
             "a nesting without end",
             book().body(deep.as_bytes()),
             422,
             "invalid_fields",
         ),
-        kind(
+        case(
             "a list for an object",
             book().json(&json!([1, 2])),
             422,
             "invalid_fields",
         ),
-        kind(
+        case(
             "null for an object",
             book().json(&Value::Null),
             422,
             "invalid_fields",
         ),
-        kind(
+        case(
             "a text for an object",
             book().json(&json!("desk")),
             422,
@@ -190,42 +190,42 @@ fn bodies(stage: &Stage) -> Vec<Kind> {
         field("a member twice", book().body(duplicate.as_bytes()), "/desk"),
         field(
             "an unknown member",
-            book().json(&stage.with("colour", "red")),
+            book().json(&setup.with("colour", "red")),
             "/colour",
         ),
         field(
             "an unknown member with a slash",
-            book().json(&stage.with("a/b~c", 1)),
+            book().json(&setup.with("a/b~c", 1)),
             "/a~1b~0c",
         ),
         field(
             "a missing member",
-            book().json(&stage.without("desk")),
+            book().json(&setup.without("desk")),
             "/desk",
         ),
         field(
             "a number for a text",
-            book().json(&stage.with("desk", 7)),
+            book().json(&setup.with("desk", 7)),
             "/desk",
         ),
         field(
             "an object for a text",
-            book().json(&stage.with("starts_at", json!({}))),
+            book().json(&setup.with("starts_at", json!({}))),
             "/starts_at",
         ),
-        kind(
+        case(
             "a body that is too long",
             book().json(&long),
             413,
             "payload_too_large",
         ),
-        kind(
+        case(
             "no content type",
             book().bare_body(good.as_bytes()),
             415,
             "unsupported_media_type",
         ),
-        kind(
+        case(
             "a form",
             book()
                 .header("content-type", "application/x-www-form-urlencoded")
@@ -233,18 +233,18 @@ fn bodies(stage: &Stage) -> Vec<Kind> {
             415,
             "unsupported_media_type",
         ),
-        kind(
+        case(
             "a body where none is taken",
             delete("/api/v1/sessions")
-                .token(&stage.token)
+                .token(&setup.token)
                 .json(&json!([1])),
             422,
             "invalid_fields",
         ),
         field(
             "members where none are taken",
-            post(&format!("/api/v1/bookings/{}/cancel", stage.booking))
-                .token(&stage.token)
+            post(&format!("/api/v1/bookings/{}/cancel", setup.booking))
+                .token(&setup.token)
                 .json(&json!({"reason": "rain"})),
             "/reason",
         ),
@@ -252,9 +252,9 @@ fn bodies(stage: &Stage) -> Vec<Kind> {
 }
 
 /// Members of the right type with a wrong value.
-fn values(stage: &Stage) -> Vec<Kind> {
-    let book = |body: &Value| stage.book().json(body);
-    let at_start = |text: &str| book(&stage.with("starts_at", text));
+fn values(setup: &Setup) -> Vec<Case> {
+    let book = |body: &Value| setup.book().json(body);
+    let at_start = |text: &str| book(&setup.with("starts_at", text));
     let user = |member: &str, value: Value| {
         let mut body = json!({"email": "new@example.com", "password": PASSWORD});
         body[member] = value;
@@ -263,18 +263,18 @@ fn values(stage: &Stage) -> Vec<Kind> {
     vec![
         field(
             "an id of another kind",
-            book(&stage.with("desk", stage.booking.clone())),
+            book(&setup.with("desk", setup.booking.clone())),
             "/desk",
         ),
         field(
             "an id in capitals",
-            book(&stage.with("desk", stage.desk.to_uppercase())),
+            book(&setup.with("desk", setup.desk.to_uppercase())),
             "/desk",
         ),
-        field("an empty id", book(&stage.with("desk", "")), "/desk"),
+        field("an empty id", book(&setup.with("desk", "")), "/desk"),
         field(
             "a user that is no id",
-            book(&stage.with("user", "anna")),
+            book(&setup.with("user", "anna")),
             "/user",
         ),
         field(
@@ -311,27 +311,27 @@ fn values(stage: &Stage) -> Vec<Kind> {
         field("seconds since 1970", at_start("1772521200"), "/starts_at"),
         field(
             "an end before the start",
-            book(&booking(&stage.desk, "11:00", "10:00")),
+            book(&booking(&setup.desk, "11:00", "10:00")),
             "/ends_at",
         ),
         field(
             "an end at the start",
-            book(&booking(&stage.desk, "10:00", "10:00")),
+            book(&booking(&setup.desk, "10:00", "10:00")),
             "/ends_at",
         ),
-        kind(
+        case(
             "times off the grid",
-            book(&booking(&stage.desk, "10:15", "11:15")),
+            book(&booking(&setup.desk, "10:15", "11:15")),
             422,
             "off_grid",
         ),
-        kind(
+        case(
             "a year that is far away",
             at_start("9999-12-31T23:00:00Z").clone(),
             422,
             "invalid_fields",
         ),
-        field("a change of nothing", stage.change().json(&json!({})), ""),
+        field("a change of nothing", setup.change().json(&json!({})), ""),
         field(
             "an e-mail without an at",
             user("email", json!("anna.example.com")),
@@ -450,69 +450,69 @@ fn values(stage: &Stage) -> Vec<Kind> {
 }
 
 /// Paths, methods, queries and headers.
-fn frames(stage: &Stage) -> Vec<Kind> {
-    let token = stage.token.as_str();
+fn request_heads(setup: &Setup) -> Vec<Case> {
+    let token = setup.token.as_str();
     let list = |query: &str| get(&format!("/api/v1/bookings?{query}")).token(token);
     let free = |query: &str| get(&format!("/api/v1/spaces/nevsky/availability?{query}"));
-    let book = || stage.book().json(&stage.good());
-    let query = |name, call| kind(name, call, 400, "invalid_query");
-    let header = |name, call| kind(name, call, 400, "invalid_header");
+    let book = || setup.book().json(&setup.good());
+    let query = |name, call| case(name, call, 400, "invalid_query");
+    let header = |name, call| case(name, call, 400, "invalid_header");
     vec![
-        kind(
+        case(
             "a path that does not exist",
             get("/api/v1/nothing"),
             404,
             "not_found",
         ),
-        kind(
+        case(
             "a path that climbs",
             get("/api/v1/../../etc/passwd"),
             404,
             "not_found",
         ),
-        kind(
+        case(
             "an id in a path that is none",
             get("/api/v1/bookings/17").token(token),
             404,
             "not_found",
         ),
-        kind(
+        case(
             "bytes in a path that are not UTF-8",
             get("/api/v1/spaces/%ff%fe"),
             404,
             "not_found",
         ),
-        kind(
+        case(
             "a zero byte in a path",
             get("/api/v1/spaces/a%00b"),
             404,
             "not_found",
         ),
-        kind(
+        case(
             "a method that the path does not take",
             put("/api/v1/bookings").token(token),
             405,
             "method_not_allowed",
         ),
-        kind(
+        case(
             "a method that nobody knows",
             other("BREW", "/api/v1/spaces"),
             405,
             "method_not_allowed",
         ),
-        kind(
+        case(
             "TRACE",
             other("TRACE", "/api/v1/spaces"),
             405,
             "method_not_allowed",
         ),
-        kind(
+        case(
             "a preflight from elsewhere",
             other("OPTIONS", "/api/v1/spaces").header("origin", "https://elsewhere.example"),
             405,
             "method_not_allowed",
         ),
-        kind(
+        case(
             "an address that is too long",
             get(&format!("/api/v1/spaces?cursor={}", "x".repeat(5_000))),
             414,
@@ -537,7 +537,7 @@ fn frames(stage: &Stage) -> Vec<Kind> {
             "a query on a write",
             post("/api/v1/bookings?dry_run=1")
                 .token(token)
-                .json(&stage.good()),
+                .json(&setup.good()),
         ),
         query("no date", free("from=09:00")),
         query("a date that does not exist", free("date=2026-02-30")),
@@ -555,7 +555,7 @@ fn frames(stage: &Stage) -> Vec<Kind> {
             free("date=2026-03-03&feature=%3Cscript%3E"),
         ),
         query("a hall without a name", free("date=2026-03-03&hall=")),
-        kind(
+        case(
             "a cursor that was made up",
             list("cursor=page2"),
             400,
@@ -571,14 +571,14 @@ fn frames(stage: &Stage) -> Vec<Kind> {
         header("two keys", book().key("a").key("b")),
         header(
             "a version without quotes",
-            stage
+            setup
                 .change()
                 .header("if-match", "v1")
                 .json(&json!({"starts_at": at("12:00")})),
         ),
         header(
             "two versions",
-            stage
+            setup
                 .change()
                 .header("if-match", "\"v1\", \"v2\"")
                 .json(&json!({"starts_at": at("12:00")})),
@@ -599,18 +599,18 @@ fn frames(stage: &Stage) -> Vec<Kind> {
             "an event id that is no number",
             get("/api/v1/spaces/nevsky/events").header("last-event-id", "abc"),
         ),
-        kind(
+        case(
             "a version that nobody has seen",
-            stage
+            setup
                 .change()
                 .header("if-match", "\"v9\"")
                 .json(&json!({"starts_at": at("12:00")})),
             412,
             "version_mismatch",
         ),
-        kind(
+        case(
             "a tag of someone else's",
-            stage
+            setup
                 .change()
                 .header("if-match", "\"abc\"")
                 .json(&json!({"starts_at": at("12:00")})),
@@ -621,10 +621,10 @@ fn frames(stage: &Stage) -> Vec<Kind> {
 }
 
 /// Tokens that are none.
-fn tokens(stage: &Stage) -> Vec<Kind> {
+fn tokens(setup: &Setup) -> Vec<Case> {
     let me = |value: &str| get("/api/v1/me").header("authorization", value);
-    let refused = |name, call| kind(name, call, 401, "unauthenticated");
-    let parts: Vec<&str> = stage.token.split('.').collect();
+    let refused = |name, call| case(name, call, 401, "unauthenticated");
+    let parts: Vec<&str> = setup.token.split('.').collect();
     let unsigned = format!("{}.{}.", parts[0], parts[1]);
     let swapped = format!("{}.{}.{}", parts[0], parts[0], parts[2]);
     let refresh =
@@ -636,7 +636,7 @@ fn tokens(stage: &Stage) -> Vec<Kind> {
         refused("a scheme alone", me("Bearer")),
         refused(
             "two tokens",
-            me(&format!("Bearer {} {}", stage.token, stage.token)),
+            me(&format!("Bearer {} {}", setup.token, setup.token)),
         ),
         refused(
             "a token without its signature",
@@ -662,88 +662,88 @@ fn tokens(stage: &Stage) -> Vec<Kind> {
             "an almost right operator's token",
             get("/api/v1/cluster").token(&OPERATOR[1..]),
         ),
-        kind(
+        case(
             "a member where an administrator is wanted",
-            get("/api/v1/cluster").token(&stage.token),
+            get("/api/v1/cluster").token(&setup.token),
             403,
             "forbidden",
         ),
-        kind(
+        case(
             "a refresh token that is none",
             refresh("abc"),
             401,
             "session_unknown",
         ),
-        kind(
+        case(
             "a refresh token that nobody has",
             refresh(&"A".repeat(43)),
             401,
             "session_unknown",
         ),
-        kind(
+        case(
             "an access token to refresh with",
-            refresh(&stage.token),
+            refresh(&setup.token),
             401,
             "session_unknown",
         ),
     ]
 }
 
-fn check(kind: &Kind, answer: &Answer) -> Result<(), String> {
+fn check(case: &Case, answer: &Answer) -> Result<(), String> {
     let code = answer.body["code"].as_str().unwrap_or("none");
-    if (answer.status.as_u16(), code) != (kind.status, kind.code) {
+    if (answer.status.as_u16(), code) != (case.status, case.code) {
         return Err(format!(
             "{} wants {} {}, got {answer:?}",
-            kind.name, kind.status, kind.code
+            case.name, case.status, case.code
         ));
     }
     let pointer = answer.body["errors"][0]["pointer"].as_str();
-    if kind.pointer.is_some() && pointer != kind.pointer {
+    if case.pointer.is_some() && pointer != case.pointer {
         return Err(format!(
             "{} points at {pointer:?}, not at {:?}: {answer:?}",
-            kind.name, kind.pointer
+            case.name, case.pointer
         ));
     }
-    if kind.status == 405 && answer.header("allow").is_empty() {
-        return Err(format!("{} does not say what is allowed", kind.name));
+    if case.status == 405 && answer.header("allow").is_empty() {
+        return Err(format!("{} does not say what is allowed", case.name));
     }
     Ok(())
 }
 
 #[tokio::test]
 async fn bad_input_gets_its_problem_and_changes_nothing() {
-    let stage = Stage::set().await;
-    let kinds: Vec<Kind> = [
-        bodies(&stage),
-        values(&stage),
-        frames(&stage),
-        tokens(&stage),
+    let setup = Setup::new().await;
+    let cases: Vec<Case> = [
+        bodies(&setup),
+        values(&setup),
+        request_heads(&setup),
+        tokens(&setup),
     ]
     .into_iter()
     .flatten()
     .collect();
-    assert!(kinds.len() >= 60, "only {} kinds", kinds.len());
-    let before = stage.world.state();
+    assert!(cases.len() >= 60, "only {} kinds", cases.len());
+    let before = setup.world.state();
     let mut failures = Vec::new();
-    for kind in &kinds {
-        let digest = stage.world.replica.digest();
-        let answer = stage.world.send(kind.call.clone()).await;
+    for case in &cases {
+        let digest = setup.world.replica.digest();
+        let answer = setup.world.send(case.call.clone()).await;
         assert!(
             !answer.status.is_server_error(),
             "{}: {answer:?}",
-            kind.name
+            case.name
         );
         answer.is_problem(
             answer.status.as_u16(),
             answer.body["code"].as_str().unwrap_or("none"),
         );
-        failures.extend(check(kind, &answer).err());
-        let reached_the_log = ["off_grid", "version_mismatch"].contains(&kind.code);
-        if !reached_the_log && stage.world.replica.digest() != digest {
-            failures.push(format!("{} reached the log", kind.name));
+        failures.extend(check(case, &answer).err());
+        let reached_the_log = ["off_grid", "version_mismatch"].contains(&case.code);
+        if !reached_the_log && setup.world.replica.digest() != digest {
+            failures.push(format!("{} reached the log", case.name));
         }
-        if stage.world.state() != before {
-            failures.push(format!("{} changed the state", kind.name));
+        if setup.world.state() != before {
+            failures.push(format!("{} changed the state", case.name));
             break;
         }
     }
@@ -751,7 +751,7 @@ async fn bad_input_gets_its_problem_and_changes_nothing() {
         failures.is_empty(),
         "{} of {} kinds:\n{}",
         failures.len(),
-        kinds.len(),
+        cases.len(),
         failures.join("\n")
     );
 }
@@ -759,14 +759,14 @@ async fn bad_input_gets_its_problem_and_changes_nothing() {
 /// The check above is worth something only if good input passes the same door.
 #[tokio::test]
 async fn the_good_request_beside_the_bad_ones_is_taken() {
-    let stage = Stage::set().await;
-    let before = stage.world.state();
-    let answer = stage.world.send(stage.book().json(&stage.good())).await;
+    let setup = Setup::new().await;
+    let before = setup.world.state();
+    let answer = setup.world.send(setup.book().json(&setup.good())).await;
     assert!(answer.status.is_success(), "{answer:?}");
-    assert_ne!(stage.world.state(), before);
-    let wrong = kind(
+    assert_ne!(setup.world.state(), before);
+    let wrong = case(
         "a good request",
-        stage.book().json(&stage.good()),
+        setup.book().json(&setup.good()),
         400,
         "malformed_json",
     );

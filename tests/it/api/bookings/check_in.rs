@@ -1,4 +1,4 @@
-//! Checking in as clients meet it, and what the passing of time does.
+//! Tests of check-in, no-shows and timers.
 
 use axum::http::StatusCode;
 use mesto_service::{
@@ -113,7 +113,7 @@ async fn one_checks_in_around_the_start_and_once_is_enough() {
 }
 
 #[tokio::test]
-async fn who_does_not_come_loses_the_desk_though_nobody_writes() {
+async fn a_no_show_loses_the_desk_though_nobody_writes() {
     let world = watched().await;
     let anna = world.member("anna@example.com").await;
     world.register("boris@example.com").await;
@@ -192,7 +192,7 @@ async fn a_command_waits_for_what_is_due_however_much_it_is() {
 }
 
 #[tokio::test]
-async fn the_code_on_a_desk_checks_in_who_has_it() {
+async fn the_code_on_a_desk_checks_in_its_user() {
     let world = watched().await;
     let anna = world.member("anna@example.com").await;
     let desks = world.desks().await;

@@ -1,4 +1,4 @@
-//! The dry run of bookings as clients meet it.
+//! Tests of the dry run of a booking.
 
 use axum::http::StatusCode;
 use mesto_service::replica::Fault;
@@ -206,7 +206,7 @@ async fn a_move_is_judged_with_its_booking_out_of_the_way() {
 }
 
 #[tokio::test]
-async fn who_may_not_book_for_someone_may_not_ask_for_them() {
+async fn a_dry_run_for_another_user_needs_the_right_to_book_for_them() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let admin = world.admin("root@example.com").await;
@@ -231,7 +231,7 @@ async fn who_may_not_book_for_someone_may_not_ask_for_them() {
 }
 
 #[tokio::test]
-async fn a_bad_question_is_told_what_is_wrong_with_it() {
+async fn an_invalid_dry_run_names_its_errors() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let desks = world.desks().await;

@@ -1,4 +1,4 @@
-//! Calendar feeds as calendar programs meet them.
+//! Tests of calendar feeds (iCalendar).
 
 use axum::http::StatusCode;
 use mesto_service::replica::Fault;
@@ -145,7 +145,7 @@ async fn a_retry_gets_the_same_token_which_is_stored_nowhere() {
 }
 
 #[tokio::test]
-async fn whoever_is_barred_or_gone_has_no_feed() {
+async fn a_suspended_or_erased_user_has_no_feed() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let path = open(&world, &anna).await;

@@ -1,4 +1,4 @@
-//! Groups as clients meet them.
+//! Tests of group bookings.
 
 use axum::http::StatusCode;
 use mesto_service::replica::Fault;
@@ -238,7 +238,7 @@ async fn a_zones_rules_hold_of_its_seats_only() {
 }
 
 #[tokio::test]
-async fn the_organiser_cancels_what_is_left_and_a_retry_gets_the_first_answer() {
+async fn the_organiser_cancels_what_is_left_and_a_retry_gets_the_first_response() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let boris = world.member("boris@example.com").await;

@@ -1,4 +1,4 @@
-//! The rules of booking as clients meet them.
+//! Tests of the booking rules of spaces and zones.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -273,7 +273,7 @@ async fn bad_rules_of_a_zone_are_named() {
 }
 
 #[tokio::test]
-async fn rows_are_brought_in_by_the_hours_of_their_desk_s_zone() {
+async fn imported_rows_follow_the_hours_of_their_desk_s_zone() {
     let world = World::new();
     let rules = json!({"opening_hours": {"tue": [["10:30", "13:30"]]}});
     put_document(&world, &with_quiet(&rules)).await;

@@ -1,4 +1,4 @@
-//! Series as clients meet them.
+//! Tests of recurring bookings (series).
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -154,7 +154,7 @@ async fn every_time_is_booked_or_none_and_one_of_them_is_like_any_booking() {
 }
 
 #[tokio::test]
-async fn the_clock_on_the_wall_shows_the_same_each_time() {
+async fn every_occurrence_has_the_same_local_time() {
     let world = World::new();
     let mut document = nevsky();
     document["time_zone"] = "Europe/Berlin".into();
@@ -203,7 +203,7 @@ async fn the_clock_on_the_wall_shows_the_same_each_time() {
 }
 
 #[tokio::test]
-async fn limits_count_the_times_before() {
+async fn quotas_count_earlier_occurrences() {
     let world = World::new();
     let mut document = nevsky();
     document["rules"] = json!({"open_bookings_per_user": 3, "hours_per_week": 4, "days_ahead": 60});

@@ -1,4 +1,4 @@
-//! Suggestions of desks near each other, as clients meet them.
+//! Tests of suggestions of desks near each other.
 
 use axum::http::StatusCode;
 use mesto_service::replica::Fault;
@@ -128,7 +128,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
 }
 
 #[tokio::test]
-async fn it_is_a_read_and_says_what_is_wrong_with_a_question() {
+async fn suggesting_is_a_read_and_names_invalid_fields() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     for (body, pointer, code) in [

@@ -1,5 +1,4 @@
-//! Local time where it is awkward: clocks that go back and forth, by an hour or half of one, a day that a zone left out, and
-//! several spaces in several zones in one cluster.
+//! Tests of time zones: daylight saving changes of an hour or half an hour, a skipped day, and spaces in several zones.
 
 use axum::http::StatusCode;
 use jiff::Timestamp;
@@ -111,7 +110,7 @@ fn a_day_has_as_many_slots_as_fit_into_it() {
 }
 
 #[test]
-fn twins_have_one_name_and_two_moments() {
+fn slots_of_a_repeated_hour_have_one_name_and_two_instants() {
     for (zone, date, slot_minutes, name, first, second) in [
         (
             "Europe/Berlin",
@@ -149,7 +148,7 @@ fn twins_have_one_name_and_two_moments() {
 }
 
 #[test]
-fn opening_hours_within_the_awkward_hour() {
+fn opening_hours_within_a_daylight_saving_change() {
     // Open from half past two to half past three, on the night when clocks go back from three to two: the first half past
     // two opens, the half past three that there is closes, two hours later.
     let berlin = space("Europe/Berlin", (150, 210), 60);
@@ -215,7 +214,7 @@ async fn open_all_day(world: &World, slug: &str, zone: &str, slot_minutes: u16) 
 
 /// From what is free to what is booked to what is listed: the two slots of one name stay two.
 #[tokio::test]
-async fn both_twins_are_booked_end_to_end() {
+async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
     let world = World::new();
     for (slug, zone, slot_minutes, date, count, twins) in [
         (
@@ -326,7 +325,7 @@ async fn one_local_date_is_another_time_in_each_space_and_one_person_cannot_be_i
 }
 
 #[tokio::test]
-async fn a_past_booking_over_the_day_that_was_left_out_is_brought_in() {
+async fn a_past_booking_over_a_skipped_day_is_imported() {
     let world = World::new();
     let desk = open_all_day(&world, "apia", "Pacific/Apia", 60).await;
     world.register("anna@example.com").await;

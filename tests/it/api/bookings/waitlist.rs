@@ -1,4 +1,4 @@
-//! Waiting lists as clients meet them.
+//! Tests of waitlists, waitlist promotion and holds.
 
 use axum::http::StatusCode;
 use mesto_booking::{
@@ -32,7 +32,7 @@ async fn active(world: &World, token: &str) -> Vec<Value> {
 }
 
 #[tokio::test]
-async fn the_first_who_waits_gets_what_is_cancelled() {
+async fn waitlist_promotion_gives_a_cancelled_desk_to_the_first_entry() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let boris = world.member("boris@example.com").await;
@@ -151,7 +151,7 @@ async fn a_hold_is_confirmed_in_time_or_goes_to_the_next() {
 }
 
 #[tokio::test]
-async fn what_one_waits_for_is_named_once_and_well() {
+async fn a_waitlist_entry_names_exactly_one_valid_target() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let desk = &world.desks().await[0];
@@ -211,7 +211,7 @@ async fn the_space_follows_from_what_one_waits_for() {
 }
 
 #[tokio::test]
-async fn a_list_is_placed_anew_when_the_schedule_changes() {
+async fn waitlist_entries_are_re_resolved_when_the_schedule_changes() {
     let world = World::furnished().await;
     let anna = world.member("anna@example.com").await;
     let boris = world.member("boris@example.com").await;

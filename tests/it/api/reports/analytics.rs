@@ -1,4 +1,4 @@
-//! How much a space is used, as administrators meet it.
+//! Tests of usage statistics.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -48,7 +48,7 @@ async fn used() -> (World, Vec<String>, String) {
 }
 
 #[tokio::test]
-async fn what_was_booked_is_set_against_what_could_have_been() {
+async fn occupancy_is_booked_time_over_open_time() {
     let (world, desks, _) = used().await;
     let body = ask(&world, "from=2026-03&to=2026-03").await.body;
     let total = &body["total"];
@@ -315,7 +315,7 @@ async fn erasing_an_account_keeps_the_numbers() {
 }
 
 #[tokio::test]
-async fn bad_questions_are_told_what_is_wrong_with_them() {
+async fn invalid_queries_name_their_errors() {
     let world = World::furnished().await;
     for query in [
         "",

@@ -1,4 +1,4 @@
-//! The audit trail and its proof, as administrators meet them.
+//! Tests of the audit log and the verification of its hash chain.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -55,7 +55,7 @@ async fn story() -> (World, String) {
 }
 
 #[tokio::test]
-async fn who_did_what_when_is_told_by_log_index() {
+async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
     let (world, id) = story().await;
     let of_booking = all(&world, &format!("&booking={id}")).await;
     assert_eq!(kinds(&of_booking), ["cancelled", "moved", "booked"]);

@@ -1,4 +1,4 @@
-//! Answers about what is free are kept until something changes, and never a moment longer.
+//! Tests of the availability cache: an entry is used until something changes, and no longer.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};
@@ -77,7 +77,7 @@ async fn a_slot_that_starts_is_no_longer_offered_though_nothing_was_written() {
 }
 
 #[tokio::test]
-async fn whoever_has_the_answer_is_sent_it_again_only_when_it_has_changed() {
+async fn availability_is_sent_again_only_when_its_etag_changes() {
     let world = World::furnished().await;
     let member = world.member("anna@example.com").await;
     let desks = world.desks().await;

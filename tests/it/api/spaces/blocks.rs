@@ -1,4 +1,4 @@
-//! Blocks of desks as clients meet them.
+//! Tests of desk blocks.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};

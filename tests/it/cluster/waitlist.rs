@@ -1,4 +1,4 @@
-//! Two hundred wait for one desk, which is given up fifty times while leaders die.
+//! A test of waitlist promotion under failover: 200 users wait for a desk that is cancelled 50 times while leaders die.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use super::processes::{Cluster, OPERATOR};
 
 /// How many wait, and how often the desk is given up.
 const WAITING: usize = 200;
-const GIVEN_UP: usize = 50;
+const CANCELLATIONS: usize = 50;
 
 /// Writes under a key, on one node after the other, until somebody says what became of it.
 async fn surely(cluster: &Cluster, person: &Person, path: &str, key: &str, body: &Value) -> Value {
@@ -42,8 +42,8 @@ async fn booking_of(cluster: &Cluster, node: u64, person: &Person) -> Option<Str
 }
 
 /// The entries of the waiting list that were served, in the order of the ledger.
-async fn served(cluster: &Cluster) -> Vec<String> {
-    let (mut served, mut cursor) = (Vec::new(), String::new());
+async fn promoted(cluster: &Cluster) -> Vec<String> {
+    let (mut promoted, mut cursor) = (Vec::new(), String::new());
     loop {
         let path = format!("/admin/audit?kind=promoted&limit=100{cursor}");
         let page = cluster.get(1, &path, OPERATOR).await;
@@ -54,15 +54,15 @@ async fn served(cluster: &Cluster) -> Vec<String> {
                 .as_str()
                 .expect("an entry")
                 .to_owned();
-            served.push((at, wait));
+            promoted.push((at, wait));
         }
         match page.body["next_cursor"].as_str() {
             Some(next) => cursor = format!("&cursor={next}"),
             None => break,
         }
     }
-    served.sort();
-    served.into_iter().map(|(_, wait)| wait).collect()
+    promoted.sort();
+    promoted.into_iter().map(|(_, wait)| wait).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -101,7 +101,7 @@ async fn two_hundred_wait_for_one_desk_that_is_given_up_fifty_times_while_leader
             Cluster::kill_pid(pid);
         };
         let giving_up = async {
-            let (from, to) = (round * GIVEN_UP / 5, (round + 1) * GIVEN_UP / 5);
+            let (from, to) = (round * CANCELLATIONS / 5, (round + 1) * CANCELLATIONS / 5);
             for (turn, person) in people.iter().enumerate().take(to).skip(from) {
                 let key = format!("cancel-{turn}");
                 let node = shared.ids().into_iter().find(|id| *id != leader);
@@ -140,12 +140,12 @@ async fn two_hundred_wait_for_one_desk_that_is_given_up_fifty_times_while_leader
         .collect()
         .await;
     for (number, bookings, waits) in ends {
-        let served = number <= GIVEN_UP;
-        let expected = if served { (1, 0) } else { (0, 1) };
+        let promoted = number <= CANCELLATIONS;
+        let expected = if promoted { (1, 0) } else { (0, 1) };
         assert_eq!((bookings, waits), expected, "number {number} in the queue");
     }
-    let holder = booking_of(&cluster, 1, &people[GIVEN_UP]).await;
+    let holder = booking_of(&cluster, 1, &people[CANCELLATIONS]).await;
     assert!(holder.is_some(), "the fifty-first has it");
     // One record each, in the order in which they came.
-    assert_eq!(served(&cluster).await, queue[..GIVEN_UP]);
+    assert_eq!(promoted(&cluster).await, queue[..CANCELLATIONS]);
 }

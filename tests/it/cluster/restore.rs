@@ -1,4 +1,4 @@
-//! Backups, and what is founded on them or on what is left.
+//! Tests of backup, and of restoring a cluster from a backup or a surviving node.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
@@ -156,7 +156,7 @@ async fn a_backup_that_is_damaged_or_cut_off_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_survivor_of_a_lost_majority_founds_a_cluster_that_grows_again() {
+async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_again() {
     // Digests are compared over some seconds, in which nothing may be written; how far the mail has come would be.
     let mut cluster = Cluster::start("[mail]\ntransport = \"off\"").await;
     cluster.space("house", 30).await;

@@ -1,4 +1,4 @@
-//! The main job on three real nodes: register, book, conflict, cancel, history, retries, many at once.
+//! Tests of booking on three real nodes: conflicts, cancellation, history, retries and concurrency.
 
 use std::collections::BTreeSet;
 
@@ -331,7 +331,7 @@ async fn each_metric_of_the_operators_guide_is_served() {
     cluster.person("anna").await;
     let guide = include_str!("../../../docs/operating/monitoring.md");
     let documented: BTreeSet<&str> = guide
-        .split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_')
+        .split(|character: char| !character.is_ascii_alphanumeric() && character != '_')
         .filter(|word| word.starts_with("mesto_"))
         .map(|word| word.trim_end_matches("_bucket"))
         .filter(|word| *word != "mesto_repeatable")
