@@ -20,7 +20,7 @@ use mesto_service::{
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-use crate::middleware::AnswerIndex;
+use crate::middleware::ResponseIndex;
 
 /// Where the codes are explained; a problem's `type` is this and `#code`.
 pub const PROBLEMS_PATH: &str = "/api/docs/problems";
@@ -428,7 +428,7 @@ impl IntoResponse for Problem {
         let mut response = Response::new(Body::empty());
         *response.status_mut() = self.code.status();
         if let Some(index) = self.index {
-            response.extensions_mut().insert(AnswerIndex(index));
+            response.extensions_mut().insert(ResponseIndex(index));
         }
         response.extensions_mut().insert(self);
         response

@@ -8,7 +8,7 @@ use axum::{
 use mesto_service::Indexed;
 use serde::Serialize;
 
-use crate::middleware::AnswerIndex;
+use crate::middleware::ResponseIndex;
 
 /// A JSON body with its status, and the log index that it reflects.
 #[derive(Debug)]
@@ -87,7 +87,7 @@ impl<T: Serialize> IntoResponse for JsonResponse<T> {
             .expect("bodies hold nothing but texts, numbers and lists");
         let mut response = Response::new(Body::from(text));
         *response.status_mut() = self.status;
-        response.extensions_mut().insert(AnswerIndex(self.index));
+        response.extensions_mut().insert(ResponseIndex(self.index));
         let headers = response.headers_mut();
         headers.insert(
             header::CONTENT_TYPE,
@@ -113,7 +113,7 @@ impl IntoResponse for NoContent {
     fn into_response(self) -> Response<Body> {
         let mut response = Response::new(Body::empty());
         *response.status_mut() = StatusCode::NO_CONTENT;
-        response.extensions_mut().insert(AnswerIndex(self.index));
+        response.extensions_mut().insert(ResponseIndex(self.index));
         response
     }
 }
@@ -121,7 +121,7 @@ impl IntoResponse for NoContent {
 impl IntoResponse for Download {
     fn into_response(self) -> Response<Body> {
         let mut response = Response::new(Body::from(self.text));
-        response.extensions_mut().insert(AnswerIndex(self.index));
+        response.extensions_mut().insert(ResponseIndex(self.index));
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.kind));
         let disposition = format!("attachment; filename=\"{}\"", self.name);

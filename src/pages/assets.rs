@@ -23,7 +23,7 @@ use flate2::Compression;
 use mesto_api::{
     App,
     middleware::{
-        compression::{gzip, takes_gzip},
+        compression::{accepts_gzip, gzip},
         etag,
     },
     problem::Problem,
@@ -207,7 +207,7 @@ async fn hashed(Path(name): Path<String>, headers: HeaderMap) -> Response<Body> 
 
 fn serve(asset: &Asset, headers: &HeaderMap, cache: &'static str) -> Response<Body> {
     let known = etag::is_known(headers, &asset.etag);
-    let compressed = asset.compressed.as_ref().filter(|_| takes_gzip(headers));
+    let compressed = asset.compressed.as_ref().filter(|_| accepts_gzip(headers));
     let (status, body) = if known {
         (StatusCode::NOT_MODIFIED, Bytes::new())
     } else {

@@ -27,7 +27,7 @@ bodies! {
     account::PasswordChange [] r#"{"current_password":"correct horse","new_password":"battery staple"}"#,
     account::Profile [] r#"{"display_name":"Анна"}"#,
     account::RoleChange [] r#"{"role":"front_desk","space":"nevsky"}"#,
-    admin::ClearingRequest [] r#"{"space":"nevsky",WHEN,"desks":[DESK],"notice":"Flood"}"#,
+    admin::BulkCancelRequest [] r#"{"space":"nevsky",WHEN,"desks":[DESK],"notice":"Flood"}"#,
     user_admin::UserChangeRequest [Some(1)] r#"{"role":"member","status":"disabled"}"#,
     block::BlockRequest [] r#"{"desks":[DESK],WHEN,"reason":"Paint","cancel_bookings":true}"#,
     booking::BookingRequest [] r#"{"desk":DESK,WHEN,"user":null}"#,

@@ -7,7 +7,7 @@ use mesto_booking::{ids::BookingId, query::StartCursor};
 use mesto_service::bookings::booking_list::{BookingList, Next, Order};
 
 use super::wire::{
-    admin::{ClearedBody, ClearingRequest, ImportBody, ImportRequest, ListedBookingBody},
+    admin::{BulkCancelBody, BulkCancelRequest, ImportBody, ImportRequest, ListedBookingBody},
     booking::parse_status,
 };
 use crate::{
@@ -124,23 +124,23 @@ impl Parameters for BookingList {
 ///
 /// Those of a space that overlap an interval and have not started, at most 100 at once: where `more` is true, ask again with
 /// `starts_at` set to `resume_at`. Their users receive the notice. Cancellation deadlines do not apply.
-#[utoipa::path(post, path = "/api/v1/admin/bookings/cancel", tag = "admin", operation_id = "cancel_bookings", request_body = ClearingRequest, responses(
-    (status = 200, description = "How many were cancelled", body = ClearedBody),
+#[utoipa::path(post, path = "/api/v1/admin/bookings/cancel", tag = "admin", operation_id = "cancel_bookings", request_body = BulkCancelRequest, responses(
+    (status = 200, description = "How many were cancelled", body = BulkCancelBody),
     (status = 404, description = "`not_found`: there is no such space, hall, zone or desk in it"),
     (status = 422, description = "`in_the_past`: all of the interval has passed"),
 ))]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    request: Json<ClearingRequest>,
-) -> Result<JsonResponse<ClearedBody>, Problem> {
+    request: Json<BulkCancelRequest>,
+) -> Result<JsonResponse<BulkCancelBody>, Problem> {
     let wanted = request.value.parse()?;
     let result = app
         .service
         .bulk_cancel(&staff, &request.write, wanted)
         .await?;
-    Ok(JsonResponse::ok(result, |cleared| {
-        ClearedBody::show(&cleared)
+    Ok(JsonResponse::ok(result, |outcome| {
+        BulkCancelBody::show(&outcome)
     }))
 }
 

@@ -18,7 +18,7 @@ use crate::{
     extract::{
         Administrator, Json, NoBody, NoParameters, PathText, Query, SignedIn, host_of, id_in_path,
     },
-    middleware::AnswerIndex,
+    middleware::ResponseIndex,
     problem::Problem,
     response::JsonResponse,
 };
@@ -117,7 +117,9 @@ pub(crate) async fn qr(
     );
     let kind = HeaderValue::from_static("image/svg+xml");
     let mut response = ([(header::CONTENT_TYPE, kind)], qr_svg(&link)).into_response();
-    response.extensions_mut().insert(AnswerIndex(result.index));
+    response
+        .extensions_mut()
+        .insert(ResponseIndex(result.index));
     Ok(response)
 }
 

@@ -20,7 +20,7 @@ use crate::{
         Administrator, NoBody, NoParameters, Parameters, PathText, Query, RawQuery, SignedIn,
         bad_query, id_in_path,
     },
-    middleware::{AnswerIndex, etag},
+    middleware::{ResponseIndex, etag},
     problem::Problem,
     response::{JsonResponse, NoContent},
 };
@@ -141,6 +141,8 @@ fn calendar(headers: &HeaderMap, result: &Indexed<Calendar>) -> Response<Body> {
         header::CACHE_CONTROL,
         HeaderValue::from_static("private, no-cache"),
     );
-    response.extensions_mut().insert(AnswerIndex(result.index));
+    response
+        .extensions_mut()
+        .insert(ResponseIndex(result.index));
     response
 }

@@ -18,7 +18,7 @@ use tokio::sync::mpsc::{self, Sender, error::SendTimeoutError};
 use crate::{
     App, cluster,
     extract::{NoParameters, Operator, Query},
-    middleware::AnswerIndex,
+    middleware::ResponseIndex,
     problem::{Code, Problem},
 };
 
@@ -56,7 +56,9 @@ pub(crate) async fn take(
     let body = Body::from_stream(stream::poll_fn(move |context| receiver.poll_recv(context)));
     let kind = HeaderValue::from_static("application/octet-stream");
     let mut response = (StatusCode::OK, [(header::CONTENT_TYPE, kind)], body).into_response();
-    response.extensions_mut().insert(AnswerIndex(reached.index));
+    response
+        .extensions_mut()
+        .insert(ResponseIndex(reached.index));
     Ok(response)
 }
 

@@ -18,7 +18,7 @@ use axum::{
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-pub use self::json::{is_of_kind, read};
+pub use self::json::{has_media_type, read};
 pub use self::{
     client::{ClientAddress, ClientName, host_of},
     headers::{IDEMPOTENCY_KEY, if_match, log_index},
@@ -120,7 +120,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for Document<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
-        if !is_of_kind(request.headers(), "application/toml") {
+        if !has_media_type(request.headers(), "application/toml") {
             return LargeJson::from_request(request, app)
                 .await
                 .map(|LargeJson(json)| Self(json));

@@ -68,7 +68,7 @@ pub struct OutboxBody {
     /// How many emails were given up.
     pub dead: u16,
     /// A page of both, oldest first.
-    pub items: Vec<StuckLetterBody>,
+    pub items: Vec<FailedEmailBody>,
     /// Where the next page begins.
     pub next_cursor: Option<String>,
     /// Webhooks whose next message could not be delivered, including those that gave up; the same on each page.
@@ -77,7 +77,8 @@ pub struct OutboxBody {
 
 /// An email that could not be sent.
 #[derive(Debug, Serialize, ToSchema)]
-pub struct StuckLetterBody {
+#[schema(as = StuckLetterBody)]
+pub struct FailedEmailBody {
     /// Its id.
     #[schema(example = "ltr_0000000002000")]
     pub id: String,
@@ -160,7 +161,7 @@ impl OutboxBody {
                 .stuck
                 .items
                 .iter()
-                .map(StuckLetterBody::show)
+                .map(FailedEmailBody::show)
                 .collect(),
             next_cursor: state.stuck.next.map(|next| next.to_string()),
             webhooks: state.failing.iter().map(WebhookBody::show).collect(),
@@ -168,7 +169,7 @@ impl OutboxBody {
     }
 }
 
-impl StuckLetterBody {
+impl FailedEmailBody {
     fn show(shown: &ShownEmail) -> Self {
         let stuck = &shown.stuck;
         let subject = shown.event.as_ref();

@@ -53,7 +53,7 @@ impl Document {
         let compressed = self
             .compressed
             .as_ref()
-            .filter(|_| takes_gzip(request_headers));
+            .filter(|_| accepts_gzip(request_headers));
         if compressed.is_some() {
             let encoding = HeaderValue::from_static("gzip");
             headers.insert(header::CONTENT_ENCODING, encoding);
@@ -72,7 +72,7 @@ pub fn gzip(bytes: &[u8], level: Compression) -> Option<Bytes> {
 }
 
 /// Whether `Accept-Encoding` names gzip or `*` with a weight above zero.
-pub fn takes_gzip(headers: &HeaderMap) -> bool {
+pub fn accepts_gzip(headers: &HeaderMap) -> bool {
     let lines = headers.get_all(header::ACCEPT_ENCODING).iter();
     let items = lines
         .filter_map(|line| line.to_str().ok())
@@ -102,7 +102,7 @@ mod tests {
         let takes = |line: &'static str| {
             let mut headers = HeaderMap::new();
             headers.insert(header::ACCEPT_ENCODING, HeaderValue::from_static(line));
-            takes_gzip(&headers)
+            accepts_gzip(&headers)
         };
         for line in [
             "gzip",
@@ -116,7 +116,7 @@ mod tests {
         for line in ["", "identity", "br, gzip;q=0", "*;q=0", "gzip; q=0.000, *"] {
             assert!(!takes(line), "{line}");
         }
-        assert!(!takes_gzip(&HeaderMap::new()));
+        assert!(!accepts_gzip(&HeaderMap::new()));
     }
 
     #[tokio::test]

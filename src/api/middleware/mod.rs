@@ -45,7 +45,7 @@ const SNAPSHOT_PATHS: [&str; 2] = ["/api/v1/cluster/snapshot", "/admin/cluster/s
 
 /// The log index that a response reflects. A handler sets this extension for the middleware.
 #[derive(Debug, Clone, Copy)]
-pub struct AnswerIndex(pub u64);
+pub struct ResponseIndex(pub u64);
 
 /// Marks a response as a finished page, which the middleware leaves as it is, whatever its status.
 #[derive(Debug, Clone, Copy)]
@@ -162,7 +162,7 @@ fn finish(
     let mut response = into_problem_where_needed(response, request_id, is_read, error_page);
     let index = response
         .extensions()
-        .get::<AnswerIndex>()
+        .get::<ResponseIndex>()
         .map_or_else(|| *app.applied.borrow(), |index| index.0);
     let headers = response.headers_mut();
     headers.insert(MESTO_INDEX, HeaderValue::from(index));
@@ -231,7 +231,7 @@ fn copy_context(
     if let Some(allow) = original.headers().get(header::ALLOW) {
         rendered.headers_mut().insert(header::ALLOW, allow.clone());
     }
-    if let Some(index) = original.extensions().get::<AnswerIndex>() {
+    if let Some(index) = original.extensions().get::<ResponseIndex>() {
         rendered.extensions_mut().insert(*index);
     }
     rendered.extensions_mut().insert(problem.code());

@@ -20,7 +20,7 @@ use super::wire::{AvailabilityBody, parse_minute};
 use crate::{
     App,
     extract::{Anyone, Parameters, PathText, Query, RawQuery, bad_query},
-    middleware::{AnswerIndex, etag},
+    middleware::{ResponseIndex, etag},
     problem::Problem,
 };
 
@@ -70,7 +70,9 @@ pub(crate) async fn show(
     let headers = response.headers_mut();
     headers.insert(header::ETAG, tag);
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
-    response.extensions_mut().insert(AnswerIndex(result.index));
+    response
+        .extensions_mut()
+        .insert(ResponseIndex(result.index));
     Ok(response)
 }
 

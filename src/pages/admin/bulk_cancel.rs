@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::{bookings::wire::admin::ClearingRequest, problem::Problem};
+use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem};
 use mesto_booking::{Instant, instant::DAY_MS, spaces::calendar::LocalDate};
 use mesto_service::{Consistency, Failure, bookings::booking_list::BulkCancelled};
 
@@ -117,7 +117,7 @@ pub(crate) async fn submit(
         let service = ctx.service();
         let whole = service.space(Consistency::Linearizable, &space).await?;
         let zone = &whole.value.space.details.time_zone;
-        let request = ClearingRequest {
+        let request = BulkCancelRequest {
             space: space.clone(),
             starts_at: form
                 .optional("resume_at")

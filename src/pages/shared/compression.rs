@@ -13,14 +13,14 @@ use axum::{
 };
 use flate2::Compression;
 use http_body_util::BodyExt;
-use mesto_api::middleware::compression::{gzip, takes_gzip};
+use mesto_api::middleware::compression::{accepts_gzip, gzip};
 
 /// What is smaller than this goes in one packet anyway.
 const WORTHWHILE_BYTES: u64 = 1_000;
 
 /// The middleware that compresses responses.
 pub(crate) async fn compress(request: Request, next: Next) -> Response<Body> {
-    let wanted = request.method() == Method::GET && takes_gzip(request.headers());
+    let wanted = request.method() == Method::GET && accepts_gzip(request.headers());
     let response = next.run(request).await;
     let size = response.body().size_hint().exact().unwrap_or(0);
     if !wanted || size < WORTHWHILE_BYTES || !is_text(response.headers()) {

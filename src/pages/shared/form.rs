@@ -12,7 +12,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use mesto_api::{
     App,
-    extract::{is_of_kind, read},
+    extract::{has_media_type, read},
     problem::{Code, Problem},
 };
 use mesto_booking::Fingerprint;
@@ -121,7 +121,7 @@ impl FromRequest<Arc<App>> for Form {
         if !csrf::is_same_origin(&parts.headers) {
             return Err(csrf::refused());
         }
-        if !is_of_kind(&parts.headers, "application/x-www-form-urlencoded") {
+        if !has_media_type(&parts.headers, "application/x-www-form-urlencoded") {
             return Err(Problem::new(
                 Code::UnsupportedMediaType,
                 "send the form as application/x-www-form-urlencoded",

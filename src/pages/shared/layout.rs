@@ -6,7 +6,7 @@ use axum::{
     response::IntoResponse,
 };
 use maud::{DOCTYPE, Markup, PreEscaped, html};
-use mesto_api::middleware::{AnswerIndex, Rendered};
+use mesto_api::middleware::{Rendered, ResponseIndex};
 use mesto_booking::accounts::account::Role;
 
 use super::{
@@ -111,7 +111,7 @@ impl Page {
         let (index, status, stale) = (self.index, self.status, self.stale);
         let mut response = html_response(status, &document(&ctx.locale, Some(ctx), &self));
         if let Some(index) = index {
-            response.extensions_mut().insert(AnswerIndex(index));
+            response.extensions_mut().insert(ResponseIndex(index));
         }
         if stale {
             set_refresh_header(response.headers_mut());

@@ -18,7 +18,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use super::{
-    credentials::{ApiTokenBody, LetterBody, OpenSessionBody, TotpBody},
+    credentials::{ApiTokenBody, EmailTokenBody, OpenSessionBody, TotpBody},
     settings::InviteBody,
 };
 use crate::{
@@ -171,7 +171,7 @@ pub struct ExportBody {
     /// The second factor, without its secret.
     pub second_factor: TotpBody,
     /// Emails with a token that was not used.
-    pub letters: Vec<LetterBody>,
+    pub letters: Vec<EmailTokenBody>,
     /// Invitations that the user made, used or was sent.
     pub invites: Vec<InviteBody>,
     /// Which emails the user wants.
@@ -342,7 +342,11 @@ impl ExportBody {
                 .collect(),
             api_tokens: export.api_tokens.iter().map(ApiTokenBody::show).collect(),
             second_factor: TotpBody::show(export.second_factor.as_ref()),
-            letters: export.email_tokens.iter().map(LetterBody::show).collect(),
+            letters: export
+                .email_tokens
+                .iter()
+                .map(EmailTokenBody::show)
+                .collect(),
             invites: export.invites.iter().map(InviteBody::show).collect(),
             notifications: NotificationsBody::show(&export.preferences),
             calendar_since: export.feed_since.map(show_utc),

@@ -180,7 +180,8 @@ pub struct AcceptedBody {
 
 /// An email with a token that was not used.
 #[derive(Debug, Serialize, ToSchema)]
-pub struct LetterBody {
+#[schema(as = LetterBody)]
+pub struct EmailTokenBody {
     /// `password_reset` or `email_verification`.
     pub purpose: String,
     /// Until when its token is good.
@@ -334,7 +335,7 @@ impl Default for AcceptedBody {
     }
 }
 
-impl LetterBody {
+impl EmailTokenBody {
     #[must_use]
     pub fn show(token: &OneTimeToken) -> Self {
         let purpose = match token.purpose {

@@ -45,7 +45,8 @@ impl ListedBookingBody {
 /// Bookings to cancel.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub struct ClearingRequest {
+#[schema(as = ClearingRequest)]
+pub struct BulkCancelRequest {
     /// The space, by id or slug.
     #[schema(example = "nevsky", min_length = 1)]
     pub space: String,
@@ -73,7 +74,8 @@ pub struct ClearingRequest {
 
 /// The result of a bulk cancel.
 #[derive(Debug, Serialize, ToSchema)]
-pub struct ClearedBody {
+#[schema(as = ClearedBody)]
+pub struct BulkCancelBody {
     /// How many bookings were cancelled.
     pub cancelled: u32,
     /// Whether there may be more.
@@ -83,7 +85,7 @@ pub struct ClearedBody {
     pub resume_at: Option<String>,
 }
 
-impl ClearingRequest {
+impl BulkCancelRequest {
     pub fn parse(&self) -> Result<NewBulkCancel, Failure> {
         let mut fields = Fields::new();
         if self.desks.len() > MAX_BULK_CANCEL_DESKS {
@@ -128,14 +130,14 @@ impl ClearingRequest {
     }
 }
 
-impl ClearedBody {
+impl BulkCancelBody {
     #[must_use]
-    pub fn show(cleared: &BulkCancelled) -> Self {
-        let resume_at = cleared.resume_at;
+    pub fn show(outcome: &BulkCancelled) -> Self {
+        let resume_at = outcome.resume_at;
         Self {
-            cancelled: cleared.cancelled,
+            cancelled: outcome.cancelled,
             more: resume_at.is_some(),
-            resume_at: resume_at.map(|at| show_instant(at, &cleared.time_zone)),
+            resume_at: resume_at.map(|at| show_instant(at, &outcome.time_zone)),
         }
     }
 }

@@ -40,11 +40,11 @@ pub(super) async fn json_body(
 }
 
 pub(super) fn is_json(headers: &HeaderMap) -> bool {
-    is_of_kind(headers, "application/json")
+    has_media_type(headers, "application/json")
 }
 
 /// Whether `Content-Type` is this media type, ignoring its parameters.
-pub fn is_of_kind(headers: &HeaderMap, wanted: &str) -> bool {
+pub fn has_media_type(headers: &HeaderMap, wanted: &str) -> bool {
     let kind = headers
         .get(header::CONTENT_TYPE)
         .and_then(|value| value.to_str().ok())
