@@ -4,16 +4,36 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use toml::{Table, Value};
 
+use super::RENAMED_KEYS;
+
 /// The keys, such as `raft.heartbeat_ms`, that were added, removed or changed. All `[[nodes]]` count as the one key `nodes`.
 ///
-/// The texts are compared, not the parsed settings, so a new key needs no code here.
+/// The texts are compared, not the parsed settings, so a new key needs no code here. A renamed key counts under its current name.
 pub fn changed_keys(before: &str, after: &str) -> Vec<String> {
-    let (before, after) = (values(before), values(after));
+    let (before, after) = (current_values(before), current_values(after));
     let keys: BTreeSet<&String> = before.keys().chain(after.keys()).collect();
     keys.into_iter()
         .filter(|key| before.get(*key) != after.get(*key))
         .cloned()
         .collect()
+}
+
+/// The first renamed key that the text sets under both of its names, as (old, new).
+pub(super) fn given_under_both_names(text: &str) -> Option<(&'static str, &'static str)> {
+    let values = values(text);
+    RENAMED_KEYS
+        .into_iter()
+        .find(|(old, new)| values.contains_key(*old) && values.contains_key(*new))
+}
+
+fn current_values(text: &str) -> BTreeMap<String, Value> {
+    let mut values = values(text);
+    for (old, new) in RENAMED_KEYS {
+        if let Some(value) = values.remove(old) {
+            values.insert(new.to_owned(), value);
+        }
+    }
+    values
 }
 
 fn values(text: &str) -> BTreeMap<String, Value> {

@@ -330,20 +330,20 @@ fn sign_in(config: &Config, found: &mut Found) {
         MAX_SESSION_TTL_MS / 1_000,
     );
     found.range(
-        "sign_in.max_letters_per_account",
-        limits.max_letters_per_account.into(),
+        "sign_in.max_emails_per_account",
+        limits.max_emails_per_account.into(),
         1,
         1_000_000,
     );
     found.range(
-        "sign_in.max_letters_per_address",
-        limits.max_letters_per_address.into(),
+        "sign_in.max_emails_per_address",
+        limits.max_emails_per_address.into(),
         1,
         1_000_000,
     );
     found.range(
-        "sign_in.max_letters_unverified",
-        limits.max_letters_unverified.into(),
+        "sign_in.max_emails_unverified",
+        limits.max_emails_unverified.into(),
         0,
         1_000_000,
     );
@@ -383,8 +383,8 @@ fn mail(config: &Config, found: &mut Found) {
         "a password is not sent in the clear; set mail.smtp_tls",
     );
     found.range(
-        "mail.max_letters_per_second",
-        config.mail.max_letters_per_second.into(),
+        "mail.max_emails_per_second",
+        config.mail.max_emails_per_second.into(),
         1,
         10_000,
     );

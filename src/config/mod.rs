@@ -55,6 +55,23 @@ pub const SMTP_PASSWORD_VARIABLE: &str = "MESTO_SMTP_PASSWORD";
 /// The most nodes that one cluster may have: each write waits for a majority of them.
 pub const MAX_NODES: usize = 9;
 
+/// Keys that were renamed, as (released name, current name). Each has a `serde(alias)` on its field.
+const RENAMED_KEYS: [(&str, &str); 4] = [
+    (
+        "sign_in.max_letters_per_account",
+        "sign_in.max_emails_per_account",
+    ),
+    (
+        "sign_in.max_letters_per_address",
+        "sign_in.max_emails_per_address",
+    ),
+    (
+        "sign_in.max_letters_unverified",
+        "sign_in.max_emails_unverified",
+    ),
+    ("mail.max_letters_per_second", "mail.max_emails_per_second"),
+];
+
 /// A whole `cluster.toml`, checked.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -250,11 +267,14 @@ pub struct SignInSettings {
     /// How long a session can be refreshed.
     pub refresh_token_ttl_s: u64,
     /// Letters with a token that one account may be sent within the window.
-    pub max_letters_per_account: u32,
+    #[serde(alias = "max_letters_per_account")]
+    pub max_emails_per_account: u32,
     /// Letters with a token that may be asked for from one client address within the window.
-    pub max_letters_per_address: u32,
+    #[serde(alias = "max_letters_per_address")]
+    pub max_emails_per_address: u32,
     /// Letters about bookings that an address which nobody has verified is sent within the window.
-    pub max_letters_unverified: u32,
+    #[serde(alias = "max_letters_unverified")]
+    pub max_emails_unverified: u32,
 }
 
 /// `[mail]`.
@@ -278,7 +298,8 @@ pub struct MailSettings {
     /// Who signs in there, with the password of `MESTO_SMTP_PASSWORD`; without one nobody does.
     pub smtp_user: Option<String>,
     /// How many letters about bookings go in a second at most.
-    pub max_letters_per_second: u32,
+    #[serde(alias = "max_letters_per_second")]
+    pub max_emails_per_second: u32,
 }
 
 /// Who carries letters.
@@ -407,9 +428,9 @@ impl Default for SignInSettings {
             hash_wait_ms: 20_000,
             access_token_ttl_s: 900,
             refresh_token_ttl_s: 30 * 24 * 3_600,
-            max_letters_per_account: 5,
-            max_letters_per_address: 100,
-            max_letters_unverified: 30,
+            max_emails_per_account: 5,
+            max_emails_per_address: 100,
+            max_emails_unverified: 30,
         }
     }
 }
@@ -425,7 +446,7 @@ impl Default for MailSettings {
             smtp_port: 587,
             smtp_tls: SmtpTls::StartTls,
             smtp_user: None,
-            max_letters_per_second: 50,
+            max_emails_per_second: 50,
         }
     }
 }
@@ -524,6 +545,11 @@ impl Config {
         };
         let reader = toml::Deserializer::parse(text)
             .map_err(|error| syntax(".".to_owned(), error.to_string()))?;
+        if let Some((old, new)) = changes::given_under_both_names(text) {
+            let message =
+                format!("it is the old name of `{new}`, which is set too; remove one of them");
+            return Err(syntax(old.to_owned(), message));
+        }
         let mut config: Self = serde_path_to_error::deserialize(reader)
             .map_err(|error| syntax(error.path().to_string(), error.inner().to_string()))?;
         config.resolve_paths(directory);
@@ -583,9 +609,9 @@ impl Config {
             failed_sign_ins_per_account: sign_in.max_failures_per_account,
             failed_sign_ins_per_address: sign_in.max_failures_per_address,
             failed_sign_ins_window_ms: sign_in.failure_window_s.saturating_mul(1_000),
-            emails_per_account: sign_in.max_letters_per_account,
-            emails_per_address: sign_in.max_letters_per_address,
-            emails_unverified: sign_in.max_letters_unverified,
+            emails_per_account: sign_in.max_emails_per_account,
+            emails_per_address: sign_in.max_emails_per_address,
+            emails_unverified: sign_in.max_emails_unverified,
             event_streams: http.max_event_streams,
             event_keep_alive_ms: http.event_keep_alive_ms,
         }

@@ -112,6 +112,21 @@ fn the_limits_are_those_of_the_file() {
 }
 
 #[test]
+fn a_renamed_key_works_under_either_name_but_not_under_both() {
+    let shown = |text: &str| format!("{:?}", with(text).expect("sound"));
+    for (old, new) in RENAMED_KEYS {
+        let (released, current) = (format!("{old} = 7"), format!("{new} = 7"));
+        assert_eq!(shown(&released), shown(&current));
+        assert_ne!(shown(&released), shown(""));
+        assert_eq!(changed_keys(&released, &current), [""; 0]);
+        assert_eq!(changed_keys(&released, &format!("{old} = 8")), [new]);
+        let both = with(&format!("{released}\n{current}"));
+        let error = both.expect_err("it is set twice").to_string();
+        assert!(error.contains(old) && error.contains(new), "{error}");
+    }
+}
+
+#[test]
 fn paths_start_from_the_file() {
     let config = parse(ONE_NODE).expect("sound");
     assert_eq!(

@@ -137,7 +137,7 @@ pub async fn serve(
             service: mailing_service,
             carrier,
             sender: letters.sender,
-            emails_per_second: config.mail.max_letters_per_second,
+            emails_per_second: config.mail.max_emails_per_second,
         };
         tokio::spawn(mailer.run(mail_stopped.clone()))
     });
