@@ -1,4 +1,4 @@
-//! `host:port`, parsed once.
+//! Network addresses of the form `host:port`.
 
 use std::fmt;
 use std::net::IpAddr;

@@ -1,4 +1,4 @@
-//! Which values can work together.
+//! Validation of the configuration: ranges, and values that depend on each other.
 
 use std::collections::BTreeSet;
 

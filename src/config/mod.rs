@@ -1,4 +1,4 @@
-//! What an operator decides: `cluster.toml`, read strictly.
+//! The configuration: strict parsing of `cluster.toml`.
 //!
 //! One file describes the whole cluster and is the same on every machine; a node is told only its
 //! number (`mesto serve --node N`). Everything but the list of nodes has a default, and every key
@@ -76,18 +76,15 @@ const RENAMED_KEYS: [(&str, &str); 4] = [
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
-    /// What the cluster is called.
     #[serde(default)]
     pub cluster: ClusterSettings,
     /// Every node of the cluster, at least one, ids unique.
     pub nodes: Vec<NodeSettings>,
-    /// Where the secrets are.
     #[serde(default)]
     pub security: SecuritySettings,
     /// Timing of elections and replication, snapshots.
     #[serde(default)]
     pub raft: RaftSettings,
-    /// The store of a node.
     #[serde(default)]
     pub storage: StorageSettings,
     /// Limits of the HTTP server of a node.
@@ -96,16 +93,12 @@ pub struct Config {
     /// Password hashing, tokens, and the limits on failed sign-ins.
     #[serde(default)]
     pub sign_in: SignInSettings,
-    /// The web pages.
     #[serde(default)]
     pub pages: PageSettings,
-    /// Letters to people.
     #[serde(default)]
     pub mail: MailSettings,
-    /// Programs that are told what happens.
     #[serde(default)]
     pub webhooks: WebhookSettings,
-    /// What is logged, and how.
     #[serde(default)]
     pub log: LogSettings,
 }
@@ -266,13 +259,13 @@ pub struct SignInSettings {
     pub access_token_ttl_s: u64,
     /// How long a session can be refreshed.
     pub refresh_token_ttl_s: u64,
-    /// Letters with a token that one account may be sent within the window.
+    /// Emails with a token that one account may be sent within the window.
     #[serde(alias = "max_letters_per_account")]
     pub max_emails_per_account: u32,
-    /// Letters with a token that may be asked for from one client address within the window.
+    /// Emails with a token that may be requested from one client address within the window.
     #[serde(alias = "max_letters_per_address")]
     pub max_emails_per_address: u32,
-    /// Letters about bookings that an address which nobody has verified is sent within the window.
+    /// Booking emails that an unverified address may be sent within the window.
     #[serde(alias = "max_letters_unverified")]
     pub max_emails_unverified: u32,
 }
@@ -281,36 +274,31 @@ pub struct SignInSettings {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct MailSettings {
-    /// From whom letters come.
+    /// The sender of emails.
     pub from: String,
-    /// Where people find the pages, for links in letters; without one, at the `http` of the node that writes the letter.
+    /// The public address of the pages, for links in emails; by default the `http` of the node that writes the email.
     pub public_url: Option<String>,
-    /// The folder in which each letter is laid down as a file; without one, `mail` in the node's data.
+    /// The folder of the file transport; by default `mail` in the node's data.
     pub spool: Option<PathBuf>,
-    /// Who carries letters.
     pub transport: MailTransport,
-    /// The mail server's host.
     pub smtp_host: String,
-    /// Its port.
     pub smtp_port: u16,
-    /// How the conversation with it is encrypted.
     pub smtp_tls: SmtpTls,
-    /// Who signs in there, with the password of `MESTO_SMTP_PASSWORD`; without one nobody does.
+    /// The SMTP login, if the server needs one. Its password is in `MESTO_SMTP_PASSWORD`.
     pub smtp_user: Option<String>,
-    /// How many letters about bookings go in a second at most.
+    /// The most booking emails that are sent in a second.
     #[serde(alias = "max_letters_per_second")]
     pub max_emails_per_second: u32,
 }
 
-/// Who carries letters.
+/// How emails are delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum MailTransport {
-    /// Nobody: no letters are written, and nothing that needs one can be asked for.
+    /// No email is sent, and requests that need one are refused.
     Off,
-    /// They are laid down as files.
+    /// Each email is written to a file.
     File,
-    /// A mail server.
     Smtp,
 }
 
@@ -336,13 +324,11 @@ pub struct PageSettings {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct LogSettings {
-    /// How a line looks.
     pub format: LogFormat,
     /// What is logged: a level (`info`), or directives by module (`info,mesto::http=debug`).
     pub level: String,
 }
 
-/// How a log line looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum LogFormat {
@@ -475,15 +461,12 @@ pub enum ConfigError {
     /// The file could not be read.
     #[error("cannot read the configuration {path}: {source}")]
     Read {
-        /// The file that was asked for.
         path: String,
-        /// What the system said.
         source: std::io::Error,
     },
     /// The file is not TOML, or has an unknown key or a wrong type.
     #[error("the configuration {path} is not valid at `{key}`: {message}")]
     Syntax {
-        /// The file.
         path: String,
         /// The path of the key, or `.` for the file as a whole.
         key: String,
@@ -493,9 +476,7 @@ pub enum ConfigError {
     /// The file reads well, but its values cannot work.
     #[error("the configuration {path} cannot work:{}", list(.problems))]
     Unsound {
-        /// The file.
         path: String,
-        /// Each unsound value.
         problems: Vec<Problem>,
     },
 }
@@ -505,7 +486,6 @@ pub enum ConfigError {
 pub struct Problem {
     /// The path of the key, such as `raft.election_min_ms`.
     pub key: String,
-    /// What is wrong with its value.
     pub message: String,
 }
 
@@ -587,7 +567,7 @@ impl Config {
         Secret::load(OPERATOR_TOKEN_VARIABLE, &self.security.operator_token_file)
     }
 
-    /// What of it the HTTP server and the service layer keep to.
+    /// The limits of the HTTP server and the service layer.
     pub fn limits(&self) -> Limits {
         let bytes = |kb: u64| usize::try_from(kb.saturating_mul(1_024)).unwrap_or(usize::MAX);
         let (http, sign_in) = (&self.http, &self.sign_in);
@@ -617,7 +597,7 @@ impl Config {
         }
     }
 
-    /// What of it is about the way to clients.
+    /// The settings of the API's middleware.
     pub fn http_settings(&self) -> mesto_api::Settings {
         mesto_api::Settings {
             trusted_proxies: self.http.trusted_proxies.clone(),

@@ -1,4 +1,4 @@
-//! Secrets: where they come from, and how they stay unseen.
+//! Loading secrets from files or the environment, and redacting them in output.
 //!
 //! A secret lives in a file that only its owner may read, or in the environment. A file that others
 //! can read is refused rather than used: it is no secret any more, and saying so once is kinder than

@@ -1,4 +1,4 @@
-//! What is taken, what is refused, and in which words.
+//! Tests of parsing and validation, and of their error messages.
 
 use std::path::Path;
 
