@@ -25,7 +25,7 @@ use mesto_service::{
     clock::ManualClock,
     entropy::SeededEntropy,
     limits::Limits,
-    mail::postman::Pigeonhole,
+    mail::MailQueue,
     replica::{LocalReplica, Replica},
 };
 use mesto_storage::{Applied, DataDir, DataDirOptions, Log, LogOptions, State, StateOptions};
@@ -194,7 +194,7 @@ impl Node {
             limits: Limits::default(),
             password_cost: PasswordCost::LEAST,
             operator_token: Some(OPERATOR.to_owned()),
-            postman: Arc::new(Pigeonhole::new(1)),
+            mail_queue: Arc::new(MailQueue::new(1)),
             callable_networks: Vec::new(),
         });
         let registry = prometheus_client::registry::Registry::default();

@@ -1,52 +1,50 @@
-//! Who carries a node's letters, by its configuration.
+//! Sets up a node's mail queue and transports from its configuration.
 
 use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::Context as _;
 use mesto_service::{
-    limits::LETTERS_SPOOLED_MAX,
-    mail::{
-        Carrier, FileCarrier, Sender, SmtpCarrier, SmtpOptions,
-        express::{Express, Nobody},
-        postman::Postman,
-        spool::{Spool, SpoolOptions},
-    },
+    limits::{MAIL_FOLDER_EMAILS, MAIL_QUEUE_EMAILS},
+    mail::{FileTransport, FolderKind, MailQueue, Sender, SmtpOptions, SmtpTransport, Transport},
 };
 
 use crate::config::{Config, MailTransport, NodeSettings, SMTP_PASSWORD_VARIABLE};
 
-/// What a node sends letters with.
 pub(super) struct Mail {
-    /// Letters with a token, at once.
-    pub(super) postman: Arc<dyn Postman>,
-    /// Letters about bookings; none where there is to be no mail.
-    pub(super) carrier: Option<Arc<dyn Carrier>>,
-    /// From which address they come.
+    /// For emails with a token.
+    pub(super) queue: Arc<MailQueue>,
+    /// For booking emails; `None` if mail is off.
+    pub(super) transport: Option<Arc<dyn Transport>>,
+    /// The sender's address.
     pub(super) sender: String,
 }
 
-/// Sets it up. `data` is the node's folder.
-pub(super) fn mail(config: &Config, node: &NodeSettings, data: &Path) -> anyhow::Result<Mail> {
+/// Opens the transports and starts the task of the mail queue. `data` is the node's data directory.
+pub(super) fn start(config: &Config, node: &NodeSettings, data: &Path) -> anyhow::Result<Mail> {
     let settings = &config.mail;
-    let from: Sender = settings.from.parse().context("mail.from is no address")?;
+    let from: Sender = settings
+        .from
+        .parse()
+        .context("mail.from is not an email address")?;
     let sender = from.email.to_string();
-    let own = || format!("http://{}", node.http);
-    let public_url = settings.public_url.clone().unwrap_or_else(own);
-    let folder = settings.spool.clone().unwrap_or_else(|| data.join("mail"));
-    let (postman, carrier): (Arc<dyn Postman>, Option<Arc<dyn Carrier>>) = match settings.transport
-    {
-        MailTransport::Off => (Arc::new(Nobody), None),
+    let (tokens, bookings): (Arc<dyn Transport>, Arc<dyn Transport>) = match settings.transport {
+        MailTransport::Off => {
+            return Ok(Mail {
+                queue: Arc::new(MailQueue::new(0)),
+                transport: None,
+                sender,
+            });
+        }
         MailTransport::File => {
-            let options = SpoolOptions {
-                folder: folder.clone(),
-                from: settings.from.clone(),
-                public_url,
+            let folder = settings.spool.clone().unwrap_or_else(|| data.join("mail"));
+            let open = |path: &Path, kind| {
+                FileTransport::open(path, kind, from.clone(), MAIL_FOLDER_EMAILS)
+                    .context("cannot open the folder for emails")
             };
-            let cannot = "cannot open the folder for letters";
-            let spool = Spool::open(options).context(cannot)?;
-            let carrier = FileCarrier::open(&folder.join("bookings"), from, LETTERS_SPOOLED_MAX);
-            (Arc::new(spool), Some(Arc::new(carrier.context(cannot)?)))
+            let tokens = open(&folder, FolderKind::Tokens)?;
+            let bookings = open(&folder.join("bookings"), FolderKind::Bookings)?;
+            (Arc::new(tokens), Arc::new(bookings))
         }
         MailTransport::Smtp => {
             let signed_in = |user: &String| {
@@ -61,15 +59,17 @@ pub(super) fn mail(config: &Config, node: &NodeSettings, data: &Path) -> anyhow:
                 tls: settings.smtp_tls,
                 credentials: settings.smtp_user.as_ref().map(signed_in).transpose()?,
             };
-            let carrier = SmtpCarrier::new(options, from).context("cannot set up SMTP")?;
-            let carrier: Arc<dyn Carrier> = Arc::new(carrier);
-            let express = Express::start(Arc::clone(&carrier), public_url);
-            (Arc::new(express), Some(carrier))
+            let smtp = Arc::new(SmtpTransport::new(options, from).context("cannot set up SMTP")?);
+            (Arc::clone(&smtp) as _, smtp)
         }
     };
+    let own = || format!("http://{}", node.http);
+    let public_url = settings.public_url.clone().unwrap_or_else(own);
+    let queue = Arc::new(MailQueue::new(MAIL_QUEUE_EMAILS));
+    tokio::spawn(Arc::clone(&queue).run(tokens, public_url));
     Ok(Mail {
-        postman,
-        carrier,
+        queue,
+        transport: Some(bookings),
         sender,
     })
 }

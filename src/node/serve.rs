@@ -89,7 +89,7 @@ pub async fn serve(
     // A node with a wrong clock, or beside another cluster, must know it before its first client comes.
     node.check_health().await;
     let replica = Arc::new(ClusterReplica::new(node.clone(), initial_members(&config)));
-    let letters = super::mail::mail(&config, &settings, &folder)?;
+    let mail = super::mail::start(&config, &settings, &folder)?;
     let service = Service::new(Parts {
         replica: Arc::clone(&replica) as _,
         clock: clock as _,
@@ -97,7 +97,7 @@ pub async fn serve(
         limits: config.limits(),
         password_cost: PasswordCost::RECOMMENDED,
         operator_token: Some(config.operator_token()?.expose().to_owned()),
-        postman: letters.postman,
+        mail_queue: mail.queue,
         callable_networks: config.webhooks.allowed_networks.clone(),
     });
     tokio::spawn(reloader.run(Arc::downgrade(&service), secret));
@@ -132,11 +132,11 @@ pub async fn serve(
 
     let sealing = tokio::spawn(keep_sealed(Arc::clone(&data)));
     let (stop_mail, mail_stopped) = watch::channel(false);
-    let mailing = letters.carrier.map(|carrier| {
+    let mailing = mail.transport.map(|transport| {
         let mailer = Mailer {
             service: mailing_service,
-            carrier,
-            sender: letters.sender,
+            transport,
+            sender: mail.sender,
             emails_per_second: config.mail.max_emails_per_second,
         };
         tokio::spawn(mailer.run(mail_stopped.clone()))

@@ -11,7 +11,7 @@ use axum::{
     routing::{get, post},
 };
 use mesto_api::{App, problem::Problem};
-use mesto_service::mail::postman::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH};
+use mesto_service::mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH};
 
 use crate::{SecureCookies, accounts, admin, assets, bookings, home, shared, spaces};
 

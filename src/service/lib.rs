@@ -50,7 +50,7 @@ use self::{
         AVAILABILITY_CACHE_BYTES, FAILURES_FROM_ANYWHERE, KNOWN_TOKENS, Limits,
         PASSWORDS_OF_ONE_ACCOUNT, RATE_LIMITER_ENTRIES,
     },
-    mail::postman::Postman,
+    mail::MailQueue,
     network::Network,
     rate_limiter::RateLimiter,
     replica::Replica,
@@ -66,7 +66,7 @@ pub struct Parts {
     pub password_cost: PasswordCost,
     /// The token of operators; without one nobody is an operator.
     pub operator_token: Option<String>,
-    pub postman: Arc<dyn Postman>,
+    pub mail_queue: Arc<MailQueue>,
     /// Networks that webhooks may call beside the public Internet.
     pub callable_networks: Vec<Network>,
 }
@@ -85,7 +85,7 @@ pub struct Service {
     failures_by_address: RateLimiter,
     emails_by_account: RateLimiter,
     emails_by_address: RateLimiter,
-    postman: Arc<dyn Postman>,
+    mail_queue: Arc<MailQueue>,
     callable_networks: Vec<Network>,
     operator_token: RwLock<Option<[u8; 32]>>,
     token_cache: TokenCache,
@@ -120,7 +120,7 @@ impl Service {
             limits,
             password_cost,
             operator_token,
-            postman,
+            mail_queue,
             callable_networks,
         } = parts;
         let window_ms = limits.failed_sign_ins_window_ms;
@@ -159,7 +159,7 @@ impl Service {
                 window_ms,
                 RATE_LIMITER_ENTRIES,
             ),
-            postman,
+            mail_queue,
             callable_networks,
             operator_token: RwLock::new(operator_token.map(|token| token_digest(&token))),
             token_cache: TokenCache::new(KNOWN_TOKENS),

@@ -135,10 +135,10 @@ pub const SLOW_BODIES_PART: usize = 4;
 pub const FAILURES_FROM_ANYWHERE: u32 = 10;
 /// Passwords of one account that may be checked, or wait for it, at once.
 pub const PASSWORDS_OF_ONE_ACCOUNT: usize = 4;
-/// Emails that wait for the mail queue at once; more are refused.
-pub const LETTERS_WAITING_MAX: usize = 256;
-/// Emails that lie in the spool at once; the oldest makes room.
-pub const LETTERS_SPOOLED_MAX: usize = 1_000;
+/// The capacity of the mail queue; more emails are refused.
+pub const MAIL_QUEUE_EMAILS: usize = 256;
+/// The emails that a folder of the file transport keeps; the oldest is removed.
+pub const MAIL_FOLDER_EMAILS: usize = 1_000;
 /// How long an invitation is good for where nothing else is asked for.
 pub const INVITE_DAYS_DEFAULT: u16 = 7;
 /// How long an API token is good for where nothing else is asked for.

@@ -66,7 +66,6 @@ const RULES: &[Rule] = &[
         word: "lettre::",
         except: &[
             "src/service/mail/mod.rs",
-            "src/service/mail/file.rs",
             "src/service/mail/mime.rs",
             "src/service/mail/smtp.rs",
         ],

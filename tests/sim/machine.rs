@@ -474,7 +474,7 @@ impl ProcessContext {
             },
             password_cost: PasswordCost::LEAST,
             operator_token: Some(OPERATOR.to_owned()),
-            postman: Arc::clone(&self.site.shared.postman) as _,
+            mail_queue: Arc::clone(&self.site.shared.mail_queue),
             callable_networks: Vec::new(),
         });
         let control = cluster as Arc<dyn Control>;
@@ -483,7 +483,7 @@ impl ProcessContext {
         let (stop_mail, mail_stopped) = watch::channel(false);
         let mailer = Mailer {
             service: Arc::clone(&service),
-            carrier: Arc::clone(&self.site.shared.mail_server) as _,
+            transport: Arc::clone(&self.site.shared.mail_server) as _,
             sender: "mesto@example.com".to_owned(),
             emails_per_second: 1_000,
         };

@@ -16,7 +16,7 @@ use mesto_booking::{
     mail::{self, Trouble},
     query,
 };
-use mesto_service::mail::{Carrier, Mail, Undelivered};
+use mesto_service::mail::{Email, SendError, Transport};
 use parking_lot::Mutex;
 
 /// The transport of all nodes.
@@ -24,14 +24,14 @@ use parking_lot::Mutex;
 pub(crate) struct MailServer {
     /// How often each email was offered, and how often it was taken, by its name.
     emails: Mutex<BTreeMap<String, (u64, u64)>>,
-    /// The stuck emails that an administrator has asked to give up.
+    /// The failed emails that an administrator has asked to give up.
     pub(crate) given_up: Mutex<BTreeSet<String>>,
     /// Nothing goes wrong any more.
     pub(crate) calm: AtomicBool,
 }
 
-impl Carrier for MailServer {
-    fn carry<'a>(&'a self, mail: &'a Mail) -> BoxFuture<'a, Result<(), Undelivered>> {
+impl Transport for MailServer {
+    fn send<'a>(&'a self, mail: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
         async move {
             let name = mail.id.split('.').next().unwrap_or_default().to_owned();
             let offered = {
@@ -45,9 +45,9 @@ impl Carrier for MailServer {
             tokio::time::sleep(Duration::from_millis(u64::from(second % 40))).await;
             if !self.calm.load(Ordering::Relaxed) {
                 match first {
-                    0..16 => return Err(Undelivered::Carrier("down, by chance")),
-                    16..28 => return Err(Undelivered::Letter(Trouble::Postponed { code: 451 })),
-                    28..32 => return Err(Undelivered::Letter(Trouble::Refused { code: 550 })),
+                    0..16 => return Err(SendError::Unavailable("down, by chance")),
+                    16..28 => return Err(SendError::Rejected(Trouble::Postponed { code: 451 })),
+                    28..32 => return Err(SendError::Rejected(Trouble::Refused { code: 550 })),
                     _ => {}
                 }
             }

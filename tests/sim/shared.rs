@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use mesto_service::mail::postman::Pigeonhole;
+use mesto_service::mail::MailQueue;
 use parking_lot::Mutex;
 
 use crate::coverage::{Coverage, Event};
@@ -21,7 +21,7 @@ pub(crate) struct Shared {
     pub(crate) coverage: Mutex<Coverage>,
     failure: Mutex<Option<Failure>>,
     /// Where the emails of all nodes arrive.
-    pub(crate) postman: Arc<Pigeonhole>,
+    pub(crate) mail_queue: Arc<MailQueue>,
     /// Where the booking emails of all nodes arrive.
     pub(crate) mail_server: Arc<MailServer>,
     /// The program that all nodes tell what happens.
@@ -58,7 +58,7 @@ impl Shared {
             trace: Mutex::new(trace),
             coverage: Mutex::default(),
             failure: Mutex::default(),
-            postman: Arc::new(Pigeonhole::new(MAX_EMAILS)),
+            mail_queue: Arc::new(MailQueue::new(MAX_EMAILS)),
             mail_server: Arc::default(),
             receiver: Arc::default(),
         }

@@ -158,12 +158,12 @@ impl OutboxBody {
             waiting: state.outbox.waiting,
             dead: state.outbox.dead,
             items: state
-                .stuck
+                .failed
                 .items
                 .iter()
                 .map(FailedEmailBody::show)
                 .collect(),
-            next_cursor: state.stuck.next.map(|next| next.to_string()),
+            next_cursor: state.failed.next.map(|next| next.to_string()),
             webhooks: state.failing.iter().map(WebhookBody::show).collect(),
         }
     }
@@ -171,7 +171,7 @@ impl OutboxBody {
 
 impl FailedEmailBody {
     fn show(shown: &ShownEmail) -> Self {
-        let stuck = &shown.stuck;
+        let stuck = &shown.failed;
         let subject = shown.event.as_ref();
         let subject = subject.and_then(|event| mail::subject(&event.kind));
         let (trouble, smtp_code) = match stuck.trouble {

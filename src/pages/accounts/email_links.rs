@@ -12,7 +12,7 @@ use mesto_api::{
 use mesto_service::{
     Failure,
     limits::PASSWORD_CHARS_MIN,
-    mail::postman::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH},
+    mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH},
 };
 
 use crate::{

@@ -17,7 +17,7 @@ use mesto_service::{
     Context, Failure,
     accounts::{passwords::Password, sessions::SignedIn, sign_in::SignInRequest},
     limits::PASSWORD_CHARS_MIN,
-    mail::postman::PASSWORD_RESET_PATH,
+    mail::PASSWORD_RESET_PATH,
 };
 
 use crate::{

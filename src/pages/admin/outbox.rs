@@ -43,17 +43,17 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             div { dt { (locale.t("outbox-waiting")) } dd { (body.waiting) } }
             div { dt { (locale.t("outbox-dead")) } dd { (body.dead) } }
         }
-        @if state.stuck.items.is_empty() { p.lead { (locale.t("outbox-none")) } }
+        @if state.failed.items.is_empty() { p.lead { (locale.t("outbox-none")) } }
         @else {
             div.scroll { table.list {
                 thead { tr {
                     th scope="col" { (locale.t("outbox-about")) } th scope="col" { (locale.t("outbox-trouble")) }
                     th scope="col" { (locale.t("outbox-tried")) } th scope="col" { (locale.t("outbox-again")) } th scope="col" { (locale.t("action")) }
                 } }
-                tbody { @for email in &state.stuck.items { (row(ctx, email)) } }
+                tbody { @for email in &state.failed.items { (row(ctx, email)) } }
             } }
         }
-        @if let Some(next) = state.stuck.next {
+        @if let Some(next) = state.failed.next {
             p.actions { a.button href=(links::with_query("/admin/letters", [("after", next.to_string())])) { (locale.t("more")) } }
         }
     };
@@ -64,7 +64,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 
 fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     let locale = &ctx.locale;
-    let stuck = &shown.stuck;
+    let stuck = &shown.failed;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let about = shown.event.as_ref().and_then(|event| subject(&event.kind));
     let topic = about.map_or_else(

@@ -18,7 +18,7 @@ use super::{passwords::Password, sessions::Secret, tokens::SecretToken};
 use crate::{
     Caller, Consistency, Context, Failure, Proposed, Service, Write,
     failure::unexpected,
-    mail::postman::{Letter, Message},
+    mail::TokenEmail,
     rate_limiter::too_many,
     secrets::{SecretRequest, WithSecret},
     write::IdempotencyKey,
@@ -158,7 +158,7 @@ impl Service {
 
     /// Counts an email before it is asked for, whoever has the address.
     fn count_email(&self, account: &str, address: Option<IpAddr>) -> Result<(), Failure> {
-        if !self.postman.has_room() {
+        if !self.mail_queue.has_room() {
             return Err(Failure::Busy);
         }
         let (now_ms, address) = (self.now_ms(), address.map(|address| address.to_string()));
@@ -184,11 +184,11 @@ impl Service {
         purpose: Purpose,
     ) -> Result<u64, Failure> {
         let Proposed { index, outcome } = issued.proposed;
-        let expires_at = match outcome {
-            Outcome::OneTimeToken { expires_at, .. } => expires_at,
+        match outcome {
+            Outcome::OneTimeToken { .. } => {}
             Outcome::Done => return Ok(index),
             _ => return Err(unexpected()),
-        };
+        }
         let token = SecretToken::from_bytes(issued.secret);
         let language = self.read_local(|view| {
             let user = query::user_by_email(view.store, to);
@@ -196,26 +196,17 @@ impl Service {
             own.unwrap_or_else(|| query::settings(view.store).language)
         });
         let language = language?.value;
-        let secret = Secret::new(token.reveal());
-        let letter = Letter {
+        let email = TokenEmail {
             to: to.clone(),
             language,
             message_id: hex(&TokenHash::new(token.hash()))[..32].to_owned(),
             at_ms: self.now_ms(),
-            message: match purpose {
-                Purpose::PasswordReset => Message::PasswordReset {
-                    token: secret,
-                    expires_at,
-                },
-                Purpose::EmailVerification => Message::EmailVerification {
-                    token: secret,
-                    expires_at,
-                },
-            },
+            purpose,
+            token: Secret::new(token.reveal()),
         };
-        if self.postman.hand_over(letter).is_err() {
+        if self.mail_queue.push(email).is_err() {
             // There was room a moment ago. The answer must not tell strangers that there is an account; they ask again.
-            tracing::warn!("a letter was lost, since the postman has too much to carry");
+            tracing::warn!("dropped an email: the mail queue is full");
         }
         Ok(index)
     }

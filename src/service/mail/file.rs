@@ -1,84 +1,85 @@
-//! Letters as files, for a cluster without a mail server, and for trying things out.
+//! The file transport: writes each email to an `.eml` file, for a cluster without a mail server.
 //!
-//! One file a letter, named after it, so that a letter that is carried twice is one file. It appears whole or not at all
-//! (written under another name, then renamed), readable by the process's owner alone. The folder is bounded: the oldest
-//! letters make room.
+//! A file is named after its email, so an email that is sent twice is one file. It appears whole or not at all (written as
+//! `.part`, then renamed), with mode 0600 in a folder of mode 0700. When the folder is full, the oldest email is removed.
 
 use std::{
     collections::VecDeque,
-    fs::{self, DirBuilder, OpenOptions},
+    fs::{self, DirBuilder, OpenOptions, Permissions},
     io::{self, Write as _},
-    os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _},
+    os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _, PermissionsExt as _},
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use futures_util::{FutureExt, future::BoxFuture};
-use lettre::message::Mailbox;
 use parking_lot::Mutex;
 
-use super::{Carrier, Mail, Undelivered, mime};
+use super::{Email, SendError, Sender, Transport, mime};
 
-/// How the name of a letter's file ends.
-const ENDING: &str = "eml";
+/// Which emails a folder holds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FolderKind {
+    /// People and scripts pick these up: the files are plain text and synced, and their names sort by time.
+    Tokens,
+    /// Whole MIME messages. There can be many in a second, so a write neither syncs nor lists the folder.
+    Bookings,
+}
 
-/// Lays letters down as files.
 #[derive(Debug)]
-pub struct FileCarrier {
-    from: Mailbox,
+pub struct FileTransport {
+    from: Sender,
     folder: Arc<Folder>,
 }
 
 #[derive(Debug)]
 struct Folder {
     path: PathBuf,
-    most: usize,
-    /// The letters that lie there, the oldest first.
-    names: Mutex<VecDeque<String>>,
+    kind: FolderKind,
+    capacity: usize,
+    /// Oldest first.
+    files: Mutex<VecDeque<PathBuf>>,
 }
 
-impl FileCarrier {
-    /// One who lays at most `most` letters into a folder, which is made where there is none.
-    ///
-    /// # Errors
-    /// Where the folder cannot be made or read.
-    pub fn open(path: &Path, from: Mailbox, most: usize) -> io::Result<Self> {
+impl FileTransport {
+    /// Creates the folder, or restricts an existing one and its emails to their owner. It keeps `capacity` emails.
+    pub fn open(path: &Path, kind: FolderKind, from: Sender, capacity: usize) -> io::Result<Self> {
         DirBuilder::new().recursive(true).mode(0o700).create(path)?;
-        let mut found = Vec::new();
-        for entry in fs::read_dir(path)? {
-            let entry = entry?;
-            let name = entry.file_name().to_string_lossy().into_owned();
-            if name.ends_with(ENDING) {
-                found.push((entry.metadata()?.modified()?, name));
-            }
+        fs::set_permissions(path, Permissions::from_mode(0o700))?;
+        let files = list(path)?;
+        for file in &files {
+            unless_gone(fs::set_permissions(file, Permissions::from_mode(0o600)))?;
         }
-        found.sort();
-        let names = found.into_iter().map(|(_, name)| name).collect();
-        Ok(Self {
-            from,
-            folder: Arc::new(Folder {
-                path: path.to_owned(),
-                most,
-                names: Mutex::new(names),
-            }),
-        })
+        let folder = Arc::new(Folder {
+            path: path.to_owned(),
+            kind,
+            capacity,
+            files: Mutex::new(files),
+        });
+        Ok(Self { from, folder })
     }
 }
 
-impl Carrier for FileCarrier {
-    fn carry<'a>(&'a self, mail: &'a Mail) -> BoxFuture<'a, Result<(), Undelivered>> {
+impl Transport for FileTransport {
+    fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
         async move {
-            let bytes = mime::message(mail, &self.from)?.formatted();
-            let name = file_name(&mail.id);
+            let (name, message) = match self.folder.kind {
+                FolderKind::Tokens => {
+                    let id = email.id.split('@').next().unwrap_or_default();
+                    let name = format!("{:015}-{id}", email.at.as_ms());
+                    (name, mime::text_message(email, &self.from)?)
+                }
+                FolderKind::Bookings => (email.id.clone(), mime::message(email, &self.from)?),
+            };
             let folder = Arc::clone(&self.folder);
-            let written = tokio::task::spawn_blocking(move || folder.lay_down(&name, &bytes)).await;
-            match written {
+            let write = move || folder.write(&sanitize(&name), &message.formatted());
+            match tokio::task::spawn_blocking(write).await {
                 Ok(Ok(())) => Ok(()),
                 Ok(Err(error)) => {
-                    tracing::warn!(%error, folder = %self.folder.path.display(), "a letter could not be written");
-                    Err(Undelivered::Carrier("the folder cannot be written"))
+                    tracing::warn!(%error, folder = %self.folder.path.display(), "cannot write an email");
+                    Err(SendError::Unavailable("the folder is not writable"))
                 }
-                Err(_) => Err(Undelivered::Carrier("writing was given up")),
+                Err(_) => Err(SendError::Unavailable("the write was aborted")),
             }
         }
         .boxed()
@@ -86,34 +87,70 @@ impl Carrier for FileCarrier {
 }
 
 impl Folder {
-    fn lay_down(&self, name: &str, bytes: &[u8]) -> io::Result<()> {
+    fn write(&self, name: &str, bytes: &[u8]) -> io::Result<()> {
         let draft = self.path.join(format!("{name}.part"));
-        let mut options = OpenOptions::new();
-        let options = options.write(true).create(true).truncate(true).mode(0o600);
-        options.open(&draft)?.write_all(bytes)?;
-        let name = format!("{name}.{ENDING}");
-        fs::rename(&draft, self.path.join(&name))?;
-        let mut names = self.names.lock();
-        names.retain(|known| *known != name);
-        names.push_back(name);
-        while names.len() > self.most {
-            let Some(oldest) = names.pop_front() else {
-                break;
-            };
-            match fs::remove_file(self.path.join(oldest)) {
-                // Somebody has taken it away meanwhile.
-                Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
-                _ => {}
-            }
+        let target = draft.with_extension("eml");
+        let mut files = self.files.lock();
+        if self.kind == FolderKind::Tokens {
+            *files = list(&self.path)?;
         }
+        files.retain(|file| *file != target && *file != draft);
+        let excess = (files.len() + 1)
+            .saturating_sub(self.capacity)
+            .min(files.len());
+        for oldest in files.drain(..excess) {
+            unless_gone(fs::remove_file(oldest))?;
+        }
+        // A draft that a crash left behind would keep its old mode.
+        unless_gone(fs::remove_file(&draft))?;
+        let write = || {
+            let mut file = OpenOptions::new()
+                .write(true)
+                .create_new(true)
+                .mode(0o600)
+                .open(&draft)?;
+            file.write_all(bytes)?;
+            if self.kind == FolderKind::Tokens {
+                file.sync_all()?;
+            }
+            fs::rename(&draft, &target)
+        };
+        // A partial file may hold a token too.
+        write().inspect_err(|_| drop(fs::remove_file(&draft)))?;
+        files.push_back(target);
         Ok(())
     }
 }
 
-/// A letter's name without anything that means something to a file system.
-fn file_name(id: &str) -> String {
+/// The emails in a folder, oldest first. A draft that a crash left behind counts as one.
+fn list(folder: &Path) -> io::Result<VecDeque<PathBuf>> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        if path
+            .extension()
+            .is_some_and(|it| it == "eml" || it == "part")
+        {
+            let modified = path.metadata().and_then(|it| it.modified());
+            files.push((modified.ok(), path));
+        }
+    }
+    files.sort();
+    Ok(files.into_iter().map(|(_, path)| path).collect())
+}
+
+/// Ignores a missing file: another program may pick an email up at any time.
+fn unless_gone(result: io::Result<()>) -> io::Result<()> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        result => result,
+    }
+}
+
+/// Replaces every character that could mean something to a file system.
+fn sanitize(name: &str) -> String {
     let harmless = |it: char| it.is_ascii_alphanumeric() || matches!(it, '_' | '-' | '@');
-    id.chars()
+    name.chars()
         .map(|it| if harmless(it) { it } else { '-' })
         .take(120)
         .collect()
@@ -121,70 +158,130 @@ fn file_name(id: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use mesto_booking::Instant;
+    use mesto_booking::mail::Trouble;
 
-    fn mail(id: &str) -> Mail {
-        Mail {
+    use super::*;
+    use crate::mail::fixtures::password_reset;
+
+    const TOKEN_FILE: &str = "001772433000000-id1.eml";
+
+    fn email(id: &str) -> Email {
+        Email {
             id: id.to_owned(),
-            to: "anna@example.com".to_owned(),
-            language: "ru",
-            subject: "Стол забронирован".to_owned(),
-            text: "Привет".to_owned(),
-            html: "<p>Привет</p>".to_owned(),
             calendar: Some(("BEGIN:VCALENDAR\r\n".to_owned(), "REQUEST")),
-            at: Instant::from_ms(1_772_433_000_000),
+            ..password_reset("anna@example.com").render("https://mesto.example")
         }
     }
 
-    fn names(folder: &Path) -> Vec<String> {
+    fn open(path: &Path, kind: FolderKind) -> FileTransport {
+        let from = "mesto@example.com".parse().expect("a sender");
+        FileTransport::open(path, kind, from, 2).expect("a folder")
+    }
+
+    fn names(folder: &Path) -> Vec<std::ffi::OsString> {
         let entries = fs::read_dir(folder).expect("a folder");
-        let name = |entry: io::Result<fs::DirEntry>| {
-            let name = entry.expect("an entry").file_name();
-            name.to_string_lossy().into_owned()
-        };
-        let mut names: Vec<String> = entries.map(name).collect();
+        let mut names: Vec<_> = entries
+            .map(|entry| entry.expect("an entry").file_name())
+            .collect();
         names.sort();
         names
     }
 
-    #[tokio::test]
-    async fn a_letter_is_one_file_however_often_it_is_carried_and_the_oldest_makes_room() {
-        let home = tempfile::tempdir().expect("a folder");
-        let path = home.path().join("mail");
-        let from: Mailbox = "Mesto <mesto@example.com>".parse().expect("a sender");
-        let carrier = FileCarrier::open(&path, from.clone(), 2).expect("a folder");
-        for id in ["ltr_1@mesto", "ltr_2@mesto", "ltr_2@mesto"] {
-            carrier.carry(&mail(id)).await.expect("carried");
-        }
-        assert_eq!(names(&path), ["ltr_1@mesto.eml", "ltr_2@mesto.eml"]);
-        // Another process goes on where that one was.
-        let carrier = FileCarrier::open(&path, from, 2).expect("a folder");
-        carrier.carry(&mail("../3@mesto")).await.expect("carried");
-        assert_eq!(names(&path), ["---3@mesto.eml", "ltr_2@mesto.eml"]);
-        let text = fs::read_to_string(path.join("ltr_2@mesto.eml")).expect("a letter");
-        for part in [
-            "Message-ID: <ltr_2@mesto>",
-            "To: anna@example.com",
-            "Date: Mon, 02 Mar 2026 06:30:00 +0000",
-            "Auto-Submitted: auto-generated",
-            "method=REQUEST",
-        ] {
+    fn mode(path: &Path) -> u32 {
+        fs::metadata(path).expect("it exists").permissions().mode() & 0o777
+    }
+
+    fn assert_contains(path: &Path, parts: &[&str]) {
+        let text = fs::read_to_string(path).expect("an email");
+        for part in parts {
             assert!(text.contains(part), "{part} in {text}");
         }
     }
 
     #[tokio::test]
-    async fn an_address_that_is_none_is_the_letters_trouble() {
+    async fn an_email_sent_twice_is_one_file_and_the_oldest_is_removed() {
         let home = tempfile::tempdir().expect("a folder");
-        let from: Mailbox = "mesto@example.com".parse().expect("a sender");
-        let carrier = FileCarrier::open(home.path(), from, 2).expect("a folder");
-        let mut bad = mail("ltr_1@mesto");
-        bad.to = "nobody".to_owned();
-        let refused = carrier.carry(&bad).await;
+        let path = home.path().join("mail");
+        let transport = open(&path, FolderKind::Bookings);
+        for id in ["ltr_1@mesto", "ltr_2@mesto", "ltr_2@mesto"] {
+            transport.send(&email(id)).await.expect("sent");
+        }
+        assert_eq!(names(&path), ["ltr_1@mesto.eml", "ltr_2@mesto.eml"]);
+        // The bound holds across a restart.
+        let transport = open(&path, FolderKind::Bookings);
+        transport.send(&email("../3@mesto")).await.expect("sent");
+        assert_eq!(names(&path), ["---3@mesto.eml", "ltr_2@mesto.eml"]);
+        let parts = [
+            "Message-ID: <ltr_2@mesto>",
+            "To: anna@example.com",
+            "Date: Mon, 02 Mar 2026 06:30:00 +0000",
+            "Auto-Submitted: auto-generated",
+            "method=REQUEST",
+        ];
+        assert_contains(&path.join("ltr_2@mesto.eml"), &parts);
+    }
+
+    #[tokio::test]
+    async fn a_token_file_is_plain_text_that_only_its_owner_can_read() {
+        let home = tempfile::tempdir().expect("a folder");
+        let path = home.path().join("mail");
+        let transport = open(&path, FolderKind::Tokens);
+        transport.send(&email("id1@mesto")).await.expect("sent");
+        assert_eq!(names(&path), [TOKEN_FILE]);
+        let parts = [
+            "From: mesto@example.com\r\nTo: anna@example.com\r\nSubject: =?utf-8?b?",
+            "Date: Mon, 02 Mar 2026 06:30:00 +0000\r\n",
+            "Message-ID: <id1@mesto>\r\n",
+            "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: 8bit\r\n",
+            "\r\nhttps://mesto.example/password-reset?token=s3cret\r\n",
+        ];
+        assert_contains(&path.join(TOKEN_FILE), &parts);
+        assert_eq!([mode(&path), mode(&path.join(TOKEN_FILE))], [0o700, 0o600]);
+    }
+
+    #[tokio::test]
+    async fn only_tokens_that_were_not_picked_up_count_towards_the_bound() {
+        let home = tempfile::tempdir().expect("a folder");
+        let transport = open(home.path(), FolderKind::Tokens);
+        let name = |id| format!("001772433000000-{id}.eml");
+        for id in ["a", "b", "c"] {
+            transport.send(&email(id)).await.expect("sent");
+        }
+        fs::remove_file(home.path().join(name("c"))).expect("it exists");
+        transport.send(&email("d")).await.expect("sent");
+        assert_eq!(names(home.path()), [&*name("b"), &*name("d")]);
+    }
+
+    #[tokio::test]
+    async fn an_existing_folder_is_restricted_to_its_owner() {
+        let home = tempfile::tempdir().expect("a folder");
+        let chmod = |path: &Path, mode| {
+            fs::set_permissions(path, Permissions::from_mode(mode)).expect("a mode can be set");
+        };
+        let (old, new) = (home.path().join("old.eml"), home.path().join(TOKEN_FILE));
+        let draft = new.with_extension("part");
+        chmod(home.path(), 0o755);
+        for path in [&old, &draft] {
+            fs::write(path, "a token").expect("it is writable");
+            chmod(path, 0o644);
+        }
+        let transport = open(home.path(), FolderKind::Tokens);
         assert_eq!(
-            refused,
-            Err(Undelivered::Letter(mesto_booking::mail::Trouble::Malformed))
+            [mode(home.path()), mode(&old), mode(&draft)],
+            [0o700, 0o600, 0o600]
         );
+        // A draft that a crash left behind is created anew, whatever its mode.
+        chmod(&draft, 0o644);
+        transport.send(&email("id1@mesto")).await.expect("sent");
+        assert_eq!(mode(&new), 0o600);
+    }
+
+    #[tokio::test]
+    async fn a_malformed_address_rejects_only_that_email() {
+        let home = tempfile::tempdir().expect("a folder");
+        let mut bad = email("ltr_1@mesto");
+        bad.to = "nobody".to_owned();
+        let refused = open(home.path(), FolderKind::Bookings).send(&bad).await;
+        assert_eq!(refused, Err(SendError::Rejected(Trouble::Malformed)));
     }
 }

@@ -1,18 +1,17 @@
-//! The mailer: carries away what the ledger demands, on the node that leads.
+//! The mailer: the leader's task that sends the booking emails of the outbox.
 //!
 //! ```text
-//! barrier ─ look: cursor, letters ─ carry them ─ propose the cursor's new place ─ again
+//! read barrier ─ read a batch after the cursor ─ send it ─ propose the new cursor ─ repeat
 //! ```
 //!
-//! Every letter goes at least once: the cursor moves on only after the letters before it have gone, or are written down as
-//! stuck. In ordinary failovers it goes once: a node that is stopped finishes its batch first, and a new leader lets a moment
-//! pass in which what the old one has done can still be decided. What is left is a leader that dies after a letter went and
-//! before that was decided: at most one batch, `BATCH_LETTERS`, may go twice then, under the same `Message-ID`, by which mail
-//! programs know them for the same. The other order, deciding before carrying, would lose letters in that moment instead, and
-//! nobody would know.
+//! Every email is sent at least once: the cursor advances only after the emails before it are sent or recorded as failed. In an
+//! ordinary failover it is sent once: a node that is stopped finishes its batch first, and a new leader waits a moment for the
+//! old leader's proposal to commit. If a leader dies between sending and committing, at most one batch, `BATCH_EMAILS`, is sent
+//! twice, with the same `Message-ID`, by which mail programs recognise duplicates. The other order, committing before sending,
+//! would silently lose emails instead.
 //!
-//! When the carrier itself is down nothing is written anywhere: the ledger waits as it is, and the mailer tries again after a
-//! time that doubles up to `OUTAGE_MAX`.
+//! When the transport is unavailable nothing is proposed: the cursor stays, and the mailer retries after a time that doubles up
+//! to `OUTAGE_MAX`.
 
 use std::{sync::Arc, time::Duration};
 
@@ -23,50 +22,44 @@ use mesto_booking::{
 use tokio::{sync::watch, time::Instant};
 
 use super::{
-    Carrier, Undelivered,
-    outbox::{Again, Letter, retry_in_ms},
-    render,
+    SendError, Transport,
+    outbox::{DueEmail, Retry, retry_in_ms},
 };
 use crate::{Context, Failure, Service, entropy::random};
 
-/// The most letters that go before that is decided.
-const BATCH_LETTERS: usize = 16;
-/// The most records that are looked at for them.
+/// The most emails that are sent before the cursor is proposed.
+const BATCH_EMAILS: usize = 16;
+/// The most ledger records that are read for one batch.
 const BATCH_RECORDS: usize = 256;
-/// The longest that a batch goes on carrying.
+/// A batch starts no further email after this time.
 const BATCH_TIME: Duration = Duration::from_secs(2);
-/// How many records that demand nothing are passed before that is worth an entry of the log.
+/// How many records without an email are skipped before the cursor is worth a log entry.
 const QUIET_RECORDS: u64 = 4_096;
-/// How long a new leader waits for what the old one has done.
+/// How long a new leader waits for the old leader's last proposal.
 const TAKEOVER: Duration = Duration::from_secs(1);
-/// How often a node looks whether it leads, and whether a stuck letter's time has come.
-const LOOK: Duration = Duration::from_millis(500);
-/// The least time between two looks, however much is booked.
+/// How often a node checks whether it leads, and whether a retry is due.
+const POLL: Duration = Duration::from_millis(500);
+/// The least time between two batches, however much is booked.
 const PAUSE: Duration = Duration::from_millis(50);
-/// How long to wait after the carrier was first found down.
+/// The first and the longest wait while the transport is unavailable.
 const OUTAGE_MIN: Duration = Duration::from_secs(1);
-/// How long at most.
 const OUTAGE_MAX: Duration = Duration::from_secs(300);
 
-/// Carries away what the ledger demands.
 pub struct Mailer {
-    /// The node's service.
     pub service: Arc<Service>,
-    /// Who carries.
-    pub carrier: Arc<dyn Carrier>,
-    /// From which address letters come.
+    pub transport: Arc<dyn Transport>,
+    /// The sender's address.
     pub sender: String,
-    /// How many letters go in a second at most.
+    /// The rate limit.
     pub emails_per_second: u32,
 }
 
-/// What a turn came to.
+/// The result of one batch.
 enum Turn {
-    /// There may be more at once, after so many letters.
-    Carried(usize),
-    /// Nothing is to be done now.
+    /// So many emails were attempted, and more may be due.
+    Sent(usize),
     Idle,
-    /// Nothing can be carried now.
+    /// The transport is unavailable.
     Outage(&'static str),
 }
 
@@ -76,7 +69,7 @@ impl Mailer {
         let mut applied = self.service.replica().applied();
         let (mut leading_since, mut looked, mut outage) = (None::<Instant>, 0, OUTAGE_MIN);
         while !*stop.borrow() {
-            let mut wait = LOOK;
+            let mut wait = POLL;
             if self.service.replica().leads() {
                 let since = *leading_since.get_or_insert_with(|| {
                     looked = 0;
@@ -84,15 +77,15 @@ impl Mailer {
                 });
                 if since.elapsed() >= TAKEOVER {
                     match self.turn(&mut looked).await {
-                        Ok(Turn::Carried(letters)) => {
+                        Ok(Turn::Sent(emails)) => {
                             outage = OUTAGE_MIN;
-                            wait = self.pace(letters);
+                            wait = self.pace(emails);
                         }
                         Ok(Turn::Idle) => {
                             let woken = tokio::select! {
                                 changed = applied.changed() => changed.is_ok(),
                                 stopped = stop.changed() => stopped.is_ok(),
-                                () = tokio::time::sleep(LOOK) => true,
+                                () = tokio::time::sleep(POLL) => true,
                             };
                             if !woken {
                                 return;
@@ -100,12 +93,12 @@ impl Mailer {
                             wait = PAUSE;
                         }
                         Ok(Turn::Outage(why)) => {
-                            tracing::warn!(why, "mail waits");
+                            tracing::warn!(why, "the mail transport is unavailable; emails wait");
                             wait = outage;
                             outage = (outage * 2).min(OUTAGE_MAX);
                         }
-                        // Leadership has gone, or the cluster is busy: the next look tells.
-                        Err(failure) => tracing::debug!(?failure, "no letters were worked off"),
+                        // Leadership has gone, or the cluster is busy: the next poll tells.
+                        Err(failure) => tracing::debug!(?failure, "cannot process the outbox"),
                     }
                 }
             } else {
@@ -119,33 +112,33 @@ impl Mailer {
         }
     }
 
-    /// How long so many letters are to take.
-    fn pace(&self, letters: usize) -> Duration {
-        let letters = u32::try_from(letters).unwrap_or(u32::MAX);
-        PAUSE.max(Duration::from_secs(1) * letters / self.emails_per_second.max(1))
+    /// How long so many emails must take under the rate limit.
+    fn pace(&self, emails: usize) -> Duration {
+        let emails = u32::try_from(emails).unwrap_or(u32::MAX);
+        PAUSE.max(Duration::from_secs(1) * emails / self.emails_per_second.max(1))
     }
 
     async fn turn(&self, looked: &mut u64) -> Result<Turn, Failure> {
         let deadline = Duration::from_millis(self.service.limits().read_ms);
         // What another leader has decided must be in what is looked at.
         self.service.replica().read_barrier(deadline).await?;
-        let bounds = (BATCH_RECORDS, BATCH_LETTERS);
+        let bounds = (BATCH_RECORDS, BATCH_EMAILS);
         let batch = self.service.mail_batch(&self.sender, *looked, bounds)?;
-        let (began, mut carried, mut outage) = (Instant::now(), 0, None);
-        let (mut to, mut stuck) = (batch.to, Vec::new());
-        for letter in &batch.new {
+        let (began, mut sent, mut outage) = (Instant::now(), 0, None);
+        let (mut to, mut failed) = (batch.to, Vec::new());
+        for email in &batch.new {
             if began.elapsed() > BATCH_TIME {
-                to = letter.id.number();
+                to = email.id.number();
                 break;
             }
-            match self.carry(letter).await {
-                Ok(()) => carried += 1,
-                Err(Undelivered::Letter(trouble)) => {
-                    carried += 1;
-                    stuck.push(self.tried(letter.id, Some(trouble), 0));
+            match self.send(email).await {
+                Ok(()) => sent += 1,
+                Err(SendError::Rejected(trouble)) => {
+                    sent += 1;
+                    failed.push(self.tried(email.id, Some(trouble), 0));
                 }
-                Err(Undelivered::Carrier(why)) => {
-                    to = letter.id.number();
+                Err(SendError::Unavailable(why)) => {
+                    to = email.id.number();
                     outage = Some(why);
                     break;
                 }
@@ -153,10 +146,10 @@ impl Mailer {
         }
         let context = Context::new("mailer");
         let passed = index_of(to).saturating_sub(index_of(batch.from));
-        if carried > 0 || passed >= QUIET_RECORDS {
+        if sent > 0 || passed >= QUIET_RECORDS {
             let advanced = self
                 .service
-                .advance_mail(&context, batch.from, to, stuck)
+                .advance_mail(&context, batch.from, to, failed)
                 .await?;
             self.service
                 .replica()
@@ -164,49 +157,48 @@ impl Mailer {
                 .await?;
             if advanced.value != to {
                 // An earlier try of this node or another, of which nobody knew, came first. What was just found out about
-                // letters behind its cursor is written down nowhere, so they are tried again.
+                // emails behind its cursor is written down nowhere, so they are tried again.
                 *looked = 0;
-                return Ok(Turn::Carried(carried));
+                return Ok(Turn::Sent(sent));
             }
         }
         *looked = to;
         if outage.is_none() {
-            (carried, outage) = self.again(&context, batch.again, carried).await?;
+            (sent, outage) = self.retry(&context, batch.retries, sent).await?;
         }
         Ok(match outage {
             Some(why) => Turn::Outage(why),
-            None if carried > 0 || batch.more => Turn::Carried(carried),
+            None if sent > 0 || batch.more => Turn::Sent(sent),
             None => Turn::Idle,
         })
     }
 
-    /// Tries stuck letters again.
-    async fn again(
+    async fn retry(
         &self,
         context: &Context,
-        letters: Vec<Again>,
-        mut carried: usize,
+        emails: Vec<Retry>,
+        mut sent: usize,
     ) -> Result<(usize, Option<&'static str>), Failure> {
         let (mut settled, mut outage) = (Vec::new(), None);
-        for Again {
+        for Retry {
             id,
             attempts,
-            letter,
-        } in letters
+            email,
+        } in emails
         {
-            let result = match &letter {
-                Some(letter) => self.carry(letter).await,
+            let result = match &email {
+                Some(email) => self.send(email).await,
                 None => Ok(()),
             };
             let trouble = match result {
                 Ok(()) => None,
-                Err(Undelivered::Letter(trouble)) => Some(trouble),
-                Err(Undelivered::Carrier(why)) => {
+                Err(SendError::Rejected(trouble)) => Some(trouble),
+                Err(SendError::Unavailable(why)) => {
                     outage = Some(why);
                     break;
                 }
             };
-            carried += 1;
+            sent += 1;
             settled.push(self.tried(id, trouble, attempts));
         }
         if !settled.is_empty() {
@@ -214,34 +206,32 @@ impl Mailer {
             let deadline = Duration::from_millis(self.service.limits().read_ms);
             self.service.replica().wait_applied(index, deadline).await?;
         }
-        Ok((carried, outage))
+        Ok((sent, outage))
     }
 
-    async fn carry(&self, letter: &Letter) -> Result<(), Undelivered> {
-        if !self.service.may_write(letter) {
-            tracing::info!(letter = %letter.id, user = %letter.user, "too many letters to an address that nobody has verified; this one does not go");
+    async fn send(&self, email: &DueEmail) -> Result<(), SendError> {
+        let (id, user) = (email.id, email.user);
+        if !self.service.may_send(email) {
+            tracing::info!(email = %id, %user, "skipped an email: too many to an unverified address");
             return Ok(());
         }
-        let mail = render(&letter.occasion);
-        let result = self.carrier.carry(&mail).await;
+        let result = self.transport.send(&email.content.render()).await;
         match &result {
-            Ok(()) => tracing::debug!(letter = %letter.id, user = %letter.user, "a letter went"),
-            Err(error) => {
-                tracing::info!(letter = %letter.id, user = %letter.user, %error, "a letter did not go");
-            }
+            Ok(()) => tracing::debug!(email = %id, %user, "sent an email"),
+            Err(error) => tracing::info!(email = %id, %user, %error, "cannot send an email"),
         }
         result
     }
 
     fn tried(
         &self,
-        letter: mesto_booking::ids::EmailId,
+        email: mesto_booking::ids::EmailId,
         trouble: Option<Trouble>,
         attempts: u16,
     ) -> Tried {
         let [chance] = random::<1>(self.service.entropy());
         Tried {
-            letter,
+            letter: email,
             trouble,
             retry_in_ms: retry_in_ms(attempts, chance),
         }

@@ -1,76 +1,86 @@
-//! Mail: what a letter is, and who carries it away.
+//! Outgoing email: rendering, transports, and the two ways that an email takes to a transport.
 //!
-//! A [`Mail`] is complete: addressed, written in the reader's language, with its date and its `Message-ID`. A [`Carrier`] takes
-//! it or says why not, and only two answers are told apart, by what the asker may conclude. [`Undelivered::Letter`] is about
-//! this letter: others may go. [`Undelivered::Carrier`] is about the carrier: nothing goes now, and this letter is none the
-//! worse.
+//! ```text
+//! request ─► MailQueue (this node's memory) ─ TokenEmail ───┐
+//!                                                           ├─► render ─► Email ─► Transport: SMTP or files
+//! ledger ──► outbox ─► Mailer (the leader) ─── BookingEmail ┘
+//! ```
 //!
-//! No error holds an address, a subject or what a mail server said in words: errors get into logs, and those name people.
+//! No error holds an address, a subject or the text of a mail server's reply: errors get into logs, and those name people.
 
-pub mod express;
 mod file;
+mod i18n;
 pub mod mailer;
 mod mime;
 pub mod outbox;
-pub mod postman;
+mod queue;
 mod render;
 mod smtp;
-pub mod spool;
 
 use std::fmt;
 
 use futures_util::future::BoxFuture;
+use mesto_booking::{Instant, mail::Trouble};
 use thiserror::Error;
 
-pub use file::FileCarrier;
-pub use render::{Occasion, render};
-pub use smtp::{SmtpCarrier, SmtpOptions, SmtpTls};
-
-use mesto_booking::{Instant, mail::Trouble};
-
-/// From whom letters come: an address, with a name or without.
+pub use file::{FileTransport, FolderKind};
 pub use lettre::message::Mailbox as Sender;
+pub use queue::{MailQueue, QueueFull};
+pub use render::{BookingEmail, EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH, TokenEmail};
+pub use smtp::{SmtpOptions, SmtpTls, SmtpTransport};
 
-/// A letter, ready to go.
+/// A rendered email, ready to send. Its `Debug` shows only the id, because the text may hold a token.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Mail {
-    /// What stands between the angle brackets of its `Message-ID`: the same at every try, on every node.
+pub struct Email {
+    /// The `Message-ID` without its angle brackets: the same for every attempt, on every node.
     pub id: String,
-    /// To which address.
     pub to: String,
-    /// In which language, as a tag.
+    /// A language tag, such as `en`.
     pub language: &'static str,
-    /// The subject.
     pub subject: String,
-    /// The text for programs that show none other.
     pub text: String,
-    /// The same as HTML.
     pub html: String,
-    /// A calendar's `text/calendar`, with its method.
+    /// A `text/calendar` attachment, with its method.
     pub calendar: Option<(String, &'static str)>,
-    /// When it was written.
     pub at: Instant,
 }
 
-impl fmt::Debug for Mail {
+impl fmt::Debug for Email {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Mail({})", self.id)
+        write!(f, "Email({})", self.id)
     }
 }
 
-/// Why a letter did not go.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-pub enum Undelivered {
-    /// It is about this letter.
-    #[error("the letter was not taken: {0:?}")]
-    Letter(Trouble),
-    /// Nothing can be carried now.
-    #[error("no mail can be carried now: {0}")]
-    Carrier(&'static str),
+pub enum SendError {
+    /// The problem is with this email; others may be sent.
+    #[error("the email was rejected: {0:?}")]
+    Rejected(Trouble),
+    /// No email can be sent now, and this one is not at fault.
+    #[error("the mail transport is unavailable: {0}")]
+    Unavailable(&'static str),
 }
 
-/// Carries letters away.
-pub trait Carrier: Send + Sync + fmt::Debug + 'static {
-    /// Carries one away, within a bounded time.
-    fn carry<'a>(&'a self, mail: &'a Mail) -> BoxFuture<'a, Result<(), Undelivered>>;
+pub trait Transport: Send + Sync + fmt::Debug + 'static {
+    /// Sends one email, within a bounded time.
+    fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>>;
+}
+
+#[cfg(test)]
+mod fixtures {
+    use mesto_booking::{accounts::token::Purpose, settings::Language};
+
+    use super::TokenEmail;
+    use crate::accounts::sessions::Secret;
+
+    pub(super) fn password_reset(to: &str) -> TokenEmail {
+        TokenEmail {
+            to: to.parse().expect("an address"),
+            language: Language::Russian,
+            message_id: "id1".to_owned(),
+            at_ms: 1_772_433_000_000,
+            purpose: Purpose::PasswordReset,
+            token: Secret::new("s3cret".to_owned()),
+        }
+    }
 }

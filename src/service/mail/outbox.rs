@@ -1,7 +1,6 @@
-//! Working off the ledger for people: which letters are due, and what became of them.
+//! The email outbox: which booking emails the ledger makes due, and which have failed.
 //!
-//! The loop that does it is [`Mailer`](super::mailer::Mailer); here are the looks at the state and the proposals that it is
-//! made of, and what administrators see and do about letters that are stuck.
+//! These are the reads and proposals of the [`Mailer`](super::mailer::Mailer), and the administrators' actions on failed emails.
 
 use mesto_booking::{
     Actor, Command, Interval, Outcome,
@@ -15,83 +14,70 @@ use mesto_booking::{
     webhooks::Webhook,
 };
 
-use super::Occasion;
+use super::BookingEmail;
 use crate::{
     Admin, Caller, Consistency, Context, Failure, Indexed, ReadView, Service, Write,
     bookings::{feeds::event_of, ical},
     failure::unexpected,
 };
 
-/// What a mailer finds to do.
+/// The mailer's next work.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Batch {
-    /// Where the cursor stands.
+    /// The current cursor.
     pub from: u64,
-    /// Where it is to stand once the letters have gone.
+    /// The cursor after the emails are sent.
     pub to: u64,
-    /// Whether the ledger goes on behind that.
+    /// Whether the ledger has records after `to`.
     pub more: bool,
-    /// Letters that the ledger demands, in its order.
-    pub new: Vec<Letter>,
-    /// Letters that are to be tried again.
-    pub again: Vec<Again>,
+    /// In the order of the ledger.
+    pub new: Vec<DueEmail>,
+    pub retries: Vec<Retry>,
 }
 
-/// A letter that is demanded.
+/// An email that a ledger record calls for.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Letter {
-    /// Its name.
+pub struct DueEmail {
     pub id: EmailId,
-    /// Whose it is.
     pub user: UserId,
-    /// Whether its address is known to be theirs.
-    pub is_proven: bool,
-    /// What there is to tell.
-    pub occasion: Occasion,
+    /// Whether the user's address is verified.
+    pub is_verified: bool,
+    pub content: BookingEmail,
 }
 
-/// A stuck letter whose time has come.
+/// A failed email whose retry is due.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Again {
-    /// Its name.
+pub struct Retry {
     pub id: EmailId,
-    /// How often it was tried.
     pub attempts: u16,
-    /// The letter; `None` if it is demanded no more.
-    pub letter: Option<Letter>,
+    /// `None` if it is no longer needed.
+    pub email: Option<DueEmail>,
 }
 
-/// The mail as administrators see it.
+/// The outbox as administrators see it.
 #[derive(Debug, Clone)]
 pub struct MailState {
-    /// How far the ledger has been worked off.
     pub outbox: MailOutbox,
-    /// A page of stuck letters.
-    pub stuck: Page<ShownEmail, EmailId>,
+    pub failed: Page<ShownEmail, EmailId>,
     /// Webhooks with something that could not be delivered.
     pub failing: Vec<Webhook>,
 }
 
-/// A stuck letter, with what it is about.
+/// A failed email, with its ledger event.
 #[derive(Debug, Clone)]
 pub struct ShownEmail {
-    /// The letter.
-    pub stuck: FailedEmail,
-    /// Its event.
+    pub failed: FailedEmail,
     pub event: Option<Event>,
 }
 
 impl Service {
-    /// What a mailer is to do next: at most `letters` letters of each kind, found among at most `records` records behind the
-    /// cursor, or behind `looked`, up to where it has found before that nothing is demanded.
-    ///
-    /// # Errors
-    /// Where the state cannot be read.
+    /// At most `emails` new emails and as many retries. Reads at most `records` records after the cursor, or after `looked`,
+    /// up to which an earlier batch found nothing to send.
     pub(crate) fn mail_batch(
         &self,
         sender: &str,
         looked: u64,
-        (records, letters): (usize, usize),
+        (records, emails): (usize, usize),
     ) -> Result<Batch, Failure> {
         let cluster = self.cluster_name();
         let look = |view: &ReadView<'_>| {
@@ -103,32 +89,32 @@ impl Service {
             for record in found {
                 let event = record.event;
                 if let Some(demand) = demand(view.store, &event, view.now) {
-                    if new.len() == letters {
+                    if new.len() == emails {
                         more = true;
                         break;
                     }
-                    new.extend(letter(view, &event, demand, sender, &cluster));
+                    new.extend(due_email(view, &event, demand, sender, &cluster));
                 }
                 to = EmailId::assigned(event.index, event.ordinal).number() + 1;
             }
-            let again = due(view, letters, sender, &cluster);
+            let retries = due(view, emails, sender, &cluster);
             Batch {
                 from,
                 to,
                 more,
                 new,
-                again,
+                retries,
             }
         };
         Ok(self.read_local(look)?.value)
     }
 
-    /// Whether a letter may go. An address that nobody has verified may be a stranger's, who must not be flooded.
-    pub(crate) fn may_write(&self, letter: &Letter) -> bool {
-        if letter.is_proven {
+    /// Rate-limits emails to an unverified address: it may be a stranger's, who must not be flooded.
+    pub(crate) fn may_send(&self, email: &DueEmail) -> bool {
+        if email.is_verified {
             return true;
         }
-        let (to, now_ms) = (&letter.occasion.to, self.now_ms());
+        let (to, now_ms) = (&email.content.to, self.now_ms());
         let may = self.emails_unverified.check(to, now_ms).is_ok();
         self.emails_unverified.failed(to, now_ms);
         may
@@ -140,9 +126,13 @@ impl Service {
         context: &Context,
         from: u64,
         to: u64,
-        stuck: Vec<Tried>,
+        failed: Vec<Tried>,
     ) -> Result<Indexed<u64>, Failure> {
-        let command = MessagesCommand::AdvanceMail { from, to, stuck };
+        let command = MessagesCommand::AdvanceMail {
+            from,
+            to,
+            stuck: failed,
+        };
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
             .await?;
@@ -153,23 +143,20 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// Says what became of stuck letters that were tried again.
+    /// Records the results of retries.
     pub(crate) async fn settle_emails(
         &self,
         context: &Context,
-        letters: Vec<Tried>,
+        emails: Vec<Tried>,
     ) -> Result<u64, Failure> {
-        let command = MessagesCommand::SettleEmails { letters };
+        let command = MessagesCommand::SettleEmails { letters: emails };
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
             .await?;
         Ok(proposed.index)
     }
 
-    /// How the mail stands, with a page of stuck letters.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
+    /// The state of the outbox, with a page of failed emails.
     pub async fn mail_state(
         &self,
         admin: &Admin,
@@ -179,13 +166,13 @@ impl Service {
     ) -> Result<Indexed<MailState>, Failure> {
         self.read_as_admin_at(admin, consistency, |view| {
             let page = query::failed_emails(view.store, after, limit);
-            let show = |stuck: FailedEmail| ShownEmail {
-                event: query::event_of_email(view.store, stuck.letter),
-                stuck,
+            let show = |failed: FailedEmail| ShownEmail {
+                event: query::event_of_email(view.store, failed.letter),
+                failed,
             };
             MailState {
                 outbox: query::mail_outbox(view.store),
-                stuck: Page {
+                failed: Page {
                     items: page.items.into_iter().map(show).collect(),
                     next: page.next,
                 },
@@ -198,7 +185,7 @@ impl Service {
         .await
     }
 
-    /// Has a stuck letter tried at once, or given up for good.
+    /// Retries a failed email at once, or drops it.
     ///
     /// # Errors
     /// Where there is none of that name, or it could not be decided.
@@ -206,23 +193,20 @@ impl Service {
         &self,
         admin: &Admin,
         write: &Write,
-        letter: EmailId,
+        email: EmailId,
         retry: bool,
     ) -> Result<u64, Failure> {
         let command = if retry {
-            MessagesCommand::RetryEmail { letter }
+            MessagesCommand::RetryEmail { letter: email }
         } else {
-            MessagesCommand::DropEmail { letter }
+            MessagesCommand::DropEmail { letter: email }
         };
         let command: Command = command.into();
         let proposed = self.propose(admin.actor(), write, command).await?;
         Ok(proposed.index)
     }
 
-    /// What the caller wants to be told, and how.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
+    /// The caller's notification preferences.
     pub async fn preferences(
         &self,
         caller: &Caller,
@@ -234,10 +218,7 @@ impl Service {
         .await
     }
 
-    /// Says what the caller wants to be told, and how.
-    ///
-    /// # Errors
-    /// Where it could not be decided.
+    /// Sets the caller's notification preferences.
     pub async fn set_preferences(
         &self,
         caller: &Caller,
@@ -253,26 +234,26 @@ impl Service {
     }
 }
 
-/// Stuck letters whose time has come.
-fn due(view: &ReadView<'_>, limit: usize, sender: &str, cluster: &str) -> Vec<Again> {
+/// Failed emails whose retry is due.
+fn due(view: &ReadView<'_>, limit: usize, sender: &str, cluster: &str) -> Vec<Retry> {
     let mut found = Vec::new();
     let mut after = None;
     loop {
         let page = query::failed_emails(view.store, after, query::MAX_PAGE_ITEMS);
-        let is_due = |stuck: &FailedEmail| stuck.retry_at.is_some_and(|at| at <= view.now);
-        for stuck in page.items.into_iter().filter(is_due) {
+        let is_due = |failed: &FailedEmail| failed.retry_at.is_some_and(|at| at <= view.now);
+        for failed in page.items.into_iter().filter(is_due) {
             if found.len() == limit {
                 return found;
             }
-            let event = query::event_of_email(view.store, stuck.letter);
+            let event = query::event_of_email(view.store, failed.letter);
             let demanded = event.and_then(|event| {
                 let demand = demand_of_any_age(view.store, &event, view.now)?;
-                letter(view, &event, demand, sender, cluster)
+                due_email(view, &event, demand, sender, cluster)
             });
-            found.push(Again {
-                id: stuck.letter,
-                attempts: stuck.attempts,
-                letter: demanded,
+            found.push(Retry {
+                id: failed.letter,
+                attempts: failed.attempts,
+                email: demanded,
             });
         }
         match page.next {
@@ -282,14 +263,14 @@ fn due(view: &ReadView<'_>, limit: usize, sender: &str, cluster: &str) -> Vec<Ag
     }
 }
 
-/// The letter that an event demands.
-fn letter(
+/// The email that an event calls for.
+fn due_email(
     view: &ReadView<'_>,
     event: &Event,
     demand: Demand,
     sender: &str,
     cluster: &str,
-) -> Option<Letter> {
+) -> Option<DueEmail> {
     let user = query::user(view.store, demand.user)?;
     let about = match demand.subject {
         Subject::Booking(booking) => about_booking(view, event, booking, demand.topic)?,
@@ -297,18 +278,18 @@ fn letter(
     };
     let space = query::space(view.store, about.space)?;
     let preferences = query::preferences(view.store, demand.user);
-    let is_proven = user.email_verified_at.is_some();
-    Some(Letter {
+    let is_verified = user.email_verified_at.is_some();
+    Some(DueEmail {
         id: demand.letter,
         user: demand.user,
-        is_proven,
-        occasion: Occasion {
+        is_verified,
+        content: BookingEmail {
             id: format!("{}.{}@{cluster}.mesto", demand.letter, demand.user),
             to: user.email?.to_string(),
             // Whoever registers somebody else's address does not get to write to them.
             name: user
                 .display_name
-                .filter(|_| is_proven)
+                .filter(|_| is_verified)
                 .map(|name| name.to_string()),
             language: preferences
                 .language
@@ -339,7 +320,7 @@ fn letter(
     })
 }
 
-/// What a letter names.
+/// The booking or waitlist entry that an email is about.
 struct About {
     space: SpaceId,
     /// The label of a desk, or what else was waited for.
@@ -366,7 +347,7 @@ fn about_booking(
         _ => (booking.desk, booking.interval),
     };
     let desk = query::desk(view.store, desk)?;
-    // One letter speaks for all dates of a series that are cancelled, and takes one event back. So reminders put in none.
+    // One email covers all dates of a series that are cancelled, and takes one event back. So reminders put in none.
     let is_put_in = booking.series.is_none() || topic != Topic::Reminder;
     let shown = is_put_in.then(|| event_of(view, &booking));
     let details = query::booking_details(view.store, booking);
@@ -379,7 +360,7 @@ fn about_booking(
     })
 }
 
-/// What somebody waited for who waits no more: a desk, a zone or a hall.
+/// The subject of an ended waitlist entry: a desk, a zone or a hall.
 fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
     let joined = query::event_of_wait(view.store, wait)?;
     let EventKind::WaitJoined {
@@ -404,8 +385,8 @@ fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
     })
 }
 
-/// After how long to try again: a minute, then twice as long each time, with up to a quarter more by chance, so that letters
-/// that were stuck together do not come back together.
+/// After how long to try again: a minute, then twice as long each time, with up to a quarter more by chance, so that emails
+/// that failed together are not retried together.
 pub(crate) fn retry_in_ms(attempts: u16, chance: u8) -> u64 {
     let wait_ms = 60_000_u64 << attempts.min(10);
     let wait_ms = wait_ms + wait_ms / 4 * u64::from(chance) / 255;

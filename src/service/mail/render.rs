@@ -1,100 +1,181 @@
-//! What letters say, in each language, as text and as HTML.
+//! Renders emails as text and HTML, in the recipient's language.
 //!
-//! Both are made by the compiler's leave: the words are matched by topic and language, so that none can be missing, and the
-//! HTML is a template that is part of this file (maud), which escapes whatever people have named things.
+//! The texts are in `i18n/*.ftl`. The HTML templates (maud) escape the names that people have chosen.
 
 use jiff::{Timestamp, Zoned, civil::Time, tz::TimeZone};
-use maud::{DOCTYPE, Markup, html};
-use mesto_booking::{Instant, Interval, mail::Topic, settings::Language, text::TimeZoneName};
+use maud::{DOCTYPE, html};
+use mesto_booking::{
+    Instant, Interval,
+    accounts::token::Purpose,
+    mail::Topic,
+    settings::Language,
+    text::{self, TimeZoneName},
+};
 
-use super::Mail;
-use crate::bookings::ical::{Calendar, Event, Method, Parties, Status};
+use super::{Email, i18n::Texts};
+use crate::{
+    accounts::sessions::Secret,
+    bookings::ical::{Calendar, Event, Method, Parties, Status},
+};
 
-/// What there is to tell.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Occasion {
-    /// What stands between the angle brackets of the letter's `Message-ID`.
-    pub id: String,
-    /// To which address.
-    pub to: String,
-    /// What to call the reader.
-    pub name: Option<String>,
-    /// In which language.
+/// The page that a password reset email links to.
+pub const PASSWORD_RESET_PATH: &str = "/password-reset";
+/// The page that a verification email links to.
+pub const EMAIL_VERIFICATION_PATH: &str = "/email-verification";
+
+/// The content of a password reset or verification email.
+#[derive(Debug, Clone)]
+pub struct TokenEmail {
+    pub to: text::Email,
     pub language: Language,
-    /// About what.
+    /// The part of the `Message-ID` before the `@`, in visible ASCII.
+    pub message_id: String,
+    pub at_ms: u64,
+    pub purpose: Purpose,
+    pub token: Secret,
+}
+
+impl TokenEmail {
+    /// `public_url` is the base of the link.
+    #[must_use]
+    pub fn render(&self, public_url: &str) -> Email {
+        let texts = Texts::of(self.language);
+        let (id, path) = match self.purpose {
+            Purpose::PasswordReset => ("password-reset", PASSWORD_RESET_PATH),
+            Purpose::EmailVerification => ("email-verification", EMAIL_VERIFICATION_PATH),
+        };
+        let (base, token) = (public_url.trim_end_matches('/'), self.token.reveal());
+        let link = format!("{base}{path}?token={token}");
+        let text = texts.format(id, [("link", link.into())]) + "\n";
+        let html = html! { pre style="font-family:sans-serif;white-space:pre-wrap" { (text) } };
+        Email {
+            id: format!("{}@mesto", self.message_id),
+            to: self.to.to_string(),
+            language: texts.tag,
+            subject: texts.get(&format!("{id}-subject")),
+            html: html.into_string(),
+            text,
+            calendar: None,
+            at: Instant::from_ms(self.at_ms),
+        }
+    }
+}
+
+/// The content of an email about a booking or a waitlist entry.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct BookingEmail {
+    /// The `Message-ID` without its angle brackets.
+    pub id: String,
+    pub to: String,
+    /// The name in the greeting.
+    pub name: Option<String>,
+    pub language: Language,
     pub topic: Topic,
-    /// Whether somebody else did it.
+    /// Whether somebody other than the recipient acted.
     pub by_another: bool,
-    /// When it was done.
+    /// When the event happened.
     pub at: Instant,
-    /// The label of the desk, or what else was waited for.
+    /// The label of the desk, or the zone or hall of a waitlist entry.
     pub desk: String,
-    /// The name of the space.
     pub space: String,
-    /// In whose local time the space lives.
     pub time_zone: TimeZoneName,
-    /// For when the desk is, or was, booked.
     pub interval: Interval,
-    /// Until when what is held has to be taken.
+    /// When the hold expires.
     pub until: Option<Instant>,
-    /// Whether somebody waits no more because the schedule has changed and leaves no place for that time.
+    /// Whether a waitlist entry ended because the schedule no longer offers its desk or time.
     pub displaced: bool,
-    /// What an administrator says about it.
+    /// The reason that an administrator gave.
     pub notice: Option<String>,
-    /// How many more bookings of the same series the same was done to.
+    /// How many other bookings of the same series the event applies to.
     pub others: usize,
-    /// How the booking stands when the letter is written, as an event of a calendar; none where there is no booking.
+    /// The booking as it is when the email is written, as a calendar event.
     pub event: Option<Event>,
-    /// From whom letters come: the organizer of the event.
+    /// The sender's address, which is the organizer of the event.
     pub from: String,
 }
 
-/// The letter.
-#[must_use]
-pub fn render(occasion: &Occasion) -> Mail {
-    let words = Words::of(occasion);
-    let when = when(occasion);
-    let place = format!("{}, {}", occasion.desk, occasion.space);
-    let mut rows = vec![(words.desk, place.clone()), (words.time, when.clone())];
-    rows.extend(
-        occasion
-            .until
-            .map(|until| (words.until, moment(occasion, until))),
-    );
-    let notice = occasion.notice.iter().cloned();
-    rows.extend(notice.map(|notice| (words.notice, notice)));
-    if occasion.others > 0 {
-        rows.push((words.others, occasion.others.to_string()));
+impl BookingEmail {
+    #[must_use]
+    pub fn render(&self) -> Email {
+        let texts = Texts::of(self.language);
+        let (topic, variant) = self.fluent_id();
+        let title = texts.get(&format!("{topic}-subject"));
+        let (summary, footer) = (texts.get(&format!("{topic}{variant}")), texts.get("footer"));
+        let greeting = match &self.name {
+            Some(name) => texts.format("greeting-by-name", [("name", name.as_str().into())]),
+            None => texts.get("greeting"),
+        };
+        let (place, when) = (format!("{}, {}", self.desk, self.space), when(self));
+        let subject = format!("{title}: {place}, {when}");
+        let rows = [
+            ("row-desk", Some(place)),
+            ("row-time", Some(when)),
+            ("row-held-until", self.until.map(|at| moment(self, at))),
+            ("row-reason", self.notice.clone()),
+            (
+                "row-other-dates",
+                (self.others > 0).then(|| self.others.to_string()),
+            ),
+        ];
+        let rows = rows
+            .into_iter()
+            .filter_map(|(id, value)| Some((texts.get(id), value?)));
+        let rows: Vec<_> = rows.collect();
+        let listed: String = rows
+            .iter()
+            .map(|(name, value)| format!("{name}: {value}\n"))
+            .collect();
+        let html = html! {
+            (DOCTYPE)
+            html lang=(texts.tag) {
+                head {
+                    meta charset="utf-8";
+                    title { (title) }
+                }
+                body style="font-family:sans-serif;line-height:1.5;max-width:36rem" {
+                    p { (greeting) }
+                    p { (summary) }
+                    table role="presentation" {
+                        @for (name, value) in &rows {
+                            tr { td style="padding-right:1rem" { (name) } td { strong { (value) } } }
+                        }
+                    }
+                    p { small { (footer) } }
+                }
+            }
+        };
+        Email {
+            id: self.id.clone(),
+            to: self.to.clone(),
+            language: texts.tag,
+            subject,
+            text: format!("{greeting}\n\n{summary}\n\n{listed}\n{footer}\n"),
+            html: html.into_string(),
+            calendar: self.event.as_ref().map(|event| attachment(self, event)),
+            at: self.at,
+        }
     }
-    let listed: String = rows
-        .iter()
-        .map(|(name, value)| format!("{name}: {value}\n"))
-        .collect();
-    let text = format!(
-        "{}\n\n{}\n\n{listed}\n{}\n",
-        words.greeting, words.said, words.farewell
-    );
-    let language = match occasion.language {
-        Language::English => "en",
-        Language::Russian => "ru",
-    };
-    Mail {
-        id: occasion.id.clone(),
-        to: occasion.to.clone(),
-        language,
-        subject: format!("{}: {place}, {when}", words.subject),
-        html: page(language, &words, &rows).into_string(),
-        text,
-        calendar: occasion
-            .event
-            .as_ref()
-            .map(|event| attached(occasion, event)),
-        at: occasion.at,
+
+    /// The Fluent id of the topic, and the suffix that selects its summary.
+    fn fluent_id(&self) -> (&'static str, &'static str) {
+        let actor = if self.by_another { "-by-another" } else { "" };
+        match self.topic {
+            Topic::Booked => ("booked", actor),
+            Topic::Changed => ("changed", actor),
+            Topic::Cancelled => ("cancelled", actor),
+            Topic::NoShow => ("no-show", ""),
+            Topic::Promoted => ("promoted", ""),
+            Topic::Held => ("held", ""),
+            Topic::HoldExpired => ("hold-expired", ""),
+            Topic::Reminder => ("reminder", ""),
+            Topic::WaitEnded if self.displaced => ("wait-ended", "-displaced"),
+            Topic::WaitEnded => ("wait-ended", ""),
+        }
     }
 }
 
-/// The booking for a calendar program, and what that is to do with it.
-fn attached(occasion: &Occasion, event: &Event) -> (String, &'static str) {
+/// The iCalendar attachment and its method.
+fn attachment(email: &BookingEmail, event: &Event) -> (String, &'static str) {
     let method = match event.status {
         Status::Confirmed => Method::Request,
         Status::Cancelled => Method::Cancel,
@@ -104,8 +185,8 @@ fn attached(occasion: &Occasion, event: &Event) -> (String, &'static str) {
         method: Some(method),
         events: vec![Event {
             parties: Some(Parties {
-                organizer: occasion.from.clone(),
-                attendee: occasion.to.clone(),
+                organizer: email.from.clone(),
+                attendee: email.to.clone(),
             }),
             ..event.clone()
         }],
@@ -113,156 +194,10 @@ fn attached(occasion: &Occasion, event: &Event) -> (String, &'static str) {
     (calendar.render(), method.name())
 }
 
-fn page(language: &str, words: &Words, rows: &[(&str, String)]) -> Markup {
-    html! {
-        (DOCTYPE)
-        html lang=(language) {
-            head {
-                meta charset="utf-8";
-                title { (words.subject) }
-            }
-            body style="font-family:sans-serif;line-height:1.5;max-width:36rem" {
-                p { (words.greeting) }
-                p { (words.said) }
-                table role="presentation" {
-                    @for (name, value) in rows {
-                        tr { td style="padding-right:1rem" { (name) } td { strong { (value) } } }
-                    }
-                }
-                p { small { (words.farewell) } }
-            }
-        }
-    }
-}
-
-struct Words {
-    subject: &'static str,
-    greeting: String,
-    said: &'static str,
-    desk: &'static str,
-    time: &'static str,
-    until: &'static str,
-    notice: &'static str,
-    others: &'static str,
-    farewell: &'static str,
-}
-
-impl Words {
-    fn of(occasion: &Occasion) -> Self {
-        let name = occasion.name.as_deref();
-        match occasion.language {
-            Language::English => Self {
-                subject: english_subject(occasion.topic),
-                greeting: name.map_or("Hello,".to_owned(), |name| format!("Hello {name},")),
-                said: english(occasion),
-                desk: "Desk",
-                time: "Time",
-                until: "Held until",
-                notice: "Reason",
-                others: "Other dates in this series",
-                farewell: "This is an automated email from Mesto. You can manage notifications in your profile.",
-            },
-            Language::Russian => Self {
-                subject: russian_subject(occasion.topic),
-                greeting: name.map_or("Здравствуйте!".to_owned(), |name| {
-                    format!("Здравствуйте, {name}!")
-                }),
-                said: russian(occasion),
-                desk: "Стол",
-                time: "Время",
-                until: "Придержан до",
-                notice: "Причина",
-                others: "Ещё дат в этой серии",
-                farewell: "Это автоматическое письмо от Mesto. Какие письма получать, можно выбрать в профиле.",
-            },
-        }
-    }
-}
-
-fn english_subject(topic: Topic) -> &'static str {
-    match topic {
-        Topic::Booked => "Booking confirmed",
-        Topic::Changed => "Booking changed",
-        Topic::Cancelled => "Booking cancelled",
-        Topic::NoShow => "Desk released",
-        Topic::Promoted => "Booked from waitlist",
-        Topic::Held => "Confirm your desk",
-        Topic::HoldExpired => "Hold expired",
-        Topic::Reminder => "Reminder",
-        Topic::WaitEnded => "Waitlist request ended",
-    }
-}
-
-fn english(occasion: &Occasion) -> &'static str {
-    match (occasion.topic, occasion.by_another) {
-        (Topic::Booked, false) => "Your booking is confirmed.",
-        (Topic::Booked, true) => "A desk has been booked for you.",
-        (Topic::Changed, false) => "You changed your booking. Here are the new details:",
-        (Topic::Changed, true) => "Someone else changed your booking. Here are the new details:",
-        (Topic::Cancelled, false) => "You cancelled your booking.",
-        (Topic::Cancelled, true) => "Your booking has been cancelled.",
-        (Topic::NoShow, _) => "Your desk was released because you did not check in on time.",
-        (Topic::Promoted, _) => {
-            "A desk from your waitlist became available and has been booked for you."
-        }
-        (Topic::Held, _) => {
-            "A desk from your waitlist is on hold for you. Confirm it in My bookings before the time below."
-        }
-        (Topic::HoldExpired, _) => {
-            "Your hold on this desk expired because it was not confirmed in time."
-        }
-        (Topic::Reminder, _) => "Your booking starts soon.",
-        (Topic::WaitEnded, _) if occasion.displaced => {
-            "The opening hours or floor plan changed, so the desk or time you requested is no longer offered. You have been removed from the waitlist."
-        }
-        (Topic::WaitEnded, _) => {
-            "No desk became available before your requested start time. You have been removed from the waitlist."
-        }
-    }
-}
-
-fn russian_subject(topic: Topic) -> &'static str {
-    match topic {
-        Topic::Booked => "Стол забронирован",
-        Topic::Changed => "Бронь изменена",
-        Topic::Cancelled => "Бронь отменена",
-        Topic::NoShow => "Стол освобождён",
-        Topic::Promoted => "Бронь из листа ожидания",
-        Topic::Held => "Стол придержан",
-        Topic::HoldExpired => "Стол больше не придержан",
-        Topic::Reminder => "Напоминание",
-        Topic::WaitEnded => "Ожидание закончилось",
-    }
-}
-
-fn russian(occasion: &Occasion) -> &'static str {
-    match (occasion.topic, occasion.by_another) {
-        (Topic::Booked, false) => "Вы забронировали стол.",
-        (Topic::Booked, true) => "Для вас забронировали стол.",
-        (Topic::Changed, false) => "Вы изменили бронь. Теперь она такая:",
-        (Topic::Changed, true) => "Вашу бронь изменили. Теперь она такая:",
-        (Topic::Cancelled, false) => "Вы отменили бронь.",
-        (Topic::Cancelled, true) => "Вашу бронь отменили.",
-        (Topic::NoShow, _) => "Вы не отметились вовремя, поэтому стол освобождён.",
-        (Topic::Promoted, _) => "Стол, которого вы ждали, освободился и забронирован для вас.",
-        (Topic::Held, _) => {
-            "Стол из листа ожидания придержан для вас. Подтвердите его в разделе «Мои брони» до времени, указанного ниже."
-        }
-        (Topic::HoldExpired, _) => "Стол, который был придержан для вас, не подтвердили вовремя.",
-        (Topic::Reminder, _) => "Ваша бронь скоро начнётся.",
-        (Topic::WaitEnded, _) if occasion.displaced => {
-            "Вы ждали стола, но в коворкинге изменились часы работы или план зала, и такого места больше нет. Вы больше не в очереди."
-        }
-        (Topic::WaitEnded, _) => {
-            "Вы ждали стола, но до нужного времени ни один не освободился. Вы больше не в очереди."
-        }
-    }
-}
-
 /// In the space's local time: `3 March 2026, 10:00–12:00 (Europe/Moscow)`.
-fn when(occasion: &Occasion) -> String {
-    let from = local(occasion, occasion.interval.starts());
-    let to = local(occasion, occasion.interval.ends());
+fn when(email: &BookingEmail) -> String {
+    let from = local(email, email.interval.starts());
+    let to = local(email, email.interval.ends());
     let ends_with_its_day =
         to.time() == Time::midnight() && from.date().tomorrow().ok() == Some(to.date());
     let end = if from.date() == to.date() {
@@ -270,77 +205,68 @@ fn when(occasion: &Occasion) -> String {
     } else if ends_with_its_day {
         "24:00".to_owned()
     } else {
-        format!("{}, {}", date(occasion, &to), time(&to))
+        format!("{}, {}", date(email, &to), time(&to))
     };
-    let zone = occasion.time_zone.as_str();
-    format!("{}, {}–{end} ({zone})", date(occasion, &from), time(&from))
+    let zone = email.time_zone.as_str();
+    format!("{}, {}–{end} ({zone})", date(email, &from), time(&from))
 }
 
 /// As [`when`], for one moment.
-fn moment(occasion: &Occasion, at: Instant) -> String {
-    let (at, zone) = (local(occasion, at), occasion.time_zone.as_str());
-    format!("{}, {} ({zone})", date(occasion, &at), time(&at))
+fn moment(email: &BookingEmail, at: Instant) -> String {
+    let (at, zone) = (local(email, at), email.time_zone.as_str());
+    format!("{}, {} ({zone})", date(email, &at), time(&at))
 }
 
-fn local(occasion: &Occasion, at: Instant) -> Zoned {
+fn local(email: &BookingEmail, at: Instant) -> Zoned {
     let ms = i64::try_from(at.as_ms()).expect("instants end with the year 9999");
     let stamp =
         Timestamp::from_millisecond(ms).expect("instants end with the year 9999, as timestamps do");
-    let zone = TimeZone::get(occasion.time_zone.as_str());
+    let zone = TimeZone::get(email.time_zone.as_str());
     stamp.to_zoned(zone.unwrap_or(TimeZone::UTC))
 }
 
-fn date(occasion: &Occasion, at: &Zoned) -> String {
-    let months = match occasion.language {
-        Language::English => ENGLISH_MONTHS,
-        Language::Russian => RUSSIAN_MONTHS,
-    };
-    let month = usize::try_from(at.month() - 1).unwrap_or(0);
-    format!("{} {} {}", at.day(), months[month], at.year())
+fn date(email: &BookingEmail, at: &Zoned) -> String {
+    let args = [
+        ("day", at.day().into()),
+        ("month", at.month().into()),
+        ("year", at.year().into()),
+    ];
+    Texts::of(email.language).format("date", args)
 }
 
 fn time(at: &Zoned) -> String {
     format!("{:02}:{:02}", at.hour(), at.minute())
 }
 
-const ENGLISH_MONTHS: [&str; 12] = [
-    "January",
-    "February",
-    "March",
-    "April",
-    "May",
-    "June",
-    "July",
-    "August",
-    "September",
-    "October",
-    "November",
-    "December",
-];
-
-const RUSSIAN_MONTHS: [&str; 12] = [
-    "января",
-    "февраля",
-    "марта",
-    "апреля",
-    "мая",
-    "июня",
-    "июля",
-    "августа",
-    "сентября",
-    "октября",
-    "ноября",
-    "декабря",
-];
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::mail::fixtures::password_reset;
 
-    fn occasion(topic: Topic, language: Language, status: Status) -> Occasion {
+    #[test]
+    fn a_token_is_in_the_link_and_not_in_debug_output() {
+        for language in [Language::English, Language::Russian] {
+            for (purpose, path) in [
+                (Purpose::PasswordReset, "password-reset"),
+                (Purpose::EmailVerification, "email-verification"),
+            ] {
+                let content = TokenEmail {
+                    language,
+                    purpose,
+                    ..password_reset("anna@example.com")
+                };
+                let email = content.render("https://mesto.example/");
+                assert!(!format!("{content:?} {email:?}").contains("s3cret"));
+                let link = format!(":\n\nhttps://mesto.example/{path}?token=s3cret\n\n");
+                assert!(email.text.contains(&link), "{}", email.text);
+            }
+        }
+    }
+
+    fn booking_email(topic: Topic, language: Language, status: Status) -> BookingEmail {
         let from = Instant::from_ms(1_772_521_200_000);
         let interval = Interval::new(from, from.plus_ms(7_200_000)).expect("in order");
-        Occasion {
+        BookingEmail {
             id: "ltr_1@mesto".to_owned(),
             to: "anna@example.com".to_owned(),
             name: Some("Анна <b>".to_owned()),
@@ -373,20 +299,16 @@ mod tests {
     }
 
     #[test]
-    fn a_letter_says_what_where_and_when_in_the_space_s_time() {
-        let mail = render(&occasion(
-            Topic::Booked,
-            Language::Russian,
-            Status::Confirmed,
-        ));
+    fn an_email_names_the_desk_and_the_local_time() {
+        let email = booking_email(Topic::Booked, Language::Russian, Status::Confirmed).render();
         assert_eq!(
-            mail.subject,
+            email.subject,
             "Стол забронирован: A-1, Nevsky & Co, 3 марта 2026, 10:00–12:00 (Europe/Moscow)"
         );
-        assert!(mail.text.contains("Для вас забронировали стол."));
-        assert!(mail.text.contains("Здравствуйте, Анна <b>!"));
-        assert!(mail.html.contains("Анна &lt;b&gt;") && !mail.html.contains("<b>"));
-        let (calendar, method) = mail.calendar.expect("an attachment");
+        assert!(email.text.contains("Для вас забронировали стол."));
+        assert!(email.text.contains("Здравствуйте, Анна <b>!"));
+        assert!(email.html.contains("Анна &lt;b&gt;") && !email.html.contains("<b>"));
+        let (calendar, method) = email.calendar.expect("an attachment");
         assert_eq!(method, "REQUEST");
         for line in [
             "METHOD:REQUEST\r\n",
@@ -399,12 +321,12 @@ mod tests {
     }
 
     #[test]
-    fn what_ends_at_midnight_ends_with_its_day() {
+    fn a_booking_that_ends_at_midnight_ends_at_24_00() {
         let until = |hours: u64| {
-            let one = occasion(Topic::Booked, Language::English, Status::Confirmed);
+            let one = booking_email(Topic::Booked, Language::English, Status::Confirmed);
             let from = one.interval.starts();
             let interval = Interval::new(from, from.plus_ms(hours * 3_600_000)).expect("in order");
-            when(&Occasion { interval, ..one })
+            when(&BookingEmail { interval, ..one })
         };
         assert_eq!(until(14), "3 March 2026, 10:00–24:00 (Europe/Moscow)");
         assert_eq!(
@@ -419,34 +341,30 @@ mod tests {
 
     #[test]
     fn a_cancelled_booking_is_taken_out_of_the_calendar() {
-        let mail = render(&occasion(
-            Topic::Cancelled,
-            Language::English,
-            Status::Cancelled,
-        ));
+        let email = booking_email(Topic::Cancelled, Language::English, Status::Cancelled).render();
         assert!(
-            mail.subject.starts_with("Booking cancelled: A-1"),
+            email.subject.starts_with("Booking cancelled: A-1"),
             "{}",
-            mail.subject
+            email.subject
         );
-        let (calendar, method) = mail.calendar.expect("an attachment");
+        let (calendar, method) = email.calendar.expect("an attachment");
         assert_eq!(method, "CANCEL");
         assert!(calendar.contains("STATUS:CANCELLED\r\n"), "{calendar}");
     }
 
     #[test]
-    fn no_two_letters_say_the_same() {
+    fn each_topic_and_variant_has_its_own_text() {
         let mut said = std::collections::BTreeSet::new();
         for language in [Language::English, Language::Russian] {
             for topic in Topic::ALL {
                 for by_another in [false, true] {
                     for displaced in [false, true] {
-                        let occasion = Occasion {
+                        let email = BookingEmail {
                             by_another,
                             displaced,
-                            ..occasion(topic, language, Status::Confirmed)
+                            ..booking_email(topic, language, Status::Confirmed)
                         };
-                        said.insert(Words::of(&occasion).said);
+                        said.insert(email.render().text);
                     }
                 }
             }

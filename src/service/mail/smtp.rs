@@ -1,4 +1,4 @@
-//! Letters to a mail server, over SMTP.
+//! The SMTP transport.
 
 use std::{fmt, time::Duration};
 
@@ -14,50 +14,42 @@ use lettre::{
 };
 use mesto_booking::mail::Trouble;
 
-use super::{Carrier, Mail, Undelivered, mime};
+use super::{Email, SendError, Transport, mime};
 
 /// How long one step of a conversation with a mail server may take.
 const STEP_TIMEOUT: Duration = Duration::from_secs(20);
-/// How long a whole letter may take.
-const LETTER_TIMEOUT: Duration = Duration::from_secs(60);
+/// How long a whole email may take.
+const EMAIL_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Which mail server, and how.
 #[derive(Clone)]
 pub struct SmtpOptions {
-    /// Its host.
     pub host: String,
-    /// Its port.
     pub port: u16,
-    /// How the conversation is encrypted.
     pub tls: SmtpTls,
-    /// Who signs in there, with which password.
+    /// The login and its password.
     pub credentials: Option<(String, String)>,
 }
 
-/// How a conversation with a mail server is encrypted.
+/// How the SMTP connection is encrypted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum SmtpTls {
     /// Not at all: for a server on the same machine.
     None,
-    /// From a command on; a server that has no such command is not used.
+    /// After the STARTTLS command; a server that lacks it is not used.
     StartTls,
     /// From the first byte.
     Tls,
 }
 
-/// Hands letters to a mail server.
-pub struct SmtpCarrier {
+pub struct SmtpTransport {
     from: Mailbox,
     server: AsyncSmtpTransport<Tokio1Executor>,
 }
 
-impl SmtpCarrier {
-    /// One who talks to this server.
-    ///
-    /// # Errors
-    /// Where the host's name cannot be one, or the system has no certificates to trust.
-    pub fn new(options: SmtpOptions, from: Mailbox) -> Result<Self, Undelivered> {
+impl SmtpTransport {
+    /// Fails if the host name is invalid, or the system has no certificates to trust.
+    pub fn new(options: SmtpOptions, from: Mailbox) -> Result<Self, SendError> {
         let SmtpOptions {
             host,
             port,
@@ -66,7 +58,7 @@ impl SmtpCarrier {
         } = options;
         let trusted = || {
             let parameters = TlsParameters::new(host.clone());
-            parameters.map_err(|_| Undelivered::Carrier("TLS cannot be set up"))
+            parameters.map_err(|_| SendError::Unavailable("TLS cannot be set up"))
         };
         let tls = match tls {
             SmtpTls::None => Tls::None,
@@ -91,10 +83,10 @@ impl SmtpCarrier {
     }
 }
 
-impl Carrier for SmtpCarrier {
-    fn carry<'a>(&'a self, mail: &'a Mail) -> BoxFuture<'a, Result<(), Undelivered>> {
+impl Transport for SmtpTransport {
+    fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
         async move {
-            let message = mime::message(mail, &self.from)?;
+            let message = mime::message(email, &self.from)?;
             let sending = async {
                 let Err(error) = self.server.send(message).await else {
                     return Ok(());
@@ -102,19 +94,19 @@ impl Carrier for SmtpCarrier {
                 let Some(code) = error.status().map(u16::from) else {
                     return Err(unanswered(&error));
                 };
-                // Servers say the same code of a letter and of whoever brings it: 454 of an address that they do not relay to, and
-                // of themselves. If this one blames nobody else and can still be greeted, it was the letter, and others may go.
-                let is_letter = is_about_emails(code)
+                // A code such as 454 can be about the recipient or about the server. If the reply does not blame the sender and the
+                // server still accepts a greeting, the problem is with this email, and others may be sent.
+                let is_this_email = can_be_about_one_email(code)
                     && !blames_sender(&error)
                     && self.server.test_connection().await.unwrap_or(false);
-                Err(if is_letter {
+                Err(if is_this_email {
                     trouble(code)
                 } else {
                     outage(code)
                 })
             };
-            let sent = tokio::time::timeout(LETTER_TIMEOUT, sending).await;
-            sent.unwrap_or(Err(Undelivered::Carrier("the mail server took too long")))
+            let sent = tokio::time::timeout(EMAIL_TIMEOUT, sending).await;
+            sent.unwrap_or(Err(SendError::Unavailable("the mail server took too long")))
         }
         .boxed()
     }
@@ -135,34 +127,34 @@ fn blames_sender(error: &lettre::transport::smtp::Error) -> bool {
 }
 
 /// Why there was no answer.
-fn unanswered(error: &lettre::transport::smtp::Error) -> Undelivered {
-    Undelivered::Carrier(match error {
+fn unanswered(error: &lettre::transport::smtp::Error) -> SendError {
+    SendError::Unavailable(match error {
         _ if error.is_timeout() => "the mail server did not answer in time",
         _ if error.is_tls() => "TLS with the mail server failed",
-        _ => "the mail server cannot be talked to",
+        _ => "cannot reach the mail server",
     })
 }
 
-/// Whether a code can be about one letter (RFC 5321, RFC 4954). The others are about the conversation, or who may have one.
-fn is_about_emails(code: u16) -> bool {
+/// Whether a code can be about one email (RFC 5321, RFC 4954). The others are about the session or the login.
+fn can_be_about_one_email(code: u16) -> bool {
     !matches!(code, 421 | 500 | 502..=504 | 530 | 534 | 535 | 538)
 }
 
-/// What a code says of a letter. What the server said in words stays here.
-fn trouble(code: u16) -> Undelivered {
-    Undelivered::Letter(match code {
+/// The error for a code that is about one email. The text of the reply is left out.
+fn trouble(code: u16) -> SendError {
+    SendError::Rejected(match code {
         400..=499 => Trouble::Postponed { code },
         _ => Trouble::Refused { code },
     })
 }
 
-/// What a code says that is not about the letter.
-fn outage(code: u16) -> Undelivered {
-    Undelivered::Carrier(match code {
-        400..=499 => "the mail server is not at hand now",
-        530 | 534 | 535 | 538 => "the mail server lets nobody in like that",
-        500..=504 => "the mail server does not understand SMTP as it is spoken here",
-        _ => "the mail server takes nothing from this node or this sender",
+/// The error for a code that is about the server.
+fn outage(code: u16) -> SendError {
+    SendError::Unavailable(match code {
+        400..=499 => "the mail server is temporarily unavailable",
+        530 | 534 | 535 | 538 => "the mail server refused the login",
+        500..=504 => "the mail server did not understand a command",
+        _ => "the mail server refuses this node or this sender",
     })
 }
 
@@ -175,9 +167,9 @@ impl fmt::Debug for SmtpOptions {
     }
 }
 
-impl fmt::Debug for SmtpCarrier {
+impl fmt::Debug for SmtpTransport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("SmtpCarrier")
+        f.write_str("SmtpTransport")
     }
 }
 
@@ -186,23 +178,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_code_is_about_the_letter_or_about_the_server() {
+    fn a_code_is_about_the_email_or_about_the_server() {
         for (code, expected) in [
             (451, Trouble::Postponed { code: 451 }),
             (454, Trouble::Postponed { code: 454 }),
             (501, Trouble::Refused { code: 501 }),
             (550, Trouble::Refused { code: 550 }),
         ] {
-            assert!(is_about_emails(code), "{code}");
-            assert_eq!(trouble(code), Undelivered::Letter(expected));
+            assert!(can_be_about_one_email(code), "{code}");
+            assert_eq!(trouble(code), SendError::Rejected(expected));
         }
         for code in [421, 500, 503, 535] {
-            assert!(!is_about_emails(code), "{code}");
+            assert!(!can_be_about_one_email(code), "{code}");
         }
     }
 
     #[test]
-    fn a_password_shows_itself_to_nobody() {
+    fn the_password_is_not_in_debug_output() {
         let options = SmtpOptions {
             host: "mail.example.com".to_owned(),
             port: 587,

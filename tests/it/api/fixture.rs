@@ -14,7 +14,7 @@ use mesto_service::{
     clock::ManualClock,
     entropy::SeededEntropy,
     limits::Limits,
-    mail::postman::{Message, Pigeonhole},
+    mail::MailQueue,
     replica::{Fault, LocalReplica, Replica},
 };
 use serde_json::{Value, json};
@@ -34,7 +34,7 @@ pub(crate) struct World {
     pub(crate) service: Arc<Service>,
     pub(crate) replica: Arc<LocalReplica>,
     pub(crate) clock: ManualClock,
-    pub(crate) postman: Arc<Pigeonhole>,
+    pub(crate) mail_queue: Arc<MailQueue>,
 }
 
 /// What came back.
@@ -93,7 +93,7 @@ impl World {
         limits: Limits,
         password_cost: PasswordCost,
     ) -> Self {
-        let postman = Arc::new(Pigeonhole::new(LETTERS));
+        let mail_queue = Arc::new(MailQueue::new(LETTERS));
         let service = Service::new(Parts {
             replica: Arc::clone(&replica) as Arc<dyn Replica>,
             clock: Arc::new(clock.clone()),
@@ -101,7 +101,7 @@ impl World {
             limits,
             password_cost,
             operator_token: Some(OPERATOR.to_owned()),
-            postman: Arc::clone(&postman) as _,
+            mail_queue: Arc::clone(&mail_queue),
             callable_networks: vec!["127.0.0.1".parse().expect("a network")],
         });
         let router = mesto_api::router(
@@ -116,16 +116,14 @@ impl World {
             service,
             replica,
             clock,
-            postman,
+            mail_queue,
         }
     }
 
     /// The token of the oldest letter that waits, and whom it is to.
     pub(crate) fn letter(&self) -> Option<(String, String)> {
-        let letter = self.postman.take()?;
-        let (Message::PasswordReset { token, .. } | Message::EmailVerification { token, .. }) =
-            letter.message;
-        Some((letter.to.to_string(), token.reveal().to_owned()))
+        let email = self.mail_queue.take()?;
+        Some((email.to.to_string(), email.token.reveal().to_owned()))
     }
 
     /// A world with the example space in it.

@@ -25,7 +25,7 @@ use mesto_service::{
     clock::ManualClock,
     entropy::SeededEntropy,
     limits::Limits,
-    mail::postman::Pigeonhole,
+    mail::MailQueue,
     replica::{ClusterView, Decided, LocalReplica, ProposeError, ReadError, Replica, ViewPosition},
 };
 use parking_lot::Mutex;
@@ -211,7 +211,7 @@ fn seen_from(
     clock: ManualClock,
     seed: u64,
 ) -> World {
-    let postman = Arc::new(Pigeonhole::new(LETTERS));
+    let mail_queue = Arc::new(MailQueue::new(LETTERS));
     let service = Service::new(Parts {
         replica: node,
         clock: Arc::new(clock.clone()),
@@ -219,7 +219,7 @@ fn seen_from(
         limits: Limits::default(),
         password_cost: PasswordCost::LEAST,
         operator_token: Some(OPERATOR.to_owned()),
-        postman: Arc::clone(&postman) as _,
+        mail_queue: Arc::clone(&mail_queue),
         callable_networks: Vec::new(),
     });
     let registry = prometheus_client::registry::Registry::default();
@@ -231,7 +231,7 @@ fn seen_from(
         mesto_pages::Site::default(),
     );
     World {
-        postman,
+        mail_queue,
         router,
         service,
         replica: leader,

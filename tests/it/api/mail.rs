@@ -1,4 +1,4 @@
-//! Letters about bookings: from the ledger to whoever carries them, over leaders that come and go; and a mail server.
+//! Booking emails: the outbox across changes of leader, and the SMTP transport against a mock server.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -10,7 +10,7 @@ use axum::http::StatusCode;
 use futures_util::{FutureExt, future::BoxFuture};
 use mesto_booking::{Instant, mail::Trouble};
 use mesto_service::{
-    mail::{Carrier, Mail, SmtpCarrier, SmtpOptions, SmtpTls, Undelivered, mailer::Mailer},
+    mail::{Email, SendError, SmtpOptions, SmtpTls, SmtpTransport, Transport, mailer::Mailer},
     replica::Fault,
 };
 use parking_lot::Mutex;
@@ -27,17 +27,17 @@ use super::fixture::{
 };
 use crate::pages::admin::admin;
 
-/// Takes letters, but for what it is told to answer first.
+/// A transport that returns its queued errors first, and then accepts emails.
 #[derive(Debug, Default)]
-struct Post {
-    taken: Mutex<Vec<Mail>>,
-    answers: Mutex<VecDeque<Undelivered>>,
-    /// How many letters are taken before one is taken and no answer is ever given.
+struct MockTransport {
+    taken: Mutex<Vec<Email>>,
+    answers: Mutex<VecDeque<SendError>>,
+    /// How many emails are taken before one is taken and no answer is ever given.
     hang_after: Mutex<Option<usize>>,
 }
 
-impl Carrier for Post {
-    fn carry<'a>(&'a self, mail: &'a Mail) -> BoxFuture<'a, Result<(), Undelivered>> {
+impl Transport for MockTransport {
+    fn send<'a>(&'a self, mail: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
         async move {
             if let Some(answer) = self.answers.lock().pop_front() {
                 return Err(answer);
@@ -60,11 +60,11 @@ struct Leader {
 }
 
 impl Leader {
-    fn begin(world: &World, carrier: Arc<dyn Carrier>) -> Self {
+    fn begin(world: &World, transport: Arc<dyn Transport>) -> Self {
         let (stop, stopped) = watch::channel(false);
         let mailer = Mailer {
             service: Arc::clone(&world.service),
-            carrier,
+            transport,
             sender: "mesto@example.com".to_owned(),
             emails_per_second: 10_000,
         };
@@ -104,7 +104,7 @@ async fn outbox(world: &World) -> Value {
     answer.body
 }
 
-/// Waits until the mail has been worked off, and so many letters wait and are dead.
+/// Waits until the mail has been processed, and so many emails wait and are dead.
 async fn settled(world: &World, waiting: u64, dead: u64) -> Value {
     for _ in 0..1_000 {
         let state = outbox(world).await;
@@ -127,9 +127,9 @@ async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
     assert_eq!(chosen.status, StatusCode::OK, "{chosen:?}");
     let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id").to_owned();
-    let post_office = Arc::new(Post::default());
-    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
-    until("the first letter", || post_office.taken.lock().len() == 1).await;
+    let transport = Arc::new(MockTransport::default());
+    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    until("the first email", || transport.taken.lock().len() == 1).await;
 
     let uri = format!("/api/v1/bookings/{id}");
     let moved = patch(&uri)
@@ -143,15 +143,15 @@ async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
     let cancel = post("/api/v1/admin/bookings/cancel").token(&admin);
     let cancelled = world.send(cancel.json(&all)).await;
     assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
-    until("the second letter", || post_office.taken.lock().len() == 2).await;
+    until("the second email", || transport.taken.lock().len() == 2).await;
     leader.end().await;
     // Whoever leads next has nothing to do.
-    let next = Leader::begin(&world, Arc::clone(&post_office) as _);
+    let next = Leader::begin(&world, Arc::clone(&transport) as _);
     tokio::time::sleep(Duration::from_secs(60)).await;
     next.end().await;
 
-    let letters = post_office.taken.lock().clone();
-    let subjects: Vec<&str> = letters.iter().map(|mail| mail.subject.as_str()).collect();
+    let emails = transport.taken.lock().clone();
+    let subjects: Vec<&str> = emails.iter().map(|mail| mail.subject.as_str()).collect();
     assert_eq!(
         subjects,
         [
@@ -159,12 +159,12 @@ async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
             "Бронь отменена: A-1, Nevsky, 3 марта 2026, 15:00–17:00 (Europe/Moscow)"
         ]
     );
-    assert!(letters.iter().all(|mail| mail.to == "anna@example.com"));
+    assert!(emails.iter().all(|mail| mail.to == "anna@example.com"));
     for said in ["Вашу бронь отменили.", "Причина: Протекла крыша."]
     {
-        assert!(letters[1].text.contains(said), "{}", letters[1].text);
+        assert!(emails[1].text.contains(said), "{}", emails[1].text);
     }
-    let (calendar, method) = letters[1].calendar.clone().expect("an attachment");
+    let (calendar, method) = emails[1].calendar.clone().expect("an attachment");
     assert_eq!(method, "CANCEL");
     assert!(
         calendar.contains(&format!("UID:{id}.{START_MS}@mesto")),
@@ -173,7 +173,7 @@ async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn each_turn_that_a_booking_takes_has_a_letter_of_its_own() {
+async fn each_turn_that_a_booking_takes_has_an_email_of_its_own() {
     let world = World::new();
     let mut space = nevsky();
     space["rules"]["check_in"] = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
@@ -184,12 +184,12 @@ async fn each_turn_that_a_booking_takes_has_a_letter_of_its_own() {
     let boris = world.member("boris@example.com").await;
     let vera = world.member("vera@example.com").await;
     let desk = world.desks().await[0].clone();
-    let post_office = Arc::new(Post::default());
-    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
-    let count = || post_office.taken.lock().len();
+    let transport = Arc::new(MockTransport::default());
+    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    let count = || transport.taken.lock().len();
 
     let booked = world.book(&anna, &desk, "10:00", "11:00").await;
-    until("the letter about the booking", || count() == 1).await;
+    until("the email about the booking", || count() == 1).await;
     let uri = format!(
         "/api/v1/bookings/{}",
         booked.body["id"].as_str().expect("an id")
@@ -197,7 +197,7 @@ async fn each_turn_that_a_booking_takes_has_a_letter_of_its_own() {
     let later = json!({"starts_at": at("12:00")});
     let moved = world.send(patch(&uri).token(&anna).json(&later)).await;
     assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
-    until("the letter about the move", || count() == 2).await;
+    until("the email about the move", || count() == 2).await;
     for (who, hold) in [(&boris, true), (&vera, false)] {
         let wish =
             json!({"desk": desk, "starts_at": at("12:00"), "ends_at": at("13:00"), "hold": hold});
@@ -208,17 +208,17 @@ async fn each_turn_that_a_booking_takes_has_a_letter_of_its_own() {
     }
     let cancel = post(&format!("{uri}/cancel")).token(&anna);
     assert_eq!(world.send(cancel).await.status, StatusCode::OK);
-    until("the letters about who has it now", || count() == 4).await;
+    until("the emails about who has it now", || count() == 4).await;
     // Boris takes longer than a quarter of an hour, so it is Vera's. At ten past noon of the next day she has not come.
-    for (minutes, letters) in [(15, 6), (24 * 60 + 150 + 10, 7)] {
+    for (minutes, emails) in [(15, 6), (24 * 60 + 150 + 10, 7)] {
         world.clock.set_ms(START_MS + minutes * 60_000);
         world.service.fire_due_timers().await;
-        until("the letters about what was due", || count() == letters).await;
+        until("the emails about what was due", || count() == emails).await;
     }
     leader.end().await;
 
-    let letters = post_office.taken.lock().clone();
-    let mut said: Vec<(&str, &str)> = letters
+    let emails = transport.taken.lock().clone();
+    let mut said: Vec<(&str, &str)> = emails
         .iter()
         .map(|mail| {
             (
@@ -245,7 +245,7 @@ async fn each_turn_that_a_booking_takes_has_a_letter_of_its_own() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_leader_that_dies_between_letters_loses_none_and_doubles_few_under_the_same_id() {
+async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_same_id() {
     let world = World::furnished().await;
     let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
     let hours = ["10", "11", "12", "13", "14", "15", "16", "17", "18"];
@@ -256,24 +256,24 @@ async fn a_leader_that_dies_between_letters_loses_none_and_doubles_few_under_the
             .await;
         assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     }
-    let post_office = Arc::new(Post::default());
+    let transport = Arc::new(MockTransport::default());
     for death_after in [2, 5] {
-        *post_office.hang_after.lock() = Some(death_after);
-        let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
-        until("a letter on its way", || {
-            post_office.taken.lock().len() == death_after
+        *transport.hang_after.lock() = Some(death_after);
+        let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+        until("an email on its way", || {
+            transport.taken.lock().len() == death_after
         })
         .await;
         leader.die().await;
     }
     // One whose proposals are lost cannot know what was decided, and goes on from what it sees.
-    *post_office.hang_after.lock() = None;
+    *transport.hang_after.lock() = None;
     world.fail(Some(Fault::CommandLost));
-    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
-    until("a batch", || post_office.taken.lock().len() >= 14).await;
+    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    until("a batch", || transport.taken.lock().len() >= 14).await;
     world.fail(None);
-    let all = |post: &Post| {
-        let mut ids: BTreeMap<String, Vec<Mail>> = BTreeMap::new();
+    let all = |post: &MockTransport| {
+        let mut ids: BTreeMap<String, Vec<Email>> = BTreeMap::new();
         for mail in post.taken.lock().iter() {
             ids.entry(mail.id.clone()).or_default().push(mail.clone());
         }
@@ -281,41 +281,41 @@ async fn a_leader_that_dies_between_letters_loses_none_and_doubles_few_under_the
     };
     tokio::time::sleep(Duration::from_secs(10)).await;
     leader.end().await;
-    let letters = all(&post_office);
-    assert_eq!(letters.len(), hours.len(), "{:?}", letters.keys());
-    for copies in letters.values() {
+    let emails = all(&transport);
+    assert_eq!(emails.len(), hours.len(), "{:?}", emails.keys());
+    for copies in emails.values() {
         assert!(copies.windows(2).all(|pair| pair[0].text == pair[1].text));
     }
-    let sent = post_office.taken.lock().len();
-    let next = Leader::begin(&world, Arc::clone(&post_office) as _);
+    let sent = transport.taken.lock().len();
+    let next = Leader::begin(&world, Arc::clone(&transport) as _);
     tokio::time::sleep(Duration::from_secs(10)).await;
     next.end().await;
-    assert_eq!(post_office.taken.lock().len(), sent, "something went again");
+    assert_eq!(transport.taken.lock().len(), sent, "something went again");
 }
 
 /// Anybody can register anybody's address.
 #[tokio::test(start_paused = true)]
-async fn an_address_that_nobody_has_verified_gets_few_letters_and_no_name() {
+async fn an_address_that_nobody_has_verified_gets_few_emails_and_no_name() {
     let world = World::furnished().await;
     let person = json!({"email": "anna@example.com", "password": PASSWORD, "display_name": "Pay at evil.example"});
     let made = world.send(post("/api/v1/users").json(&person)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     let (anna, desks) = (world.access("anna@example.com").await, world.desks().await);
-    let post_office = Arc::new(Post::default());
-    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    let transport = Arc::new(MockTransport::default());
+    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
     for _ in 0..20 {
         let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
         let id = booked.body["id"].as_str().expect("an id");
         let cancel = post(&format!("/api/v1/bookings/{id}/cancel")).token(&anna);
         assert_eq!(world.send(cancel).await.status, StatusCode::OK);
     }
-    let count = || post_office.taken.lock().len();
-    until("as many letters as may go", || count() == 30).await;
+    let count = || transport.taken.lock().len();
+    until("as many emails as may go", || count() == 30).await;
     tokio::time::sleep(Duration::from_secs(30)).await;
     assert_eq!(count(), 30);
-    let letters = post_office.taken.lock().clone();
+    let emails = transport.taken.lock().clone();
     assert!(
-        letters
+        emails
             .iter()
             .all(|mail| !mail.text.contains("evil") && !mail.html.contains("evil"))
     );
@@ -327,22 +327,22 @@ async fn an_address_that_nobody_has_verified_gets_few_letters_and_no_name() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_outage_stops_the_mail_and_a_bad_letter_does_not() {
+async fn an_outage_stops_the_mail_and_a_bad_email_does_not() {
     let world = World::furnished().await;
     let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
     world.book(&anna, &desks[0], "10:00", "11:00").await;
     world.book(&anna, &desks[0], "11:00", "12:00").await;
     world.book(&anna, &desks[0], "12:00", "13:00").await;
-    let post_office = Arc::new(Post::default());
-    let down = Undelivered::Carrier("down");
-    let refused = Undelivered::Letter(Trouble::Refused { code: 550 });
-    let postponed = Undelivered::Letter(Trouble::Postponed { code: 451 });
-    post_office
+    let transport = Arc::new(MockTransport::default());
+    let down = SendError::Unavailable("down");
+    let refused = SendError::Rejected(Trouble::Refused { code: 550 });
+    let postponed = SendError::Rejected(Trouble::Postponed { code: 451 });
+    transport
         .answers
         .lock()
         .extend([down, down, down, refused, postponed]);
-    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
-    until("the third letter", || post_office.taken.lock().len() == 1).await;
+    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    until("the third email", || transport.taken.lock().len() == 1).await;
     let state = settled(&world, 1, 1).await;
     assert_eq!(state["items"][0]["trouble"], "refused", "{state}");
     assert_eq!(state["items"][0]["smtp_code"], 550);
@@ -353,13 +353,13 @@ async fn an_outage_stops_the_mail_and_a_bad_letter_does_not() {
     // What was postponed goes when its time has come; what was given up when an administrator says so.
     world.clock.advance_ms(80_000);
     settled(&world, 0, 1).await;
-    assert_eq!(post_office.taken.lock().len(), 2);
+    assert_eq!(transport.taken.lock().len(), 2);
     let id = state["items"][0]["id"].as_str().expect("an id");
     let one = format!("/api/v1/admin/outbox/{id}");
     let again = post(&format!("{one}/retry")).token(OPERATOR);
     assert_eq!(world.send(again).await.status, StatusCode::NO_CONTENT);
     settled(&world, 0, 0).await;
-    assert_eq!(post_office.taken.lock().len(), 3);
+    assert_eq!(transport.taken.lock().len(), 3);
     let gone = world.send(delete(&one).token(OPERATOR)).await;
     gone.is_problem(404, "not_found");
     let refused = world.send(get("/api/v1/admin/outbox").token(&anna)).await;
@@ -368,15 +368,15 @@ async fn an_outage_stops_the_mail_and_a_bad_letter_does_not() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_stuck_letter_is_seen_in_a_browser_tried_again_and_dropped() {
+async fn a_failed_email_is_seen_in_a_browser_tried_again_and_dropped() {
     let world = World::furnished().await;
     let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
     world.book(&anna, &desks[0], "10:00", "11:00").await;
     world.book(&anna, &desks[0], "11:00", "12:00").await;
-    let post_office = Arc::new(Post::default());
-    let refused = Undelivered::Letter(Trouble::Refused { code: 550 });
-    post_office.answers.lock().extend([refused, refused]);
-    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    let transport = Arc::new(MockTransport::default());
+    let refused = SendError::Rejected(Trouble::Refused { code: 550 });
+    transport.answers.lock().extend([refused, refused]);
+    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
     let state = settled(&world, 0, 2).await;
     let id = |number: usize| state["items"][number]["id"].as_str().expect("an id");
     let mut root = admin(&world).await;
@@ -388,7 +388,7 @@ async fn a_stuck_letter_is_seen_in_a_browser_tried_again_and_dropped() {
     let page = root.follow(&retried).await;
     assert!(page.text.contains("Retrying now."), "{}", page.text);
     settled(&world, 0, 1).await;
-    assert_eq!(post_office.taken.lock().len(), 1);
+    assert_eq!(transport.taken.lock().len(), 1);
     let drop = page.form(&format!("/admin/letters/{}/drop", id(1)));
     let dropped = root.submit(&drop).await;
     let page = root.follow(&dropped).await;
@@ -398,7 +398,7 @@ async fn a_stuck_letter_is_seen_in_a_browser_tried_again_and_dropped() {
         page.text
     );
     settled(&world, 0, 0).await;
-    assert_eq!(post_office.taken.lock().len(), 1, "it is not sent");
+    assert_eq!(transport.taken.lock().len(), 1, "it is not sent");
     leader.end().await;
 }
 
@@ -451,8 +451,8 @@ async fn converse(stream: TcpStream, taken: Arc<Mutex<Vec<String>>>, busy: Arc<M
     }
 }
 
-/// Hands letters to the server at a port of this machine.
-fn carrier_to(port: u16) -> SmtpCarrier {
+/// An SMTP transport to a port of this machine.
+fn transport_to(port: u16) -> SmtpTransport {
     let options = SmtpOptions {
         host: "127.0.0.1".to_owned(),
         port,
@@ -460,11 +460,11 @@ fn carrier_to(port: u16) -> SmtpCarrier {
         credentials: None,
     };
     let from = "Mesto <mesto@example.com>".parse().expect("an address");
-    SmtpCarrier::new(options, from).expect("a carrier")
+    SmtpTransport::new(options, from).expect("a transport")
 }
 
 #[tokio::test]
-async fn a_mail_server_gets_whole_letters_and_what_it_refuses_is_stuck() {
+async fn a_mail_server_gets_whole_emails_and_what_it_refuses_has_failed() {
     let world = World::furnished().await;
     let desks = world.desks().await;
     // One address that the server does not relay to holds up nobody behind it.
@@ -479,8 +479,8 @@ async fn a_mail_server_gets_whole_letters_and_what_it_refuses_is_stuck() {
     let port = listener.local_addr().expect("an address").port();
     let taken = Arc::new(Mutex::new(Vec::new()));
     let server = tokio::spawn(serve_mail(listener, Arc::clone(&taken)));
-    let carrier = carrier_to(port);
-    let leader = Leader::begin(&world, Arc::new(carrier));
+    let transport = transport_to(port);
+    let leader = Leader::begin(&world, Arc::new(transport));
     let state = settled(&world, 2, 2).await;
     for (number, code) in [454, 550, 501, 451].into_iter().enumerate() {
         assert_eq!(state["items"][number]["smtp_code"], code, "{state}");
@@ -488,11 +488,11 @@ async fn a_mail_server_gets_whole_letters_and_what_it_refuses_is_stuck() {
     world.clock.advance_ms(80_000);
     settled(&world, 1, 2).await;
     leader.end().await;
-    // Without a server nothing is stuck: the ledger waits.
+    // Without a server nothing fails: the ledger waits.
     server.abort();
-    let letters = taken.lock().clone();
-    assert_eq!(letters.len(), 2, "{letters:?}");
-    let letter = &letters[0];
+    let emails = taken.lock().clone();
+    assert_eq!(emails.len(), 2, "{emails:?}");
+    let email = &emails[0];
     for part in [
         "To: anna@example.com",
         "Subject: Booking confirmed: A-1, Nevsky, 3 March 2026",
@@ -502,12 +502,12 @@ async fn a_mail_server_gets_whole_letters_and_what_it_refuses_is_stuck() {
         "method=REQUEST",
         "Auto-Submitted: auto-generated",
     ] {
-        assert!(letter.contains(part), "{part} in {letter}");
+        assert!(email.contains(part), "{part} in {email}");
     }
 }
 
 #[tokio::test]
-async fn a_mail_server_that_refuses_the_greeting_or_the_sender_says_nothing_of_the_letter() {
+async fn a_mail_server_that_refuses_the_greeting_or_the_sender_says_nothing_of_the_email() {
     for (greeted, then) in [
         ("501 bad name\r\n", "501 bad name\r\n"),
         (
@@ -520,13 +520,16 @@ async fn a_mail_server_that_refuses_the_greeting_or_the_sender_says_nothing_of_t
         ),
         ("554 no service here\r\n", "554 no service here\r\n"),
     ] {
-        let answer = answer_to_a_letter(greeted, then).await;
-        assert!(matches!(answer, Err(Undelivered::Carrier(_))), "{answer:?}");
+        let answer = answer_to_an_email(greeted, then).await;
+        assert!(
+            matches!(answer, Err(SendError::Unavailable(_))),
+            "{answer:?}"
+        );
     }
 }
 
-/// What comes of a letter for which a server has one answer to greetings and one to everything else.
-async fn answer_to_a_letter(greeted: &'static str, then: &'static str) -> Result<(), Undelivered> {
+/// What comes of an email for which a server has one answer to greetings and one to everything else.
+async fn answer_to_an_email(greeted: &'static str, then: &'static str) -> Result<(), SendError> {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let port = listener.local_addr().expect("an address").port();
     tokio::spawn(async move {
@@ -541,8 +544,8 @@ async fn answer_to_a_letter(greeted: &'static str, then: &'static str) -> Result
             }
         }
     });
-    let carrier = carrier_to(port);
-    let mail = Mail {
+    let transport = transport_to(port);
+    let mail = Email {
         id: "id1@mesto".to_owned(),
         to: "anna@example.com".to_owned(),
         language: "en",
@@ -552,7 +555,7 @@ async fn answer_to_a_letter(greeted: &'static str, then: &'static str) -> Result
         calendar: None,
         at: Instant::from_ms(START_MS),
     };
-    carrier.carry(&mail).await
+    transport.send(&mail).await
 }
 
 #[tokio::test(start_paused = true)]
@@ -575,29 +578,26 @@ async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
         .await;
     assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
 
-    let post_office = Arc::new(Post::default());
-    let leader = Leader::begin(&world, Arc::clone(&post_office) as _);
+    let transport = Arc::new(MockTransport::default());
+    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
     let timekeeper = tokio::spawn(Arc::clone(&world.service).run_timers());
     tokio::time::sleep(Duration::from_secs(5)).await;
-    assert_eq!(post_office.taken.lock().len(), 0, "it is not time yet");
+    assert_eq!(transport.taken.lock().len(), 0, "it is not time yet");
     let taken_at = |local: &str| {
         let at: jiff::Timestamp = at(local).parse().expect("a time");
         u64::try_from(at.as_millisecond()).expect("after 1970")
     };
     world.clock.set_ms(taken_at("08:30"));
-    until("a reminder", || post_office.taken.lock().len() == 1).await;
+    until("a reminder", || transport.taken.lock().len() == 1).await;
     tokio::time::sleep(Duration::from_secs(5)).await;
     world.clock.set_ms(taken_at("10:00"));
-    until("the end of the wait", || {
-        post_office.taken.lock().len() == 2
-    })
-    .await;
+    until("the end of the wait", || transport.taken.lock().len() == 2).await;
     tokio::time::sleep(Duration::from_secs(5)).await;
     leader.end().await;
     timekeeper.abort();
 
-    let letters = post_office.taken.lock().clone();
-    let subjects: Vec<(&str, &str)> = letters
+    let emails = transport.taken.lock().clone();
+    let subjects: Vec<(&str, &str)> = emails
         .iter()
         .map(|mail| (mail.to.as_str(), mail.subject.as_str()))
         .collect();
@@ -614,8 +614,8 @@ async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
             ),
         ]
     );
-    assert!(letters[0].calendar.is_some() && letters[1].calendar.is_none());
-    assert!(letters[1].html.contains("ни один не освободился"));
+    assert!(emails[0].calendar.is_some() && emails[1].calendar.is_none());
+    assert!(emails[1].html.contains("ни один не освободился"));
 }
 
 #[tokio::test]

@@ -1,7 +1,7 @@
 //! API tokens, invitations, password resets and two-factor codes: single use and revocation hold on all nodes.
 
 use hmac::{Hmac, KeyInit, Mac};
-use mesto_service::mail::postman::Message;
+use mesto_booking::accounts::token::Purpose;
 use serde_json::{Value, json};
 use sha1::Sha1;
 
@@ -92,14 +92,15 @@ impl Client {
         if !self.succeeds(forgot).await {
             return;
         }
-        let Some(mail) = self.clients.shared.postman.take_newest_to(&email) else {
+        let Some(mail) = self.clients.shared.mail_queue.take_newest_to(&email) else {
             let why = format!("no email came to {email}, which was promised");
             self.clients.shared.fail("accounts", why);
             return;
         };
-        let Message::PasswordReset { token, .. } = mail.message else {
+        if mail.purpose != Purpose::PasswordReset {
             return;
-        };
+        }
+        let token = mail.token;
         self.switch();
         let reset = |password: &str| {
             let body = json!({"token": token.reveal(), "password": password});

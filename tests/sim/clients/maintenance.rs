@@ -4,8 +4,8 @@
 //!
 //! Each story ends at its first request that is not acknowledged, which is what `None` says.
 
+use mesto_booking::accounts::token::Purpose;
 use mesto_booking::ids::MessageId;
-use mesto_service::mail::postman::Message;
 use serde_json::{Value, json};
 
 use super::identity::text;
@@ -78,10 +78,11 @@ impl Client {
         let (email, token) = self.somebody("honest").await?;
         let ask = Request::new("POST", "/api/v1/me/email/verification");
         self.body_of(ask.token(&token)).await?;
-        let mail = self.clients.shared.postman.take_newest_to(&email)?;
-        let Message::EmailVerification { token, .. } = mail.message else {
+        let mail = self.clients.shared.mail_queue.take_newest_to(&email)?;
+        if mail.purpose != Purpose::EmailVerification {
             return None;
-        };
+        }
+        let token = mail.token;
         let confirm = Request::new("POST", "/api/v1/email-verifications/confirm");
         let confirm = confirm.body(json!({"token": token.reveal()}));
         self.body_of(confirm.clone()).await?;

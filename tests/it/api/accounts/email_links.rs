@@ -1,6 +1,7 @@
 //! Forgotten passwords and verified addresses, over HTTP.
 
 use axum::http::StatusCode;
+use mesto_booking::accounts::token::Purpose;
 use mesto_service::limits::Limits;
 use serde_json::{Value, json};
 
@@ -36,7 +37,7 @@ async fn a_forgotten_password_is_set_anew_by_who_reads_the_mail() {
         (asked.status, &asked.body),
         (StatusCode::ACCEPTED, &json!({"status": "accepted"}))
     );
-    let (to, letter) = world.letter().expect("a letter");
+    let (to, letter) = world.letter().expect("an email");
     assert_eq!(to, "anna@example.com");
     assert!(!world.state().contains(&letter));
     let too_short = json!({"token": letter, "password": "short"});
@@ -81,7 +82,7 @@ async fn who_proves_an_address_for_the_first_time_is_not_asked_for_an_earlier_fa
         .is_problem(401, "second_factor_required");
     let anew = async || {
         world.send(forgot("anna@example.com")).await;
-        let (_, letter) = world.letter().expect("a letter");
+        let (_, letter) = world.letter().expect("an email");
         let done = world.send(reset(&letter)).await;
         assert_eq!(done.status, StatusCode::NO_CONTENT, "{done:?}");
     };
@@ -89,7 +90,7 @@ async fn who_proves_an_address_for_the_first_time_is_not_asked_for_an_earlier_fa
     let session = sign_in(&world, NEW).await;
     assert_eq!(session.status, StatusCode::CREATED, "{session:?}");
     let token = session.body["access_token"].as_str().expect("a token");
-    // Her own outlives a letter, which anybody who reads her mail may get.
+    // Her own outlives an email, which anybody who reads her mail may get.
     world.clock.advance_ms(MINUTE_MS);
     turn_on(&world, token).await;
     anew().await;
@@ -131,13 +132,13 @@ async fn nobody_learns_who_has_an_account() {
 }
 
 #[tokio::test]
-async fn a_letter_is_good_for_an_hour_and_only_the_newest() {
+async fn an_email_is_good_for_an_hour_and_only_the_newest() {
     let world = World::new();
     world.register("anna@example.com").await;
     let mut letters = Vec::new();
     for _ in 0..2 {
         world.send(forgot("anna@example.com")).await;
-        letters.push(world.letter().expect("a letter").1);
+        letters.push(world.letter().expect("an email").1);
     }
     world
         .send(reset(&letters[0]))
@@ -167,7 +168,7 @@ async fn a_letter_is_good_for_an_hour_and_only_the_newest() {
     let first = world.send(again()).await;
     let second = world.send(again()).await;
     assert_eq!(first.index(), second.index());
-    let tokens = [world.letter(), world.letter()].map(|letter| letter.expect("a letter").1);
+    let tokens = [world.letter(), world.letter()].map(|letter| letter.expect("an email").1);
     assert_eq!(tokens[0], tokens[1]);
     assert_eq!(
         world.send(reset(&tokens[0])).await.status,
@@ -183,7 +184,7 @@ async fn tokens_are_guessed_no_more_often_than_passwords() {
     });
     world.register("anna@example.com").await;
     world.send(forgot("anna@example.com")).await;
-    let (_, right) = world.letter().expect("a letter");
+    let (_, right) = world.letter().expect("an email");
     world
         .send(reset("wrong"))
         .await
@@ -225,18 +226,16 @@ async fn whoever_must_verify_an_address_books_once_it_is_verified() {
         .send(post("/api/v1/me/email/verification").token(&token))
         .await;
     assert_eq!(asked.status, StatusCode::ACCEPTED, "{asked:?}");
-    let letter = world.postman.take().expect("a letter");
+    let letter = world.mail_queue.take().expect("an email");
     assert!(
         letter
-            .text("http://localhost")
+            .render("http://localhost")
+            .text
             .contains("Ссылка действует сутки"),
         "in the language that is set"
     );
-    let mesto_service::mail::postman::Message::EmailVerification { token: mailed, .. } =
-        letter.message
-    else {
-        panic!("another letter")
-    };
+    assert_eq!(letter.purpose, Purpose::EmailVerification);
+    let mailed = letter.token;
     world
         .send(reset(mailed.reveal()))
         .await
@@ -260,7 +259,7 @@ async fn whoever_must_verify_an_address_books_once_it_is_verified() {
 }
 
 #[tokio::test]
-async fn a_postman_who_has_no_room_is_said_to_have_none_before_anything_is_done() {
+async fn a_full_mail_queue_refuses_before_anything_is_done() {
     let world = World::new();
     world.register("anna@example.com").await;
     let limits = world.service.limits().emails_per_account;
