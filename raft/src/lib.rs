@@ -63,7 +63,7 @@ pub use peer::listener::serve_peers;
 pub use peer::messages::ControlError;
 pub use peer::report::Build;
 pub use peer::transport::{
-    HttpTransport, Lane, MAX_FRAME_BYTES, Receive, Transport, TransportError,
+    HttpTransport, Lane, MAX_FRAME_BYTES, Receive, Transport, TransportError, http_client_builder,
 };
 pub use peer::wire::{ClusterKey, Refusal};
 pub use restore::{

@@ -141,10 +141,10 @@ pub async fn serve(
         };
         tokio::spawn(mailer.run(mail_stopped.clone()))
     });
-    let delivering = super::webhooks::messenger(&config).map(|messenger| {
+    let delivering = super::webhooks::client(&config).map(|client| {
         let dispatcher = Dispatcher {
             service: delivering_service,
-            messenger,
+            client,
         };
         tokio::spawn(dispatcher.run(mail_stopped.clone()))
     });

@@ -1,18 +1,14 @@
-//! Who delivers for a node's webhooks, by its configuration.
+//! Sets up a node's webhook client from its configuration.
 
 use std::sync::Arc;
 
-use mesto_service::webhooks::{HttpMessenger, HttpMessengerOptions, Messenger, SystemResolver};
+use mesto_service::webhooks::{HttpWebhookClient, SystemResolver, WebhookClient};
 
 use crate::config::Config;
 
-/// Sets it up; nobody, where nothing is to be delivered.
-pub(super) fn messenger(config: &Config) -> Option<Arc<dyn Messenger>> {
+/// `None` if webhooks are disabled.
+pub(super) fn client(config: &Config) -> Option<Arc<dyn WebhookClient>> {
     let settings = &config.webhooks;
-    settings.enabled.then(|| {
-        Arc::new(HttpMessenger::new(HttpMessengerOptions {
-            allowed: settings.allowed_networks.clone(),
-            resolver: Arc::new(SystemResolver),
-        })) as _
-    })
+    let client = || HttpWebhookClient::new(&settings.allowed_networks, Arc::new(SystemResolver));
+    settings.enabled.then(|| Arc::new(client()) as _)
 }

@@ -82,8 +82,7 @@ impl Cluster {
         tools: Tools,
     ) -> anyhow::Result<Self> {
         fs::create_dir_all(folder)?;
-        let http = reqwest::Client::builder()
-            .no_proxy()
+        let http = mesto_raft::http_client_builder()
             .pool_max_idle_per_host(64)
             .build()?;
         let mut cluster = Self {

@@ -42,8 +42,7 @@ struct NodeProcess {
 impl Nodes {
     /// Nobody yet. Configuration and logs go to `folder`.
     pub(crate) fn new(folder: &Path, preload: Option<PathBuf>) -> anyhow::Result<Nodes> {
-        let http = reqwest::Client::builder()
-            .no_proxy()
+        let http = mesto_raft::http_client_builder()
             .timeout(Duration::from_secs(8))
             .build()?;
         Ok(Nodes {

@@ -489,7 +489,7 @@ impl ProcessContext {
         };
         let dispatcher = Dispatcher {
             service: Arc::clone(&service),
-            messenger: Arc::clone(&self.site.shared.receiver) as _,
+            client: Arc::clone(&self.site.shared.receiver) as _,
         };
         tokio::spawn(dispatcher.run(mail_stopped.clone()));
         tokio::spawn(mailer.run(mail_stopped));

@@ -16,7 +16,7 @@ use mesto_booking::{
     query,
     webhooks::{State, Trouble},
 };
-use mesto_service::webhooks::{Messenger, Post};
+use mesto_service::webhooks::{Post, WebhookClient};
 use parking_lot::Mutex;
 
 /// The program that is told, by all nodes.
@@ -36,7 +36,7 @@ pub(crate) const TENDED_URL: &str = "https://example.com/tended";
 /// The most tries of one message that fail: the waits between more would outlast the run.
 const MOST_FAILURES: u64 = 2;
 
-impl Messenger for Receiver {
+impl WebhookClient for Receiver {
     fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), Trouble>> {
         async move {
             let url = post.url.as_str().to_owned();

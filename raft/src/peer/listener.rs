@@ -293,6 +293,10 @@ mod tests {
         );
     }
 
+    fn http_client() -> reqwest::Client {
+        crate::http_client_builder().build().expect("a client")
+    }
+
     #[tokio::test]
     async fn strangers_and_frames_without_end_are_hung_up_on() {
         let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
@@ -303,7 +307,7 @@ mod tests {
         let sent = frames.stream.write_all(&length.to_le_bytes()).await;
         sent.expect("it listens");
         assert_eq!(frames.receive().await.expect("closed, not broken"), None);
-        let plain = reqwest::Client::new().get(format!("http://{}/peer", server.address));
+        let plain = http_client().get(format!("http://{}/peer", server.address));
         let plain = plain.send().await.expect("it speaks HTTP");
         assert_eq!(plain.status(), StatusCode::UPGRADE_REQUIRED);
         server.stop().await;
@@ -316,7 +320,7 @@ mod tests {
         assert!(matches!(other, Err(TransportError::Lost(_))));
         // What a peer once said to a challenge is of no use for the next.
         let handshake = || async {
-            let request = reqwest::Client::new().get(format!("http://{}/peer", server.address));
+            let request = http_client().get(format!("http://{}/peer", server.address));
             let request = request.header(header::CONNECTION, "upgrade");
             let response = request.header(header::UPGRADE, UPGRADE).send().await;
             let response = response.expect("it serves");

@@ -162,12 +162,21 @@ struct Pool {
     opening: Arc<tokio::sync::Mutex<()>>,
 }
 
+/// A builder of clients that talk plain HTTP to nodes. It ignores proxy variables and loads no certificates.
+///
+/// The webhook client enables TLS in reqwest for the whole workspace. After that `reqwest::Client::new()` panics without a
+/// crypto provider, and with one it reads the system's certificates.
+pub fn http_client_builder() -> reqwest::ClientBuilder {
+    // This fails only if a provider is installed already.
+    let _ = rustls::crypto::ring::default_provider().install_default();
+    reqwest::Client::builder().no_proxy().tls_certs_only([])
+}
+
 impl HttpTransport {
     /// Connections are made when they are first needed, to nodes that share the key. Fails only where the HTTP client cannot be
     /// set up.
     pub fn new(key: ClusterKey) -> Result<Self, reqwest::Error> {
-        let client = reqwest::Client::builder()
-            .no_proxy()
+        let client = http_client_builder()
             .tcp_nodelay(true)
             .connect_timeout(Duration::from_millis(500))
             .pool_max_idle_per_host(0)

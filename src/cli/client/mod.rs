@@ -149,8 +149,7 @@ impl Answer {
 impl Client {
     /// A client of these nodes, which tries for `timeout`.
     pub fn new(nodes: Vec<Address>, timeout: Duration) -> Result<Self, ClientError> {
-        let http = reqwest::Client::builder()
-            .no_proxy()
+        let http = mesto_raft::http_client_builder()
             .redirect(reqwest::redirect::Policy::none())
             .connect_timeout(CONNECT_TIMEOUT)
             .build()

@@ -50,8 +50,7 @@ struct Problem {
 
 impl Nodes {
     pub(super) fn new(addresses: &[Address]) -> anyhow::Result<Self> {
-        let http = reqwest::Client::builder()
-            .no_proxy()
+        let http = mesto_raft::http_client_builder()
             .redirect(reqwest::redirect::Policy::none())
             .connect_timeout(CONNECT_TIMEOUT)
             .build()?;

@@ -24,8 +24,7 @@ impl Counters {
     /// Reads `/metrics` of every node; one that does not answer counts nothing.
     pub(super) async fn read(nodes: &[Address]) -> Self {
         let mut sums = Self::default();
-        let Ok(http) = reqwest::Client::builder()
-            .no_proxy()
+        let Ok(http) = mesto_raft::http_client_builder()
             .timeout(METRICS_TIMEOUT)
             .build()
         else {

@@ -1,46 +1,29 @@
-//! Delivering over HTTP, to no address that was not looked at.
+//! The HTTP client for webhook deliveries, which connects only to addresses that pass the SSRF check.
 //!
-//! A general HTTP client resolves names, follows redirects and takes proxies from the environment by itself; each of them is a
-//! way to an address that nobody has judged. So here the steps are taken one by one: the host becomes addresses, these are
-//! judged, the connection goes to one of those that passed, and only over that connection the request is sent. A name that
-//! changes its address after it was judged changes nothing; a redirect is an answer like any other that is not 2xx.
+//! A host name is resolved once for each connection, by a resolver that returns only the addresses that may be called, so DNS
+//! rebinding has no effect. An IP literal bypasses resolvers and is checked before the request. Redirects and proxies from the
+//! environment would lead to unchecked addresses, so both are off: a redirect is a failure like any other status but 2xx.
 //!
-//! Plain `http` goes only to networks that the operator has named: what is delivered over the Internet is encrypted.
-//!
-//! Everything is bounded: connecting, an attempt as a whole, and what is read of an answer. One connection to each receiver
-//! is kept for a while, since events come one after the other.
+//! Connecting, an attempt as a whole, and reading the response are bounded. One idle connection to each receiver is kept.
 
 use std::{
-    collections::BTreeMap,
-    fmt, io,
+    collections::HashMap,
+    error::Error,
+    fmt, io, iter,
     net::{IpAddr, SocketAddr},
     sync::Arc,
     time::{Duration, Instant},
 };
 
-use bytes::Bytes;
 use futures_util::{FutureExt, future::BoxFuture};
-use http_body_util::{BodyExt, Full, Limited};
-use hyper::{
-    Request, Response, StatusCode,
-    body::Incoming,
-    client::conn::http1::{self, SendRequest},
-    header::{CONTENT_TYPE, HOST, USER_AGENT},
-};
-use hyper_util::rt::TokioIo;
 use mesto_booking::webhooks::Trouble;
 use parking_lot::Mutex;
-use tokio::{
-    io::{AsyncRead, AsyncWrite},
-    net::TcpStream,
-};
-use tokio_rustls::{
-    TlsConnector,
-    rustls::{ClientConfig, RootCertStore, crypto::ring, pki_types::ServerName},
-};
-use url::{Host, Url};
+use reqwest::{Client, Response, dns, header::CONTENT_TYPE, redirect};
+use rustls::{ClientConfig, RootCertStore, crypto::ring};
+use tokio::time::timeout;
+use url::{Host, Origin, Url};
 
-use super::{Messenger, Post, ssrf::may_call};
+use super::{Post, WebhookClient, ssrf::may_call};
 use crate::{
     limits::{
         WEBHOOK_ANSWER_BYTES, WEBHOOK_ATTEMPT_MS, WEBHOOK_CONNECT_MS, WEBHOOK_IDLE_MS,
@@ -49,13 +32,13 @@ use crate::{
     network::Network,
 };
 
-/// Turns a name into addresses.
+const IDLE: Duration = Duration::from_millis(WEBHOOK_IDLE_MS);
+
+/// A DNS resolver.
 pub trait Resolve: Send + Sync + fmt::Debug + 'static {
-    /// All addresses of a host.
     fn resolve<'a>(&'a self, host: &'a str) -> BoxFuture<'a, io::Result<Vec<IpAddr>>>;
 }
 
-/// Resolves as the system does.
 #[derive(Debug, Clone, Copy)]
 pub struct SystemResolver;
 
@@ -69,65 +52,116 @@ impl Resolve for SystemResolver {
     }
 }
 
-/// What an operator decides about deliveries.
-#[derive(Debug)]
-pub struct HttpMessengerOptions {
-    /// Networks that may be called beside the public Internet, and by plain `http`.
-    pub allowed: Vec<Network>,
-    /// Who turns names into addresses.
-    pub resolver: Arc<dyn Resolve>,
+/// Drops the addresses that may not be called. reqwest does not tell a resolver the scheme, so each scheme has its own.
+#[derive(Clone)]
+struct CheckedResolver {
+    inner: Arc<dyn Resolve>,
+    allowed: Arc<[Network]>,
+    scheme: &'static str,
 }
 
-/// Delivers over HTTP.
-pub struct HttpMessenger {
-    options: HttpMessengerOptions,
-    tls: TlsConnector,
-    idle: Mutex<BTreeMap<String, (Sender, Instant)>>,
+#[derive(Debug, thiserror::Error)]
+#[error("no address of the host may be called")]
+struct Forbidden;
+
+impl dns::Resolve for CheckedResolver {
+    fn resolve(&self, name: dns::Name) -> dns::Resolving {
+        let this = self.clone();
+        Box::pin(async move {
+            let mut found = this.inner.resolve(name.as_str()).await?;
+            if found.is_empty() {
+                return Err("the host has no address".into());
+            }
+            found.retain(|address| may_call(&this.allowed, this.scheme, *address));
+            if found.is_empty() {
+                return Err(Forbidden.into());
+            }
+            // reqwest replaces port 0 with the port of the URL.
+            let found = found.into_iter().map(|address| SocketAddr::new(address, 0));
+            Ok(Box::new(found) as dns::Addrs)
+        })
+    }
 }
 
-type Sender = SendRequest<Full<Bytes>>;
+pub struct HttpWebhookClient {
+    allowed: Arc<[Network]>,
+    http: Client,
+    https: Client,
+    /// The receivers to which the pool may hold an idle connection, and since when.
+    pooled: Mutex<HashMap<Origin, Instant>>,
+}
 
-/// What a connection runs over.
-trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
-impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
-
-impl HttpMessenger {
-    /// One who trusts the certificates that the system trusts.
+impl HttpWebhookClient {
+    /// `allowed` are the networks that may be called beside the public Internet, and by plain `http`. The client trusts the
+    /// system's certificates.
     #[must_use]
-    pub fn new(options: HttpMessengerOptions) -> Self {
+    pub fn new(allowed: &[Network], resolver: Arc<dyn Resolve>) -> Self {
+        // reqwest's own verifier fails without certificates. A node must start then, and only TLS deliveries fail.
         let mut roots = RootCertStore::empty();
-        // Without certificates nothing is trusted, which the first delivery tells.
-        let found = rustls_native_certs::load_native_certs().certs;
-        roots.add_parsable_certificates(found);
-        let provider = Arc::new(ring::default_provider());
-        let config = ClientConfig::builder_with_provider(provider)
+        roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+        let tls = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_safe_default_protocol_versions()
-            .expect("the provider has what these versions need")
+            .expect("ring supports the default versions")
             .with_root_certificates(roots)
             .with_no_client_auth();
+        let allowed: Arc<[Network]> = allowed.into();
+        let [http, https] =
+            [("http", Arc::clone(&resolver)), ("https", resolver)].map(|(scheme, inner)| {
+                let allowed = Arc::clone(&allowed);
+                Client::builder()
+                    .tls_backend_preconfigured(tls.clone())
+                    .dns_resolver(CheckedResolver {
+                        inner,
+                        allowed,
+                        scheme,
+                    })
+                    .no_proxy()
+                    .redirect(redirect::Policy::none())
+                    // It is divided among the addresses, so a silent one leaves time for the next.
+                    .connect_timeout(Duration::from_millis(WEBHOOK_CONNECT_MS))
+                    .pool_idle_timeout(IDLE)
+                    .pool_max_idle_per_host(1)
+                    .user_agent(concat!("mesto/", env!("CARGO_PKG_VERSION")))
+                    .build()
+                    .expect("reqwest uses the same version of rustls")
+            });
         Self {
-            options,
-            tls: TlsConnector::from(Arc::new(config)),
-            idle: Mutex::default(),
+            allowed,
+            http,
+            https,
+            pooled: Mutex::default(),
         }
     }
 
     async fn attempt(&self, post: &Post) -> Result<(), Trouble> {
         let url = Url::parse(post.url.as_str()).map_err(|_| Trouble::Forbidden)?;
-        let kept = self.kept(&url);
-        let was_kept = kept.is_some();
-        let sender = match kept {
-            Some(sender) => sender,
-            None => self.connect(&url).await?,
+        let passes = match url.host() {
+            Some(Host::Ipv4(address)) => may_call(&self.allowed, url.scheme(), address.into()),
+            Some(Host::Ipv6(address)) => may_call(&self.allowed, url.scheme(), address.into()),
+            // The resolver checks its addresses.
+            Some(Host::Domain(_)) => true,
+            None => false,
         };
-        let answered = match exchange(sender, &url, post).await {
-            // A receiver may close what is kept at any time; nothing was said over a new one yet.
-            Err(_) if was_kept => exchange(self.connect(&url).await?, &url, post).await,
-            answered => answered,
+        if !passes {
+            return Err(Trouble::Forbidden);
+        }
+        let was_pooled = {
+            let mut pooled = self.pooled.lock();
+            pooled.retain(|_, since| since.elapsed() < IDLE);
+            pooled.remove(&url.origin()).is_some()
         };
-        let (sender, response) = answered?;
+        let response = match self.send(&url, post).await {
+            // A receiver may close an idle connection just as it is reused. That is no failure of the receiver.
+            Err(error) if was_pooled && !error.is_connect() => self.send(&url, post).await,
+            sent => sent,
+        };
+        let response = response.map_err(|error| trouble(&error))?;
         let status = response.status();
-        self.keep(&url, sender, response).await;
+        // The status decides, however long the body takes. The body is read only so that the connection can be reused.
+        let limit = Duration::from_millis(WEBHOOK_REST_MS);
+        if timeout(limit, drain(response)).await == Ok(true) {
+            self.pooled.lock().insert(url.origin(), Instant::now());
+        }
         if status.is_success() {
             return Ok(());
         }
@@ -136,141 +170,70 @@ impl HttpMessenger {
         })
     }
 
-    /// A connection to an address that was judged.
-    async fn connect(&self, url: &Url) -> Result<Sender, Trouble> {
-        let limit = Duration::from_millis(WEBHOOK_CONNECT_MS);
-        let connecting = async {
-            let stream = self.call(url).await?;
-            let stream: Box<dyn Stream> = if url.scheme() == "https" {
-                let name = server_name(url).ok_or(Trouble::Forbidden)?;
-                let encrypted = self.tls.connect(name, stream).await;
-                Box::new(encrypted.map_err(|_| Trouble::Tls)?)
-            } else {
-                Box::new(stream)
-            };
-            let (sender, connection) = http1::handshake(TokioIo::new(stream))
-                .await
-                .map_err(|_| Trouble::Unreachable)?;
-            // It ends with the sender, or when the receiver closes it.
-            tokio::spawn(connection);
-            Ok(sender)
+    async fn send(&self, url: &Url, post: &Post) -> reqwest::Result<Response> {
+        let client = if url.scheme() == "https" {
+            &self.https
+        } else {
+            &self.http
         };
-        let connected = tokio::time::timeout(limit, connecting).await;
-        connected.map_err(|_| Trouble::TimedOut)?
-    }
-
-    /// Opens a connection to the first address of the host that may be called and answers.
-    async fn call(&self, url: &Url) -> Result<TcpStream, Trouble> {
-        let (began, limit) = (Instant::now(), Duration::from_millis(WEBHOOK_CONNECT_MS));
-        let port = url.port_or_known_default().ok_or(Trouble::Forbidden)?;
-        let found = match url.host().ok_or(Trouble::Forbidden)? {
-            Host::Ipv4(address) => vec![IpAddr::V4(address)],
-            Host::Ipv6(address) => vec![IpAddr::V6(address)],
-            Host::Domain(name) => {
-                let found = self.options.resolver.resolve(name).await;
-                found.map_err(|_| Trouble::Unresolved)?
-            }
-        };
-        if found.is_empty() {
-            return Err(Trouble::Unresolved);
-        }
-        let may_be_called = |address: &IpAddr| may_call(&self.options.allowed, url, *address);
-        let addresses: Vec<_> = found.into_iter().filter(may_be_called).collect();
-        let mut left = u32::try_from(addresses.len()).unwrap_or(u32::MAX);
-        let mut trouble = Trouble::Forbidden;
-        for address in addresses {
-            // One that says nothing must leave time for those after it.
-            let share = limit.saturating_sub(began.elapsed()) / left;
-            left -= 1;
-            let calling = TcpStream::connect(SocketAddr::new(address, port));
-            match tokio::time::timeout(share, calling).await {
-                Ok(Ok(stream)) => {
-                    // A request is one write and an answer; waiting for more to send would only delay it.
-                    let _ = stream.set_nodelay(true);
-                    return Ok(stream);
-                }
-                Ok(Err(_)) => trouble = Trouble::Unreachable,
-                Err(_) => trouble = Trouble::TimedOut,
-            }
-        }
-        Err(trouble)
-    }
-
-    /// The connection that was kept to this receiver, if there is one that can still be used.
-    fn kept(&self, url: &Url) -> Option<Sender> {
-        let mut idle = self.idle.lock();
-        let limit = Duration::from_millis(WEBHOOK_IDLE_MS);
-        idle.retain(|_, (sender, since)| !sender.is_closed() && since.elapsed() < limit);
-        let (sender, _) = idle.remove(&url.origin().ascii_serialization())?;
-        Some(sender)
-    }
-
-    /// Reads what is left of an answer, and keeps the connection if that was not much.
-    async fn keep(&self, url: &Url, sender: Sender, response: Response<Incoming>) {
-        let rest = Limited::new(response.into_body(), WEBHOOK_ANSWER_BYTES).collect();
-        // Whoever has said 2xx has taken it, however long they go on talking.
-        let rest = tokio::time::timeout(Duration::from_millis(WEBHOOK_REST_MS), rest).await;
-        if rest.is_ok_and(|read| read.is_ok()) && !sender.is_closed() {
-            let origin = url.origin().ascii_serialization();
-            self.idle.lock().insert(origin, (sender, Instant::now()));
-        }
+        client
+            .post(url.clone())
+            .header(CONTENT_TYPE, "application/json")
+            .header("webhook-id", post.id.to_string())
+            .header("webhook-timestamp", post.signed.at_s)
+            .header("webhook-signature", &post.signed.signature)
+            .body(post.body.clone())
+            .send()
+            .await
     }
 }
 
-impl Messenger for HttpMessenger {
+impl WebhookClient for HttpWebhookClient {
     fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), Trouble>> {
         let limit = Duration::from_millis(WEBHOOK_ATTEMPT_MS);
         async move {
-            let attempt = tokio::time::timeout(limit, self.attempt(post));
+            let attempt = timeout(limit, self.attempt(post));
             attempt.await.map_err(|_| Trouble::TimedOut)?
         }
         .boxed()
     }
 }
 
-impl fmt::Debug for HttpMessenger {
+/// Leaves out the receivers, whose addresses must not get into logs.
+impl fmt::Debug for HttpWebhookClient {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("HttpMessenger")
-            .field("options", &self.options)
-            .finish_non_exhaustive()
+        f.write_str("HttpWebhookClient")
     }
 }
 
-/// Whose certificate is expected.
-fn server_name(url: &Url) -> Option<ServerName<'static>> {
-    match url.host()? {
-        Host::Ipv4(address) => Some(ServerName::from(IpAddr::V4(address))),
-        Host::Ipv6(address) => Some(ServerName::from(IpAddr::V6(address))),
-        Host::Domain(name) => ServerName::try_from(name.to_owned()).ok(),
+/// Discards the body, up to a bound. Returns whether it reached the end.
+async fn drain(mut response: Response) -> bool {
+    let mut bytes = 0;
+    while bytes <= WEBHOOK_ANSWER_BYTES {
+        match response.chunk().await {
+            Ok(Some(chunk)) => bytes += chunk.len(),
+            end => return end.is_ok(),
+        }
     }
+    false
 }
 
-/// Sends a request over a connection and waits for the header of its answer.
-async fn exchange(
-    mut sender: Sender,
-    url: &Url,
-    post: &Post,
-) -> Result<(Sender, Response<Incoming>), Trouble> {
-    let request = request(url, post).ok_or(Trouble::Forbidden)?;
-    sender.ready().await.map_err(|_| Trouble::Unreachable)?;
-    let response = sender.send_request(request).await;
-    let response = response.map_err(|_| Trouble::Unreachable)?;
-    if response.status() == StatusCode::SWITCHING_PROTOCOLS {
-        return Err(Trouble::Answered { status: 101 });
+fn trouble(error: &reqwest::Error) -> Trouble {
+    let causes = || iter::successors(error.source(), |cause| (*cause).source());
+    // The TLS connector wraps whatever fails after the TCP connection is made. Errors of a socket wrap nothing.
+    let is_from_tls = |cause: &(dyn Error + 'static)| {
+        let cause = cause.downcast_ref::<io::Error>();
+        cause.is_some_and(|cause| cause.get_ref().is_some())
+    };
+    if causes().any(<dyn Error>::is::<Forbidden>) || error.is_builder() {
+        Trouble::Forbidden
+    } else if error.is_dns() {
+        Trouble::Unresolved
+    } else if error.is_timeout() {
+        Trouble::TimedOut
+    } else if error.is_connect() && causes().any(is_from_tls) {
+        Trouble::Tls
+    } else {
+        Trouble::Unreachable
     }
-    Ok((sender, response))
-}
-
-fn request(url: &Url, post: &Post) -> Option<Request<Full<Bytes>>> {
-    let target = &url[url::Position::BeforePath..url::Position::AfterQuery];
-    let host = &url[url::Position::BeforeHost..url::Position::AfterPort];
-    Request::post(target)
-        .header(HOST, host)
-        .header(USER_AGENT, concat!("mesto/", env!("CARGO_PKG_VERSION")))
-        .header(CONTENT_TYPE, "application/json")
-        .header("webhook-id", post.id.to_string())
-        .header("webhook-timestamp", post.signed.at_s.to_string())
-        .header("webhook-signature", &post.signed.signature)
-        .body(Full::new(Bytes::from(post.body.clone())))
-        .ok()
 }

@@ -29,7 +29,7 @@ use mesto_booking::{
 use tokio::{sync::watch, task::JoinSet, time::Instant};
 
 use super::{
-    Messenger, Post,
+    Post, WebhookClient,
     admin::{Due, Looked, Message, Reach, retry_in_ms},
     sign, write,
 };
@@ -57,7 +57,7 @@ pub struct Dispatcher {
     /// The node's service.
     pub service: Arc<Service>,
     /// Who delivers.
-    pub messenger: Arc<dyn Messenger>,
+    pub client: Arc<dyn WebhookClient>,
 }
 
 /// A round that has ended: whose, and up to where there is nothing for a cursor that stands there; `None` if it could not
@@ -132,10 +132,10 @@ impl Dispatcher {
                 continue;
             }
             let service = Arc::clone(&self.service);
-            let messenger = Arc::clone(&self.messenger);
+            let client = Arc::clone(&self.client);
             let stop = stop.clone();
             rounds.spawn(async move {
-                let ended = round(&service, messenger.as_ref(), due, &stop).await;
+                let ended = round(&service, client.as_ref(), due, &stop).await;
                 if let Err(failure) = &ended {
                     tracing::debug!(webhook = %hook, ?failure, "how far it has come was not decided");
                 }
@@ -173,7 +173,7 @@ impl Memory {
 /// Delivers what is due for one webhook, in order, and says how far it has come.
 async fn round(
     service: &Service,
-    messenger: &dyn Messenger,
+    client: &dyn WebhookClient,
     due: Due,
     stop: &watch::Receiver<bool>,
 ) -> Result<Reach, Failure> {
@@ -199,7 +199,7 @@ async fn round(
             break;
         }
         if let Some(message) = message {
-            if let Err(trouble) = deliver(service, messenger, &due, message).await {
+            if let Err(trouble) = deliver(service, client, &due, message).await {
                 progress.failed = Some(failed(service, &due, progress.delivered, trouble));
                 complete = false;
                 break;
@@ -214,7 +214,7 @@ async fn round(
             complete = false;
             break;
         }
-        if let Err(trouble) = deliver(service, messenger, &due, message).await {
+        if let Err(trouble) = deliver(service, client, &due, message).await {
             progress.to = message.id.number();
             progress.failed = Some(failed(service, &due, progress.delivered, trouble));
             complete = false;
@@ -247,7 +247,7 @@ async fn round(
 
 async fn deliver(
     service: &Service,
-    messenger: &dyn Messenger,
+    client: &dyn WebhookClient,
     due: &Due,
     message: &Message,
 ) -> Result<(), Trouble> {
@@ -258,7 +258,7 @@ async fn deliver(
         signed: sign(&due.secrets, message.id, service.now_ms() / 1_000, &body),
         body,
     };
-    let result = messenger.deliver(&post).await;
+    let result = client.deliver(&post).await;
     let (webhook, message) = (due.webhook, message.id);
     match &result {
         Ok(()) => tracing::debug!(%webhook, %message, "delivered"),

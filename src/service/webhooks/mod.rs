@@ -1,11 +1,11 @@
-//! Webhooks: what is delivered, how it is signed, and who carries it out of the cluster.
+//! Webhooks: administration, signing and delivery.
 //!
-//! A [`Post`] is complete: addressed, written and signed by the Standard Webhooks convention
-//! (<https://github.com/standard-webhooks/standard-webhooks/blob/main/spec/standard-webhooks.md>). A [`Messenger`] delivers it
-//! or says why not. [`HttpMessenger`] is the real one, and the one place from which a node calls addresses that its users
-//! chose: see [`addresses`] for which it calls.
+//! A [`Post`] is a complete request, signed by the Standard Webhooks convention
+//! (<https://github.com/standard-webhooks/standard-webhooks/blob/main/spec/standard-webhooks.md>). A [`WebhookClient`] delivers
+//! it. [`HttpWebhookClient`] is the real one, and the only place from which a node calls addresses that its users chose;
+//! [`ssrf`] decides which of them it may call.
 //!
-//! No error holds an address, a secret or what a receiver said: errors get into logs.
+//! No error holds an address, a secret or a receiver's response: errors get into logs.
 
 pub mod admin;
 mod client;
@@ -17,7 +17,7 @@ use std::fmt;
 
 use futures_util::future::BoxFuture;
 
-pub use client::{HttpMessenger, HttpMessengerOptions, Resolve, SystemResolver};
+pub use client::{HttpWebhookClient, Resolve, SystemResolver};
 pub use message::{Signed, secret_text, sign, write};
 
 use mesto_booking::{
@@ -45,7 +45,7 @@ impl fmt::Debug for Post {
 }
 
 /// Delivers what webhooks are told.
-pub trait Messenger: Send + Sync + fmt::Debug + 'static {
+pub trait WebhookClient: Send + Sync + fmt::Debug + 'static {
     /// Delivers one, within a bounded time.
     fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), Trouble>>;
 }

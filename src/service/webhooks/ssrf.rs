@@ -47,16 +47,16 @@ const GLOBAL_6: Ipv6Net = Ipv6Net::new_assert(Ipv6Addr::new(0x2000, 0, 0, 0, 0, 
 
 /// Whether an address may be called for a webhook: over TLS all of the public Internet, and what the operator has named.
 #[must_use]
-pub fn may_call(allowed: &[Network], url: &Url, address: IpAddr) -> bool {
+pub fn may_call(allowed: &[Network], scheme: &str, address: IpAddr) -> bool {
     let is_named = allowed.iter().any(|network| network.contains(address));
-    is_named || (url.scheme() == "https" && is_public(address))
+    is_named || (scheme == "https" && is_public(address))
 }
 
 /// Whether there is any address under which a webhook could be called. What a name leads to is found out at each delivery, so
 /// a name will do wherever some address would.
 #[must_use]
 pub fn could_ever_call(allowed: &[Network], url: &Url) -> bool {
-    let may = |address: IpAddr| may_call(allowed, url, address);
+    let may = |address: IpAddr| may_call(allowed, url.scheme(), address);
     match url.host() {
         None => false,
         Some(Host::Ipv4(address)) => may(address.into()),

@@ -24,13 +24,14 @@ use mesto_booking::{
     webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS, Trouble},
 };
 use mesto_service::webhooks::{
-    HttpMessenger, HttpMessengerOptions, Messenger, Post, Resolve, Signed, SystemResolver,
-    dispatcher::Dispatcher,
+    HttpWebhookClient, Post, Resolve, Signed, SystemResolver, WebhookClient,
+    dispatcher::Dispatcher, ssrf::could_ever_call,
 };
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 use sha2::Sha256;
 use tokio::{
+    io::{AsyncReadExt, AsyncWriteExt},
     net::{TcpListener, TcpSocket, TcpStream},
     sync::watch,
     task::JoinHandle,
@@ -146,14 +147,14 @@ struct Leader {
 
 impl Leader {
     fn begin(world: &World) -> Self {
-        Self::with(world, messenger(&["127.0.0.1"], Arc::new(SystemResolver)))
+        Self::with(world, client(&["127.0.0.1"], Arc::new(SystemResolver)))
     }
 
-    fn with(world: &World, messenger: HttpMessenger) -> Self {
+    fn with(world: &World, client: HttpWebhookClient) -> Self {
         let (stop, stopped) = watch::channel(false);
         let dispatcher = Dispatcher {
             service: Arc::clone(&world.service),
-            messenger: Arc::new(messenger),
+            client: Arc::new(client),
         };
         let task = tokio::spawn(dispatcher.run(stopped));
         Self { stop, task }
@@ -162,7 +163,7 @@ impl Leader {
     /// As a signal stops it: what is under way is finished.
     async fn end(self) {
         self.stop.send_replace(true);
-        self.task.await.expect("a courier ends by itself");
+        self.task.await.expect("a dispatcher ends by itself");
     }
 
     /// As a power cut does.
@@ -172,14 +173,9 @@ impl Leader {
     }
 }
 
-fn messenger(allowed: &[&str], resolver: Arc<dyn Resolve>) -> HttpMessenger {
-    HttpMessenger::new(HttpMessengerOptions {
-        allowed: allowed
-            .iter()
-            .map(|text| text.parse().expect("a network"))
-            .collect(),
-        resolver,
-    })
+fn client(allowed: &[&str], resolver: Arc<dyn Resolve>) -> HttpWebhookClient {
+    let networks = allowed.iter().map(|text| text.parse().expect("a network"));
+    HttpWebhookClient::new(&networks.collect::<Vec<_>>(), resolver)
 }
 
 /// Waits for something, with a deadline.
@@ -583,12 +579,12 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
 
 /// Answers one list of addresses after the other.
 #[derive(Debug)]
-struct Fickle {
+struct ScriptedResolver {
     answers: Mutex<VecDeque<Vec<&'static str>>>,
     asked: AtomicUsize,
 }
 
-impl Fickle {
+impl ScriptedResolver {
     fn new(answers: &[&[&'static str]]) -> Arc<Self> {
         Arc::new(Self {
             answers: Mutex::new(answers.iter().map(|list| list.to_vec()).collect()),
@@ -597,7 +593,7 @@ impl Fickle {
     }
 }
 
-impl Resolve for Fickle {
+impl Resolve for ScriptedResolver {
     fn resolve<'a>(&'a self, _host: &'a str) -> BoxFuture<'a, io::Result<Vec<IpAddr>>> {
         self.asked.fetch_add(1, Ordering::Relaxed);
         let next = self.answers.lock().pop_front();
@@ -623,7 +619,7 @@ fn to(url: &str) -> Post {
 }
 
 #[tokio::test]
-async fn no_address_is_called_that_was_not_judged() {
+async fn only_checked_addresses_are_called() {
     let receiver = Receiver::start().await;
     let port = receiver
         .url
@@ -632,7 +628,7 @@ async fn no_address_is_called_that_was_not_judged() {
         .expect("a port")
         .to_owned();
     // However an address of this machine is written, nobody calls it who was not told to.
-    let strict = messenger(&[], Arc::new(SystemResolver));
+    let strict = client(&[], Arc::new(SystemResolver));
     for host in [
         "127.0.0.1",
         "localhost",
@@ -641,13 +637,8 @@ async fn no_address_is_called_that_was_not_judged() {
         "2130706433",
         "0177.0.0.1",
         "0.0.0.0",
-        "[::1]",
         "[::ffff:127.0.0.1]",
         "[::ffff:7f00:1]",
-        "[::]",
-        "169.254.169.254",
-        "10.0.0.1",
-        "[fd00:ec2::254]",
     ] {
         for scheme in ["http", "https"] {
             let post = to(&format!("{scheme}://{host}:{port}/"));
@@ -655,12 +646,24 @@ async fn no_address_is_called_that_was_not_judged() {
             assert_eq!(answer, Err(Trouble::Forbidden), "{scheme}://{host}");
         }
     }
-    // Nor over plain HTTP what is public.
-    let plain = strict.deliver(&to("http://1.1.1.1/")).await;
-    assert_eq!(plain, Err(Trouble::Forbidden));
+    // Hosts other than the test's receiver go to the check alone, so that a broken client cannot call them.
+    let passes = |url: &str| could_ever_call(&[], &url.parse().expect("a URL"));
+    for host in [
+        "[::1]",
+        "[::]",
+        "169.254.169.254",
+        "10.0.0.1",
+        "[fd00:ec2::254]",
+    ] {
+        assert!(
+            !passes(&format!("http://{host}/")) && !passes(&format!("https://{host}/")),
+            "{host}"
+        );
+    }
+    assert!(!passes("http://1.1.1.1/"), "plain HTTP to a public address");
     // A name is as good as what it leads to, at the moment of the call and not before: it is asked for once.
-    let rebinding = Fickle::new(&[&["10.0.0.1", "::1"], &["127.0.0.1"]]);
-    let only_one = messenger(&["127.0.0.2"], Arc::clone(&rebinding) as _);
+    let rebinding = ScriptedResolver::new(&[&["127.0.0.1", "::ffff:127.0.0.1"], &["127.0.0.1"]]);
+    let only_one = client(&["127.0.0.2"], Arc::clone(&rebinding) as _);
     let url = format!("http://rebind.example:{port}/");
     assert_eq!(only_one.deliver(&to(&url)).await, Err(Trouble::Forbidden));
     assert_eq!(rebinding.asked.load(Ordering::Relaxed), 1);
@@ -669,8 +672,12 @@ async fn no_address_is_called_that_was_not_judged() {
     assert_eq!(unknown, Err(Trouble::Unresolved));
     assert!(receiver.taken.lock().is_empty());
     // Of several addresses that one is called that may be.
-    let several = Fickle::new(&[&["10.0.0.1", "127.0.0.1"]]);
-    let loopback = messenger(&["127.0.0.0/8"], several);
+    // This one would accept the connection and never answer.
+    let _forbidden = TcpListener::bind(format!("127.0.0.2:{port}"))
+        .await
+        .expect("the same port");
+    let several = ScriptedResolver::new(&[&["127.0.0.2", "127.0.0.1"]]);
+    let loopback = client(&["127.0.0.1"], several);
     assert_eq!(loopback.deliver(&to(&url)).await, Ok(()));
     assert_eq!(
         receiver.taken.lock()[0].header("host"),
@@ -693,19 +700,19 @@ async fn an_address_that_says_nothing_leaves_time_for_the_next() {
     while let Ok(called) = tokio::time::timeout(moment, TcpStream::connect(address)).await {
         queue.push(called.expect("a place in the queue"));
     }
-    let both = Fickle::new(&[&["127.0.0.2", "127.0.0.1"]]);
-    let messenger = messenger(&["127.0.0.0/8"], both);
+    let both = ScriptedResolver::new(&[&["127.0.0.2", "127.0.0.1"]]);
+    let client = client(&["127.0.0.0/8"], both);
     let post = to(&format!("http://two.example:{port}/"));
-    assert_eq!(messenger.deliver(&post).await, Ok(()));
+    assert_eq!(client.deliver(&post).await, Ok(()));
 }
 
 #[tokio::test]
 async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
     let receiver = Receiver::start().await;
-    let messenger = messenger(&["127.0.0.1"], Arc::new(SystemResolver));
+    let client = client(&["127.0.0.1"], Arc::new(SystemResolver));
     for status in [StatusCode::FOUND, StatusCode::PERMANENT_REDIRECT] {
         receiver.answers.lock().push_back(status);
-        let answer = messenger.deliver(&to(&receiver.url)).await;
+        let answer = client.deliver(&to(&receiver.url)).await;
         let status = status.as_u16();
         assert_eq!(answer, Err(Trouble::Answered { status }));
         assert!(receiver.taken.lock().is_empty());
@@ -713,12 +720,57 @@ async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
     let free = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let port = free.local_addr().expect("an address").port();
     drop(free);
-    let nobody = messenger
+    let nobody = client
         .deliver(&to(&format!("http://127.0.0.1:{port}/")))
         .await;
     assert_eq!(nobody, Err(Trouble::Unreachable));
     // Who speaks no TLS is not spoken to without it.
     let bare = receiver.url.replace("http://", "https://");
-    assert_eq!(messenger.deliver(&to(&bare)).await, Err(Trouble::Tls));
-    assert_eq!(messenger.deliver(&to(&receiver.url)).await, Ok(()));
+    assert_eq!(client.deliver(&to(&bare)).await, Err(Trouble::Tls));
+    assert_eq!(client.deliver(&to(&receiver.url)).await, Ok(()));
+}
+
+/// Answers the first request of each connection with `answer`, and closes the connection when more arrives. Returns its address.
+async fn raw_receiver(answer: Vec<u8>) -> SocketAddr {
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let address = listener.local_addr().expect("an address");
+    tokio::spawn(async move {
+        while let Ok((mut stream, _)) = listener.accept().await {
+            // The body of every request is `{}`.
+            while !answer.is_empty() && stream.read_u8().await.is_ok_and(|byte| byte != b'}') {}
+            let _ = stream.write_all(&answer).await;
+            let _ = stream.read_u8().await;
+        }
+    });
+    address
+}
+
+#[tokio::test]
+async fn a_closed_connection_is_a_failure_only_if_it_was_new() {
+    let client = client(&["127.0.0.1"], Arc::new(SystemResolver));
+    let once = raw_receiver(b"HTTP/1.1 204 No Content\r\n\r\n".to_vec()).await;
+    for _ in 0..3 {
+        assert_eq!(
+            client.deliver(&to(&format!("http://{once}/"))).await,
+            Ok(())
+        );
+    }
+    let never = raw_receiver(Vec::new()).await;
+    for (scheme, trouble) in [("http", Trouble::Unreachable), ("https", Trouble::Tls)] {
+        let post = to(&format!("{scheme}://{never}/"));
+        assert_eq!(client.deliver(&post).await, Err(trouble));
+    }
+}
+
+#[tokio::test]
+async fn a_response_body_that_never_ends_does_not_fail_a_delivery() {
+    let client = client(&["127.0.0.1"], Arc::new(SystemResolver));
+    for bytes in [1, 1 << 20] {
+        let head = b"HTTP/1.1 200 OK\r\ncontent-length: 999999999\r\n\r\n";
+        let endless = raw_receiver([head.to_vec(), vec![b'x'; bytes]].concat()).await;
+        assert_eq!(
+            client.deliver(&to(&format!("http://{endless}/"))).await,
+            Ok(())
+        );
+    }
 }

@@ -52,8 +52,7 @@ impl Cluster {
             });
         }
         fs::write(folder.path().join("cluster.toml"), config).expect("the folder is writable");
-        let http = reqwest::Client::builder()
-            .no_proxy()
+        let http = mesto_raft::http_client_builder()
             .timeout(Duration::from_secs(15))
             .build()
             .expect("an HTTP client");

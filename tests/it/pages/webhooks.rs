@@ -6,9 +6,7 @@ use std::sync::{
 };
 
 use axum::{Router, http::StatusCode};
-use mesto_service::webhooks::{
-    HttpMessenger, HttpMessengerOptions, SystemResolver, dispatcher::Dispatcher,
-};
+use mesto_service::webhooks::{HttpWebhookClient, SystemResolver, dispatcher::Dispatcher};
 use tokio::{net::TcpListener, sync::watch};
 
 use super::{admin::admin, browser::Browser};
@@ -38,13 +36,10 @@ async fn receiver(takes: Arc<AtomicBool>) -> String {
 fn dispatcher(world: &World) -> watch::Sender<bool> {
     let (stop, stopped) = watch::channel(false);
     let allowed = "127.0.0.1".parse().expect("a network");
-    let messenger = HttpMessenger::new(HttpMessengerOptions {
-        allowed: vec![allowed],
-        resolver: Arc::new(SystemResolver),
-    });
+    let client = HttpWebhookClient::new(&[allowed], Arc::new(SystemResolver));
     let dispatcher = Dispatcher {
         service: Arc::clone(&world.service),
-        messenger: Arc::new(messenger),
+        client: Arc::new(client),
     };
     tokio::spawn(dispatcher.run(stopped));
     stop

@@ -124,7 +124,7 @@ impl Drop for Scripted {
 async fn up_serves_and_upgrades_what_a_killed_release_left() {
     let today = Path::new(env!("CARGO_MANIFEST_DIR"));
     let port_base = succeed(&mut Command::new(today.join("scripts/free-ports")));
-    let http = reqwest::Client::builder().no_proxy();
+    let http = mesto_raft::http_client_builder();
     let mut cluster = Scripted {
         checkout: path_from("MESTO_RELEASED_SOURCE"),
         binary: released_binary(),
