@@ -1,7 +1,4 @@
-//! Webhooks: what administrators do about them, and what a courier finds to deliver.
-//!
-//! The loop that delivers is [`Dispatcher`](super::dispatcher::Courier); here are the looks at the state and the proposals that it is
-//! made of.
+//! Webhook administration, and the reads and proposals of the [`Dispatcher`](super::dispatcher::Dispatcher).
 
 use std::collections::BTreeMap;
 
@@ -21,23 +18,19 @@ use crate::{
     failure::unexpected,
 };
 
-/// A webhook to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewWebhook {
     /// Of which space, by id or slug; `None` for all of them.
     pub space: Option<String>,
-    /// Where to.
     pub url: WebhookUrl,
-    /// What of; `None` for everything.
+    /// The event kinds; `None` for all.
     pub kinds: Option<Kinds>,
 }
 
 /// A change of a webhook. What is `None` stays.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebhookChange {
-    /// Where to.
     pub url: Option<WebhookUrl>,
-    /// What of.
     pub kinds: Option<Option<Kinds>>,
     /// Whether it delivers.
     pub enabled: Option<bool>,
@@ -48,11 +41,8 @@ pub struct WebhookChange {
 /// What there is to deliver for one webhook.
 #[derive(Debug, Clone)]
 pub struct Due {
-    /// Which.
     pub webhook: WebhookId,
-    /// Where to.
     pub url: WebhookUrl,
-    /// What signs.
     pub secrets: Vec<SigningSecret>,
     /// How often the first of these was tried in vain.
     pub attempts: u16,
@@ -68,21 +58,19 @@ pub struct Due {
     pub new: Vec<Message>,
 }
 
-/// Something that a webhook is told of.
+/// An event to deliver.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Message {
-    /// Its name.
     pub id: MessageId,
-    /// What was done.
     pub event: Event,
     /// Whom it concerns, if it concerns somebody.
     pub user: Option<UserId>,
 }
 
-/// Up to where a courier has found before that there is nothing for a webhook.
+/// Up to where the dispatcher has found before that there is nothing for a webhook.
 pub type Looked = BTreeMap<WebhookId, Reach>;
 
-/// Where a courier need not look for messages again.
+/// Where the dispatcher need not look for messages again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Reach {
     /// For the webhook as it was: since it was changed, or told to begin anew, it may want what it did not.
@@ -104,7 +92,7 @@ impl Service {
         write: &Write,
         wanted: NewWebhook,
     ) -> Result<Indexed<(Webhook, SigningSecret)>, Failure> {
-        // What secrets follow from follows from a key that signs access tokens, so there must be one.
+        // Webhook secrets are derived from a key that signs access tokens, so one must exist.
         self.newest_key(&write.context).await?;
         let space = self.space_of_webhook(admin, wanted.space.as_deref());
         let ready = match self.check_callable(&wanted.url) {
@@ -123,9 +111,6 @@ impl Service {
     }
 
     /// Gives a webhook a new secret, shown as at first; the old one signs too for as long as asked.
-    ///
-    /// # Errors
-    /// Where there is none, or it could not be decided.
     pub async fn rotate_webhook_secret(
         &self,
         admin: &Admin,
@@ -187,10 +172,7 @@ impl Service {
         self.decide_webhook(admin, write, command).await
     }
 
-    /// Has a webhook go on from a log index.
-    ///
-    /// # Errors
-    /// Where there is none, or it could not be decided.
+    /// Moves a webhook's cursor to a log index.
     pub async fn replay_webhook(
         &self,
         admin: &Admin,
@@ -202,7 +184,7 @@ impl Service {
         self.decide_webhook(admin, write, command).await
     }
 
-    /// Has a webhook deliver something once more.
+    /// Queues a message for redelivery.
     ///
     /// # Errors
     /// Where there is no such webhook or message, too many wait, or it could not be decided.
@@ -238,7 +220,7 @@ impl Service {
         Err(Failure::field("/url", "address_forbidden", why))
     }
 
-    /// Has a webhook deliver something that means nothing; answers its name.
+    /// Queues a test message and returns its id.
     ///
     /// # Errors
     /// Where there is none, it is switched off, or it could not be decided.
@@ -257,10 +239,6 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// Removes a webhook.
-    ///
-    /// # Errors
-    /// Where there is none, or it could not be decided.
     pub async fn delete_webhook(
         &self,
         admin: &Admin,
@@ -273,9 +251,6 @@ impl Service {
     }
 
     /// Webhooks, oldest first.
-    ///
-    /// # Errors
-    /// Where the state cannot be had that fresh.
     pub async fn webhooks(
         &self,
         admin: &Admin,
@@ -289,10 +264,6 @@ impl Service {
         .await
     }
 
-    /// A webhook.
-    ///
-    /// # Errors
-    /// Where there is none, or the state cannot be had that fresh.
     pub async fn webhook(
         &self,
         admin: &Admin,
@@ -337,13 +308,12 @@ impl Service {
         Ok(seen.value)
     }
 
-    /// Whether there are webhooks at all.
     pub(crate) fn has_webhooks(&self) -> Result<bool, Failure> {
         let seen = self.read_local(|view| !query::webhooks(view.store).is_empty())?;
         Ok(seen.value)
     }
 
-    /// Says how far a webhook has come; answers where its cursor is then.
+    /// Proposes a webhook's progress and returns its new cursor.
     pub(crate) async fn advance_webhook(
         &self,
         context: &Context,

@@ -1,4 +1,4 @@
-//! The courier: delivers what webhooks are told, on the node that leads.
+//! The webhook dispatcher: the leader's task that delivers ledger events to webhooks.
 //!
 //! ```text
 //! look: which webhooks, what behind their cursors ─ a round for each, at once ─ propose how far it has come ─ again
@@ -52,11 +52,8 @@ const PAUSE: Duration = Duration::from_millis(50);
 /// How long to wait with a webhook after it could not be decided how far it has come.
 const UNDECIDED: Duration = Duration::from_secs(1);
 
-/// Delivers what webhooks are told.
 pub struct Dispatcher {
-    /// The node's service.
     pub service: Arc<Service>,
-    /// Who delivers.
     pub client: Arc<dyn WebhookClient>,
 }
 
@@ -64,7 +61,7 @@ pub struct Dispatcher {
 /// be decided.
 type Ended = (WebhookId, Option<Reach>);
 
-/// What a courier remembers while its node leads.
+/// The dispatcher's state while its node leads.
 #[derive(Default)]
 struct Memory {
     looked: Looked,
@@ -88,7 +85,7 @@ impl Dispatcher {
                     && let Err(failure) = self.begin(&mut rounds, &mut memory, &stop).await
                 {
                     // Leadership has gone, or the cluster is busy: the next look tells.
-                    tracing::debug!(?failure, "no webhook was looked at");
+                    tracing::debug!(?failure, "cannot read the due webhook deliveries");
                 }
             } else {
                 leading_since = None;
@@ -137,7 +134,7 @@ impl Dispatcher {
             rounds.spawn(async move {
                 let ended = round(&service, client.as_ref(), due, &stop).await;
                 if let Err(failure) = &ended {
-                    tracing::debug!(webhook = %hook, ?failure, "how far it has come was not decided");
+                    tracing::debug!(webhook = %hook, ?failure, "cannot commit the webhook's cursor");
                 }
                 (hook, ended.ok())
             });
@@ -233,7 +230,7 @@ async fn round(
         return Ok(reach(due.from, progress.to));
     }
     let to = progress.to;
-    let context = Context::new("courier");
+    let context = Context::new("webhooks");
     let advanced = service
         .advance_webhook(&context, due.webhook, progress)
         .await?;
@@ -261,8 +258,8 @@ async fn deliver(
     let result = client.deliver(&post).await;
     let (webhook, message) = (due.webhook, message.id);
     match &result {
-        Ok(()) => tracing::debug!(%webhook, %message, "delivered"),
-        Err(trouble) => tracing::info!(%webhook, %message, ?trouble, "not delivered"),
+        Ok(()) => tracing::debug!(%webhook, %message, "delivered a webhook"),
+        Err(trouble) => tracing::info!(%webhook, %message, ?trouble, "cannot deliver a webhook"),
     }
     result
 }

@@ -1,4 +1,4 @@
-//! What webhooks say, and the signature under it.
+//! The JSON payload of a webhook delivery, and its HMAC signature.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use hmac::{Hmac, KeyInit, Mac};
@@ -13,7 +13,7 @@ use sha2::Sha256;
 
 use crate::json::{show_kind, show_utc};
 
-/// What vouches for a body, for some minutes.
+/// The signature headers of a delivery.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Signed {
     /// `webhook-timestamp`: when, in seconds since 1970.
@@ -22,7 +22,7 @@ pub struct Signed {
     pub signature: String,
 }
 
-/// The body that tells of an event: the same at every try. `user` is whom it concerns.
+/// The payload for an event: the same for every attempt. `user` is whom it concerns.
 ///
 /// Times are in UTC, since a space may get another time zone between two tries.
 #[must_use]
@@ -69,7 +69,7 @@ pub fn sign(secrets: &[SigningSecret], id: MessageId, at_s: u64, body: &str) -> 
     }
 }
 
-/// A secret as receivers are told it: `whsec_` and its Base64.
+/// A secret as it is shown to administrators: `whsec_` and its Base64.
 #[must_use]
 pub fn secret_text(secret: &SigningSecret) -> String {
     format!("whsec_{}", STANDARD.encode(secret.expose()))

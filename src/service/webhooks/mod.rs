@@ -25,16 +25,15 @@ use mesto_booking::{
     webhooks::{Trouble, WebhookUrl},
 };
 
-/// What is delivered, ready to go.
+/// A delivery, ready to send.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Post {
-    /// Its name: the same at every try, from every node.
+    /// The same for every attempt, on every node.
     pub id: MessageId,
-    /// Where to.
     pub url: WebhookUrl,
     /// The body, as JSON.
     pub body: String,
-    /// When it goes, and what vouches for that and for the body.
+    /// The timestamp and the signature over it and the body.
     pub signed: Signed,
 }
 
@@ -44,7 +43,6 @@ impl fmt::Debug for Post {
     }
 }
 
-/// Delivers what webhooks are told.
 pub trait WebhookClient: Send + Sync + fmt::Debug + 'static {
     /// Delivers one, within a bounded time.
     fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), Trouble>>;

@@ -1,4 +1,4 @@
-//! Webhooks: from the ledger to a receiver over HTTP, over leaders that come and go; and which addresses are called.
+//! Webhooks: delivery over HTTP across changes of leader, and SSRF protection.
 
 use std::{
     collections::{BTreeMap, VecDeque},
