@@ -171,24 +171,24 @@ impl OutboxBody {
 
 impl FailedEmailBody {
     fn show(shown: &ShownEmail) -> Self {
-        let stuck = &shown.failed;
+        let failed = &shown.failed;
         let subject = shown.event.as_ref();
         let subject = subject.and_then(|event| mail::subject(&event.kind));
-        let (trouble, smtp_code) = match stuck.trouble {
+        let (trouble, smtp_code) = match failed.trouble {
             Trouble::Postponed { code } => ("postponed", Some(code)),
             Trouble::Refused { code } => ("refused", Some(code)),
             Trouble::Malformed => ("malformed", None),
         };
         Self {
-            id: stuck.letter.to_string(),
+            id: failed.letter.to_string(),
             topic: subject.map(|(topic, _)| topic.name()),
             booking: subject.and_then(|(_, about)| match about {
                 Subject::Booking(booking) => Some(booking.to_string()),
                 Subject::Wait(_) => None,
             }),
-            attempts: stuck.attempts,
-            tried_at: show_utc(stuck.tried_at),
-            retry_at: stuck.retry_at.map(show_utc),
+            attempts: failed.attempts,
+            tried_at: show_utc(failed.tried_at),
+            retry_at: failed.retry_at.map(show_utc),
             trouble,
             smtp_code,
         }

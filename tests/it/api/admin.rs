@@ -4,24 +4,24 @@ use axum::http::StatusCode;
 use serde_json::{Value, json};
 
 use super::fixture::{
-    Answer, Call, OPERATOR, TOMORROW, World, at, booking, get, nevsky, other, patch, post, put,
+    Call, Fixture, OPERATOR, Response, TOMORROW, at, booking, get, nevsky, other, patch, post, put,
 };
 
 const USERS: &str = "/api/v1/admin/users";
 const BOOKINGS: &str = "/api/v1/admin/bookings";
 const HALLS: &str = "/api/v1/admin/spaces/nevsky/halls";
 
-async fn ask(world: &World, uri: &str) -> Answer {
-    let answer = world.send(get(uri).token(OPERATOR)).await;
-    assert_eq!(answer.status, StatusCode::OK, "{uri}: {answer:?}");
-    answer
+async fn ask(app: &Fixture, uri: &str) -> Response {
+    let response = app.send(get(uri).token(OPERATOR)).await;
+    assert_eq!(response.status, StatusCode::OK, "{uri}: {response:?}");
+    response
 }
 
 /// One member of each item, page by page, until there is no more.
-async fn all(world: &World, uri: &str, member: &str) -> Vec<String> {
+async fn all(app: &Fixture, uri: &str, member: &str) -> Vec<String> {
     let (mut found, mut cursor) = (Vec::new(), String::new());
     loop {
-        let body = ask(world, &format!("{uri}{cursor}")).await.body;
+        let body = ask(app, &format!("{uri}{cursor}")).await.body;
         for item in body["items"].as_array().expect("items") {
             found.push(item[member].as_str().unwrap_or("null").to_owned());
         }
@@ -34,19 +34,19 @@ async fn all(world: &World, uri: &str, member: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn accounts_are_listed_by_role_status_and_the_beginning_of_an_address() {
-    let world = World::new();
+    let app = Fixture::new();
     for name in ["anna", "boris", "annette", "vera"] {
-        world.register(&format!("{name}@example.com")).await;
+        app.register(&format!("{name}@example.com")).await;
     }
-    let root = world.admin("root@example.com").await;
+    let root = app.admin("root@example.com").await;
     let suspended = patch(&format!("{USERS}/vera@example.com")).token(&root);
-    let suspended = world
+    let suspended = app
         .send(suspended.json(&json!({"status": "disabled"})))
         .await;
     assert_eq!(suspended.body["status"], "disabled", "{suspended:?}");
 
     let list = |query: &str| format!("{USERS}?limit=1{query}");
-    let emails = all(&world, &list(""), "email").await;
+    let emails = all(&app, &list(""), "email").await;
     let example = |names: &[&str]| -> Vec<String> {
         names
             .iter()
@@ -67,7 +67,7 @@ async fn accounts_are_listed_by_role_status_and_the_beginning_of_an_address() {
         ("&email=v&status=active", &[]),
     ] {
         assert_eq!(
-            all(&world, &list(query), "email").await,
+            all(&app, &list(query), "email").await,
             example(names),
             "{query}"
         );
@@ -80,19 +80,17 @@ async fn accounts_are_listed_by_role_status_and_the_beginning_of_an_address() {
         ("?cursor=x", "invalid_cursor"),
         ("?limit=101", "invalid_query"),
     ] {
-        let bad = world
-            .send(get(&format!("{USERS}{query}")).token(&root))
-            .await;
+        let bad = app.send(get(&format!("{USERS}{query}")).token(&root)).await;
         bad.is_problem(400, code);
     }
 }
 
 #[tokio::test]
 async fn role_and_suspension_change_in_one_step_under_if_match() {
-    let world = World::new();
-    let root = world.admin("root@example.com").await;
-    let anna = world.member("anna@example.com").await;
-    let shown = world
+    let app = Fixture::new();
+    let root = app.admin("root@example.com").await;
+    let anna = app.member("anna@example.com").await;
+    let shown = app
         .send(get(&format!("{USERS}/anna@example.com")).token(&root))
         .await;
     let (id, tag) = (
@@ -102,7 +100,7 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
     let uri = format!("{USERS}/{id}");
     let change = |body: &Value| patch(&uri).token(&root).json(body);
     let both = json!({"role": "admin", "status": "disabled"});
-    let changed = world
+    let changed = app
         .send(change(&both).header("if-match", tag).key("k"))
         .await;
     assert_eq!(changed.status, StatusCode::OK, "{changed:?}");
@@ -110,26 +108,25 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
         (&changed.body["role"], &changed.body["status"]),
         (&json!("admin"), &json!("disabled"))
     );
-    world
-        .send(get("/api/v1/me").token(&anna))
+    app.send(get("/api/v1/me").token(&anna))
         .await
         .is_problem(401, "unauthenticated");
-    let retried = world
+    let retried = app
         .send(change(&both).header("if-match", tag).key("k"))
         .await;
     assert_eq!(
         (retried.index(), retried.body),
         (changed.index(), changed.body)
     );
-    let late = world
+    let late = app
         .send(change(&json!({"role": "member"})).header("if-match", tag))
         .await;
     late.is_problem(412, "version_mismatch");
-    let back = world
+    let back = app
         .send(change(&json!({"role": "member", "status": "active"})))
         .await;
     assert_eq!(back.status, StatusCode::OK, "{back:?}");
-    world.sign_in("anna@example.com").await;
+    app.sign_in("anna@example.com").await;
 
     for (body, pointer, code) in [
         (json!({}), "", "empty"),
@@ -137,7 +134,7 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
         (json!({"status": "erased"}), "/status", "unknown_value"),
         (json!({"email": "x@example.com"}), "/email", "unknown_field"),
     ] {
-        let bad = world.send(change(&body)).await;
+        let bad = app.send(change(&body)).await;
         bad.is_problem(422, "invalid_fields");
         let error = &bad.body["errors"][0];
         assert_eq!(
@@ -147,34 +144,31 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
         );
     }
     let nobody = patch(&format!("{USERS}/nobody@example.com")).token(&root);
-    let nobody = world.send(nobody.json(&json!({"role": "admin"}))).await;
+    let nobody = app.send(nobody.json(&json!({"role": "admin"}))).await;
     nobody.is_problem(404, "not_found");
 }
 
 #[tokio::test]
 async fn every_booking_is_listed_with_whose_it_is() {
-    let world = World::furnished().await;
-    let root = world.admin("root@example.com").await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let root = app.admin("root@example.com").await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
     let mut ids = Vec::new();
     for (token, desk, from, to) in [
         (&anna, 0, "12:00", "13:00"),
         (&boris, 1, "10:00", "12:00"),
         (&anna, 2, "15:00", "16:00"),
     ] {
-        let booked = world.book(token, &desks[desk], from, to).await;
+        let booked = app.book(token, &desks[desk], from, to).await;
         ids.push(booked.body["id"].as_str().expect("an id").to_owned());
     }
     // On behalf of somebody, and then away again.
-    let boris_id = ask(&world, &format!("{USERS}/boris@example.com"))
-        .await
-        .body["id"]
-        .clone();
+    let boris_id = ask(&app, &format!("{USERS}/boris@example.com")).await.body["id"].clone();
     let mut on_behalf = booking(&desks[3], "17:00", "18:00");
     on_behalf["user"] = boris_id.clone();
-    let made = world
+    let made = app
         .send(post("/api/v1/bookings").token(&root).json(&on_behalf))
         .await;
     assert_eq!(
@@ -183,10 +177,10 @@ async fn every_booking_is_listed_with_whose_it_is() {
     );
     ids.push(made.body["id"].as_str().expect("an id").to_owned());
     let moved = patch(&format!("/api/v1/bookings/{}", ids[3])).token(&root);
-    let moved = world.send(moved.json(&json!({"desk": desks[0]}))).await;
+    let moved = app.send(moved.json(&json!({"desk": desks[0]}))).await;
     assert_eq!(moved.body["desk_label"], "A-1", "{moved:?}");
     let cancel = post(&format!("/api/v1/bookings/{}/cancel", ids[0])).token(&root);
-    assert_eq!(world.send(cancel).await.body["status"], "cancelled");
+    assert_eq!(app.send(cancel).await.body["status"], "cancelled");
 
     let newest = |query: &str| format!("{BOOKINGS}?limit=2{query}");
     let picked = |numbers: &[usize]| -> Vec<String> {
@@ -214,12 +208,12 @@ async fn every_booking_is_listed_with_whose_it_is() {
         ),
     ] {
         assert_eq!(
-            all(&world, &newest(&query), "id").await,
+            all(&app, &newest(&query), "id").await,
             picked(numbers),
             "{query}"
         );
     }
-    let first = ask(&world, &newest("&order=start&space=nevsky")).await;
+    let first = ask(&app, &newest("&order=start&space=nevsky")).await;
     assert_eq!(first.body["items"][0]["user_email"], "boris@example.com");
     assert!(first.body["items"][0]["user_name"].is_null());
     for (query, status, code) in [
@@ -235,7 +229,7 @@ async fn every_booking_is_listed_with_whose_it_is() {
         ("?space=arbat", 404, "not_found"),
         ("?user=nobody@example.com", 404, "not_found"),
     ] {
-        let bad = world
+        let bad = app
             .send(get(&format!("{BOOKINGS}{query}")).token(&root))
             .await;
         bad.is_problem(status, code);
@@ -244,9 +238,9 @@ async fn every_booking_is_listed_with_whose_it_is() {
 
 #[tokio::test]
 async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let days: Vec<u32> = (3..6).chain(9..14).chain(16..21).collect();
     let mut rows = Vec::new();
     for day in &days {
@@ -260,37 +254,37 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
     let import = post("/api/v1/admin/bookings/import")
         .token(OPERATOR)
         .json(&import);
-    assert_eq!(world.send(import).await.body["accepted"], rows.len());
+    assert_eq!(app.send(import).await.body["accepted"], rows.len());
 
     let mut body = json!({"space": "nevsky", "starts_at": "2026-03-03T12:00:00+03:00",
         "ends_at": "2026-04-01T00:00:00+03:00", "desks": [desks[0]], "notice": "The roof leaks. Sorry!"});
     let uri = format!("{BOOKINGS}/cancel");
     let call = |body: &Value| post(&uri).token(OPERATOR).json(body);
-    let first = world.send(call(&body).key("k")).await;
+    let first = app.send(call(&body).key("k")).await;
     assert_eq!(
         (first.status, &first.body["cancelled"]),
         (StatusCode::OK, &json!(100)),
         "{first:?}"
     );
     assert_eq!(first.body["more"], true);
-    let retried = world.send(call(&body).key("k")).await;
+    let retried = app.send(call(&body).key("k")).await;
     assert_eq!(
         (retried.index(), &retried.body),
         (first.index(), &first.body)
     );
     body["starts_at"] = first.body["resume_at"].clone();
-    let second = world.send(call(&body)).await;
+    let second = app.send(call(&body)).await;
     // Three hours of the first morning stay.
     assert_eq!(
         second.body,
         json!({"cancelled": rows.len() - 3 - 100, "more": false, "resume_at": null})
     );
-    let mine = world
+    let mine = app
         .send(get("/api/v1/bookings?status=active").token(&anna))
         .await;
     assert_eq!(mine.body["items"].as_array().map(Vec::len), Some(3));
     assert!(mine.body["items"][0]["notice"].is_null());
-    let gone = world
+    let gone = app
         .send(get("/api/v1/bookings?status=cancelled").token(&anna))
         .await;
     assert_eq!(gone.body["items"][0]["notice"], "The roof leaks. Sorry!");
@@ -321,7 +315,7 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
     ] {
         let mut bad = body.clone();
         bad[member] = value;
-        let bad = world.send(call(&bad)).await;
+        let bad = app.send(call(&bad)).await;
         bad.is_problem(422, "invalid_fields");
         let error = &bad.body["errors"][0];
         assert_eq!(
@@ -332,13 +326,12 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
     }
     let mut elsewhere = body.clone();
     elsewhere["space"] = "arbat".into();
-    world
-        .send(call(&elsewhere))
+    app.send(call(&elsewhere))
         .await
         .is_problem(404, "not_found");
     body["starts_at"] = json!("2026-03-01T00:00:00Z");
     body["ends_at"] = json!("2026-03-02T00:00:00Z");
-    world.send(call(&body)).await.is_problem(422, "in_the_past");
+    app.send(call(&body)).await.is_problem(422, "in_the_past");
 }
 
 /// A hall as it is sent back: without what only the cluster says of it.
@@ -354,8 +347,8 @@ fn as_drawing(mut hall: Value) -> Value {
 
 #[tokio::test]
 async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
-    let world = World::furnished().await;
-    let root = world.admin("root@example.com").await;
+    let app = Fixture::with_space().await;
+    let root = app.admin("root@example.com").await;
     let desk =
         |label: &str, x: u16, zone: &str| json!({"label": label, "x": x, "y": 20, "zone": zone});
     let floor = json!({
@@ -363,26 +356,25 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
         "zones": [{"name": "Calm", "kind": "quiet", "rules": {"buffer_minutes": 15}}],
         "desks": [desk("L-1", 20, "Calm"), desk("L-2", 60, "Calm")]
     });
-    let made = world
+    let made = app
         .send(post(HALLS).token(&root).json(&floor).key("k"))
         .await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     let uri = made.header("location").to_owned();
-    let again = world
+    let again = app
         .send(post(HALLS).token(&root).json(&floor).key("k"))
         .await;
     assert_eq!((again.status, &again.body), (made.status, &made.body));
-    world
-        .send(post(HALLS).token(&root).json(&floor))
+    app.send(post(HALLS).token(&root).json(&floor))
         .await
         .is_problem(409, "name_taken");
 
-    let shown = world.send(get(&uri).token(&root)).await;
+    let shown = app.send(get(&uri).token(&root)).await;
     assert_eq!(
         (&shown.body, shown.header("etag")),
         (&made.body, made.header("etag"))
     );
-    let by_name = world.send(get(&format!("{HALLS}/Loft")).token(&root)).await;
+    let by_name = app.send(get(&format!("{HALLS}/Loft")).token(&root)).await;
     assert_eq!(by_name.body, made.body);
 
     // What was shown is what can be put, but for the versions; here with two names exchanged and one desk more.
@@ -400,7 +392,7 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     let tag = shown.header("etag");
     let redraw =
         |body: &Value, tag: &str| put(&uri).token(&root).json(body).header("if-match", tag);
-    let drawn = world.send(redraw(&next, tag)).await;
+    let drawn = app.send(redraw(&next, tag)).await;
     assert_eq!(drawn.status, StatusCode::OK, "{drawn:?}");
     let labels: Vec<&str> = drawn.body["desks"]
         .as_array()
@@ -411,8 +403,7 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     assert_eq!(labels, ["L-2", "L-1", "L-3"]);
     assert_eq!(drawn.body["desks"][0]["id"], made.body["desks"][0]["id"]);
     assert_eq!(drawn.body["desks"][2]["zone"], drawn.body["zones"][1]["id"]);
-    world
-        .send(redraw(&next, tag))
+    app.send(redraw(&next, tag))
         .await
         .is_problem(412, "version_mismatch");
 
@@ -421,10 +412,9 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     let mut ruled = drawn.body.clone();
     ruled["zones"][0]["rules"] = json!({"longest_slots": 2});
     let ruled = as_drawing(ruled);
-    let stricter = world.send(redraw(&ruled, &tag)).await;
+    let stricter = app.send(redraw(&ruled, &tag)).await;
     assert_eq!(stricter.status, StatusCode::OK, "{stricter:?}");
-    world
-        .send(redraw(&next, &tag))
+    app.send(redraw(&next, &tag))
         .await
         .is_problem(412, "version_mismatch");
     let tag = stricter.header("etag").to_owned();
@@ -435,7 +425,7 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
         "/api/v1/admin/desks/{}",
         drawn.body["desks"][0]["id"].as_str().expect("an id")
     );
-    let off = world
+    let off = app
         .send(patch(&one).token(&root).json(&json!({"active": false})))
         .await;
     assert_eq!(
@@ -443,9 +433,8 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
         (StatusCode::OK, &json!(false)),
         "{off:?}"
     );
-    assert_eq!(world.send(get(&one).token(&root)).await.body, off.body);
-    world
-        .send(redraw(&next, &tag))
+    assert_eq!(app.send(get(&one).token(&root)).await.body, off.body);
+    app.send(redraw(&next, &tag))
         .await
         .is_problem(412, "version_mismatch");
 
@@ -477,7 +466,7 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
         for (member, value) in change.as_object().expect("an object") {
             bad[member] = value.clone();
         }
-        let bad = world.send(put(&uri).token(&root).json(&bad)).await;
+        let bad = app.send(put(&uri).token(&root).json(&bad)).await;
         bad.is_problem(422, "invalid_fields");
         let error = &bad.body["errors"][0];
         assert_eq!(
@@ -488,28 +477,27 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     }
     let mut without = floor.clone();
     (without["zones"], without["desks"]) = (json!([]), json!([]));
-    world
-        .send(put(&uri).token(&root).json(&without))
+    app.send(put(&uri).token(&root).json(&without))
         .await
         .is_problem(409, "zone_in_use");
     let nowhere = put(&format!("{HALLS}/Cellar")).token(&root).json(&floor);
-    world.send(nowhere).await.is_problem(404, "not_found");
-    let counted = ask(&world, "/api/v1/admin/spaces").await;
+    app.send(nowhere).await.is_problem(404, "not_found");
+    let counted = ask(&app, "/api/v1/admin/spaces").await;
     let space = &counted.body["items"][0];
     assert_eq!((&space["halls"], &space["desks"]), (&json!(3), &json!(8)));
 }
 
 #[tokio::test]
 async fn a_space_gets_no_rules_under_which_nobody_could_book_in_a_zone() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut document = nevsky();
     document["halls"][0]["zones"][0]["rules"] = json!({"longest_slots": 2});
     let made = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-    let made = world.send(made.json(&document)).await;
+    let made = app.send(made.json(&document)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     let change = |slots: u16| {
         let call = patch("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-        world.send(call.json(&json!({"rules": {"shortest_slots": slots}})))
+        app.send(call.json(&json!({"rules": {"shortest_slots": slots}})))
     };
     let refused = change(3).await;
     refused.is_problem(422, "invalid_fields");
@@ -524,7 +512,7 @@ async fn a_space_gets_no_rules_under_which_nobody_could_book_in_a_zone() {
         let zone = json!({"name": "Short", "kind": "quiet", "rules": {"longest_slots": slots}});
         let plan = &document["halls"][0]["plan"];
         let hall = json!({"name": "Annex", "plan": plan, "zones": [zone], "desks": []});
-        world.send(
+        app.send(
             post("/api/v1/admin/spaces/nevsky/halls")
                 .token(OPERATOR)
                 .json(&hall),
@@ -541,12 +529,12 @@ async fn a_space_gets_no_rules_under_which_nobody_could_book_in_a_zone() {
 
 #[tokio::test]
 async fn parts_of_a_space_change_and_the_rest_stays() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let uri = "/api/v1/admin/spaces/nevsky";
     let change = |body: &Value| patch(uri).token(OPERATOR).json(body);
-    let before = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    let before = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let closures = json!([{"date": "2026-05-09", "reason": null}]);
-    let changed = world
+    let changed = app
         .send(change(&json!({"closures": closures, "name": "Nevsky 1"})))
         .await;
     assert_eq!(changed.status, StatusCode::OK, "{changed:?}");
@@ -566,11 +554,11 @@ async fn parts_of_a_space_change_and_the_rest_stays() {
         assert_eq!(changed.body[member], before[member], "{member}");
     }
     let tag = changed.header("etag");
-    let closed = world
+    let closed = app
         .send(change(&json!({"open": false})).header("if-match", tag))
         .await;
     assert_eq!(closed.body["open"], false, "{closed:?}");
-    let late = world
+    let late = app
         .send(change(&json!({"open": true})).header("if-match", tag))
         .await;
     late.is_problem(412, "version_mismatch");
@@ -578,7 +566,7 @@ async fn parts_of_a_space_change_and_the_rest_stays() {
     let document = json!({
         "slug": "nevsky", "name": "Nevsky 2", "time_zone": "Europe/Moscow", "opening_hours": before["opening_hours"],
     });
-    let put = world.send(put(uri).token(OPERATOR).json(&document)).await;
+    let put = app.send(put(uri).token(OPERATOR).json(&document)).await;
     assert_eq!(put.status, StatusCode::OK, "{put:?}");
     assert_eq!(
         (&put.body["name"], &put.body["open"], &put.body["closures"]),
@@ -588,9 +576,9 @@ async fn parts_of_a_space_change_and_the_rest_stays() {
         assert_eq!(put.body[member], before[member], "{member}");
     }
     let rules = json!({"days_ahead": 7, "longest_slots": 4});
-    let ruled = world.send(change(&json!({"rules": rules})).key("k")).await;
+    let ruled = app.send(change(&json!({"rules": rules})).key("k")).await;
     assert_eq!(ruled.body["rules"]["longest_slots"], 4);
-    let retried = world.send(change(&json!({"rules": rules})).key("k")).await;
+    let retried = app.send(change(&json!({"rules": rules})).key("k")).await;
     assert_eq!(retried.body, ruled.body);
     for (body, pointer, code) in [
         (json!({}), "", "empty"),
@@ -612,7 +600,7 @@ async fn parts_of_a_space_change_and_the_rest_stays() {
         ),
         (json!({"halls": []}), "/halls", "unknown_field"),
     ] {
-        let bad = world.send(change(&body)).await;
+        let bad = app.send(change(&body)).await;
         bad.is_problem(422, "invalid_fields");
         let error = &bad.body["errors"][0];
         assert_eq!(
@@ -624,7 +612,7 @@ async fn parts_of_a_space_change_and_the_rest_stays() {
 }
 
 /// A space with everything that a document can say.
-async fn elaborate(world: &World) -> Value {
+async fn elaborate(app: &Fixture) -> Value {
     let mut document = crate::api::fixture::nevsky();
     document["rules"] =
         json!({"days_ahead": 30, "longest_slots": 4, "hours_per_week": 20, "buffer_minutes": 10});
@@ -637,22 +625,22 @@ async fn elaborate(world: &World) -> Value {
     let put = put("/api/v1/admin/spaces/nevsky")
         .token(OPERATOR)
         .json(&document);
-    let answer = world.send(put).await;
-    assert_eq!(answer.status, StatusCode::CREATED, "{answer:?}");
-    answer.body
+    let response = app.send(put).await;
+    assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
+    response.body
 }
 
 #[tokio::test]
 async fn an_exported_space_is_imported_as_a_copy() {
-    let world = World::new();
-    elaborate(&world).await;
+    let app = Fixture::new();
+    elaborate(&app).await;
     let export = |slug: &str, format: &str| {
         get(&format!(
             "/api/v1/admin/spaces/{slug}/export?format={format}"
         ))
         .token(OPERATOR)
     };
-    let json = world.send(export("nevsky", "json")).await;
+    let json = app.send(export("nevsky", "json")).await;
     assert_eq!(json.status, StatusCode::OK, "{json:?}");
     assert_eq!(json.header("content-type"), "application/json");
     assert_eq!(
@@ -663,7 +651,7 @@ async fn an_exported_space_is_imported_as_a_copy() {
         json.body["halls"][0]["zones"][0]["rules"]["longest_slots"],
         Value::Null
     );
-    let toml = world.send(export("nevsky", "toml")).await;
+    let toml = app.send(export("nevsky", "toml")).await;
     assert_eq!(toml.header("content-type"), "application/toml");
     assert!(
         toml.text.contains("longest_slots = \"unlimited\""),
@@ -679,7 +667,7 @@ async fn an_exported_space_is_imported_as_a_copy() {
     // As JSON under a second slug, as TOML under a third: all three are exported alike.
     let mut twin = json.body.clone();
     twin["slug"] = "twin".into();
-    let twin = world
+    let twin = app
         .send(post("/api/v1/admin/spaces").token(OPERATOR).json(&twin))
         .await;
     assert_eq!(twin.status, StatusCode::CREATED, "{twin:?}");
@@ -688,23 +676,23 @@ async fn an_exported_space_is_imported_as_a_copy() {
         let call = call
             .token(OPERATOR)
             .header("content-type", "application/toml");
-        world.send(call.bare_body(text.as_bytes()))
+        app.send(call.bare_body(text.as_bytes()))
     };
     let made = send(post("/api/v1/admin/spaces"), &third).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     for slug in ["twin", "third"] {
-        let mut again = world.send(export(slug, "json")).await.body;
+        let mut again = app.send(export(slug, "json")).await.body;
         again["slug"] = "nevsky".into();
         assert_eq!(again, json.body, "{slug}");
-        let again = world.send(export(slug, "toml")).await.text;
+        let again = app.send(export(slug, "toml")).await.text;
         let slug = format!("slug = \"{slug}\"");
         assert_eq!(again.replace(&slug, "slug = \"nevsky\""), toml.text);
     }
     // Putting what is there changes nothing.
-    let state = world.state();
+    let state = app.state();
     let same = send(put("/api/v1/admin/spaces/third"), &third).await;
     assert_eq!(same.status, StatusCode::OK, "{same:?}");
-    assert_eq!(world.state(), state);
+    assert_eq!(app.state(), state);
 
     send(post("/api/v1/admin/spaces"), "slug = ")
         .await
@@ -716,12 +704,10 @@ async fn an_exported_space_is_imported_as_a_copy() {
     .await;
     wrong.is_problem(422, "invalid_fields");
     assert_eq!(wrong.body["errors"][0]["pointer"], "/slot_minutes");
-    world
-        .send(export("nevsky", "yaml"))
+    app.send(export("nevsky", "yaml"))
         .await
         .is_problem(400, "invalid_query");
-    world
-        .send(export("arbat", "json"))
+    app.send(export("arbat", "json"))
         .await
         .is_problem(404, "not_found");
 }
@@ -729,10 +715,10 @@ async fn an_exported_space_is_imported_as_a_copy() {
 /// Every call below `/admin` that there is, row by row: nobody gets in without a token, nor with a member's.
 #[tokio::test]
 async fn only_administrators_and_operators_get_in() {
-    let world = World::furnished().await;
-    let member = world.member("anna@example.com").await;
-    let root = world.admin("root@example.com").await;
-    let document = world.send(get("/api/v1/openapi.json")).await.body;
+    let app = Fixture::with_space().await;
+    let member = app.member("anna@example.com").await;
+    let root = app.admin("root@example.com").await;
+    let document = app.send(get("/api/v1/openapi.json")).await.body;
     let paths = document["paths"].as_object().expect("paths");
     let mut rows = 0;
     for (path, operations) in paths.iter().filter(|(path, _)| path.contains("/admin/")) {
@@ -746,11 +732,11 @@ async fn only_administrators_and_operators_get_in() {
                 .replace("{hall}", "Main");
             let uri = uri.replace("{id}", "dsk_0000000000000");
             let call = || other(&method, &uri).body(b"{}");
-            let stranger = world.send(call()).await;
+            let stranger = app.send(call()).await;
             stranger.is_problem(401, "unauthenticated");
-            let refused = world.send(call().token(&member)).await;
+            let refused = app.send(call().token(&member)).await;
             refused.is_problem(403, "forbidden");
-            let let_in = world.send(call().token(&root)).await;
+            let let_in = app.send(call().token(&root)).await;
             assert!(
                 !matches!(let_in.status.as_u16(), 401 | 403 | 500),
                 "{method} {uri}: {let_in:?}"
@@ -763,10 +749,10 @@ async fn only_administrators_and_operators_get_in() {
 
 #[tokio::test]
 async fn bulk_cancel_resumes_from_resume_at() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     // Where more bookings are left than one entry cancels, `resume_at` is the present moment, which has a fraction.
     let all = json!({"space": "nevsky", "starts_at": format!("{TOMORROW}T08:00:00.123+03:00"), "ends_at": at("22:00")});
     let cancel = post("/api/v1/admin/bookings/cancel").token(OPERATOR);
-    let cancelled = world.send(cancel.json(&all)).await;
+    let cancelled = app.send(cancel.json(&all)).await;
     assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
 }

@@ -11,13 +11,13 @@ use tokio::{
     time::timeout,
 };
 
-use super::fixture::{PASSWORD, World};
+use super::fixture::{Fixture, PASSWORD};
 
 /// Longer than anything here may take.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 struct Server {
-    world: World,
+    app: Fixture,
     address: SocketAddr,
     stop: oneshot::Sender<()>,
     task: JoinHandle<()>,
@@ -25,18 +25,18 @@ struct Server {
 
 impl Server {
     async fn start(limits: Limits) -> Self {
-        let world = World::with(limits);
-        world.furnish().await;
+        let app = Fixture::with(limits);
+        app.create_space().await;
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
         let address = listener.local_addr().expect("it is bound");
         let (stop, stopped) = oneshot::channel::<()>();
-        let (router, service) = (world.router.clone(), Arc::clone(&world.service));
+        let (router, service) = (app.router.clone(), Arc::clone(&app.service));
         let stopped = async move { drop(stopped.await) };
         let task = tokio::spawn(mesto_api::serve(
             listener, router, service, stopped, TIMEOUT,
         ));
         Self {
-            world,
+            app,
             address,
             stop,
             task,
@@ -92,36 +92,36 @@ async fn a_header_that_trickles_or_swells_ends_its_connection() {
     })
     .await;
     let slow = server.send("GET /livez HTTP/1.1\r\nhost: a\r\n").await;
-    let answer = rest(slow).await;
+    let response = rest(slow).await;
     assert!(
-        answer.is_empty() || answer.starts_with("HTTP/1.1 408"),
-        "{answer}"
+        response.is_empty() || response.starts_with("HTTP/1.1 408"),
+        "{response}"
     );
     let many: String = (0..100)
         .map(|number| format!("x-{number}: 1\r\n"))
         .collect();
-    let answer = rest(
+    let response = rest(
         server
             .send(&format!("GET /livez HTTP/1.1\r\nhost: a\r\n{many}\r\n"))
             .await,
     )
     .await;
-    assert!(answer.starts_with("HTTP/1.1 431"), "{answer}");
+    assert!(response.starts_with("HTTP/1.1 431"), "{response}");
     let long = |bytes: usize| {
         format!(
             "GET /livez HTTP/1.1\r\nhost: a\r\nx: {}\r\n\r\n",
             "y".repeat(bytes)
         )
     };
-    let answer = rest(server.send(&long(33_000)).await).await;
-    assert!(answer.starts_with("HTTP/1.1 431"), "{answer}");
+    let response = rest(server.send(&long(33_000)).await).await;
+    assert!(response.starts_with("HTTP/1.1 431"), "{response}");
     let mut stream = server.connect().await;
     let _ = stream.write_all(long(4_000_000).as_bytes()).await;
-    let answer = rest(stream).await;
+    let response = rest(stream).await;
     // What was not read any more may reset the connection before the answer is through.
     assert!(
-        answer.is_empty() || answer.starts_with("HTTP/1.1 431"),
-        "{answer}"
+        response.is_empty() || response.starts_with("HTTP/1.1 431"),
+        "{response}"
     );
     let good = server
         .send("GET /livez HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n")
@@ -138,10 +138,10 @@ async fn a_body_that_trickles_is_told_that_nothing_happened() {
     .await;
     let head = "POST /api/v1/users HTTP/1.1\r\nhost: a\r\ncontent-type: application/json\r\ncontent-length: 100\r\n\r\n{";
     let mut stream = server.send(head).await;
-    let answer = until(&mut stream, "not_applied").await;
+    let response = until(&mut stream, "not_applied").await;
     assert!(
-        answer.starts_with("HTTP/1.1 408") && answer.contains("request_timeout"),
-        "{answer}"
+        response.starts_with("HTTP/1.1 408") && response.contains("request_timeout"),
+        "{response}"
     );
 }
 
@@ -159,7 +159,7 @@ async fn stopping_ends_streams_and_refuses_new_connections() {
         .expect("it does not panic");
     assert!(!rest(events).await.contains("event: change"));
     assert!(TcpStream::connect(server.address).await.is_err());
-    drop(server.world);
+    drop(server.app);
 }
 
 #[tokio::test]
@@ -169,14 +169,14 @@ async fn live_changes_come_over_the_wire() {
         ..Limits::default()
     })
     .await;
-    let token = server.world.member("anna@example.com").await;
-    let desks = server.world.desks().await;
+    let token = server.app.member("anna@example.com").await;
+    let desks = server.app.desks().await;
     let mut events = server
         .send("GET /api/v1/spaces/nevsky/events HTTP/1.1\r\nhost: a\r\n\r\n")
         .await;
     until(&mut events, "event: ready").await;
     until(&mut events, ": still here").await;
-    let booked = server.world.book(&token, &desks[0], "10:00", "11:00").await;
+    let booked = server.app.book(&token, &desks[0], "10:00", "11:00").await;
     let seen = until(&mut events, "\"booked\"").await;
     assert!(
         seen.contains("event: change") && seen.contains(&format!("id: {}", booked.index())),
@@ -195,9 +195,9 @@ async fn an_oversized_body_is_drained_and_then_refused() {
         body.len()
     );
     // As many clients do, it reads nothing before all is sent.
-    let answer = rest(server.send(&(head + &body)).await).await;
-    assert!(answer.starts_with("HTTP/1.1 413"), "{answer}");
-    assert!(answer.contains("payload_too_large"), "{answer}");
+    let response = rest(server.send(&(head + &body)).await).await;
+    assert!(response.starts_with("HTTP/1.1 413"), "{response}");
+    assert!(response.contains("payload_too_large"), "{response}");
 }
 
 /// A request of which half has come has a turn and does nothing with it.
@@ -267,7 +267,7 @@ async fn password_guessing_does_not_lock_the_owner_out() {
         ..Limits::default()
     })
     .await;
-    server.world.register("anna@example.com").await;
+    server.app.register("anna@example.com").await;
     let sign_in = |password: &str| {
         let body = format!(r#"{{"email":"anna@example.com","password":"{password}"}}"#);
         format!(
@@ -276,20 +276,20 @@ async fn password_guessing_does_not_lock_the_owner_out() {
         )
     };
     for wanted in ["401", "401", "429"] {
-        let answer = rest(send_from(2, &server, &sign_in("a wrong guess")).await).await;
+        let response = rest(send_from(2, &server, &sign_in("a wrong guess")).await).await;
         assert!(
-            answer.starts_with(&format!("HTTP/1.1 {wanted}")),
-            "{answer}"
+            response.starts_with(&format!("HTTP/1.1 {wanted}")),
+            "{response}"
         );
     }
-    let answer = rest(send_from(3, &server, &sign_in(PASSWORD)).await).await;
-    assert!(answer.starts_with("HTTP/1.1 201"), "{answer}");
+    let response = rest(send_from(3, &server, &sign_in(PASSWORD)).await).await;
+    assert!(response.starts_with("HTTP/1.1 201"), "{response}");
     // A crowd that guesses together is stopped all the same.
     for host in 4..=12 {
         for _ in 0..2 {
             rest(send_from(host, &server, &sign_in("a wrong guess")).await).await;
         }
     }
-    let answer = rest(send_from(13, &server, &sign_in(PASSWORD)).await).await;
-    assert!(answer.starts_with("HTTP/1.1 429"), "{answer}");
+    let response = rest(send_from(13, &server, &sign_in(PASSWORD)).await).await;
+    assert!(response.starts_with("HTTP/1.1 429"), "{response}");
 }

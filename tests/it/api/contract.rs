@@ -4,18 +4,18 @@ use axum::http::StatusCode;
 use serde_json::{Value, json};
 
 use super::fixture::{
-    OPERATOR, START_MS, TOMORROW, World, at, delete, get, nevsky, patch, post, put,
+    Fixture, OPERATOR, START_MS, TOMORROW, at, delete, get, nevsky, patch, post, put,
 };
 
 #[tokio::test]
 async fn a_space_is_shown_whole_by_id_and_slug() {
-    let world = World::furnished().await;
-    let list = world.send(get("/api/v1/spaces")).await;
+    let app = Fixture::with_space().await;
+    let list = app.send(get("/api/v1/spaces")).await;
     assert_eq!(list.body["items"].as_array().map(Vec::len), Some(1));
     assert_eq!(list.body["next_cursor"], Value::Null);
     let id = list.body["items"][0]["id"].as_str().expect("an id");
-    let by_slug = world.send(get("/api/v1/spaces/nevsky")).await;
-    let by_id = world.send(get(&format!("/api/v1/spaces/{id}"))).await;
+    let by_slug = app.send(get("/api/v1/spaces/nevsky")).await;
+    let by_id = app.send(get(&format!("/api/v1/spaces/{id}"))).await;
     assert_eq!(by_slug.body, by_id.body);
     let space = by_id.body;
     assert_eq!(space["opening_hours"]["sat"], json!([["10:00", "20:00"]]));
@@ -38,20 +38,19 @@ async fn a_space_is_shown_whole_by_id_and_slug() {
     );
     assert_eq!(desk["zone"], hall["zones"][0]["id"]);
     assert_eq!(desk["features"], json!(["monitor", "standing"]));
-    world
-        .send(get("/api/v1/spaces/nowhere"))
+    app.send(get("/api/v1/spaces/nowhere"))
         .await
         .is_problem(404, "not_found");
 }
 
 #[tokio::test]
 async fn putting_a_space_again_changes_nothing_and_a_change_changes_only_itself() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let (before, index) = (
-        world.send(get("/api/v1/spaces/nevsky")).await.body,
-        world.replica.digest(),
+        app.send(get("/api/v1/spaces/nevsky")).await.body,
+        app.replica.digest(),
     );
-    let again = world
+    let again = app
         .send(
             put("/api/v1/admin/spaces/nevsky")
                 .token(OPERATOR)
@@ -59,12 +58,12 @@ async fn putting_a_space_again_changes_nothing_and_a_change_changes_only_itself(
         )
         .await;
     assert_eq!((again.status, &again.body), (StatusCode::OK, &before));
-    assert_eq!(world.replica.digest(), index, "not even an entry");
+    assert_eq!(app.replica.digest(), index, "not even an entry");
 
     let mut document = nevsky();
     document["halls"][0]["desks"][0]["active"] = false.into();
     document["halls"][1]["desks"] = json!([{"label": "B-2", "x": 20, "y": 20}]);
-    let changed = world
+    let changed = app
         .send(
             put("/api/v1/admin/spaces/nevsky")
                 .token(OPERATOR)
@@ -87,12 +86,12 @@ async fn putting_a_space_again_changes_nothing_and_a_change_changes_only_itself(
         "what is left out stays"
     );
 
-    let create = world
+    let create = app
         .send(post("/api/v1/admin/spaces").token(OPERATOR).json(&nevsky()))
         .await;
     create.is_problem(409, "slug_taken");
-    let member = world.member("anna@example.com").await;
-    let forbidden = world
+    let member = app.member("anna@example.com").await;
+    let forbidden = app
         .send(
             put("/api/v1/admin/spaces/nevsky")
                 .token(&member)
@@ -104,16 +103,16 @@ async fn putting_a_space_again_changes_nothing_and_a_change_changes_only_itself(
 
 #[tokio::test]
 async fn availability_holds_free_desks_and_slots_that_have_not_started() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     assert_eq!(
-        world.book(&token, &desks[0], "09:00", "11:00").await.status,
+        app.book(&token, &desks[0], "09:00", "11:00").await.status,
         StatusCode::CREATED
     );
     let day = |extra: &str| format!("/api/v1/spaces/nevsky/availability?date={TOMORROW}{extra}");
 
-    let all = world.send(get(&day(""))).await.body;
+    let all = app.send(get(&day(""))).await.body;
     assert_eq!(all["slots"].as_array().map(Vec::len), Some(14));
     assert_eq!(
         all["slots"][0],
@@ -131,7 +130,7 @@ async fn availability_holds_free_desks_and_slots_that_have_not_started() {
     );
 
     let only = async |extra: &str| -> Vec<String> {
-        let body = world.send(get(&day(extra))).await.body;
+        let body = app.send(get(&day(extra))).await.body;
         let desks = body["desks"].as_array().expect("desks").iter();
         desks
             .map(|desk| desk["label"].as_str().expect("a label").to_owned())
@@ -151,18 +150,18 @@ async fn availability_holds_free_desks_and_slots_that_have_not_started() {
     assert_eq!(only("&feature=monitor&feature=standing").await, ["A-2"]);
     assert_eq!(only("&hall=Attic&zone=quiet").await, [""; 0]);
     for nowhere in ["&hall=Cellar", "&zone=Cellar"] {
-        let missing = world.send(get(&day(nowhere))).await;
+        let missing = app.send(get(&day(nowhere))).await;
         missing.is_problem(404, "not_found");
     }
 
     // It is 09:30 on Monday: the slots of 08:00 and 09:00 have started.
-    let today = world
+    let today = app
         .send(get("/api/v1/spaces/nevsky/availability?date=2026-03-02"))
         .await
         .body;
     assert_eq!(today["slots"][0]["local"], "10:00");
     for closed in ["2026-03-06", "2026-03-08"] {
-        let body = world
+        let body = app
             .send(get(&format!(
                 "/api/v1/spaces/nevsky/availability?date={closed}"
             )))
@@ -178,18 +177,18 @@ async fn availability_holds_free_desks_and_slots_that_have_not_started() {
 
 #[tokio::test]
 async fn each_rule_of_booking_has_its_problem() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let (anna, boris) = (
-        world.member("anna@example.com").await,
-        world.member("boris@example.com").await,
+        app.member("anna@example.com").await,
+        app.member("boris@example.com").await,
     );
-    let desks = world.desks().await;
+    let desks = app.desks().await;
     assert_eq!(
-        world.book(&anna, &desks[0], "10:00", "12:00").await.status,
+        app.book(&anna, &desks[0], "10:00", "12:00").await.status,
         StatusCode::CREATED
     );
 
-    let taken = world.book(&boris, &desks[0], "11:00", "13:00").await;
+    let taken = app.book(&boris, &desks[0], "11:00", "13:00").await;
     taken.is_problem(409, "slot_taken");
     assert_eq!(taken.body["outcome"], "not_applied");
     assert_eq!(
@@ -197,7 +196,7 @@ async fn each_rule_of_booking_has_its_problem() {
         json!({"desk": desks[1], "label": "A-2"}),
         "the nearest first"
     );
-    let busy = world.book(&anna, &desks[1], "11:00", "13:00").await;
+    let busy = app.book(&anna, &desks[1], "11:00", "13:00").await;
     busy.is_problem(409, "user_already_booked");
     assert!(
         busy.body["booking"]
@@ -205,12 +204,10 @@ async fn each_rule_of_booking_has_its_problem() {
             .is_some_and(|id| id.starts_with("bkg_"))
     );
 
-    world
-        .book(&boris, &desks[1], "10:30", "11:30")
+    app.book(&boris, &desks[1], "10:30", "11:30")
         .await
         .is_problem(422, "off_grid");
-    world
-        .book(&boris, &desks[1], "21:00", "23:00")
+    app.book(&boris, &desks[1], "21:00", "23:00")
         .await
         .is_problem(422, "outside_opening_hours");
     let single = |starts_at: &str| {
@@ -218,45 +215,41 @@ async fn each_rule_of_booking_has_its_problem() {
             .token(&boris)
             .json(&json!({"desk": desks[1], "starts_at": starts_at}))
     };
-    world
-        .send(single("2026-03-06T10:00:00+03:00"))
+    app.send(single("2026-03-06T10:00:00+03:00"))
         .await
         .is_problem(422, "closed");
-    world
-        .send(single("2026-03-02T09:00:00+03:00"))
+    app.send(single("2026-03-02T09:00:00+03:00"))
         .await
         .is_problem(422, "in_the_past");
-    world
-        .send(single("2026-05-04T10:00:00+03:00"))
+    app.send(single("2026-05-04T10:00:00+03:00"))
         .await
         .is_problem(422, "too_far_ahead");
-    let other_offset = world.send(single("2026-03-03T07:00:00Z")).await;
+    let other_offset = app.send(single("2026-03-03T07:00:00Z")).await;
     assert_eq!(
         (other_offset.status, &other_offset.body["starts_at"]),
         (StatusCode::CREATED, &json!(at("10:00")))
     );
 
-    let nowhere = world
+    let nowhere = app
         .book(&boris, "dsk_0000000zzzzzz", "10:00", "11:00")
         .await;
     nowhere.is_problem(404, "not_found");
-    let for_another = json!({"desk": desks[2], "starts_at": at("10:00"), "user": world.sign_in("anna@example.com").await["user"]["id"]});
-    world
-        .send(post("/api/v1/bookings").token(&boris).json(&for_another))
+    let for_another = json!({"desk": desks[2], "starts_at": at("10:00"), "user": app.sign_in("anna@example.com").await["user"]["id"]});
+    app.send(post("/api/v1/bookings").token(&boris).json(&for_another))
         .await
         .is_problem(403, "forbidden");
 }
 
 #[tokio::test]
 async fn ones_own_booking_is_told_from_that_of_another() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let (anna, boris) = (
-        world.member("anna@example.com").await,
-        world.member("boris@example.com").await,
+        app.member("anna@example.com").await,
+        app.member("boris@example.com").await,
     );
-    let desks = world.desks().await;
-    let first = world.book(&anna, &desks[0], "10:00", "12:00").await;
-    let again = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let desks = app.desks().await;
+    let first = app.book(&anna, &desks[0], "10:00", "12:00").await;
+    let again = app.book(&anna, &desks[0], "10:00", "12:00").await;
     again.is_problem(409, "slot_taken");
     assert_eq!(again.body["booking"], first.body["id"]);
     assert_eq!(
@@ -266,23 +259,23 @@ async fn ones_own_booking_is_told_from_that_of_another() {
     assert_eq!(again.body["alternatives"], json!([]), "one desk at a time");
 
     // Of what can be had instead, nothing is named that this user could not book.
-    world.book(&boris, &desks[1], "11:00", "12:00").await;
-    let elsewhere = world.book(&boris, &desks[0], "10:00", "12:00").await;
+    app.book(&boris, &desks[1], "11:00", "12:00").await;
+    let elsewhere = app.book(&boris, &desks[0], "10:00", "12:00").await;
     elsewhere.is_problem(409, "slot_taken");
     assert_eq!(elsewhere.body["booking"], Value::Null);
     assert_eq!(elsewhere.body["alternatives"], json!([]));
-    let later = world.book(&anna, &desks[2], "14:00", "15:00").await;
+    let later = app.book(&anna, &desks[2], "14:00", "15:00").await;
     let uri = format!(
         "/api/v1/bookings/{}",
         later.body["id"].as_str().expect("an id")
     );
     let change = json!({"desk": desks[1], "starts_at": at("11:00"), "ends_at": at("12:00")});
-    let moved = world.send(patch(&uri).token(&anna).json(&change)).await;
+    let moved = app.send(patch(&uri).token(&anna).json(&change)).await;
     moved.is_problem(409, "slot_taken");
     assert_eq!(moved.body["alternatives"], json!([]), "she has one then");
     let change = json!({"desk": desks[1], "starts_at": at("09:00"), "ends_at": at("10:00")});
-    world.book(&boris, &desks[1], "09:00", "10:00").await;
-    let moved = world.send(patch(&uri).token(&anna).json(&change)).await;
+    app.book(&boris, &desks[1], "09:00", "10:00").await;
+    let moved = app.send(patch(&uri).token(&anna).json(&change)).await;
     moved.is_problem(409, "slot_taken");
     assert_eq!(
         moved.body["alternatives"].as_array().map(Vec::len),
@@ -293,51 +286,51 @@ async fn ones_own_booking_is_told_from_that_of_another() {
 
 #[tokio::test]
 async fn the_front_desk_books_for_an_address_and_members_learn_nothing_of_it() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let (anna, boris) = (
-        world.member("anna@example.com").await,
-        world.member("boris@example.com").await,
+        app.member("anna@example.com").await,
+        app.member("boris@example.com").await,
     );
-    let staff = world.front_desk("clerk@example.com", "nevsky").await;
-    let desks = world.desks().await;
+    let staff = app.front_desk("clerk@example.com", "nevsky").await;
+    let desks = app.desks().await;
     let book = |token: &str, user: &str, from: &str| {
         let body = json!({"desk": desks[0], "starts_at": at(from), "user": user});
         post("/api/v1/bookings").token(token).json(&body)
     };
     let call = book(&staff, "Anna@Example.com", "10:00").key("for-anna");
-    let booked = world.send(call.clone()).await;
+    let booked = app.send(call.clone()).await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
-    let me = world.send(get("/api/v1/me").token(&anna)).await;
+    let me = app.send(get("/api/v1/me").token(&anna)).await;
     assert_eq!(booked.body["user"], me.body["id"]);
-    let own = world.send(book(&boris, "boris@example.com", "11:00")).await;
+    let own = app.send(book(&boris, "boris@example.com", "11:00")).await;
     assert_eq!(own.status, StatusCode::CREATED, "{own:?}");
-    let nobody = world.send(book(&staff, "nobody@example.com", "12:00"));
+    let nobody = app.send(book(&staff, "nobody@example.com", "12:00"));
     nobody.await.is_problem(404, "not_found");
     for address in ["anna@example.com", "nobody@example.com"] {
-        let refused = world.send(book(&boris, address, "12:00")).await;
+        let refused = app.send(book(&boris, address, "12:00")).await;
         refused.is_problem(403, "forbidden");
     }
-    let malformed = world.send(book(&staff, "anna@", "12:00")).await;
+    let malformed = app.send(book(&staff, "anna@", "12:00")).await;
     malformed.is_problem(422, "invalid_fields");
     assert_eq!(malformed.body["errors"][0]["pointer"], "/user");
 
     // The address is free again when the account is gone; the retry still gets the first answer.
-    let erased = world.send(delete("/api/v1/me").token(&anna)).await;
+    let erased = app.send(delete("/api/v1/me").token(&anna)).await;
     assert!(erased.status.is_success(), "{erased:?}");
-    let retried = world.send(call).await;
+    let retried = app.send(call).await;
     assert_eq!(retried.status, StatusCode::CREATED, "{retried:?}");
     assert_eq!(retried.body["id"], booked.body["id"]);
 }
 
 #[tokio::test]
 async fn an_administrator_books_for_others_and_sees_their_bookings() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let admin = world.admin("admin@example.com").await;
-    let user = world.send(get("/api/v1/me").token(&anna)).await.body["id"].clone();
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let admin = app.admin("admin@example.com").await;
+    let user = app.send(get("/api/v1/me").token(&anna)).await.body["id"].clone();
+    let desks = app.desks().await;
     let body = json!({"desk": desks[0], "starts_at": at("10:00"), "user": user});
-    let booked = world
+    let booked = app
         .send(post("/api/v1/bookings").token(&admin).json(&body))
         .await;
     assert_eq!(
@@ -350,34 +343,31 @@ async fn an_administrator_books_for_others_and_sees_their_bookings() {
         booked.body["id"].as_str().expect("an id")
     );
     assert_eq!(
-        world.send(get(&uri).token(&anna)).await.status,
+        app.send(get(&uri).token(&anna)).await.status,
         StatusCode::OK
     );
     assert_eq!(
-        world.send(get(&uri).token(&admin)).await.status,
+        app.send(get(&uri).token(&admin)).await.status,
         StatusCode::OK
     );
-    let boris = world.member("boris@example.com").await;
-    world
-        .send(get(&uri).token(&boris))
+    let boris = app.member("boris@example.com").await;
+    app.send(get(&uri).token(&boris))
         .await
         .is_problem(404, "not_found");
-    world
-        .send(patch(&uri).token(&boris).json(&json!({"desk": desks[1]})))
+    app.send(patch(&uri).token(&boris).json(&json!({"desk": desks[1]})))
         .await
         .is_problem(404, "not_found");
-    world
-        .send(post(&format!("{uri}/cancel")).token(&boris))
+    app.send(post(&format!("{uri}/cancel")).token(&boris))
         .await
         .is_problem(404, "not_found");
 }
 
 #[tokio::test]
 async fn a_booking_is_moved_and_cancelled_by_version() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let booked = world.book(&token, &desks[0], "10:00", "12:00").await;
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let booked = app.book(&token, &desks[0], "10:00", "12:00").await;
     let uri = format!(
         "/api/v1/bookings/{}",
         booked.body["id"].as_str().expect("an id")
@@ -387,7 +377,7 @@ async fn a_booking_is_moved_and_cancelled_by_version() {
         .token(&token)
         .header("if-match", "\"v1\"")
         .json(&json!({"starts_at": at("11:00")}));
-    let moved = world.send(moved).await;
+    let moved = app.send(moved).await;
     assert_eq!(
         (moved.status, moved.header("etag")),
         (StatusCode::OK, "\"v2\""),
@@ -401,10 +391,10 @@ async fn a_booking_is_moved_and_cancelled_by_version() {
         .token(&token)
         .header("if-match", "\"v1\"")
         .json(&json!({"desk": desks[1]}));
-    let stale = world.send(stale).await;
+    let stale = app.send(stale).await;
     stale.is_problem(412, "version_mismatch");
     assert_eq!(stale.body["current_version"], 2);
-    let other_desk = world
+    let other_desk = app
         .send(patch(&uri).token(&token).json(&json!({"desk": desks[1]})))
         .await;
     assert_eq!(
@@ -415,34 +405,31 @@ async fn a_booking_is_moved_and_cancelled_by_version() {
         (&json!("A-2"), &json!(at("11:00")))
     );
 
-    let cancelled = world
-        .send(post(&format!("{uri}/cancel")).token(&token))
-        .await;
+    let cancelled = app.send(post(&format!("{uri}/cancel")).token(&token)).await;
     assert_eq!(
         (cancelled.status, &cancelled.body["status"]),
         (StatusCode::OK, &json!("cancelled"))
     );
     assert!(cancelled.body["cancelled_at"].is_string());
-    let twice = world
+    let twice = app
         .send(post(&format!("{uri}/cancel")).token(&token).body(b"{}"))
         .await;
     assert_eq!(
         (twice.status, &twice.body),
         (StatusCode::OK, &cancelled.body)
     );
-    world
-        .send(patch(&uri).token(&token).json(&json!({"desk": desks[0]})))
+    app.send(patch(&uri).token(&token).json(&json!({"desk": desks[0]})))
         .await
         .is_problem(409, "booking_cancelled");
     assert_eq!(
-        world.book(&token, &desks[1], "11:00", "13:00").await.status,
+        app.book(&token, &desks[1], "11:00", "13:00").await.status,
         StatusCode::CREATED,
         "the slots are free"
     );
 
-    let started = world.book(&token, &desks[0], "14:00", "16:00").await;
-    world.clock.set_ms(START_MS + 29 * 3_600_000);
-    let token = world.sign_in("anna@example.com").await["access_token"]
+    let started = app.book(&token, &desks[0], "14:00", "16:00").await;
+    app.clock.set_ms(START_MS + 29 * 3_600_000);
+    let token = app.sign_in("anna@example.com").await["access_token"]
         .as_str()
         .expect("a token")
         .to_owned();
@@ -450,25 +437,23 @@ async fn a_booking_is_moved_and_cancelled_by_version() {
         "/api/v1/bookings/{}",
         started.body["id"].as_str().expect("an id")
     );
-    world
-        .send(post(&format!("{uri}/cancel")).token(&token))
+    app.send(post(&format!("{uri}/cancel")).token(&token))
         .await
         .is_problem(409, "already_started");
     let later = json!({"starts_at": at("18:00")});
-    world
-        .send(patch(&uri).token(&token).json(&later))
+    app.send(patch(&uri).token(&token).json(&later))
         .await
         .is_problem(409, "already_started");
 }
 
 #[tokio::test]
 async fn the_history_is_paged_newest_first_and_filtered_by_status() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let mut ids = Vec::new();
     for hour in 9..14 {
-        let answer = world
+        let response = app
             .book(
                 &token,
                 &desks[0],
@@ -476,17 +461,16 @@ async fn the_history_is_paged_newest_first_and_filtered_by_status() {
                 &format!("{:02}:00", hour + 1),
             )
             .await;
-        ids.push(answer.body["id"].as_str().expect("an id").to_owned());
+        ids.push(response.body["id"].as_str().expect("an id").to_owned());
     }
     ids.reverse();
-    world
-        .send(post(&format!("/api/v1/bookings/{}/cancel", ids[1])).token(&token))
+    app.send(post(&format!("/api/v1/bookings/{}/cancel", ids[1])).token(&token))
         .await;
 
     let mut seen = Vec::new();
     let mut uri = "/api/v1/bookings?limit=2".to_owned();
     loop {
-        let page = world.send(get(&uri).token(&token)).await.body;
+        let page = app.send(get(&uri).token(&token)).await.body;
         let items = page["items"].as_array().expect("items");
         assert!(items.len() <= 2);
         seen.extend(
@@ -502,15 +486,15 @@ async fn the_history_is_paged_newest_first_and_filtered_by_status() {
     assert_eq!(seen, ids);
     let count = async |status: &str, token: &str| {
         let uri = format!("/api/v1/bookings?status={status}");
-        world.send(get(&uri).token(token)).await.body["items"]
+        app.send(get(&uri).token(token)).await.body["items"]
             .as_array()
             .map(Vec::len)
     };
     assert_eq!(count("active", &token).await, Some(4));
     assert_eq!(count("cancelled", &token).await, Some(1));
     assert_eq!(count("past", &token).await, Some(0));
-    world.clock.set_ms(START_MS + 48 * 3_600_000);
-    let token = world.sign_in("anna@example.com").await["access_token"]
+    app.clock.set_ms(START_MS + 48 * 3_600_000);
+    let token = app.sign_in("anna@example.com").await["access_token"]
         .as_str()
         .expect("a token")
         .to_owned();
@@ -521,11 +505,11 @@ async fn the_history_is_paged_newest_first_and_filtered_by_status() {
 /// Rule 1 comes before rule 2: who may not book for others is not told which desks there are.
 #[tokio::test]
 async fn a_member_may_not_book_for_others_whatever_desk_is_asked_for() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let vera = world.front_desk("vera@example.com", "nevsky").await;
-    let boris = world.member("boris@example.com").await;
-    let boris = world.send(get("/api/v1/me").token(&boris)).await.body["id"].clone();
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let vera = app.front_desk("vera@example.com", "nevsky").await;
+    let boris = app.member("boris@example.com").await;
+    let boris = app.send(get("/api/v1/me").token(&boris)).await.body["id"].clone();
     let (desk, starts_at) = ("dsk_0000000000000", at("10:00"));
     let of = |user: &Value| json!({"desk": desk, "starts_at": starts_at, "user": user});
     let mut series = of(&boris);
@@ -540,40 +524,40 @@ async fn a_member_may_not_book_for_others_whatever_desk_is_asked_for() {
         ("/api/v1/waitlist", of(&boris)),
     ];
     for (uri, body) in &calls {
-        let refused = world.send(post(uri).token(&anna).json(body)).await;
+        let refused = app.send(post(uri).token(&anna).json(body)).await;
         refused.is_problem(403, "forbidden");
-        let missing = world.send(post(uri).token(&vera).json(body)).await;
+        let missing = app.send(post(uri).token(&vera).json(body)).await;
         missing.is_problem(404, "not_found");
     }
     let own = json!({"desk": desk, "starts_at": starts_at});
-    let missing = world.send(post("/api/v1/bookings").token(&anna).json(&own));
+    let missing = app.send(post("/api/v1/bookings").token(&anna).json(&own));
     missing.await.is_problem(404, "not_found");
 }
 
 /// Programs send the present moment with its milliseconds, and parameters that have no value.
 #[tokio::test]
 async fn times_and_pages_are_taken_as_programs_write_them() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let body = json!({"desk": desks[0], "starts_at": "2026-03-03T07:00:00.000Z", "every": "day",
                       "until": "2026-03-04T23:59:59.999Z"});
     let series = post("/api/v1/bookings/series").token(&anna).json(&body);
-    let series = world.send(series).await;
+    let series = app.send(series).await;
     assert_eq!(series.status, StatusCode::CREATED, "{series:?}");
     let id = series.body["id"].as_str().expect("an id");
     let rest = post(&format!("/api/v1/bookings/series/{id}/cancel"))
         .token(&anna)
         .json(&json!({"from": "2026-03-03T07:00:00.001Z"}));
-    let rest = world.send(rest).await;
+    let rest = app.send(rest).await;
     assert_eq!(rest.status, StatusCode::OK, "{rest:?}");
     assert_eq!(rest.body["bookings"][0]["status"], "active");
     assert_eq!(rest.body["bookings"][1]["status"], "cancelled");
     let list = get("/api/v1/bookings?status=active&cursor=").token(&anna);
-    let list = world.send(list).await;
+    let list = app.send(list).await;
     assert_eq!(list.body["items"].as_array().map(Vec::len), Some(1));
     let all = "/api/v1/admin/bookings?from=2026-03-03T07:59:59.999Z&to=2026-03-03T08:00:00.5Z";
-    let all = world.send(get(all).token(OPERATOR)).await;
+    let all = app.send(get(all).token(OPERATOR)).await;
     assert_eq!(
         all.body["items"].as_array().map(Vec::len),
         Some(1),
@@ -583,9 +567,9 @@ async fn times_and_pages_are_taken_as_programs_write_them() {
 
 #[tokio::test]
 async fn bookings_are_imported_by_the_page() {
-    let world = World::furnished().await;
-    world.register("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    app.register("anna@example.com").await;
+    let desks = app.desks().await;
     let row = |desk: &str, starts_at: &str| json!({"user": "anna@example.com", "desk": desk, "starts_at": starts_at});
     let rows = [
         row(&desks[0], "2026-02-02T10:00:00+03:00"),
@@ -595,21 +579,21 @@ async fn bookings_are_imported_by_the_page() {
     let page = post("/api/v1/admin/bookings/import")
         .token(OPERATOR)
         .json(&json!({"space": "nevsky", "bookings": rows}));
-    let answer = world.send(page).await;
-    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
+    let response = app.send(page).await;
+    assert_eq!(response.status, StatusCode::OK, "{response:?}");
     assert_eq!(
-        (&answer.body["accepted"], &answer.body["refused"]),
+        (&response.body["accepted"], &response.body["refused"]),
         (&json!(2), &json!(1))
     );
     assert_eq!(
-        answer.body["first_refusals"],
+        response.body["first_refusals"],
         json!([{"row": 1, "code": "user_already_booked"}])
     );
-    let token = world.sign_in("anna@example.com").await["access_token"]
+    let token = app.sign_in("anna@example.com").await["access_token"]
         .as_str()
         .expect("a token")
         .to_owned();
-    let past = world
+    let past = app
         .send(get("/api/v1/bookings?status=past").token(&token))
         .await
         .body;
@@ -617,19 +601,22 @@ async fn bookings_are_imported_by_the_page() {
     let off = post("/api/v1/admin/bookings/import").token(OPERATOR).json(
         &json!({"space": "nevsky", "bookings": [row(&desks[0], "2026-02-04T10:30:00+03:00")]}),
     );
-    let answer = world.send(off).await;
-    answer.is_problem(422, "invalid_fields");
-    assert_eq!(answer.body["errors"][0]["code"], "off_grid");
-    assert_eq!(answer.body["errors"][0]["pointer"], "/bookings/0/starts_at");
+    let response = app.send(off).await;
+    response.is_problem(422, "invalid_fields");
+    assert_eq!(response.body["errors"][0]["code"], "off_grid");
+    assert_eq!(
+        response.body["errors"][0]["pointer"],
+        "/bookings/0/starts_at"
+    );
 }
 
 /// Keeps the list of what a booking is in step with the contract.
 #[tokio::test]
 async fn a_booking_has_the_members_of_the_contract() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let body = world.book(&token, &desks[0], "10:00", "11:00").await.body;
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let body = app.book(&token, &desks[0], "10:00", "11:00").await.body;
     for member in [
         "id",
         "space",

@@ -12,51 +12,47 @@ use mesto_service::{
 };
 use serde_json::{Value, json};
 
-use super::fixture::{Answer, OPERATOR, PASSWORD, World, at, get, other, patch, post};
+use super::fixture::{Fixture, OPERATOR, PASSWORD, Response, at, get, other, patch, post};
 
 #[tokio::test]
 async fn without_a_leader_writes_and_linearizable_reads_say_so_and_local_reads_go_on() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let state = world.replica.digest();
-    world.fail(Some(Fault::NoLeader));
-    let refused = world.book(&token, &desks[0], "10:00", "11:00").await;
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let state = app.replica.digest();
+    app.fail(Some(Fault::NoLeader));
+    let refused = app.book(&token, &desks[0], "10:00", "11:00").await;
     refused.is_problem(503, "no_leader");
     assert_eq!(
         (&refused.body["outcome"], &refused.body["retryable"]),
         (&json!("not_applied"), &json!(true))
     );
     assert_eq!(refused.header("retry-after"), "1");
-    let follow = |consistency| world.service.follow("nevsky", None, consistency);
+    let follow = |consistency| app.service.follow("nevsky", None, consistency);
     let local = Consistency::Local {
         max_staleness_ms: None,
     };
     assert!(follow(Consistency::Linearizable).await.is_err());
     assert!(follow(local).await.is_ok());
-    world
-        .send(get("/api/v1/spaces"))
+    app.send(get("/api/v1/spaces"))
         .await
         .is_problem(503, "no_leader");
-    world
-        .send(get("/readyz"))
-        .await
-        .is_problem(503, "no_leader");
-    assert_eq!(world.send(get("/livez")).await.status, StatusCode::OK);
-    let local = world
+    app.send(get("/readyz")).await.is_problem(503, "no_leader");
+    assert_eq!(app.send(get("/livez")).await.status, StatusCode::OK);
+    let local = app
         .send(get("/api/v1/bookings?consistency=local").token(&token))
         .await;
     assert_eq!(local.status, StatusCode::OK, "{local:?}");
-    let bounded = world
+    let bounded = app
         .send(get(
             "/api/v1/spaces?consistency=local&max_staleness_ms=1000",
         ))
         .await;
     bounded.is_problem(503, "too_stale");
-    assert_eq!(world.replica.digest(), state);
-    world.fail(None);
-    assert_eq!(world.send(get("/readyz")).await.status, StatusCode::OK);
-    let fresh = world
+    assert_eq!(app.replica.digest(), state);
+    app.fail(None);
+    assert_eq!(app.send(get("/readyz")).await.status, StatusCode::OK);
+    let fresh = app
         .send(get(
             "/api/v1/spaces?consistency=local&max_staleness_ms=1000",
         ))
@@ -66,29 +62,29 @@ async fn without_a_leader_writes_and_linearizable_reads_say_so_and_local_reads_g
 
 #[tokio::test]
 async fn a_write_names_the_parameter_that_it_does_not_take() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let state = world.state();
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let state = app.state();
     let cancelled = post("/api/v1/bookings/bkg_1/cancel?consistency=local").token(&token);
-    let refused = world.send(cancelled).await;
+    let refused = app.send(cancelled).await;
     refused.is_problem(400, "invalid_query");
     assert_eq!(refused.body["parameter"], "consistency");
-    assert_eq!(world.state(), state);
+    assert_eq!(app.state(), state);
 }
 
 #[tokio::test]
 async fn a_wanted_index_is_waited_for_and_not_for_ever() {
-    let world = World::with(Limits {
+    let app = Fixture::with(Limits {
         min_index_wait_ms: 50,
         ..Limits::default()
     });
-    world.furnish().await;
-    let index = world.send(get("/api/v1/spaces")).await.index();
-    let reached = world
+    app.create_space().await;
+    let index = app.send(get("/api/v1/spaces")).await.index();
+    let reached = app
         .send(get("/api/v1/spaces").header("mesto-min-index", &index.to_string()))
         .await;
     assert_eq!(reached.status, StatusCode::OK);
-    let not_yet = world
+    let not_yet = app
         .send(get("/api/v1/spaces").header("mesto-min-index", &(index + 1).to_string()))
         .await;
     not_yet.is_problem(503, "index_not_reached");
@@ -97,15 +93,15 @@ async fn a_wanted_index_is_waited_for_and_not_for_ever() {
 
 #[tokio::test]
 async fn waiting_for_an_index_takes_no_permit_and_has_its_own_limit() {
-    let world = World::with(Limits {
+    let app = Fixture::with(Limits {
         requests_in_flight: 1,
         ..Limits::default()
     });
-    world.furnish().await;
-    let index = world.send(get("/api/v1/spaces")).await.index();
+    app.create_space().await;
+    let index = app.send(get("/api/v1/spaces")).await.index();
     let wait = |ahead: u64| {
         let wanted = index.saturating_add(ahead).to_string();
-        world.send(get("/api/v1/spaces").header("mesto-min-index", &wanted))
+        app.send(get("/api/v1/spaces").header("mesto-min-index", &wanted))
     };
     // Longer than the test may take, were it waited for.
     let absurd = tokio::time::timeout(Duration::from_secs(1), wait(u64::MAX)).await;
@@ -121,11 +117,11 @@ async fn waiting_for_an_index_takes_no_permit_and_has_its_own_limit() {
     one_more.is_problem(503, "overloaded");
     assert!(!one_more.header("retry-after").is_empty());
     assert_eq!(
-        world.send(get("/api/v1/spaces")).await.status,
+        app.send(get("/api/v1/spaces")).await.status,
         StatusCode::OK,
         "the only turn is free"
     );
-    world.register("anna@example.com").await;
+    app.register("anna@example.com").await;
     for reached in waiting.await {
         assert_eq!(reached.status, StatusCode::OK, "{reached:?}");
     }
@@ -134,10 +130,10 @@ async fn waiting_for_an_index_takes_no_permit_and_has_its_own_limit() {
 
 #[tokio::test]
 async fn events_are_followed_live_and_resumed_without_a_gap() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let stream = world
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let stream = app
         .service
         .follow("nevsky", None, Consistency::Linearizable)
         .await
@@ -149,7 +145,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     };
     let mut booked = Vec::new();
     for hour in 9..12 {
-        let answer = world
+        let response = app
             .book(
                 &token,
                 &desks[0],
@@ -157,7 +153,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
                 &format!("{:02}:00", hour + 1),
             )
             .await;
-        booked.push(answer.index());
+        booked.push(response.index());
     }
     for index in &booked {
         let Some(Item::Change(change)) = stream.next().await else {
@@ -166,7 +162,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
         assert_eq!(change.index, *index);
     }
     // Someone who was cut off after the first goes on with the second.
-    let resumed = world
+    let resumed = app
         .service
         .follow("nevsky", Some(booked[0]), Consistency::Linearizable)
         .await
@@ -181,7 +177,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     assert_eq!(indexes.collect::<Vec<_>>(), booked[1..]);
     assert!(start < booked[0]);
     // An index that nobody has reached yet cannot have been seen here.
-    let future = world
+    let future = app
         .service
         .follow("nevsky", Some(1_000_000), Consistency::Linearizable)
         .await
@@ -190,7 +186,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     pin_mut!(future);
     assert!(matches!(future.next().await, Some(Item::Reset { .. })));
     assert_eq!(
-        world.service.events().feeders(),
+        app.service.events().feeders(),
         1,
         "one feeder, however many look"
     );
@@ -199,18 +195,18 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
 /// One who asks for a long past must not keep others from their answers.
 #[tokio::test]
 async fn a_stream_that_reads_the_past_gives_way_to_others() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let before = world.send(get("/api/v1/spaces")).await.index();
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let before = app.send(get("/api/v1/spaces")).await.index();
     // Nothing of this is the space's, and all of it is in the way.
     for number in 0..=EVENT_PAGE_ITEMS {
         let name = json!({"display_name": format!("Anna {number}")});
-        let renamed = world.send(patch("/api/v1/me").token(&token).json(&name));
+        let renamed = app.send(patch("/api/v1/me").token(&token).json(&name));
         assert_eq!(renamed.await.status, StatusCode::OK);
     }
-    let booked = world.book(&token, &desks[0], "10:00", "11:00").await;
-    let follow = world
+    let booked = app.book(&token, &desks[0], "10:00", "11:00").await;
+    let follow = app
         .service
         .follow("nevsky", Some(before), Consistency::Linearizable);
     let mut stream = follow.await.expect("the space is there");
@@ -225,78 +221,73 @@ async fn a_stream_that_reads_the_past_gives_way_to_others() {
 
 #[tokio::test]
 async fn the_stream_over_http_has_ids_and_types() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let before = world.send(get("/api/v1/spaces")).await.index();
-    let booked = world.book(&token, &desks[0], "10:00", "11:00").await;
-    world.service.events().stop();
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let before = app.send(get("/api/v1/spaces")).await.index();
+    let booked = app.book(&token, &desks[0], "10:00", "11:00").await;
+    app.service.events().stop();
     // The stream has ended before it began; what is stored is not read, but the first event is there.
     let uri = "/api/v1/spaces/nevsky/events";
-    let answer = world
+    let response = app
         .send(get(uri).header("last-event-id", &before.to_string()))
         .await;
     assert_eq!(
-        (answer.status, answer.header("content-type")),
+        (response.status, response.header("content-type")),
         (StatusCode::OK, "text/event-stream")
     );
     assert!(
-        answer.text.contains("event: ready\n") && answer.text.contains(&format!("id: {before}\n")),
-        "{answer:?}"
+        response.text.contains("event: ready\n")
+            && response.text.contains(&format!("id: {before}\n")),
+        "{response:?}"
     );
     assert!(booked.index() > before);
 }
 
 #[tokio::test]
 async fn streams_are_bounded() {
-    let world = World::with(Limits {
+    let app = Fixture::with(Limits {
         event_streams: 1,
         ..Limits::default()
     });
-    world.furnish().await;
-    let _held = world
+    app.create_space().await;
+    let _held = app
         .service
         .follow("nevsky", None, Consistency::Linearizable)
         .await
         .expect("the first");
-    world
-        .send(get("/api/v1/spaces/nevsky/events"))
+    app.send(get("/api/v1/spaces/nevsky/events"))
         .await
         .is_problem(503, "overloaded");
 }
 
 #[tokio::test]
 async fn the_cluster_is_shown_to_operators_and_admins_only() {
-    let world = World::new();
-    let view = world.send(get("/api/v1/cluster").token(OPERATOR)).await;
+    let app = Fixture::new();
+    let view = app.send(get("/api/v1/cluster").token(OPERATOR)).await;
     assert_eq!(view.status, StatusCode::OK);
     assert_eq!(view.body["leader"], 1);
     assert!(
         view.body["nodes"][0]["digest"].is_string()
             && view.body["nodes"][0]["up"].as_bool() == Some(true)
     );
-    let admin = world.admin("admin@example.com").await;
+    let admin = app.admin("admin@example.com").await;
     assert_eq!(
-        world
-            .send(get("/api/v1/cluster").token(&admin))
-            .await
-            .status,
+        app.send(get("/api/v1/cluster").token(&admin)).await.status,
         StatusCode::OK
     );
-    let member = world.member("anna@example.com").await;
-    world
-        .send(get("/api/v1/cluster").token(&member))
+    let member = app.member("anna@example.com").await;
+    app.send(get("/api/v1/cluster").token(&member))
         .await
         .is_problem(403, "forbidden");
-    world
-        .send(post("/api/v1/cluster/snapshot").token(OPERATOR))
+    app.send(post("/api/v1/cluster/snapshot").token(OPERATOR))
         .await
         .is_problem(409, "cluster_refused");
 }
 
 #[tokio::test]
 async fn every_response_has_an_id_an_index_and_safe_headers() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     for uri in [
         "/api/v1/spaces",
         "/livez",
@@ -305,16 +296,18 @@ async fn every_response_has_an_id_an_index_and_safe_headers() {
         "/api/docs/problems",
         "/nowhere",
     ] {
-        let answer = world
-            .send(get(uri).header("x-request-id", "trace-42"))
-            .await;
-        assert_eq!(answer.header("x-request-id"), "trace-42", "{uri}");
-        answer.index();
-        assert_eq!(answer.header("x-content-type-options"), "nosniff", "{uri}");
-        assert!(!answer.header("cache-control").is_empty(), "{uri}");
-        assert_eq!(answer.header("access-control-allow-origin"), "", "{uri}");
+        let response = app.send(get(uri).header("x-request-id", "trace-42")).await;
+        assert_eq!(response.header("x-request-id"), "trace-42", "{uri}");
+        response.index();
+        assert_eq!(
+            response.header("x-content-type-options"),
+            "nosniff",
+            "{uri}"
+        );
+        assert!(!response.header("cache-control").is_empty(), "{uri}");
+        assert_eq!(response.header("access-control-allow-origin"), "", "{uri}");
     }
-    let made = world
+    let made = app
         .send(get("/livez").header("x-request-id", &"x".repeat(129)))
         .await;
     assert!(made.header("x-request-id").starts_with("req_"));
@@ -322,10 +315,10 @@ async fn every_response_has_an_id_an_index_and_safe_headers() {
 
 #[tokio::test]
 async fn metrics_count_requests_by_route_and_never_by_path() {
-    let world = World::furnished().await;
-    world.send(get("/api/v1/spaces/nevsky")).await;
-    world.send(get("/nowhere/usr_secret")).await;
-    let metrics = world.send(get("/metrics")).await;
+    let app = Fixture::with_space().await;
+    app.send(get("/api/v1/spaces/nevsky")).await;
+    app.send(get("/nowhere/usr_secret")).await;
+    let metrics = app.send(get("/metrics")).await;
     assert!(
         metrics
             .header("content-type")
@@ -348,27 +341,27 @@ async fn metrics_count_requests_by_route_and_never_by_path() {
 
 #[tokio::test]
 async fn more_requests_than_the_node_takes_are_refused_at_once() {
-    let world = World::with(Limits {
+    let app = Fixture::with(Limits {
         requests_in_flight: 0,
         ..Limits::default()
     });
-    let answer = world.send(get("/api/v1/spaces")).await;
-    answer.is_problem(503, "overloaded");
-    assert_eq!(answer.header("retry-after"), "1");
+    let response = app.send(get("/api/v1/spaces")).await;
+    response.is_problem(503, "overloaded");
+    assert_eq!(response.header("retry-after"), "1");
     for probe in ["/livez", "/readyz", "/metrics"] {
         for uri in [probe.to_owned(), format!("/api/v1{probe}")] {
-            let answer = world.send(get(&uri)).await;
-            assert_eq!(answer.status, StatusCode::OK, "{uri} is let through");
+            let response = app.send(get(&uri)).await;
+            assert_eq!(response.status, StatusCode::OK, "{uri} is let through");
         }
     }
 }
 
 #[tokio::test]
 async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
-    let world = World::new();
-    let answer = world.send(get("/api/v1/openapi.json")).await;
-    let document = answer.body;
-    let bytes = answer.text.len();
+    let app = Fixture::new();
+    let response = app.send(get("/api/v1/openapi.json")).await;
+    let document = response.body;
+    let bytes = response.text.len();
     assert!(
         bytes < 400_000,
         "{bytes} bytes: what operations have in common belongs among the components"
@@ -383,27 +376,28 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
         for (method, operation) in item.as_object().expect("operations") {
             let name = format!("{} {path}", method.to_uppercase());
             assert!(operation["summary"].is_string(), "{name} has no summary");
-            let responses = operation["responses"].as_object().expect("responses");
+            let statuses = operation["responses"].as_object().expect("responses");
             assert!(
-                responses.keys().any(|status| status.starts_with('2')),
+                statuses.keys().any(|status| status.starts_with('2')),
                 "{name} never goes well"
             );
-            for (status, response) in responses {
+            for (status, documented) in statuses {
                 // What many answer alike stands among the components.
-                let pointer = response["$ref"]
+                let pointer = documented["$ref"]
                     .as_str()
                     .and_then(|at| at.strip_prefix('#'));
                 let shared = pointer.map(|at| document.pointer(at).expect("it is there"));
-                let response = shared.unwrap_or(response);
+                let documented = shared.unwrap_or(documented);
                 if status.starts_with(['4', '5']) {
-                    let schema = &response["content"]["application/problem+json"]["schema"]["$ref"];
+                    let schema =
+                        &documented["content"]["application/problem+json"]["schema"]["$ref"];
                     assert_eq!(
                         schema, "#/components/schemas/ProblemBody",
                         "{name} {status}"
                     );
                 }
             }
-            assert!(responses.contains_key("503"), "{name}");
+            assert!(statuses.contains_key("503"), "{name}");
             operations.insert(name);
         }
     }
@@ -440,7 +434,7 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
             "{wanted} is not in the document"
         );
     }
-    let problems = world.send(get("/api/docs/problems")).await;
+    let problems = app.send(get("/api/docs/problems")).await;
     for code in mesto_api::problem::Code::ALL {
         assert!(
             problems.text.contains(&format!("id=\"{}\"", code.as_str())),
@@ -448,7 +442,7 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
             code.as_str()
         );
     }
-    let browser = world.send(get("/api/docs/")).await;
+    let browser = app.send(get("/api/docs/")).await;
     assert_eq!(browser.status, StatusCode::OK, "{browser:?}");
     assert!(
         browser
@@ -473,10 +467,10 @@ fn the_document_promises_each_call_its_own_problems() {
     let document: Value =
         serde_json::from_str(mesto_api::openapi_document()).expect("the document is JSON");
     let names = |method: &str, path: &str, code: &str| {
-        let responses = &document["paths"][path][method]["responses"];
-        let mut responses = responses.as_object().expect("responses").values();
-        responses.any(|response| {
-            let description = &resolve(&document, response)["description"];
+        let statuses = &document["paths"][path][method]["responses"];
+        let mut statuses = statuses.as_object().expect("responses").values();
+        statuses.any(|documented| {
+            let description = &resolve(&document, documented)["description"];
             let description = description.as_str().expect("a description");
             description.contains(&format!("`{code}`"))
         })
@@ -520,18 +514,21 @@ fn the_document_promises_each_call_its_own_problems() {
 
 #[tokio::test]
 async fn the_document_names_the_headers_that_are_sent() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let document: Value =
         serde_json::from_str(mesto_api::openapi_document()).expect("the document is JSON");
-    let compare = |method: &str, path: &str, answer: &Answer| {
-        assert!(answer.status.is_success(), "{method} {path}: {answer:?}");
-        let responses = &document["paths"][path][method]["responses"];
-        let response = resolve(&document, &responses[answer.status.as_str()]);
+    let compare = |method: &str, path: &str, response: &Response| {
+        assert!(
+            response.status.is_success(),
+            "{method} {path}: {response:?}"
+        );
+        let statuses = &document["paths"][path][method]["responses"];
+        let documented = resolve(&document, &statuses[response.status.as_str()]);
         for header in ["ETag", "Location"] {
-            let is_named = response["headers"].get(header).is_some();
-            let is_sent = !answer.header(header).is_empty();
+            let is_named = documented["headers"].get(header).is_some();
+            let is_sent = !response.header(header).is_empty();
             assert_eq!(is_named, is_sent, "{header} of {method} {path}");
         }
     };
@@ -541,13 +538,13 @@ async fn the_document_names_the_headers_that_are_sent() {
         "/api/v1/spaces",
         "/api/v1/openapi.json",
     ] {
-        let answer = world.send(get(path).token(&token)).await;
-        compare("get", path, &answer);
+        let response = app.send(get(path).token(&token)).await;
+        compare("get", path, &response);
     }
     let free = "/api/v1/spaces/nevsky/availability?date=2026-03-03";
-    let free = world.send(get(free)).await;
+    let free = app.send(get(free)).await;
     compare("get", "/api/v1/spaces/{space}/availability", &free);
-    let space = world.send(get("/api/v1/spaces/nevsky")).await;
+    let space = app.send(get("/api/v1/spaces/nevsky")).await;
     compare("get", "/api/v1/spaces/{space}", &space);
     let account = json!({"email": "boris@example.com", "password": PASSWORD});
     let (booking, group) = (
@@ -561,18 +558,18 @@ async fn the_document_names_the_headers_that_are_sent() {
         ("/api/v1/bookings/group", &group),
         ("/api/v1/me/calendar-token", &json!({})),
     ] {
-        let answer = world.send(post(path).token(&token).json(body)).await;
-        compare("post", path, &answer);
+        let response = app.send(post(path).token(&token).json(body)).await;
+        compare("post", path, &response);
     }
     let change = patch("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-    let changed = world.send(change.json(&json!({"name": "Nevsky 28"}))).await;
+    let changed = app.send(change.json(&json!({"name": "Nevsky 28"}))).await;
     compare("patch", "/api/v1/admin/spaces/{slug}", &changed);
 }
 
 #[tokio::test]
 async fn every_documented_operation_is_served() {
-    let world = World::furnished().await;
-    let document = world.send(get("/api/v1/openapi.json")).await.body;
+    let app = Fixture::with_space().await;
+    let document = app.send(get("/api/v1/openapi.json")).await.body;
     for (path, item) in document["paths"].as_object().expect("paths") {
         for method in item.as_object().expect("operations").keys() {
             let uri = path
@@ -585,10 +582,10 @@ async fn every_documented_operation_is_served() {
                 continue;
             }
             let call = other(&method.to_uppercase(), &uri).token(OPERATOR);
-            let answer = world.send(call).await;
-            let unrouted = answer.status == StatusCode::METHOD_NOT_ALLOWED
-                || answer.body["detail"] == "there is nothing at this path";
-            assert!(!unrouted, "{method} {path}: {answer:?}");
+            let response = app.send(call).await;
+            let unrouted = response.status == StatusCode::METHOD_NOT_ALLOWED
+                || response.body["detail"] == "there is nothing at this path";
+            assert!(!unrouted, "{method} {path}: {response:?}");
         }
     }
 }

@@ -24,12 +24,11 @@ use tower::ServiceExt;
 pub(crate) const START_MS: u64 = 1_772_433_000_000;
 pub(crate) const OPERATOR: &str = "operator-token-of-the-tests";
 pub(crate) const PASSWORD: &str = "correct horse battery";
-/// Letters for which there is room.
-pub(crate) const LETTERS: usize = 16;
+pub(crate) const MAIL_QUEUE_CAPACITY: usize = 16;
 /// A day on which the space is open and nothing has started yet.
 pub(crate) const TOMORROW: &str = "2026-03-03";
 
-pub(crate) struct World {
+pub(crate) struct Fixture {
     pub(crate) router: Router,
     pub(crate) service: Arc<Service>,
     pub(crate) replica: Arc<LocalReplica>,
@@ -37,9 +36,8 @@ pub(crate) struct World {
     pub(crate) mail_queue: Arc<MailQueue>,
 }
 
-/// What came back.
 #[derive(Debug)]
-pub(crate) struct Answer {
+pub(crate) struct Response {
     pub(crate) status: StatusCode,
     pub(crate) headers: HeaderMap,
     pub(crate) body: Value,
@@ -55,7 +53,7 @@ pub(crate) struct Call {
     body: Vec<u8>,
 }
 
-impl World {
+impl Fixture {
     pub(crate) fn new() -> Self {
         Self::with(Limits::default())
     }
@@ -69,7 +67,7 @@ impl World {
         Self::led_by(&clock.clone(), clock, limits, password_cost)
     }
 
-    /// A world whose log is stamped by the clock of another node, which leads.
+    /// A node whose log is stamped by the clock of another node, which leads.
     pub(crate) fn led_by(
         leader: &ManualClock,
         clock: ManualClock,
@@ -80,7 +78,7 @@ impl World {
         Self::over(replica, clock, 1, limits, password_cost)
     }
 
-    /// Another node of the same cluster, which draws what it draws for itself.
+    /// Another node of the same cluster, with its own random numbers.
     pub(crate) fn beside(&self) -> Self {
         let (replica, clock) = (Arc::clone(&self.replica), self.clock.clone());
         Self::over(replica, clock, 2, Limits::default(), PasswordCost::LEAST)
@@ -93,7 +91,7 @@ impl World {
         limits: Limits,
         password_cost: PasswordCost,
     ) -> Self {
-        let mail_queue = Arc::new(MailQueue::new(LETTERS));
+        let mail_queue = Arc::new(MailQueue::new(MAIL_QUEUE_CAPACITY));
         let service = Service::new(Parts {
             replica: Arc::clone(&replica) as Arc<dyn Replica>,
             clock: Arc::new(clock.clone()),
@@ -120,31 +118,31 @@ impl World {
         }
     }
 
-    /// The token of the oldest letter that waits, and whom it is to.
-    pub(crate) fn letter(&self) -> Option<(String, String)> {
+    /// The token of the oldest queued email, and its recipient.
+    pub(crate) fn take_email(&self) -> Option<(String, String)> {
         let email = self.mail_queue.take()?;
         Some((email.to.to_string(), email.token.reveal().to_owned()))
     }
 
-    /// A world with the example space in it.
-    pub(crate) async fn furnished() -> Self {
-        let world = Self::new();
-        world.furnish().await;
-        world
+    /// A node with the example space in it.
+    pub(crate) async fn with_space() -> Self {
+        let app = Self::new();
+        app.create_space().await;
+        app
     }
 
-    pub(crate) async fn furnish(&self) {
-        let answer = self
+    pub(crate) async fn create_space(&self) {
+        let response = self
             .send(
                 put("/api/v1/admin/spaces/nevsky")
                     .token(OPERATOR)
                     .json(&nevsky()),
             )
             .await;
-        assert_eq!(answer.status, StatusCode::CREATED, "{answer:?}");
+        assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
     }
 
-    pub(crate) async fn send(&self, call: Call) -> Answer {
+    pub(crate) async fn send(&self, call: Call) -> Response {
         let mut request = Request::builder().method(call.method).uri(&call.uri);
         if let Some(headers) = request.headers_mut() {
             *headers = call.headers;
@@ -164,7 +162,7 @@ impl World {
             .expect("the body ends");
         let text = String::from_utf8_lossy(&bytes).into_owned();
         let body = serde_json::from_str(&text).unwrap_or(Value::Null);
-        Answer {
+        Response {
             status: parts.status,
             headers: parts.headers,
             body,
@@ -174,16 +172,16 @@ impl World {
 
     pub(crate) async fn register(&self, email: &str) {
         let body = json!({"email": email, "password": PASSWORD});
-        let answer = self.send(post("/api/v1/users").json(&body)).await;
-        assert_eq!(answer.status, StatusCode::CREATED, "{answer:?}");
+        let response = self.send(post("/api/v1/users").json(&body)).await;
+        assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
     }
 
     /// Opens a session, and answers it whole.
     pub(crate) async fn sign_in(&self, email: &str) -> Value {
         let body = json!({"email": email, "password": PASSWORD});
-        let answer = self.send(post("/api/v1/sessions").json(&body)).await;
-        assert_eq!(answer.status, StatusCode::CREATED, "{answer:?}");
-        answer.body
+        let response = self.send(post("/api/v1/sessions").json(&body)).await;
+        assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
+        response.body
     }
 
     /// A new user's access token.
@@ -201,8 +199,8 @@ impl World {
         let role = put(&format!("/api/v1/admin/users/{email}/role"))
             .token(OPERATOR)
             .json(&json!({"role": "front_desk", "space": space}));
-        let answer = self.send(role).await;
-        assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
+        let response = self.send(role).await;
+        assert_eq!(response.status, StatusCode::OK, "{response:?}");
         self.access(email).await
     }
 
@@ -237,7 +235,7 @@ impl World {
     }
 
     /// Books from one local time of tomorrow to another.
-    pub(crate) async fn book(&self, token: &str, desk: &str, from: &str, to: &str) -> Answer {
+    pub(crate) async fn book(&self, token: &str, desk: &str, from: &str, to: &str) -> Response {
         self.send(
             post("/api/v1/bookings")
                 .token(token)
@@ -283,7 +281,7 @@ impl World {
     }
 }
 
-impl Answer {
+impl Response {
     pub(crate) fn header(&self, name: &str) -> &str {
         self.headers
             .get(name)

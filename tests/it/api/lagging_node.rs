@@ -33,8 +33,8 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use super::fixture::{
-    LETTERS, OPERATOR, PASSWORD, START_MS, World, at, booking, delete, get, nevsky, patch, post,
-    put,
+    Fixture, MAIL_QUEUE_CAPACITY, OPERATOR, PASSWORD, START_MS, at, booking, delete, get, nevsky,
+    patch, post, put,
 };
 
 struct Behind {
@@ -180,8 +180,8 @@ impl Replica for Behind {
     }
 }
 
-/// A world that is seen from the node behind.
-fn world() -> (World, Arc<Behind>) {
+/// The fixture of the lagging node.
+fn app() -> (Fixture, Arc<Behind>) {
     let clock = ManualClock::new(START_MS);
     let leader = Arc::new(LocalReplica::new(Arc::new(clock.clone())));
     let behind = Arc::new(Behind {
@@ -199,10 +199,10 @@ fn world() -> (World, Arc<Behind>) {
     )
 }
 
-/// The same world, seen from the leader. The node behind never gets to know what is done here.
-fn ahead(world: &World) -> World {
-    let leader = Arc::clone(&world.replica);
-    seen_from(Arc::clone(&leader) as _, leader, world.clock.clone(), 3)
+/// The same cluster, seen from the leader. The node behind never gets to know what is done here.
+fn ahead(app: &Fixture) -> Fixture {
+    let leader = Arc::clone(&app.replica);
+    seen_from(Arc::clone(&leader) as _, leader, app.clock.clone(), 3)
 }
 
 fn seen_from(
@@ -210,8 +210,8 @@ fn seen_from(
     leader: Arc<LocalReplica>,
     clock: ManualClock,
     seed: u64,
-) -> World {
-    let mail_queue = Arc::new(MailQueue::new(LETTERS));
+) -> Fixture {
+    let mail_queue = Arc::new(MailQueue::new(MAIL_QUEUE_CAPACITY));
     let service = Service::new(Parts {
         replica: node,
         clock: Arc::new(clock.clone()),
@@ -230,7 +230,7 @@ fn seen_from(
         mesto_api::Settings::default(),
         mesto_pages::Site::default(),
     );
-    World {
+    Fixture {
         mail_queue,
         router,
         service,
@@ -241,41 +241,41 @@ fn seen_from(
 
 #[tokio::test]
 async fn a_session_that_this_node_has_not_heard_of_yet_is_good() {
-    let (world, _) = world();
-    let token = world.member("anna@example.com").await;
+    let (app, _) = app();
+    let token = app.member("anna@example.com").await;
     // Its own state is still without the session; a local read must not make it less signed in.
-    let me = world
+    let me = app
         .send(get("/api/v1/me?consistency=local").token(&token))
         .await;
     assert_eq!(me.status, StatusCode::OK, "{me:?}");
     let stale = "/api/v1/spaces?consistency=local&max_staleness_ms=60000";
-    world.send(get(stale)).await.is_problem(503, "too_stale");
+    app.send(get(stale)).await.is_problem(503, "too_stale");
 }
 
 #[tokio::test]
 async fn a_booking_by_a_schedule_that_has_changed_is_placed_again() {
-    let (world, behind) = world();
-    world.furnish().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let (app, behind) = app();
+    app.create_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     behind.change_slots_unseen(120).await;
-    let booked = world.book(&token, &desks[0], "10:00", "12:00").await;
+    let booked = app.book(&token, &desks[0], "10:00", "12:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     assert_eq!(booked.body["slots"], 1, "one slot of the newest schedule");
     behind.change_slots_unseen(180).await;
-    let refused = world.book(&token, &desks[0], "12:00", "14:00").await;
+    let refused = app.book(&token, &desks[0], "12:00", "14:00").await;
     refused.is_problem(422, "off_grid");
 }
 
 #[tokio::test]
 async fn a_cancelled_booking_that_cannot_be_shown_is_not_said_to_be_uncancelled() {
-    let (world, behind) = world();
-    let token = world.member("anna@example.com").await;
-    let me = world.send(get("/api/v1/me").token(&token)).await;
+    let (app, behind) = app();
+    let token = app.member("anna@example.com").await;
+    let me = app.send(get("/api/v1/me").token(&token)).await;
     assert_eq!(me.status, StatusCode::OK, "{me:?}");
     behind.stall();
-    let ahead = ahead(&world);
-    ahead.furnish().await;
+    let ahead = ahead(&app);
+    ahead.create_space().await;
     let desks = ahead.desks().await;
     let booked = ahead.book(&token, &desks[0], "10:00", "11:00").await;
     let uri = format!(
@@ -283,7 +283,7 @@ async fn a_cancelled_booking_that_cannot_be_shown_is_not_said_to_be_uncancelled(
         booked.body["id"].as_str().expect("an id")
     );
     let cancel = || post(&format!("{uri}/cancel")).token(&token).key("k");
-    let lost = world.send(cancel()).await;
+    let lost = app.send(cancel()).await;
     lost.is_problem(503, "outcome_unknown");
     assert_eq!(lost.body["outcome"], "unknown");
     let found = ahead.send(get(&uri).token(&token)).await;
@@ -294,12 +294,12 @@ async fn a_cancelled_booking_that_cannot_be_shown_is_not_said_to_be_uncancelled(
 
 #[tokio::test]
 async fn a_booking_is_shown_by_a_node_that_has_not_applied_it() {
-    let (world, behind) = world();
-    world.furnish().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let (app, behind) = app();
+    app.create_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     behind.stall();
-    let booked = world.book(&token, &desks[0], "10:00", "11:00").await;
+    let booked = app.book(&token, &desks[0], "10:00", "11:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     assert_eq!(booked.body["desk_label"], "A-1");
     assert!(booked.index() > *behind.own.applied().borrow());
@@ -307,32 +307,32 @@ async fn a_booking_is_shown_by_a_node_that_has_not_applied_it() {
 
 #[tokio::test]
 async fn a_space_that_was_put_in_part_is_not_said_to_be_untouched() {
-    let (world, behind) = world();
+    let (app, behind) = app();
     let put_it = || {
         put("/api/v1/admin/spaces/nevsky")
             .token(OPERATOR)
             .json(&nevsky())
     };
     behind.lose_leader_after(0);
-    let nothing = world.send(put_it()).await;
+    let nothing = app.send(put_it()).await;
     nothing.is_problem(503, "no_leader");
     assert_eq!(nothing.body["outcome"], "not_applied");
     for steps in 1..=2 {
         behind.lose_leader_after(steps);
-        let part = world.send(put_it()).await;
+        let part = app.send(put_it()).await;
         part.is_problem(503, "outcome_unknown");
         assert_eq!(part.body["outcome"], "unknown");
     }
     behind.lose_leader_after(usize::MAX);
     behind.stall();
-    let unseen = world.send(put_it()).await;
+    let unseen = app.send(put_it()).await;
     unseen.is_problem(503, "outcome_unknown");
     assert_eq!(unseen.body["outcome"], "unknown");
-    let index = *world.replica.applied().borrow();
-    let whole = world.send(put_it()).await;
+    let index = *app.replica.applied().borrow();
+    let whole = app.send(put_it()).await;
     assert_eq!(whole.status, StatusCode::OK, "{whole:?}");
     assert_eq!(
-        *world.replica.applied().borrow(),
+        *app.replica.applied().borrow(),
         index,
         "nothing was left to do"
     );
@@ -341,39 +341,39 @@ async fn a_space_that_was_put_in_part_is_not_said_to_be_untouched() {
 #[tokio::test]
 async fn a_session_is_opened_only_by_who_can_sign_for_it_and_continued_by_who_has_not_heard_of_it()
 {
-    let (world, behind) = world();
-    world.register("anna@example.com").await;
+    let (app, behind) = app();
+    app.register("anna@example.com").await;
     behind.stall();
     let body = json!({"email": "anna@example.com", "password": PASSWORD});
-    let failed = world.send(post("/api/v1/sessions").json(&body)).await;
+    let failed = app.send(post("/api/v1/sessions").json(&body)).await;
     failed.is_problem(503, "outcome_unknown");
     let anna = behind.user("anna@example.com").id;
     let sessions = behind.leader_sees(|store| query::sessions_of_user(store, anna));
     assert_eq!(sessions, [], "the key was missing, so none was opened");
-    let signed_in = world.sign_in("anna@example.com").await;
+    let signed_in = app.sign_in("anna@example.com").await;
 
     // Its own state is still without the session, and that is no reason to call the token unknown.
     let body = json!({"refresh_token": signed_in["refresh_token"]});
     let refresh = post("/api/v1/sessions/refresh").json(&body);
-    let continued = world.send(refresh).await;
+    let continued = app.send(refresh).await;
     assert_eq!(continued.status, StatusCode::CREATED, "{continued:?}");
 }
 
 #[tokio::test]
 async fn an_account_that_was_erased_in_part_is_not_said_to_be_untouched() {
-    let (world, behind) = world();
+    let (app, behind) = app();
     let mut space = nevsky();
     space["slot_minutes"] = json!(15);
     space["closures"] = json!([]);
     for day in ["sat", "sun"] {
         space["opening_hours"][day] = json!([["08:00", "22:00"]]);
     }
-    let furnished = put("/api/v1/admin/spaces/nevsky")
+    let with_space = put("/api/v1/admin/spaces/nevsky")
         .token(OPERATOR)
         .json(&space);
-    assert_eq!(world.send(furnished).await.status, StatusCode::CREATED);
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    assert_eq!(app.send(with_space).await.status, StatusCode::CREATED);
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let rows: Vec<Value> = (0..501)
         .map(|slot| {
             let (day, minute) = (3 + slot / 56, 8 * 60 + slot % 56 * 15);
@@ -390,30 +390,30 @@ async fn an_account_that_was_erased_in_part_is_not_said_to_be_untouched() {
         let import = post("/api/v1/admin/bookings/import")
             .token(OPERATOR)
             .json(&import);
-        let imported = world.send(import).await;
+        let imported = app.send(import).await;
         assert_eq!(imported.body["accepted"], rows.len(), "{imported:?}");
     }
     behind.lose_leader_after(1);
-    let part = world.send(delete("/api/v1/me").token(&token)).await;
+    let part = app.send(delete("/api/v1/me").token(&token)).await;
     part.is_problem(503, "outcome_unknown");
     assert_eq!(part.body["outcome"], "unknown");
-    let me = world.send(get("/api/v1/me").token(&token)).await;
+    let me = app.send(get("/api/v1/me").token(&token)).await;
     me.is_problem(401, "unauthenticated");
 }
 
 #[tokio::test]
 async fn a_role_that_was_taken_away_reads_nothing_and_one_that_was_given_counts_at_once() {
-    let (world, behind) = world();
-    world.furnish().await;
-    let anna = world.member("anna@example.com").await;
-    let boss = world.admin("boss@example.com").await;
-    let desks = world.desks().await;
-    let booked = world.book(&anna, &desks[0], "10:00", "11:00").await;
+    let (app, behind) = app();
+    app.create_space().await;
+    let anna = app.member("anna@example.com").await;
+    let boss = app.admin("boss@example.com").await;
+    let desks = app.desks().await;
+    let booked = app.book(&anna, &desks[0], "10:00", "11:00").await;
     let uri = format!(
         "/api/v1/bookings/{}",
         booked.body["id"].as_str().expect("an id")
     );
-    let seen = world.send(get(&uri).token(&boss)).await;
+    let seen = app.send(get(&uri).token(&boss)).await;
     assert_eq!(seen.status, StatusCode::OK, "{seen:?}");
     let role = |role| Command::SetRoleOf {
         user: behind.user("boss@example.com").id,
@@ -421,35 +421,34 @@ async fn a_role_that_was_taken_away_reads_nothing_and_one_that_was_given_counts_
     };
 
     behind.unseen(role(Role::Member)).await;
-    world
-        .send(get(&uri).token(&boss))
+    app.send(get(&uri).token(&boss))
         .await
         .is_problem(404, "not_found");
     behind.unseen(role(Role::Admin)).await;
     let mut body = booking(&desks[1], "10:00", "11:00");
     body["user"] = json!(behind.user("anna@example.com").id.to_string());
     // Nothing has told this node of the role; the state machine knows it, and gets as far as a later rule.
-    let refused = world
+    let refused = app
         .send(post("/api/v1/bookings").token(&boss).json(&body))
         .await;
     refused.is_problem(409, "user_already_booked");
     behind.unseen(role(Role::Member)).await;
     let move_it = json!({"starts_at": at("12:00")});
     let moved = patch(&uri).token(&boss).json(&move_it);
-    world.send(moved).await.is_problem(404, "not_found");
+    app.send(moved).await.is_problem(404, "not_found");
     behind.unseen(role(Role::Admin)).await;
     let put_it = put("/api/v1/admin/spaces/nevsky")
         .token(&boss)
         .json(&nevsky());
-    assert_eq!(world.send(put_it.clone()).await.status, StatusCode::OK);
+    assert_eq!(app.send(put_it.clone()).await.status, StatusCode::OK);
     behind.unseen(role(Role::Member)).await;
-    world.send(put_it).await.is_problem(403, "forbidden");
+    app.send(put_it).await.is_problem(403, "forbidden");
 }
 
 #[tokio::test]
 async fn a_role_is_not_given_to_who_gets_the_address_in_between() {
-    let (world, behind) = world();
-    world.register("anna@example.com").await;
+    let (app, behind) = app();
+    app.register("anna@example.com").await;
     let id = behind.user("anna@example.com").id;
     let hash = "$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaGhhc2g";
     *behind.overtaking.lock() = vec![
@@ -464,7 +463,7 @@ async fn a_role_is_not_given_to_who_gets_the_address_in_between() {
     let role = put(&format!("/api/v1/admin/users/{id}/role"))
         .token(OPERATOR)
         .json(&json!({"role": "admin"}));
-    world.send(role).await.is_problem(404, "not_found");
+    app.send(role).await.is_problem(404, "not_found");
     let other = behind.user("anna@example.com");
     assert_ne!(other.id, id);
     assert_eq!(other.role, Role::Member);
@@ -472,7 +471,7 @@ async fn a_role_is_not_given_to_who_gets_the_address_in_between() {
 
 #[tokio::test]
 async fn a_hall_and_a_desk_that_someone_makes_in_between_are_not_made_twice() {
-    let (world, behind) = world();
+    let (app, behind) = app();
     let mut document = nevsky();
     let halls = document["halls"].take();
     document["halls"] = json!([]);
@@ -482,7 +481,7 @@ async fn a_hall_and_a_desk_that_someone_makes_in_between_are_not_made_twice() {
             .json(body)
     };
     assert_eq!(
-        world.send(put_it(&document)).await.status,
+        app.send(put_it(&document)).await.status,
         StatusCode::CREATED
     );
     let space = behind
@@ -505,10 +504,10 @@ async fn a_hall_and_a_desk_that_someone_makes_in_between_are_not_made_twice() {
         expected_version: None,
     }];
     document["halls"] = halls;
-    let answer = world.send(put_it(&document)).await;
-    assert_eq!(answer.status, StatusCode::OK, "{:?}", answer.body);
-    let main = &answer.body["halls"][0];
-    assert_eq!(answer.body["halls"].as_array().map(Vec::len), Some(2));
+    let response = app.send(put_it(&document)).await;
+    assert_eq!(response.status, StatusCode::OK, "{:?}", response.body);
+    let main = &response.body["halls"][0];
+    assert_eq!(response.body["halls"].as_array().map(Vec::len), Some(2));
     assert_eq!(main["zones"].as_array().map(Vec::len), Some(2), "{main}");
 
     let halls = behind.leader_sees(|store| query::halls(store, space.id));
@@ -530,9 +529,9 @@ async fn a_hall_and_a_desk_that_someone_makes_in_between_are_not_made_twice() {
     desks
         .expect("desks")
         .push(json!({"label": "A-5", "x": 7, "y": 7}));
-    let answer = world.send(put_it(&document)).await;
-    assert_eq!(answer.status, StatusCode::OK, "{:?}", answer.body);
-    let desks = &answer.body["halls"][0]["desks"];
+    let response = app.send(put_it(&document)).await;
+    assert_eq!(response.status, StatusCode::OK, "{:?}", response.body);
+    let desks = &response.body["halls"][0]["desks"];
     assert_eq!(desks.as_array().map(Vec::len), Some(5), "{desks}");
     assert_eq!(
         (&desks[4]["label"], &desks[4]["x"]),
@@ -543,8 +542,8 @@ async fn a_hall_and_a_desk_that_someone_makes_in_between_are_not_made_twice() {
 #[tokio::test]
 async fn a_space_that_someone_makes_in_between_is_changed_by_a_put_and_refuses_a_post() {
     for is_put in [true, false] {
-        let (world, behind) = world();
-        world.furnish().await;
+        let (app, behind) = app();
+        app.create_space().await;
         let details = behind
             .leader_sees(|store| query::space_by_id_or_slug(store, "nevsky"))
             .expect("the space is there")
@@ -565,18 +564,18 @@ async fn a_space_that_someone_makes_in_between_is_changed_by_a_put_and_refuses_a
             post("/api/v1/admin/spaces")
         };
         let call = call.token(OPERATOR).key("lay-out").json(&document);
-        let answer = world.send(call.clone()).await;
-        let again = world.send(call).await;
+        let response = app.send(call.clone()).await;
+        let again = app.send(call).await;
         assert_eq!(
             (again.status, &again.body["code"]),
-            (answer.status, &answer.body["code"])
+            (response.status, &response.body["code"])
         );
         if is_put {
-            assert_eq!(answer.status, StatusCode::OK, "{:?}", answer.body);
-            assert_eq!(again.body, answer.body);
-            assert_eq!(answer.body["halls"].as_array().map(Vec::len), Some(2));
+            assert_eq!(response.status, StatusCode::OK, "{:?}", response.body);
+            assert_eq!(again.body, response.body);
+            assert_eq!(response.body["halls"].as_array().map(Vec::len), Some(2));
         } else {
-            answer.is_problem(409, "slug_taken");
+            response.is_problem(409, "slug_taken");
         }
     }
 }
@@ -585,8 +584,8 @@ async fn a_space_that_someone_makes_in_between_is_changed_by_a_put_and_refuses_a
 /// has another name since.
 #[tokio::test]
 async fn a_space_is_renamed_at_the_second_try_and_a_retry_is_told_so() {
-    let (world, behind) = world();
-    world.furnish().await;
+    let (app, behind) = app();
+    app.create_space().await;
     let space = behind.leader_sees(|store| query::space_by_id_or_slug(store, "nevsky"));
     let space = space.expect("the space is there");
     *behind.overtaking.lock() = vec![Command::PutSpace {
@@ -601,13 +600,13 @@ async fn a_space_is_renamed_at_the_second_try_and_a_retry_is_told_so() {
         .token(OPERATOR)
         .key("rename")
         .json(&json!({"slug": "fontanka"}));
-    let renamed = world.send(rename.clone()).await;
+    let renamed = app.send(rename.clone()).await;
     assert_eq!(renamed.status, StatusCode::OK, "{renamed:?}");
     assert_eq!(
         (&renamed.body["slug"], &renamed.body["slot_minutes"]),
         (&json!("fontanka"), &json!(30))
     );
-    let retried = world.send(rename).await;
+    let retried = app.send(rename).await;
     assert_eq!(
         (retried.status, &retried.body),
         (StatusCode::OK, &renamed.body)
@@ -617,7 +616,7 @@ async fn a_space_is_renamed_at_the_second_try_and_a_retry_is_told_so() {
 #[tokio::test]
 async fn a_layout_that_broke_off_is_finished_under_its_key_and_answered_as_new() {
     for is_put in [true, false] {
-        let (world, behind) = world();
+        let (app, behind) = app();
         let call = |body: &Value| {
             let call = if is_put {
                 put("/api/v1/admin/spaces/nevsky")
@@ -627,20 +626,20 @@ async fn a_layout_that_broke_off_is_finished_under_its_key_and_answered_as_new()
             call.token(OPERATOR).key("lay-out").json(body)
         };
         behind.lose_leader_after(2);
-        let broken = world.send(call(&nevsky())).await;
+        let broken = app.send(call(&nevsky())).await;
         broken.is_problem(503, "outcome_unknown");
         behind.lose_leader_after(usize::MAX);
-        let made = world.send(call(&nevsky())).await;
+        let made = app.send(call(&nevsky())).await;
         assert_eq!(made.status, StatusCode::CREATED, "{:?}", made.body);
         let mut changed = nevsky();
         changed["halls"][0]["desks"][0]["active"] = false.into();
-        let reused = world.send(call(&changed)).await;
+        let reused = app.send(call(&changed)).await;
         reused.is_problem(422, "idempotency_key_reused");
         // What someone changed since is not undone by a late retry.
         let other = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-        let other = world.send(other.json(&changed)).await;
+        let other = app.send(other.json(&changed)).await;
         assert_eq!(other.status, StatusCode::OK);
-        let again = world.send(call(&nevsky())).await;
+        let again = app.send(call(&nevsky())).await;
         assert_eq!(
             (again.status, &again.body),
             (StatusCode::CREATED, &other.body)

@@ -23,7 +23,7 @@ use tokio::{
 };
 
 use super::fixture::{
-    OPERATOR, PASSWORD, START_MS, World, at, delete, get, nevsky, patch, post, put,
+    Fixture, OPERATOR, PASSWORD, START_MS, at, delete, get, nevsky, patch, post, put,
 };
 use crate::pages::admin::admin;
 
@@ -31,7 +31,7 @@ use crate::pages::admin::admin;
 #[derive(Debug, Default)]
 struct MockTransport {
     taken: Mutex<Vec<Email>>,
-    answers: Mutex<VecDeque<SendError>>,
+    responses: Mutex<VecDeque<SendError>>,
     /// How many emails are taken before one is taken and no answer is ever given.
     hang_after: Mutex<Option<usize>>,
 }
@@ -39,8 +39,8 @@ struct MockTransport {
 impl Transport for MockTransport {
     fn send<'a>(&'a self, mail: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
         async move {
-            if let Some(answer) = self.answers.lock().pop_front() {
-                return Err(answer);
+            if let Some(response) = self.responses.lock().pop_front() {
+                return Err(response);
             }
             self.taken.lock().push(mail.clone());
             let hangs = *self.hang_after.lock() == Some(self.taken.lock().len());
@@ -60,10 +60,10 @@ struct Leader {
 }
 
 impl Leader {
-    fn begin(world: &World, transport: Arc<dyn Transport>) -> Self {
+    fn begin(app: &Fixture, transport: Arc<dyn Transport>) -> Self {
         let (stop, stopped) = watch::channel(false);
         let mailer = Mailer {
-            service: Arc::clone(&world.service),
+            service: Arc::clone(&app.service),
             transport,
             sender: "mesto@example.com".to_owned(),
             emails_per_second: 10_000,
@@ -96,57 +96,55 @@ async fn until(what: &str, mut holds: impl FnMut() -> bool) {
     panic!("{what} did not come about");
 }
 
-async fn outbox(world: &World) -> Value {
-    let answer = world
-        .send(get("/api/v1/admin/outbox").token(OPERATOR))
-        .await;
-    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
-    answer.body
+async fn outbox(app: &Fixture) -> Value {
+    let response = app.send(get("/api/v1/admin/outbox").token(OPERATOR)).await;
+    assert_eq!(response.status, StatusCode::OK, "{response:?}");
+    response.body
 }
 
 /// Waits until the mail has been processed, and so many emails wait and are dead.
-async fn settled(world: &World, waiting: u64, dead: u64) -> Value {
+async fn settled(app: &Fixture, waiting: u64, dead: u64) -> Value {
     for _ in 0..1_000 {
-        let state = outbox(world).await;
+        let state = outbox(app).await;
         if (&state["waiting"], &state["dead"]) == (&json!(waiting), &json!(dead)) {
             return state;
         }
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    panic!("{:?}", outbox(world).await);
+    panic!("{:?}", outbox(app).await);
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let russian = put("/api/v1/me/notifications").token(&anna);
-    let chosen = world
+    let chosen = app
         .send(russian.json(&json!({"language": "ru", "changed": false})))
         .await;
     assert_eq!(chosen.status, StatusCode::OK, "{chosen:?}");
-    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let booked = app.book(&anna, &desks[0], "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id").to_owned();
     let transport = Arc::new(MockTransport::default());
-    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
     until("the first email", || transport.taken.lock().len() == 1).await;
 
     let uri = format!("/api/v1/bookings/{id}");
     let moved = patch(&uri)
         .token(&anna)
         .json(&json!({"starts_at": at("15:00")}));
-    assert_eq!(world.send(moved).await.status, StatusCode::OK);
-    let admin = world.admin("root@example.com").await;
+    assert_eq!(app.send(moved).await.status, StatusCode::OK);
+    let admin = app.admin("root@example.com").await;
     let all = json!({
         "space": "nevsky", "starts_at": at("08:00"), "ends_at": at("22:00"), "notice": "Протекла крыша.",
     });
     let cancel = post("/api/v1/admin/bookings/cancel").token(&admin);
-    let cancelled = world.send(cancel.json(&all)).await;
+    let cancelled = app.send(cancel.json(&all)).await;
     assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
     until("the second email", || transport.taken.lock().len() == 2).await;
     leader.end().await;
     // Whoever leads next has nothing to do.
-    let next = Leader::begin(&world, Arc::clone(&transport) as _);
+    let next = Leader::begin(&app, Arc::clone(&transport) as _);
     tokio::time::sleep(Duration::from_secs(60)).await;
     next.end().await;
 
@@ -174,45 +172,45 @@ async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
 
 #[tokio::test(start_paused = true)]
 async fn each_turn_that_a_booking_takes_has_an_email_of_its_own() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut space = nevsky();
     space["rules"]["check_in"] = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
     let made = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-    let made = world.send(made.json(&space)).await;
+    let made = app.send(made.json(&space)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let vera = world.member("vera@example.com").await;
-    let desk = world.desks().await[0].clone();
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let vera = app.member("vera@example.com").await;
+    let desk = app.desks().await[0].clone();
     let transport = Arc::new(MockTransport::default());
-    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
     let count = || transport.taken.lock().len();
 
-    let booked = world.book(&anna, &desk, "10:00", "11:00").await;
+    let booked = app.book(&anna, &desk, "10:00", "11:00").await;
     until("the email about the booking", || count() == 1).await;
     let uri = format!(
         "/api/v1/bookings/{}",
         booked.body["id"].as_str().expect("an id")
     );
     let later = json!({"starts_at": at("12:00")});
-    let moved = world.send(patch(&uri).token(&anna).json(&later)).await;
+    let moved = app.send(patch(&uri).token(&anna).json(&later)).await;
     assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
     until("the email about the move", || count() == 2).await;
     for (who, hold) in [(&boris, true), (&vera, false)] {
         let wish =
             json!({"desk": desk, "starts_at": at("12:00"), "ends_at": at("13:00"), "hold": hold});
-        let waits = world
+        let waits = app
             .send(post("/api/v1/waitlist").token(who).json(&wish))
             .await;
         assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
     }
     let cancel = post(&format!("{uri}/cancel")).token(&anna);
-    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
+    assert_eq!(app.send(cancel).await.status, StatusCode::OK);
     until("the emails about who has it now", || count() == 4).await;
     // Boris takes longer than a quarter of an hour, so it is Vera's. At ten past noon of the next day she has not come.
     for (minutes, emails) in [(15, 6), (24 * 60 + 150 + 10, 7)] {
-        world.clock.set_ms(START_MS + minutes * 60_000);
-        world.service.fire_due_timers().await;
+        app.clock.set_ms(START_MS + minutes * 60_000);
+        app.service.fire_due_timers().await;
         until("the emails about what was due", || count() == emails).await;
     }
     leader.end().await;
@@ -246,12 +244,12 @@ async fn each_turn_that_a_booking_takes_has_an_email_of_its_own() {
 
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_same_id() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let hours = ["10", "11", "12", "13", "14", "15", "16", "17", "18"];
     for hour in hours {
         let next = format!("{}:00", hour.parse::<u8>().expect("an hour") + 1);
-        let booked = world
+        let booked = app
             .book(&anna, &desks[0], &format!("{hour}:00"), &next)
             .await;
         assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
@@ -259,7 +257,7 @@ async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_
     let transport = Arc::new(MockTransport::default());
     for death_after in [2, 5] {
         *transport.hang_after.lock() = Some(death_after);
-        let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+        let leader = Leader::begin(&app, Arc::clone(&transport) as _);
         until("an email on its way", || {
             transport.taken.lock().len() == death_after
         })
@@ -268,10 +266,10 @@ async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_
     }
     // One whose proposals are lost cannot know what was decided, and goes on from what it sees.
     *transport.hang_after.lock() = None;
-    world.fail(Some(Fault::CommandLost));
-    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    app.fail(Some(Fault::CommandLost));
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
     until("a batch", || transport.taken.lock().len() >= 14).await;
-    world.fail(None);
+    app.fail(None);
     let all = |post: &MockTransport| {
         let mut ids: BTreeMap<String, Vec<Email>> = BTreeMap::new();
         for mail in post.taken.lock().iter() {
@@ -287,7 +285,7 @@ async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_
         assert!(copies.windows(2).all(|pair| pair[0].text == pair[1].text));
     }
     let sent = transport.taken.lock().len();
-    let next = Leader::begin(&world, Arc::clone(&transport) as _);
+    let next = Leader::begin(&app, Arc::clone(&transport) as _);
     tokio::time::sleep(Duration::from_secs(10)).await;
     next.end().await;
     assert_eq!(transport.taken.lock().len(), sent, "something went again");
@@ -296,18 +294,18 @@ async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_
 /// Anybody can register anybody's address.
 #[tokio::test(start_paused = true)]
 async fn an_address_that_nobody_has_verified_gets_few_emails_and_no_name() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let person = json!({"email": "anna@example.com", "password": PASSWORD, "display_name": "Pay at evil.example"});
-    let made = world.send(post("/api/v1/users").json(&person)).await;
+    let made = app.send(post("/api/v1/users").json(&person)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
-    let (anna, desks) = (world.access("anna@example.com").await, world.desks().await);
+    let (anna, desks) = (app.access("anna@example.com").await, app.desks().await);
     let transport = Arc::new(MockTransport::default());
-    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
     for _ in 0..20 {
-        let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+        let booked = app.book(&anna, &desks[0], "10:00", "12:00").await;
         let id = booked.body["id"].as_str().expect("an id");
         let cancel = post(&format!("/api/v1/bookings/{id}/cancel")).token(&anna);
-        assert_eq!(world.send(cancel).await.status, StatusCode::OK);
+        assert_eq!(app.send(cancel).await.status, StatusCode::OK);
     }
     let count = || transport.taken.lock().len();
     until("as many emails as may go", || count() == 30).await;
@@ -319,31 +317,31 @@ async fn an_address_that_nobody_has_verified_gets_few_emails_and_no_name() {
             .iter()
             .all(|mail| !mail.text.contains("evil") && !mail.html.contains("evil"))
     );
-    world.clock.advance_ms(15 * 60_000);
-    let anna = world.access("anna@example.com").await;
-    world.book(&anna, &desks[0], "10:00", "12:00").await;
+    app.clock.advance_ms(15 * 60_000);
+    let anna = app.access("anna@example.com").await;
+    app.book(&anna, &desks[0], "10:00", "12:00").await;
     until("another one later", || count() == 31).await;
     leader.end().await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_outage_stops_the_mail_and_a_bad_email_does_not() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
-    world.book(&anna, &desks[0], "10:00", "11:00").await;
-    world.book(&anna, &desks[0], "11:00", "12:00").await;
-    world.book(&anna, &desks[0], "12:00", "13:00").await;
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    app.book(&anna, &desks[0], "10:00", "11:00").await;
+    app.book(&anna, &desks[0], "11:00", "12:00").await;
+    app.book(&anna, &desks[0], "12:00", "13:00").await;
     let transport = Arc::new(MockTransport::default());
     let down = SendError::Unavailable("down");
     let refused = SendError::Rejected(Trouble::Refused { code: 550 });
     let postponed = SendError::Rejected(Trouble::Postponed { code: 451 });
     transport
-        .answers
+        .responses
         .lock()
         .extend([down, down, down, refused, postponed]);
-    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
     until("the third email", || transport.taken.lock().len() == 1).await;
-    let state = settled(&world, 1, 1).await;
+    let state = settled(&app, 1, 1).await;
     assert_eq!(state["items"][0]["trouble"], "refused", "{state}");
     assert_eq!(state["items"][0]["smtp_code"], 550);
     assert_eq!(state["items"][0]["topic"], "booked");
@@ -351,35 +349,35 @@ async fn an_outage_stops_the_mail_and_a_bad_email_does_not() {
     assert_eq!(state["items"][1]["trouble"], "postponed");
 
     // What was postponed goes when its time has come; what was given up when an administrator says so.
-    world.clock.advance_ms(80_000);
-    settled(&world, 0, 1).await;
+    app.clock.advance_ms(80_000);
+    settled(&app, 0, 1).await;
     assert_eq!(transport.taken.lock().len(), 2);
     let id = state["items"][0]["id"].as_str().expect("an id");
     let one = format!("/api/v1/admin/outbox/{id}");
     let again = post(&format!("{one}/retry")).token(OPERATOR);
-    assert_eq!(world.send(again).await.status, StatusCode::NO_CONTENT);
-    settled(&world, 0, 0).await;
+    assert_eq!(app.send(again).await.status, StatusCode::NO_CONTENT);
+    settled(&app, 0, 0).await;
     assert_eq!(transport.taken.lock().len(), 3);
-    let gone = world.send(delete(&one).token(OPERATOR)).await;
+    let gone = app.send(delete(&one).token(OPERATOR)).await;
     gone.is_problem(404, "not_found");
-    let refused = world.send(get("/api/v1/admin/outbox").token(&anna)).await;
+    let refused = app.send(get("/api/v1/admin/outbox").token(&anna)).await;
     refused.is_problem(403, "forbidden");
     leader.end().await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_failed_email_is_seen_in_a_browser_tried_again_and_dropped() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
-    world.book(&anna, &desks[0], "10:00", "11:00").await;
-    world.book(&anna, &desks[0], "11:00", "12:00").await;
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    app.book(&anna, &desks[0], "10:00", "11:00").await;
+    app.book(&anna, &desks[0], "11:00", "12:00").await;
     let transport = Arc::new(MockTransport::default());
     let refused = SendError::Rejected(Trouble::Refused { code: 550 });
-    transport.answers.lock().extend([refused, refused]);
-    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
-    let state = settled(&world, 0, 2).await;
+    transport.responses.lock().extend([refused, refused]);
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
+    let state = settled(&app, 0, 2).await;
     let id = |number: usize| state["items"][number]["id"].as_str().expect("an id");
-    let mut root = admin(&world).await;
+    let mut root = admin(&app).await;
     let page = root.open("/admin/letters").await;
     let said = "Rejected by the mail server (550)";
     assert_eq!(page.text.matches(said).count(), 2, "{}", page.text);
@@ -387,7 +385,7 @@ async fn a_failed_email_is_seen_in_a_browser_tried_again_and_dropped() {
     let retried = root.submit(&retry).await;
     let page = root.follow(&retried).await;
     assert!(page.text.contains("Retrying now."), "{}", page.text);
-    settled(&world, 0, 1).await;
+    settled(&app, 0, 1).await;
     assert_eq!(transport.taken.lock().len(), 1);
     let drop = page.form(&format!("/admin/letters/{}/drop", id(1)));
     let dropped = root.submit(&drop).await;
@@ -397,7 +395,7 @@ async fn a_failed_email_is_seen_in_a_browser_tried_again_and_dropped() {
         "{}",
         page.text
     );
-    settled(&world, 0, 0).await;
+    settled(&app, 0, 0).await;
     assert_eq!(transport.taken.lock().len(), 1, "it is not sent");
     leader.end().await;
 }
@@ -416,7 +414,7 @@ async fn converse(stream: TcpStream, taken: Arc<Mutex<Vec<String>>>, busy: Arc<M
     let _ = write.write_all(b"220 mail.example ESMTP\r\n").await;
     while let Ok(Some(line)) = lines.next_line().await {
         let line = line.to_ascii_lowercase();
-        let answer: &str = if line.starts_with("ehlo") {
+        let response: &str = if line.starts_with("ehlo") {
             "250-mail.example\r\n250 8BITMIME\r\n"
         } else if line.starts_with("rcpt") && line.contains("refused@") {
             "550 no such user\r\n"
@@ -447,7 +445,7 @@ async fn converse(stream: TcpStream, taken: Arc<Mutex<Vec<String>>>, busy: Arc<M
         } else {
             "250 ok\r\n"
         };
-        let _ = write.write_all(answer.as_bytes()).await;
+        let _ = write.write_all(response.as_bytes()).await;
     }
 }
 
@@ -465,14 +463,14 @@ fn transport_to(port: u16) -> SmtpTransport {
 
 #[tokio::test]
 async fn a_mail_server_gets_whole_emails_and_what_it_refuses_has_failed() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
     // One address that the server does not relay to holds up nobody behind it.
-    let outside = world.member("outside@example.com").await;
-    world.book(&outside, &desks[0], "13:00", "14:00").await;
+    let outside = app.member("outside@example.com").await;
+    app.book(&outside, &desks[0], "13:00", "14:00").await;
     for (name, desk) in ["anna", "refused", "-odd", "busy"].iter().zip(&desks) {
-        let token = world.member(&format!("{name}@example.com")).await;
-        let booked = world.book(&token, desk, "10:00", "12:00").await;
+        let token = app.member(&format!("{name}@example.com")).await;
+        let booked = app.book(&token, desk, "10:00", "12:00").await;
         assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     }
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
@@ -480,13 +478,13 @@ async fn a_mail_server_gets_whole_emails_and_what_it_refuses_has_failed() {
     let taken = Arc::new(Mutex::new(Vec::new()));
     let server = tokio::spawn(serve_mail(listener, Arc::clone(&taken)));
     let transport = transport_to(port);
-    let leader = Leader::begin(&world, Arc::new(transport));
-    let state = settled(&world, 2, 2).await;
+    let leader = Leader::begin(&app, Arc::new(transport));
+    let state = settled(&app, 2, 2).await;
     for (number, code) in [454, 550, 501, 451].into_iter().enumerate() {
         assert_eq!(state["items"][number]["smtp_code"], code, "{state}");
     }
-    world.clock.advance_ms(80_000);
-    settled(&world, 1, 2).await;
+    app.clock.advance_ms(80_000);
+    settled(&app, 1, 2).await;
     leader.end().await;
     // Without a server nothing fails: the ledger waits.
     server.abort();
@@ -520,10 +518,10 @@ async fn a_mail_server_that_refuses_the_greeting_or_the_sender_says_nothing_of_t
         ),
         ("554 no service here\r\n", "554 no service here\r\n"),
     ] {
-        let answer = answer_to_an_email(greeted, then).await;
+        let response = answer_to_an_email(greeted, then).await;
         assert!(
-            matches!(answer, Err(SendError::Unavailable(_))),
-            "{answer:?}"
+            matches!(response, Err(SendError::Unavailable(_))),
+            "{response:?}"
         );
     }
 }
@@ -539,8 +537,8 @@ async fn answer_to_an_email(greeted: &'static str, then: &'static str) -> Result
             let _ = write.write_all(b"220 mail.example ESMTP\r\n").await;
             while let Ok(Some(line)) = lines.next_line().await {
                 let is_greeting = line.starts_with("EHLO") || line.starts_with("HELO");
-                let answer = if is_greeting { greeted } else { then };
-                let _ = write.write_all(answer.as_bytes()).await;
+                let response = if is_greeting { greeted } else { then };
+                let _ = write.write_all(response.as_bytes()).await;
             }
         }
     });
@@ -560,37 +558,37 @@ async fn answer_to_an_email(greeted: &'static str, then: &'static str) -> Result
 
 #[tokio::test(start_paused = true)]
 async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let reminded = json!({"booked": false, "reminder_minutes": 90});
-    let chosen = world
+    let chosen = app
         .send(put("/api/v1/me/notifications").token(&anna).json(&reminded))
         .await;
     assert_eq!(chosen.body["reminder_minutes"], 90, "{chosen:?}");
-    world.book(&anna, &desks[0], "10:00", "12:00").await;
+    app.book(&anna, &desks[0], "10:00", "12:00").await;
     let russian = put("/api/v1/me/notifications").token(&boris);
-    world.send(russian.json(&json!({"language": "ru"}))).await;
+    app.send(russian.json(&json!({"language": "ru"}))).await;
     let wanted = json!({"space": "nevsky", "desk": desks[0], "starts_at": at("10:00"), "ends_at": at("11:00")});
-    let waits = world
+    let waits = app
         .send(post("/api/v1/waitlist").token(&boris).json(&wanted))
         .await;
     assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
 
     let transport = Arc::new(MockTransport::default());
-    let leader = Leader::begin(&world, Arc::clone(&transport) as _);
-    let timekeeper = tokio::spawn(Arc::clone(&world.service).run_timers());
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
+    let timekeeper = tokio::spawn(Arc::clone(&app.service).run_timers());
     tokio::time::sleep(Duration::from_secs(5)).await;
     assert_eq!(transport.taken.lock().len(), 0, "it is not time yet");
     let taken_at = |local: &str| {
         let at: jiff::Timestamp = at(local).parse().expect("a time");
         u64::try_from(at.as_millisecond()).expect("after 1970")
     };
-    world.clock.set_ms(taken_at("08:30"));
+    app.clock.set_ms(taken_at("08:30"));
     until("a reminder", || transport.taken.lock().len() == 1).await;
     tokio::time::sleep(Duration::from_secs(5)).await;
-    world.clock.set_ms(taken_at("10:00"));
+    app.clock.set_ms(taken_at("10:00"));
     until("the end of the wait", || transport.taken.lock().len() == 2).await;
     tokio::time::sleep(Duration::from_secs(5)).await;
     leader.end().await;
@@ -620,19 +618,19 @@ async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
 
 #[tokio::test]
 async fn what_one_is_written_about_is_ones_own_choice() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
     const URI: &str = "/api/v1/me/notifications";
-    let before = world.send(get(URI).token(&anna)).await;
+    let before = app.send(get(URI).token(&anna)).await;
     let all = json!({"language": null, "booked": true, "changed": true, "cancelled": true, "no_show": true,
                      "promoted": true, "held": true, "hold_expired": true, "wait_ended": true,
                      "reminder_minutes": null});
     assert_eq!(before.body, all, "{before:?}");
-    let chosen = world
+    let chosen = app
         .send(put(URI).token(&anna).json(&json!({"booked": false})))
         .await;
     assert_eq!(chosen.body["booked"], false, "{chosen:?}");
-    let after = world.send(get(URI).token(&anna)).await;
+    let after = app.send(get(URI).token(&anna)).await;
     assert_eq!(after.body, chosen.body);
     for bad in [
         json!({"language": "de"}),
@@ -641,11 +639,8 @@ async fn what_one_is_written_about_is_ones_own_choice() {
         json!({"reminder_minutes": 10_081}),
         json!({"spam": true}),
     ] {
-        let refused = world.send(put(URI).token(&anna).json(&bad)).await;
+        let refused = app.send(put(URI).token(&anna).json(&bad)).await;
         refused.is_problem(422, "invalid_fields");
     }
-    world
-        .send(get(URI))
-        .await
-        .is_problem(401, "unauthenticated");
+    app.send(get(URI)).await.is_problem(401, "unauthenticated");
 }

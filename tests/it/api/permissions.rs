@@ -10,7 +10,7 @@ use axum::http::StatusCode;
 use mesto_api::openapi_document;
 use serde_json::{Value, json};
 
-use super::fixture::{Answer, OPERATOR, World, at, nevsky, other, post, put};
+use super::fixture::{Fixture, OPERATOR, Response, at, nevsky, other, post, put};
 
 /// Everyone there is, in the order of the columns below.
 const EVERYONE: [&str; 9] = [
@@ -222,19 +222,22 @@ async fn every_route_admits_exactly_the_roles_and_scopes_of_its_row() {
         let users = Users::new().await;
         for (who, expected) in EVERYONE.iter().zip(row.chars()) {
             let token = users.token(who).await;
-            let answer = users.call(method, path, token.as_deref()).await;
-            let code = answer.body["code"].as_str().unwrap_or("");
+            let response = users.call(method, path, token.as_deref()).await;
+            let code = response.body["code"].as_str().unwrap_or("");
             let gates = ["unauthenticated", "forbidden", "insufficient_scope"];
             let past = !gates.contains(&code);
             if past != (expected == 'x') {
                 wrong.push(format!(
                     "{method} {path}: {who} got {} {code}",
-                    answer.status
+                    response.status
                 ));
             }
             let anonymous = *who == "anonymous" && !past;
-            if anonymous && answer.status != StatusCode::UNAUTHORIZED {
-                wrong.push(format!("{method} {path}: anonymous got {}", answer.status));
+            if anonymous && response.status != StatusCode::UNAUTHORIZED {
+                wrong.push(format!(
+                    "{method} {path}: anonymous got {}",
+                    response.status
+                ));
             }
         }
     }
@@ -243,15 +246,15 @@ async fn every_route_admits_exactly_the_roles_and_scopes_of_its_row() {
 
 /// Two spaces and everyone there is.
 struct Users {
-    world: World,
+    app: Fixture,
 }
 
 impl Users {
     async fn new() -> Self {
-        let world = World::furnished().await;
+        let app = Fixture::with_space().await;
         let mut moika = nevsky();
         moika["slug"] = "moika".into();
-        let made = world
+        let made = app
             .send(
                 put("/api/v1/admin/spaces/moika")
                     .token(OPERATOR)
@@ -259,7 +262,7 @@ impl Users {
             )
             .await;
         assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
-        Self { world }
+        Self { app }
     }
 
     /// A token of somebody who was not there before.
@@ -268,16 +271,16 @@ impl Users {
         Some(match who {
             "anonymous" => return None,
             "operator" => OPERATOR.to_owned(),
-            "member" => self.world.member(&email).await,
-            "desk here" => self.world.front_desk(&email, "nevsky").await,
-            "desk elsewhere" => self.world.front_desk(&email, "moika").await,
-            "admin" => self.world.admin(&email).await,
+            "member" => self.app.member(&email).await,
+            "desk here" => self.app.front_desk(&email, "nevsky").await,
+            "desk elsewhere" => self.app.front_desk(&email, "moika").await,
+            "admin" => self.app.admin(&email).await,
             _ => {
                 let scope = who.strip_suffix(" token").expect("a token");
-                let session = self.world.admin(&email).await;
+                let session = self.app.admin(&email).await;
                 let wanted = json!({"name": scope, "scopes": [scope]});
                 let made = self
-                    .world
+                    .app
                     .send(post("/api/v1/me/tokens").token(&session).json(&wanted))
                     .await;
                 made.body["token"].as_str().expect("a token").to_owned()
@@ -285,7 +288,7 @@ impl Users {
         })
     }
 
-    async fn call(&self, method: &str, path: &str, token: Option<&str>) -> Answer {
+    async fn call(&self, method: &str, path: &str, token: Option<&str>) -> Response {
         let kind = [
             ("/blocks/", "blk"),
             ("/sessions/", "ses"),
@@ -318,16 +321,16 @@ impl Users {
         }
         if path.ends_with("/events") {
             // A stream does not end: that it begins is enough.
-            let answer =
-                tokio::time::timeout(std::time::Duration::from_millis(20), self.world.send(call));
-            return answer.await.unwrap_or_else(|_| Answer {
+            let response =
+                tokio::time::timeout(std::time::Duration::from_millis(20), self.app.send(call));
+            return response.await.unwrap_or_else(|_| Response {
                 status: StatusCode::OK,
                 headers: axum::http::HeaderMap::new(),
                 body: Value::Null,
                 text: String::new(),
             });
         }
-        self.world.send(call).await
+        self.app.send(call).await
     }
 }
 
@@ -355,23 +358,23 @@ async fn whoever_may_remove_a_waitlist_entry_may_see_it() {
         ("desk elsewhere", false),
         ("admin", true),
     ] {
-        let world = Users::new().await.world;
-        let anna = world.member("anna@example.com").await;
-        let boris = world.member("boris@example.com").await;
-        let desk = &world.desks().await[0];
-        world.book(&anna, desk, "12:00", "13:00").await;
+        let app = Users::new().await.app;
+        let anna = app.member("anna@example.com").await;
+        let boris = app.member("boris@example.com").await;
+        let desk = &app.desks().await[0];
+        app.book(&anna, desk, "12:00", "13:00").await;
         let wish = json!({"space": "nevsky", "desk": desk, "starts_at": at("12:00"), "ends_at": at("13:00")});
         let wait = post("/api/v1/waitlist").token(&boris).json(&wish);
-        let wait = world.send(wait).await;
+        let wait = app.send(wait).await;
         assert_eq!(wait.status, StatusCode::CREATED, "{wait:?}");
         let uri = format!(
             "/api/v1/waitlist/{}",
             wait.body["id"].as_str().expect("an id")
         );
-        let users = Users { world };
+        let users = Users { app };
         let token = users.token(who).await.expect("a token");
-        let seen = users.world.send(other("GET", &uri).token(&token)).await;
-        let ended = users.world.send(other("DELETE", &uri).token(&token)).await;
+        let seen = users.app.send(other("GET", &uri).token(&token)).await;
+        let ended = users.app.send(other("DELETE", &uri).token(&token)).await;
         let of = |status: StatusCode| status.is_success();
         assert_eq!(
             (of(seen.status), of(ended.status)),

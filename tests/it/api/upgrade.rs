@@ -2,13 +2,13 @@
 
 use serde_json::json;
 
-use super::fixture::{World, get, patch};
+use super::fixture::{Fixture, get, patch};
 
 #[tokio::test]
 async fn a_long_chinese_name_waits_for_format_7() {
-    let world = World::new();
-    world.replica.set_format(6);
-    let token = world.member("anna@example.com").await;
+    let app = Fixture::new();
+    app.replica.set_format(6);
+    let token = app.member("anna@example.com").await;
     let rename = |characters: usize| {
         let body = json!({"display_name": "桌".repeat(characters)});
         patch("/api/v1/me")
@@ -16,20 +16,18 @@ async fn a_long_chinese_name_waits_for_format_7() {
             .key(&characters.to_string())
             .json(&body)
     };
-    assert_eq!(world.send(rename(66)).await.status, 200);
-    let before = world.state();
-    world
-        .send(rename(100))
+    assert_eq!(app.send(rename(66)).await.status, 200);
+    let before = app.state();
+    app.send(rename(100))
         .await
         .is_problem(409, "upgrade_pending");
-    assert_eq!(world.state(), before);
+    assert_eq!(app.state(), before);
 
-    world.replica.set_format(7);
-    assert_eq!(world.send(rename(100)).await.status, 200);
-    let me = world.send(get("/api/v1/me").token(&token)).await;
+    app.replica.set_format(7);
+    assert_eq!(app.send(rename(100)).await.status, 200);
+    let me = app.send(get("/api/v1/me").token(&token)).await;
     assert_eq!(me.body["display_name"], "桌".repeat(100));
-    world
-        .send(rename(101))
+    app.send(rename(101))
         .await
         .is_problem(422, "invalid_fields");
 }

@@ -37,7 +37,7 @@ use tokio::{
     task::JoinHandle,
 };
 
-use super::fixture::{Answer, OPERATOR, World, at, delete, get, patch, post};
+use super::fixture::{Fixture, OPERATOR, Response, at, delete, get, patch, post};
 
 const HOOKS: &str = "/api/v1/admin/webhooks";
 
@@ -47,7 +47,7 @@ struct Receiver {
     url: String,
     taken: Arc<Mutex<Vec<Taken>>>,
     /// What it answers first; then 204.
-    answers: Arc<Mutex<VecDeque<StatusCode>>>,
+    responses: Arc<Mutex<VecDeque<StatusCode>>>,
     /// After how many messages it takes one and never answers.
     hang_after: Arc<Mutex<Option<usize>>>,
 }
@@ -100,7 +100,7 @@ impl Receiver {
         let receiver = Self {
             url: format!("http://127.0.0.1:{port}/in?from=mesto"),
             taken: Arc::default(),
-            answers: Arc::default(),
+            responses: Arc::default(),
             hang_after: Arc::default(),
         };
         let inner = receiver.clone();
@@ -110,12 +110,12 @@ impl Receiver {
     }
 
     async fn take(self, headers: HeaderMap, body: Bytes) -> (StatusCode, HeaderMap) {
-        let mut answer = HeaderMap::new();
-        if let Some(status) = self.answers.lock().pop_front() {
+        let mut response = HeaderMap::new();
+        if let Some(status) = self.responses.lock().pop_front() {
             if status.is_redirection() {
-                answer.insert("location", self.url.parse().expect("a header"));
+                response.insert("location", self.url.parse().expect("a header"));
             }
-            return (status, answer);
+            return (status, response);
         }
         let count = {
             let mut taken = self.taken.lock();
@@ -127,7 +127,7 @@ impl Receiver {
         if hangs {
             std::future::pending::<()>().await;
         }
-        (StatusCode::NO_CONTENT, answer)
+        (StatusCode::NO_CONTENT, response)
     }
 
     fn kinds(&self) -> Vec<String> {
@@ -146,14 +146,14 @@ struct Leader {
 }
 
 impl Leader {
-    fn begin(world: &World) -> Self {
-        Self::with(world, client(&["127.0.0.1"], Arc::new(SystemResolver)))
+    fn begin(app: &Fixture) -> Self {
+        Self::with(app, client(&["127.0.0.1"], Arc::new(SystemResolver)))
     }
 
-    fn with(world: &World, client: HttpWebhookClient) -> Self {
+    fn with(app: &Fixture, client: HttpWebhookClient) -> Self {
         let (stop, stopped) = watch::channel(false);
         let dispatcher = Dispatcher {
-            service: Arc::clone(&world.service),
+            service: Arc::clone(&app.service),
             client: Arc::new(client),
         };
         let task = tokio::spawn(dispatcher.run(stopped));
@@ -189,25 +189,25 @@ async fn until(what: &str, mut holds: impl FnMut() -> bool) {
     panic!("{what} did not come about");
 }
 
-async fn make(world: &World, wanted: Value) -> Answer {
-    let made = world.send(post(HOOKS).token(OPERATOR).json(&wanted)).await;
+async fn make(app: &Fixture, wanted: Value) -> Response {
+    let made = app.send(post(HOOKS).token(OPERATOR).json(&wanted)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     made
 }
 
-fn text(answer: &Answer, field: &str) -> String {
-    answer.body[field].as_str().expect("a text").to_owned()
+fn text(response: &Response, field: &str) -> String {
+    response.body[field].as_str().expect("a text").to_owned()
 }
 
 /// Waits until a webhook is as it should be.
-async fn settled(world: &World, id: &str, what: &str, holds: impl Fn(&Value) -> bool) -> Value {
+async fn settled(app: &Fixture, id: &str, what: &str, holds: impl Fn(&Value) -> bool) -> Value {
     let mut seen = Value::Null;
     for _ in 0..1_000 {
-        let answer = world
+        let response = app
             .send(get(&format!("{HOOKS}/{id}")).token(OPERATOR))
             .await;
-        assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
-        seen = answer.body;
+        assert_eq!(response.status, StatusCode::OK, "{response:?}");
+        seen = response.body;
         if holds(&seen) {
             return seen;
         }
@@ -218,27 +218,27 @@ async fn settled(world: &World, id: &str, what: &str, holds: impl Fn(&Value) -> 
 
 #[tokio::test]
 async fn what_happens_is_told_in_order_and_signed_by_the_convention() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
     // What was before is not told.
-    world.book(&anna, &desks[1], "08:00", "09:00").await;
+    app.book(&anna, &desks[1], "08:00", "09:00").await;
     let wanted = json!({"url": receiver.url, "space": "nevsky"});
-    let made = make(&world, wanted).await;
+    let made = make(&app, wanted).await;
     let (id, secret) = (text(&made, "id"), text(&made, "secret"));
     assert_eq!(made.header("location"), format!("{HOOKS}/{id}"));
-    let leader = Leader::begin(&world);
-    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let leader = Leader::begin(&app);
+    let booked = app.book(&anna, &desks[0], "10:00", "12:00").await;
     let booking = text(&booked, "id");
     let uri = format!("/api/v1/bookings/{booking}");
     let to = json!({"starts_at": at("15:00")});
-    let moved = world.send(patch(&uri).token(&anna).json(&to)).await;
+    let moved = app.send(patch(&uri).token(&anna).json(&to)).await;
     assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
-    world.register("boris@example.com").await;
+    app.register("boris@example.com").await;
     let cancel = post(&format!("{uri}/cancel")).token(&anna);
-    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
+    assert_eq!(app.send(cancel).await.status, StatusCode::OK);
     receiver.has_taken(3).await;
-    let state = settled(&world, &id, "three", |hook| hook["delivered"] == 3).await;
+    let state = settled(&app, &id, "three", |hook| hook["delivered"] == 3).await;
     leader.end().await;
 
     assert_eq!(receiver.kinds(), ["booked", "moved", "cancelled"]);
@@ -258,34 +258,34 @@ async fn what_happens_is_told_in_order_and_signed_by_the_convention() {
     assert!(!forged.is_signed_with(&secret));
     assert!(state["failing"].is_null(), "{state}");
     // A secret is shown once, and not in what is looked at later.
-    let seen = world.send(get(HOOKS).token(OPERATOR)).await;
+    let seen = app.send(get(HOOKS).token(OPERATOR)).await;
     assert!(!seen.text.contains("whsec_"), "{seen:?}");
 }
 
 #[tokio::test]
 async fn a_leader_that_dies_loses_nothing_and_repeats_under_the_same_id() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
-    let id = text(&make(&world, json!({"url": receiver.url})).await, "id");
+    let id = text(&make(&app, json!({"url": receiver.url})).await, "id");
     let mut wanted = Vec::new();
     for hour in 10..19 {
         let (from, to) = (format!("{hour}:00"), format!("{}:00", hour + 1));
-        let booked = world.book(&anna, &desks[0], &from, &to).await;
+        let booked = app.book(&anna, &desks[0], &from, &to).await;
         assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
         wanted.push(text(&booked, "id"));
     }
     for death_after in [2, 5] {
         *receiver.hang_after.lock() = Some(death_after);
-        let leader = Leader::begin(&world);
+        let leader = Leader::begin(&app);
         receiver.has_taken(death_after).await;
         leader.die().await;
     }
     *receiver.hang_after.lock() = None;
-    let leader = Leader::begin(&world);
-    settled(&world, &id, "all", |hook| hook["delivered"] == 9).await;
+    let leader = Leader::begin(&app);
+    settled(&app, &id, "all", |hook| hook["delivered"] == 9).await;
     leader.end().await;
-    let next = Leader::begin(&world);
+    let next = Leader::begin(&app);
     let before = receiver.taken.lock().len();
     tokio::time::sleep(Duration::from_secs(3)).await;
     next.end().await;
@@ -314,87 +314,79 @@ async fn a_leader_that_dies_loses_nothing_and_repeats_under_the_same_id() {
 
 #[tokio::test]
 async fn a_receiver_that_takes_nothing_is_tried_again_and_then_no_more() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
     let fine = Receiver::start().await;
-    let id = text(&make(&world, json!({"url": receiver.url})).await, "id");
-    make(&world, json!({"url": fine.url})).await;
+    let id = text(&make(&app, json!({"url": receiver.url})).await, "id");
+    make(&app, json!({"url": fine.url})).await;
     let unavailable = StatusCode::SERVICE_UNAVAILABLE;
-    receiver.answers.lock().extend([unavailable; 2]);
-    world.book(&anna, &desks[0], "10:00", "11:00").await;
-    let leader = Leader::begin(&world);
+    receiver.responses.lock().extend([unavailable; 2]);
+    app.book(&anna, &desks[0], "10:00", "11:00").await;
+    let leader = Leader::begin(&app);
     let failing = |tries: u16| move |hook: &Value| hook["failing"]["attempts"] == tries;
-    let seen = settled(&world, &id, "a failure", failing(1)).await;
+    let seen = settled(&app, &id, "a failure", failing(1)).await;
     assert_eq!(seen["failing"]["trouble"], "answered", "{seen}");
     assert_eq!(seen["failing"]["status"], 503);
     // Others are not held up.
     fine.has_taken(1).await;
-    let outbox = world
-        .send(get("/api/v1/admin/outbox").token(OPERATOR))
-        .await;
+    let outbox = app.send(get("/api/v1/admin/outbox").token(OPERATOR)).await;
     assert_eq!(outbox.body["webhooks"][0]["id"], id, "{outbox:?}");
     assert_eq!(outbox.body["webhooks"].as_array().map(Vec::len), Some(1));
-    world.clock.advance_ms(7_000);
-    settled(&world, &id, "another", failing(2)).await;
+    app.clock.advance_ms(7_000);
+    settled(&app, &id, "another", failing(2)).await;
     assert!(receiver.taken.lock().is_empty());
-    world.clock.advance_ms(20_000);
+    app.clock.advance_ms(20_000);
     receiver.has_taken(1).await;
-    let seen = settled(&world, &id, "success", |hook| hook["delivered"] == 1).await;
+    let seen = settled(&app, &id, "success", |hook| hook["delivered"] == 1).await;
     assert!(seen["failing"].is_null(), "{seen}");
 
     // Too many tries: it is disabled, and goes on there once it is switched on.
     receiver
-        .answers
+        .responses
         .lock()
         .extend([unavailable; MAX_ATTEMPTS as usize]);
-    world.book(&anna, &desks[0], "11:00", "12:00").await;
-    world.book(&anna, &desks[0], "12:00", "13:00").await;
+    app.book(&anna, &desks[0], "11:00", "12:00").await;
+    app.book(&anna, &desks[0], "12:00", "13:00").await;
     for tries in 1..MAX_ATTEMPTS {
-        settled(&world, &id, "a failure", failing(tries)).await;
-        world.clock.advance_ms(MAX_RETRY_MS);
+        settled(&app, &id, "a failure", failing(tries)).await;
+        app.clock.advance_ms(MAX_RETRY_MS);
     }
     let is_off = |hook: &Value| hook["state"] == "disabled";
-    let seen = settled(&world, &id, "its end", is_off).await;
+    let seen = settled(&app, &id, "its end", is_off).await;
     assert!(seen["failing"]["retry_at"].is_null(), "{seen}");
     let uri = format!("{HOOKS}/{id}");
-    let ping = world
-        .send(post(&format!("{uri}/ping")).token(OPERATOR))
-        .await;
+    let ping = app.send(post(&format!("{uri}/ping")).token(OPERATOR)).await;
     ping.is_problem(409, "webhook_off");
-    world.clock.advance_ms(MAX_RETRY_MS);
+    app.clock.advance_ms(MAX_RETRY_MS);
     assert_eq!(receiver.taken.lock().len(), 1);
     let on = patch(&uri).token(OPERATOR).json(&json!({"enabled": true}));
-    assert_eq!(world.send(on).await.body["state"], "active");
+    assert_eq!(app.send(on).await.body["state"], "active");
     receiver.has_taken(3).await;
     // Gone for good is gone at once.
-    receiver.answers.lock().push_back(StatusCode::GONE);
-    let ping = world
-        .send(post(&format!("{uri}/ping")).token(OPERATOR))
-        .await;
+    receiver.responses.lock().push_back(StatusCode::GONE);
+    let ping = app.send(post(&format!("{uri}/ping")).token(OPERATOR)).await;
     assert_eq!(ping.status, StatusCode::ACCEPTED, "{ping:?}");
-    settled(&world, &id, "its end", is_off).await;
+    settled(&app, &id, "its end", is_off).await;
     leader.end().await;
 }
 
 #[tokio::test]
 async fn what_was_delivered_can_be_had_again_and_a_ping_at_any_time() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
     let wanted = json!({"url": receiver.url, "events": ["booked"]});
-    let id = text(&make(&world, wanted).await, "id");
+    let id = text(&make(&app, wanted).await, "id");
     let uri = format!("{HOOKS}/{id}");
-    let leader = Leader::begin(&world);
-    world.book(&anna, &desks[0], "10:00", "11:00").await;
-    world.book(&anna, &desks[0], "11:00", "12:00").await;
+    let leader = Leader::begin(&app);
+    app.book(&anna, &desks[0], "10:00", "11:00").await;
+    app.book(&anna, &desks[0], "11:00", "12:00").await;
     receiver.has_taken(2).await;
-    settled(&world, &id, "two", |hook| hook["delivered"] == 2).await;
+    settled(&app, &id, "two", |hook| hook["delivered"] == 2).await;
     let ids: Vec<String> = receiver.taken.lock().iter().map(Taken::id).collect();
 
-    let pinged = world
-        .send(post(&format!("{uri}/ping")).token(OPERATOR))
-        .await;
+    let pinged = app.send(post(&format!("{uri}/ping")).token(OPERATOR)).await;
     assert_eq!(pinged.status, StatusCode::ACCEPTED, "{pinged:?}");
     receiver.has_taken(3).await;
     let ping = receiver.taken.lock()[2].clone();
@@ -403,18 +395,18 @@ async fn what_was_delivered_can_be_had_again_and_a_ping_at_any_time() {
         ("ping".to_owned(), text(&pinged, "message"))
     );
     assert_eq!(ping.json()["data"]["webhook"], id);
-    settled(&world, &id, "three", |hook| hook["delivered"] == 3).await;
+    settled(&app, &id, "three", |hook| hook["delivered"] == 3).await;
 
     let one = format!("{uri}/messages/{}/replay", ids[1]);
-    let again = world.send(post(&one).token(OPERATOR)).await;
+    let again = app.send(post(&one).token(OPERATOR)).await;
     assert_eq!(again.status, StatusCode::ACCEPTED, "{again:?}");
     receiver.has_taken(4).await;
     assert_eq!(receiver.taken.lock()[3].id(), ids[1]);
-    settled(&world, &id, "four", |hook| hook["delivered"] == 4).await;
+    settled(&app, &id, "four", |hook| hook["delivered"] == 4).await;
 
     let from = receiver.taken.lock()[0].json()["data"]["index"].clone();
     let back = post(&format!("{uri}/replay")).token(OPERATOR);
-    let back = world.send(back.json(&json!({"from_index": from}))).await;
+    let back = app.send(back.json(&json!({"from_index": from}))).await;
     assert_eq!(back.status, StatusCode::ACCEPTED, "{back:?}");
     receiver.has_taken(7).await;
     let all: Vec<String> = receiver.taken.lock().iter().map(Taken::id).collect();
@@ -424,58 +416,56 @@ async fn what_was_delivered_can_be_had_again_and_a_ping_at_any_time() {
 
     let absurd = post(&format!("{uri}/replay")).token(OPERATOR);
     let absurd = absurd.json(&json!({"from_index": u64::MAX}));
-    world.send(absurd).await.is_problem(422, "invalid_fields");
+    app.send(absurd).await.is_problem(422, "invalid_fields");
     let unknown = format!("{uri}/messages/msg_0000000000000/replay");
-    let unknown = world.send(post(&unknown).token(OPERATOR)).await;
+    let unknown = app.send(post(&unknown).token(OPERATOR)).await;
     unknown.is_problem(404, "not_found");
 }
 
 #[tokio::test]
 async fn a_new_secret_takes_over_while_the_old_one_still_signs() {
-    let world = World::furnished().await;
-    let (anna, desks) = (world.member("anna@example.com").await, world.desks().await);
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
     let call = post(HOOKS)
         .token(OPERATOR)
         .json(&json!({"url": receiver.url}));
-    let made = world.send(call.clone().key("once")).await;
-    let again = world.send(call.clone().key("once")).await;
+    let made = app.send(call.clone().key("once")).await;
+    let again = app.send(call.clone().key("once")).await;
     assert_eq!(made.body, again.body, "a retry is told the same");
     let (id, old) = (text(&made, "id"), text(&made, "secret"));
     let uri = format!("{HOOKS}/{id}");
     let rotate = post(&format!("{uri}/rotate-secret")).token(OPERATOR);
-    let rotated = world
+    let rotated = app
         .send(rotate.clone().json(&json!({"overlap_hours": 2})))
         .await;
     assert_eq!(rotated.status, StatusCode::OK, "{rotated:?}");
     let new = text(&rotated, "secret");
     assert_ne!(old, new);
-    let leader = Leader::begin(&world);
-    world.book(&anna, &desks[0], "10:00", "11:00").await;
+    let leader = Leader::begin(&app);
+    app.book(&anna, &desks[0], "10:00", "11:00").await;
     receiver.has_taken(1).await;
     let message = receiver.taken.lock()[0].clone();
     assert!(message.is_signed_with(&old) && message.is_signed_with(&new));
-    world.clock.advance_ms(2 * 60 * 60 * 1_000);
-    let anna = world.access("anna@example.com").await;
-    world.book(&anna, &desks[0], "14:00", "15:00").await;
+    app.clock.advance_ms(2 * 60 * 60 * 1_000);
+    let anna = app.access("anna@example.com").await;
+    app.book(&anna, &desks[0], "14:00", "15:00").await;
     receiver.has_taken(2).await;
     let message = receiver.taken.lock()[1].clone();
     assert!(!message.is_signed_with(&old) && message.is_signed_with(&new));
     leader.end().await;
-    let too_long = world
-        .send(rotate.json(&json!({"overlap_hours": 169})))
-        .await;
+    let too_long = app.send(rotate.json(&json!({"overlap_hours": 169}))).await;
     too_long.is_problem(422, "invalid_fields");
 }
 
 #[tokio::test]
 async fn webhooks_are_made_changed_and_removed_by_administrators() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
     let refused = post(HOOKS)
         .token(&anna)
         .json(&json!({"url": "https://example.com"}));
-    world.send(refused).await.is_problem(403, "forbidden");
+    app.send(refused).await.is_problem(403, "forbidden");
     for (body, pointer) in [
         (json!({"url": "example.com"}), "/url"),
         (json!({"url": "https://a:b@example.com"}), "/url"),
@@ -499,9 +489,12 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
             "/secret",
         ),
     ] {
-        let answer = world.send(post(HOOKS).token(OPERATOR).json(&body)).await;
-        answer.is_problem(422, "invalid_fields");
-        assert_eq!(answer.body["errors"][0]["pointer"], pointer, "{answer:?}");
+        let response = app.send(post(HOOKS).token(OPERATOR).json(&body)).await;
+        response.is_problem(422, "invalid_fields");
+        assert_eq!(
+            response.body["errors"][0]["pointer"], pointer,
+            "{response:?}"
+        );
     }
     // The operator has named this machine, and nothing else of what is not public.
     let never = [
@@ -512,35 +505,35 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
     ];
     for url in never {
         let call = post(HOOKS).token(OPERATOR).json(&json!({"url": url}));
-        let answer = world.send(call).await;
-        answer.is_problem(422, "invalid_fields");
-        let error = &answer.body["errors"][0];
+        let response = app.send(call).await;
+        response.is_problem(422, "invalid_fields");
+        let error = &response.body["errors"][0];
         assert_eq!(error["pointer"], "/url", "{url}");
         assert_eq!(error["code"], "address_forbidden", "{url}");
     }
     let wanted = json!({"url": "https://EXAMPLE.com:443", "events": ["moved", "booked"]});
-    let made = make(&world, wanted).await;
+    let made = make(&app, wanted).await;
     assert_eq!(made.body["url"], "https://example.com/", "{made:?}");
     assert_eq!(made.body["events"], json!(["booked", "moved"]));
     let uri = format!("{HOOKS}/{}", text(&made, "id"));
     let elsewhere = patch(&uri).token(OPERATOR).json(&json!({"url": never[0]}));
-    let elsewhere = world.send(elsewhere).await;
+    let elsewhere = app.send(elsewhere).await;
     elsewhere.is_problem(422, "invalid_fields");
     assert_eq!(elsewhere.body["errors"][0]["code"], "address_forbidden");
     let change = |body: Value| patch(&uri).token(OPERATOR).json(&body);
     let stale = change(json!({"enabled": false})).header("if-match", "\"v7\"");
-    world.send(stale).await.is_problem(412, "version_mismatch");
-    let changed = world
+    app.send(stale).await.is_problem(412, "version_mismatch");
+    let changed = app
         .send(change(json!({"enabled": false, "events": null})))
         .await;
     assert_eq!(changed.body["state"], "paused", "{changed:?}");
     assert!(changed.body["events"].is_null());
     assert_eq!(changed.header("etag"), "\"v2\"");
-    let nothing = world.send(change(json!({}))).await;
+    let nothing = app.send(change(json!({}))).await;
     assert_eq!(nothing.body["state"], "paused", "{nothing:?}");
     for number in 1..32 {
         make(
-            &world,
+            &app,
             json!({"url": format!("https://example.com/{number}")}),
         )
         .await;
@@ -548,12 +541,12 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
     let more = post(HOOKS)
         .token(OPERATOR)
         .json(&json!({"url": "https://example.com"}));
-    world.send(more).await.is_problem(409, "full");
-    let page = world
+    app.send(more).await.is_problem(409, "full");
+    let page = app
         .send(get(&format!("{HOOKS}?limit=30")).token(OPERATOR))
         .await;
     let next = page.body["next_cursor"].as_str().expect("more");
-    let rest = world
+    let rest = app
         .send(get(&format!("{HOOKS}?cursor={next}")).token(OPERATOR))
         .await;
     assert_eq!(
@@ -561,13 +554,12 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
         Some(2),
         "{rest:?}"
     );
-    let gone = world.send(delete(&uri).token(OPERATOR)).await;
+    let gone = app.send(delete(&uri).token(OPERATOR)).await;
     assert_eq!(gone.status, StatusCode::NO_CONTENT, "{gone:?}");
-    world
-        .send(get(&uri).token(OPERATOR))
+    app.send(get(&uri).token(OPERATOR))
         .await
         .is_problem(404, "not_found");
-    let audit = world
+    let audit = app
         .send(get("/api/v1/admin/audit?kind=webhook_removed").token(OPERATOR))
         .await;
     assert_eq!(
@@ -580,14 +572,14 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
 /// Answers one list of addresses after the other.
 #[derive(Debug)]
 struct ScriptedResolver {
-    answers: Mutex<VecDeque<Vec<&'static str>>>,
+    responses: Mutex<VecDeque<Vec<&'static str>>>,
     asked: AtomicUsize,
 }
 
 impl ScriptedResolver {
-    fn new(answers: &[&[&'static str]]) -> Arc<Self> {
+    fn new(responses: &[&[&'static str]]) -> Arc<Self> {
         Arc::new(Self {
-            answers: Mutex::new(answers.iter().map(|list| list.to_vec()).collect()),
+            responses: Mutex::new(responses.iter().map(|list| list.to_vec()).collect()),
             asked: AtomicUsize::new(0),
         })
     }
@@ -596,7 +588,7 @@ impl ScriptedResolver {
 impl Resolve for ScriptedResolver {
     fn resolve<'a>(&'a self, _host: &'a str) -> BoxFuture<'a, io::Result<Vec<IpAddr>>> {
         self.asked.fetch_add(1, Ordering::Relaxed);
-        let next = self.answers.lock().pop_front();
+        let next = self.responses.lock().pop_front();
         let next = next.ok_or_else(|| io::Error::from(io::ErrorKind::NotFound));
         let parsed = next.map(|list| {
             let parse = |text: &str| text.parse().expect("an address");
@@ -642,8 +634,8 @@ async fn only_checked_addresses_are_called() {
     ] {
         for scheme in ["http", "https"] {
             let post = to(&format!("{scheme}://{host}:{port}/"));
-            let answer = strict.deliver(&post).await;
-            assert_eq!(answer, Err(Trouble::Forbidden), "{scheme}://{host}");
+            let response = strict.deliver(&post).await;
+            assert_eq!(response, Err(Trouble::Forbidden), "{scheme}://{host}");
         }
     }
     // Hosts other than the test's receiver go to the check alone, so that a broken client cannot call them.
@@ -711,10 +703,10 @@ async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
     let receiver = Receiver::start().await;
     let client = client(&["127.0.0.1"], Arc::new(SystemResolver));
     for status in [StatusCode::FOUND, StatusCode::PERMANENT_REDIRECT] {
-        receiver.answers.lock().push_back(status);
-        let answer = client.deliver(&to(&receiver.url)).await;
+        receiver.responses.lock().push_back(status);
+        let response = client.deliver(&to(&receiver.url)).await;
         let status = status.as_u16();
-        assert_eq!(answer, Err(Trouble::Answered { status }));
+        assert_eq!(response, Err(Trouble::Answered { status }));
         assert!(receiver.taken.lock().is_empty());
     }
     let free = TcpListener::bind("127.0.0.1:0").await.expect("a port");
@@ -730,15 +722,15 @@ async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
     assert_eq!(client.deliver(&to(&receiver.url)).await, Ok(()));
 }
 
-/// Answers the first request of each connection with `answer`, and closes the connection when more arrives. Returns its address.
-async fn raw_receiver(answer: Vec<u8>) -> SocketAddr {
+/// Answers the first request of each connection with `response`, and closes the connection when more arrives. Returns its address.
+async fn raw_receiver(response: Vec<u8>) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let address = listener.local_addr().expect("an address");
     tokio::spawn(async move {
         while let Ok((mut stream, _)) = listener.accept().await {
             // The body of every request is `{}`.
-            while !answer.is_empty() && stream.read_u8().await.is_ok_and(|byte| byte != b'}') {}
-            let _ = stream.write_all(&answer).await;
+            while !response.is_empty() && stream.read_u8().await.is_ok_and(|byte| byte != b'}') {}
+            let _ = stream.write_all(&response).await;
             let _ = stream.read_u8().await;
         }
     });

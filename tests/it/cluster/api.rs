@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use futures_util::StreamExt;
-use reqwest::{Method, Response, StatusCode};
+use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};
 
 use super::processes::{Cluster, OPERATOR};
@@ -17,12 +17,12 @@ pub(crate) struct Person {
 
 /// What a request came to.
 #[derive(Debug)]
-pub(crate) struct Answer {
+pub(crate) struct Response {
     pub(crate) status: StatusCode,
     pub(crate) body: Value,
 }
 
-impl Answer {
+impl Response {
     pub(crate) fn code(&self) -> &str {
         self.body["code"].as_str().unwrap_or_default()
     }
@@ -37,9 +37,9 @@ pub(crate) struct Cell {
 
 pub(crate) const PASSWORD: &str = "a-password-of-a-test";
 
-async fn answer(response: Response) -> Answer {
+async fn read(response: reqwest::Response) -> Response {
     let status = response.status();
-    Answer {
+    Response {
         status,
         body: response.json().await.unwrap_or(Value::Null),
     }
@@ -55,7 +55,7 @@ impl Cluster {
         token: Option<&str>,
         key: Option<&str>,
         body: Option<&Value>,
-    ) -> Result<Answer, reqwest::Error> {
+    ) -> Result<Response, reqwest::Error> {
         let mut request = self
             .http
             .request(method, self.url(id, &format!("/api/v1{path}")));
@@ -68,16 +68,16 @@ impl Cluster {
         if let Some(body) = body {
             request = request.json(body);
         }
-        Ok(answer(request.send().await?).await)
+        Ok(read(request.send().await?).await)
     }
 
-    pub(crate) async fn get(&self, id: u64, path: &str, token: &str) -> Answer {
+    pub(crate) async fn get(&self, id: u64, path: &str, token: &str) -> Response {
         self.call(id, Method::GET, path, Some(token), None, None)
             .await
             .expect("the node answers")
     }
 
-    pub(crate) async fn post(&self, id: u64, path: &str, token: &str, body: &Value) -> Answer {
+    pub(crate) async fn post(&self, id: u64, path: &str, token: &str, body: &Value) -> Response {
         self.call(id, Method::POST, path, Some(token), None, Some(body))
             .await
             .expect("the node answers")
@@ -91,13 +91,13 @@ impl Cluster {
         let made = self
             .call(ids[0], Method::POST, "/users", None, None, Some(&account))
             .await
-            .expect("an answer");
+            .expect("a response");
         assert_eq!(made.status, 201, "{made:?}");
         let other = ids[ids.len() - 1];
         let session = self
             .call(other, Method::POST, "/sessions", None, None, Some(&account))
             .await
-            .expect("an answer");
+            .expect("a response");
         assert_eq!(session.status, 201, "{session:?}");
         let token = session.body["access_token"]
             .as_str()
@@ -170,7 +170,7 @@ impl Cluster {
         person: &Person,
         cell: &Cell,
         key: Option<&str>,
-    ) -> Result<Answer, reqwest::Error> {
+    ) -> Result<Response, reqwest::Error> {
         let body = json!({ "desk": cell.desk, "starts_at": cell.starts_at });
         self.call(
             id,
@@ -193,8 +193,8 @@ impl Cluster {
             async move {
                 let mut count = 0;
                 for cell in own {
-                    let answer = self.book(id, person, cell, None).await.expect("an answer");
-                    assert_eq!(answer.status, 201, "{answer:?}");
+                    let response = self.book(id, person, cell, None).await.expect("a response");
+                    assert_eq!(response.status, 201, "{response:?}");
                     count += 1;
                 }
                 count
@@ -213,13 +213,13 @@ impl Cluster {
         cell: &Cell,
         key: &str,
         first: u64,
-    ) -> Answer {
+    ) -> Response {
         let ids = self.ids();
         let mut at = ids.iter().position(|id| *id == first).expect("a node");
         let deadline = tokio::time::Instant::now() + Duration::from_secs(20);
         loop {
             match self.book(ids[at], person, cell, Some(key)).await {
-                Ok(answer) if !answer.status.is_server_error() => return answer,
+                Ok(response) if !response.status.is_server_error() => return response,
                 other => assert!(
                     tokio::time::Instant::now() < deadline,
                     "never answered: {other:?}"

@@ -18,7 +18,7 @@ async fn a_booking_is_made_contested_cancelled_and_remembered_on_any_node() {
     let booked = cluster
         .book(1, &anna, &cell, None)
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(booked.status, 201, "{booked:?}");
     let id = booked.body["id"].as_str().expect("an id").to_owned();
     assert!(id.starts_with("bkg_"), "{id}");
@@ -26,7 +26,7 @@ async fn a_booking_is_made_contested_cancelled_and_remembered_on_any_node() {
     let late = cluster
         .book(2, &boris, &cell, None)
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(
         (late.status.as_u16(), late.code()),
         (409, "slot_taken"),
@@ -47,7 +47,7 @@ async fn a_booking_is_made_contested_cancelled_and_remembered_on_any_node() {
     let twice = cluster
         .book(3, &anna, elsewhere, None)
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(
         (twice.status.as_u16(), twice.code()),
         (409, "user_already_booked"),
@@ -83,7 +83,7 @@ async fn a_booking_is_made_contested_cancelled_and_remembered_on_any_node() {
     let free = cluster
         .book(2, &boris, &cell, None)
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(free.status, 201, "{free:?}");
     let history = cluster
         .get(1, "/bookings?status=cancelled", &anna.token)
@@ -113,14 +113,14 @@ async fn sixty_four_clients_want_the_same_twenty_cells() {
             for step in 0..wanted.len() {
                 let cell = &wanted[(number + step) % wanted.len()];
                 let node = (number + step) as u64 % 3 + 1;
-                let answer = cluster
+                let response = cluster
                     .book(node, person, cell, None)
                     .await
-                    .expect("an answer");
-                match (answer.status.as_u16(), answer.code()) {
+                    .expect("a response");
+                match (response.status.as_u16(), response.code()) {
                     (201, _) => won += 1,
                     (409, "slot_taken" | "user_already_booked") => {}
-                    _ => panic!("{answer:?}"),
+                    _ => panic!("{response:?}"),
                 }
             }
             won
@@ -150,19 +150,19 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
     let first = cluster
         .book(1, &anna, &cells[0], Some("key-1"))
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(first.status, 201, "{first:?}");
     for node in [2, 3, 1] {
         let again = cluster
             .book(node, &anna, &cells[0], Some("key-1"))
             .await
-            .expect("an answer");
+            .expect("a response");
         assert_eq!((again.status, &again.body), (first.status, &first.body));
     }
     let reused = cluster
         .book(2, &anna, &cells[1], Some("key-1"))
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(
         (reused.status.as_u16(), reused.code()),
         (422, "idempotency_key_reused"),
@@ -172,13 +172,13 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
     let theirs = cluster
         .book(3, &boris, &cells[1], Some("key-1"))
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(theirs.status, 201, "{theirs:?}");
     // A refusal is remembered as well: after the cell is free again, the old key still gets the old answer.
     let refused = cluster
         .book(2, &boris, &cells[0], Some("key-2"))
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(refused.status, 409, "{refused:?}");
     let id = first.body["id"].as_str().expect("an id");
     cluster
@@ -192,7 +192,7 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
     let still = cluster
         .book(1, &boris, &cells[0], Some("key-2"))
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(
         (still.status, still.code()),
         (refused.status, refused.code())
@@ -204,13 +204,13 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
             cluster
                 .book(number % 3 + 1, anna, cell, Some("key-3"))
                 .await
-                .expect("an answer")
+                .expect("a response")
         }
     }));
     let ids: BTreeSet<String> = both
         .await
         .iter()
-        .map(|answer| answer.body["id"].to_string())
+        .map(|response| response.body["id"].to_string())
         .collect();
     assert_eq!(ids.len(), 1, "{ids:?}");
     assert_eq!(cluster.active(2, &anna).await.len(), 1);
@@ -226,8 +226,8 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
             Some(&account),
         )
     };
-    let made = make(1).await.expect("an answer");
-    let remade = make(2).await.expect("an answer");
+    let made = make(1).await.expect("a response");
+    let remade = make(2).await.expect("a response");
     assert_eq!(made.status, 201, "{made:?}");
     assert_eq!((remade.status, &remade.body), (made.status, &made.body));
 }
@@ -254,17 +254,17 @@ async fn six_lay_out_one_space_at_once_and_nothing_is_there_twice() {
             async move {
                 let node = number % 3 + 1;
                 let call = cluster.call(node, method, path, Some(OPERATOR), None, Some(&body));
-                call.await.expect("an answer")
+                call.await.expect("a response")
             }
         });
         let answers = futures_util::future::join_all(tries).await;
         let mut made = 0;
-        for answer in &answers {
-            match (slug, answer.status.as_u16(), answer.code()) {
+        for response in &answers {
+            match (slug, response.status.as_u16(), response.code()) {
                 (_, 201, _) => made += 1,
                 ("put", 200, _) | ("put", 412, "version_mismatch") => {}
                 ("post", 409, "slug_taken") => {}
-                _ => panic!("{answer:?}"),
+                _ => panic!("{response:?}"),
             }
         }
         assert_eq!(made, 1, "{slug}: {answers:?}");
@@ -301,14 +301,14 @@ async fn a_request_can_be_followed_through_the_forward() {
         .post(cluster.url(follower, "/api/v1/bookings"))
         .bearer_auth(&anna.token);
     let body = json!({ "desk": cell.desk, "starts_at": cell.starts_at });
-    let answer = request
+    let response = request
         .header("X-Request-Id", "follow-me-42")
         .json(&body)
         .send()
         .await
-        .expect("an answer");
-    assert_eq!(answer.status(), 201);
-    assert_eq!(answer.headers()["x-request-id"], "follow-me-42");
+        .expect("a response");
+    assert_eq!(response.status(), 201);
+    assert_eq!(response.headers()["x-request-id"], "follow-me-42");
     for id in [follower, leader] {
         cluster
             .until("the request is logged", || async {
@@ -338,8 +338,8 @@ async fn each_metric_of_the_operators_guide_is_served() {
         .collect();
     assert!(documented.len() > 20, "{documented:?}");
     for id in cluster.ids() {
-        let answer = cluster.http.get(cluster.url(id, "/metrics")).send().await;
-        let text = answer.expect("an answer").text().await.expect("a text");
+        let response = cluster.http.get(cluster.url(id, "/metrics")).send().await;
+        let text = response.expect("a response").text().await.expect("a text");
         for name in &documented {
             let is_there = text.lines().any(|line| {
                 let rest = line.strip_prefix(name);

@@ -110,8 +110,8 @@ async fn without_a_majority_commands_say_so_and_5xx_responses_are_warnings() {
 
     for path in ["/readyz", "/readyz", "/readyz", "/api/v1/spaces"] {
         let request = cluster.http.get(cluster.url(survivor, path));
-        let answer = request.bearer_auth(OPERATOR).send().await;
-        assert_eq!(answer.expect("an answer").status(), 503);
+        let response = request.bearer_auth(OPERATOR).send().await;
+        assert_eq!(response.expect("a response").status(), 503);
     }
     let logged = cluster.logged(survivor);
     let failed: Vec<&str> = logged

@@ -40,12 +40,12 @@ async fn book_steadily(
             return steady;
         }
         let key = format!("{}-{}", person.email, cell.starts_at);
-        let answer = cluster.book_surely(person, &cell, &key, first).await;
+        let response = cluster.book_surely(person, &cell, &key, first).await;
         assert_eq!(
-            answer.status, 201,
-            "a careful client is never told that it conflicts with itself: {answer:?}"
+            response.status, 201,
+            "a careful client is never told that it conflicts with itself: {response:?}"
         );
-        let id = answer.body["id"].as_str().expect("an id").to_owned();
+        let id = response.body["id"].as_str().expect("an id").to_owned();
         steady.acknowledged.push((id, cell.starts_at));
         steady.longest_gap = steady.longest_gap.max(last.elapsed());
         last = Instant::now();
@@ -227,7 +227,7 @@ async fn a_node_alone_does_not_serve_and_says_so() {
             .http
             .get(cluster.url(leader, path))
             .bearer_auth(&anna.token);
-        async { request.send().await.expect("an answer").status().as_u16() }
+        async { request.send().await.expect("a response").status().as_u16() }
     };
     cluster
         .until("it is not ready", || async {
@@ -244,7 +244,7 @@ async fn a_node_alone_does_not_serve_and_says_so() {
     let written = cluster
         .book(leader, &anna, &cells[0], Some("alone"))
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(written.status, 503, "{written:?}");
     let outcome = written.body["outcome"].as_str().expect("an outcome");
     assert!(["not_applied", "unknown"].contains(&outcome), "{written:?}");

@@ -9,8 +9,8 @@ use serde_json::Value;
 use super::processes::{Cluster, OPERATOR};
 
 async fn text_of(cluster: &Cluster, id: u64, path: &str) -> Option<(u16, String)> {
-    let answer = cluster.http.get(cluster.url(id, path)).send().await.ok()?;
-    Some((answer.status().as_u16(), answer.text().await.ok()?))
+    let response = cluster.http.get(cluster.url(id, path)).send().await.ok()?;
+    Some((response.status().as_u16(), response.text().await.ok()?))
 }
 
 /// Waits until a node is not ready for this kind of problem, checks its log and metrics, and gives the cause.

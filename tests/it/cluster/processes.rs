@@ -336,13 +336,13 @@ impl Cluster {
     }
 
     async fn answers(&self, id: u64, path: &str, status: u16) -> bool {
-        let answer = self
+        let response = self
             .http
             .get(self.url(id, path))
             .timeout(Duration::from_secs(2))
             .send()
             .await;
-        answer.is_ok_and(|answer| answer.status() == status)
+        response.is_ok_and(|response| response.status() == status)
     }
 
     /// Waits until every running node can serve.
@@ -382,8 +382,8 @@ impl Cluster {
             .http
             .get(self.url(id, "/api/v1/cluster"))
             .bearer_auth(OPERATOR);
-        let answer = request.timeout(Duration::from_secs(2)).send().await.ok()?;
-        answer.error_for_status().ok()?.json().await.ok()
+        let response = request.timeout(Duration::from_secs(2)).send().await.ok()?;
+        response.error_for_status().ok()?.json().await.ok()
     }
 
     /// The leader by the word of any running node but `except`.

@@ -17,12 +17,12 @@ async fn all_nodes_are_killed_at_once_and_have_everything_again() {
     let mut ids = Vec::new();
     for (number, cell) in cells.iter().take(40).enumerate() {
         let person = &people[number / 24];
-        let answer = cluster
+        let response = cluster
             .book(number as u64 % 3 + 1, person, cell, None)
             .await
-            .expect("an answer");
-        assert_eq!(answer.status, 201, "{answer:?}");
-        ids.push((number / 24, answer.body["id"].clone()));
+            .expect("a response");
+        assert_eq!(response.status, 201, "{response:?}");
+        ids.push((number / 24, response.body["id"].clone()));
     }
     for id in cluster.ids() {
         cluster.kill(id);
@@ -60,16 +60,16 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
     cluster.kill(down);
     for cell in &cells[..10] {
         let booked = cluster.book(up, &people[0], cell, None).await;
-        assert_eq!(booked.expect("an answer").status, 201);
+        assert_eq!(booked.expect("a response").status, 201);
     }
-    let view = cluster.view(leader).await.expect("an answer");
+    let view = cluster.view(leader).await.expect("a response");
     assert!(view["purged"].is_null(), "{view}");
     cluster.spawn(down);
     cluster.ready().await;
     cluster.converge().await;
 
     // So many that what it needs is purged before it comes back: only a snapshot can bring it up.
-    let had = cluster.view(down).await.expect("an answer")["applied"].as_u64();
+    let had = cluster.view(down).await.expect("a response")["applied"].as_u64();
     cluster.kill(down);
     for day in 2..4 {
         assert!(cluster.book_day(up, &people, day).await >= 200);
@@ -84,7 +84,7 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
     cluster.spawn(down);
     cluster.ready().await;
     cluster.converge().await;
-    let view = cluster.view(down).await.expect("an answer");
+    let view = cluster.view(down).await.expect("a response");
     assert!(
         view["snapshot"].as_u64().expect("it was sent a snapshot") > 200,
         "{view}"
@@ -167,7 +167,7 @@ async fn a_dead_machine_is_replaced_by_a_new_one() {
     cluster.spawn(new);
     let lives = async || cluster.view(new).await.is_some();
     cluster.until("the new machine lives", lives).await;
-    let unasked = cluster.view(new).await.expect("an answer");
+    let unasked = cluster.view(new).await.expect("a response");
     assert!(
         unasked["leader"].is_null(),
         "it waits to be told: {unasked}"
@@ -216,12 +216,12 @@ async fn a_wiped_disk_is_refused_under_its_old_id() {
         .get(cluster.url(wiped, "/readyz"))
         .send()
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(ready.status(), 503);
     let write = cluster
         .book(wiped, &anna, &cells[1], None)
         .await
-        .expect("an answer");
+        .expect("a response");
     assert!(matches!(write.status.as_u16(), 401 | 503), "{write:?}");
     // Nor does it help to add it once more: it is a member, which has forgotten what it promised.
     let ((http, peer), id) = (cluster.addresses(wiped), wiped.to_string());
@@ -269,7 +269,7 @@ async fn an_account_with_its_sessions_lives_on_every_node() {
             None,
         )
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(out.status, 204, "{out:?}");
     for id in cluster.ids() {
         let me = cluster.get(id, "/me", &anna.token).await;
@@ -278,6 +278,6 @@ async fn an_account_with_its_sessions_lives_on_every_node() {
     let none = cluster
         .call(1, Method::GET, "/cluster", None, None, Some(&json!({})))
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(none.status, 401, "{none:?}");
 }

@@ -36,8 +36,8 @@ async fn reload(cluster: &Cluster, config: &str, wanted: &str) -> String {
 
 async fn accepts(cluster: &Cluster, token: &str) -> bool {
     let request = cluster.http.get(cluster.url(1, "/api/v1/cluster"));
-    let answer = request.bearer_auth(token).send().await;
-    answer.expect("the node lives").status() == 200
+    let response = request.bearer_auth(token).send().await;
+    response.expect("the node lives").status() == 200
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -49,16 +49,20 @@ async fn a_backup_that_is_taken_under_load_becomes_a_new_cluster() {
     let booked = cluster.book_day(1, &people, 1).await;
     assert!(booked > 0, "there is something to be kept");
     let kept = cluster.active(2, &people[0]).await.len();
-    let old = part(&cluster.view(1).await.expect("an answer"), "cluster");
+    let old = part(&cluster.view(1).await.expect("a response"), "cluster");
 
     // An administrator is not trusted with the signing keys.
     let admin = cluster.person("admin").await;
     cluster.done(&["admin", "grant", &admin.email]);
     let path = "/api/v1/cluster/backup";
     for (token, status) in [(admin.token.as_str(), 403), (OPERATOR, 200)] {
-        let answer = cluster.http.get(cluster.url(3, path));
-        let answer = answer.bearer_auth(token).send().await.expect("an answer");
-        assert_eq!(answer.status(), status);
+        let response = cluster.http.get(cluster.url(3, path));
+        let response = response
+            .bearer_auth(token)
+            .send()
+            .await
+            .expect("a response");
+        assert_eq!(response.status(), status);
     }
 
     // Writes go on while it is taken.
@@ -97,7 +101,7 @@ async fn a_backup_that_is_taken_under_load_becomes_a_new_cluster() {
     }
     cluster.ready().await;
     cluster.converge().await;
-    let view = cluster.view(2).await.expect("an answer");
+    let view = cluster.view(2).await.expect("a response");
     assert_eq!(part(&view, "cluster"), said(&restored, "new cluster"));
     assert_ne!(part(&view, "cluster"), old);
     assert_eq!(
@@ -163,7 +167,7 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     let people = cluster.people("crowd", 5).await;
     assert!(cluster.book_day(1, &people, 1).await > 0);
     cluster.converge().await;
-    let before = cluster.view(2).await.expect("an answer");
+    let before = cluster.view(2).await.expect("a response");
     let kept = cluster.active(2, &people[0]).await.len();
     let (survivor, aside) = (cluster.data(2), cluster.folder().join("survivor"));
     // It was killed, so the end of what it has is in its log only.
@@ -202,7 +206,7 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     assert!(other.contains("is another cluster"), "{other}");
     assert!(other.contains("Compare all nodes"), "{other}");
     fs::rename(&away, &first).expect("its folder");
-    let after = cluster.view(2).await.expect("an answer");
+    let after = cluster.view(2).await.expect("a response");
     assert_eq!(after["digest"], before["digest"]);
     assert_eq!(part(&after, "cluster"), said(&printed, "new cluster"));
     assert!(after["applied"].as_u64() > before["applied"].as_u64());
@@ -216,11 +220,11 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     for id in ["1", "3"] {
         cluster.done(&["cluster", "wait", "--node", id, "--timeout-s", "60"]);
     }
-    let old = cluster.view(1).await.expect("an answer");
+    let old = cluster.view(1).await.expect("a response");
     assert_eq!(old["cluster"], before["cluster"]);
     let stops = async || cluster.get(2, "/spaces", &people[0].token).await.code() == "unavailable";
     cluster.until("the new one stops serving", stops).await;
-    let new = cluster.view(2).await.expect("an answer");
+    let new = cluster.view(2).await.expect("a response");
     assert_ne!(new["digest"], old["digest"]);
     assert_eq!(new["nodes"].as_array().map(Vec::len), Some(1));
 

@@ -19,11 +19,11 @@ async fn surely(cluster: &Cluster, person: &Person, path: &str, key: &str, body:
         let node = cluster.ids()[usize::try_from(attempt % 3).expect("a small number")];
         let token = Some(person.token.as_str());
         let call = cluster.call(node, Method::POST, path, token, Some(key), Some(body));
-        if let Ok(answer) = call.await
-            && !answer.status.is_server_error()
+        if let Ok(response) = call.await
+            && !response.status.is_server_error()
         {
-            assert!(answer.status.is_success(), "{path}: {answer:?}");
-            return answer.body;
+            assert!(response.status.is_success(), "{path}: {response:?}");
+            return response.body;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
@@ -80,7 +80,7 @@ async fn two_hundred_wait_for_one_desk_that_is_given_up_fifty_times_while_leader
     let first = cluster
         .book(1, &people[0], &cell, None)
         .await
-        .expect("an answer");
+        .expect("a response");
     assert_eq!(first.status, 201, "{first:?}");
     let wish = json!({"space": "house", "desk": cell.desk, "starts_at": cell.starts_at});
     // One after the other, so that the order is known.

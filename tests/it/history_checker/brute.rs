@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::world::World;
+use super::model::Model;
 use crate::checker::history::{Action, BookingView, History, Id, Outcome, Record, Refusal};
 use crate::checker::search::{Item, Step};
 
@@ -78,7 +78,7 @@ pub(super) fn is_linearizable(history: &History, by_index: bool) -> bool {
         by_index,
         taken: vec![false; records.len()],
     };
-    brute.goes_on(&World::default())
+    brute.goes_on(&Model::default())
 }
 
 fn views(record: &Record) -> impl Iterator<Item = &Id> {
@@ -96,7 +96,7 @@ struct Brute<'a> {
 }
 
 impl Brute<'_> {
-    fn goes_on(&mut self, world: &World) -> bool {
+    fn goes_on(&mut self, model: &Model) -> bool {
         let must = |number: usize| !self.taken[number] && self.records[number].answer.is_some();
         let musts: Vec<usize> = (0..self.records.len())
             .filter(|number| must(*number))
@@ -109,7 +109,7 @@ impl Brute<'_> {
                 continue;
             }
             // What is unknown and comes after something by index cannot be told; it is free to come.
-            for after in self.afters(world, number) {
+            for after in self.afters(model, number) {
                 self.taken[number] = true;
                 let found = self.goes_on(&after);
                 self.taken[number] = false;
@@ -136,11 +136,11 @@ impl Brute<'_> {
         self.by_index && (first, !one.action.is_write()) < (second, !other.action.is_write())
     }
 
-    /// The worlds after an operation, as far as it can have been answered as it was.
-    fn afters(&self, world: &World, number: usize) -> Vec<World> {
+    /// The models after an operation, as far as it can have been answered as it was.
+    fn afters(&self, model: &Model, number: usize) -> Vec<Model> {
         let record = self.records[number];
         match (&record.answer, &record.action) {
-            (Some(answer), action) => world
+            (Some(answer), action) => model
                 .explains(action, &answer.outcome)
                 .into_iter()
                 .collect(),
@@ -149,7 +149,7 @@ impl Brute<'_> {
                 let names = self
                     .strangers
                     .iter()
-                    .filter(|name| !world.bookings.contains_key(*name));
+                    .filter(|name| !model.bookings.contains_key(*name));
                 let made = |booking: &Id| {
                     let (booking, desk, slots) = (booking.clone(), desk.clone(), slots.clone());
                     let view = BookingView {
@@ -159,12 +159,12 @@ impl Brute<'_> {
                         active: true,
                         version: 1,
                     };
-                    world.explains(&record.action, &Outcome::Booking(view))
+                    model.explains(&record.action, &Outcome::Booking(view))
                 };
                 names.chain([&anonymous]).filter_map(made).collect()
             }
             (None, action) => {
-                let mut after = world.clone();
+                let mut after = model.clone();
                 match after.carry_out(action, &"none".into()) {
                     Outcome::Refused(_) => Vec::new(),
                     _ => vec![after],

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::world::World;
+use super::model::Model;
 use crate::checker::history::{Action, Answer, BookingView, History, Id, Outcome, Record, Refusal};
 use crate::rng::Rng;
 
@@ -32,7 +32,7 @@ const STEP: u64 = 10;
 pub(super) fn fine(shape: Shape, seed: u64) -> History {
     let mut rng = Rng::new(seed, "history");
     // The last few states, for local reads, and the index of the last.
-    let (mut worlds, mut last) = (VecDeque::from([World::default()]), 0);
+    let (mut models, mut last) = (VecDeque::from([Model::default()]), 0);
     let mut history = History::default();
     for number in 1..=shape.operations {
         let moment = number * STEP + shape.at_once * STEP;
@@ -40,24 +40,24 @@ pub(super) fn fine(shape: Shape, seed: u64) -> History {
         let action = action(shape, &mut rng, &history, call);
         let unknown = shape.unknown > 0 && rng.one_in(shape.unknown);
         let (index, outcome) = if action.is_local() {
-            let age = rng.below(worlds.len() as u64);
-            let seen = worlds.len() - 1 - usize::try_from(age).expect("small");
-            (last - age, worlds[seen].carry_out(&action, &"none".into()))
+            let age = rng.below(models.len() as u64);
+            let seen = models.len() - 1 - usize::try_from(age).expect("small");
+            (last - age, models[seen].carry_out(&action, &"none".into()))
         } else if unknown && rng.one_in(2) {
             continue_without(&mut history, number, call, action);
             continue;
         } else if action.is_write() {
-            let mut world = worlds[worlds.len() - 1].clone();
-            let outcome = world.carry_out(&action, &format!("b{number}").into());
-            worlds.push_back(world);
+            let mut model = models[models.len() - 1].clone();
+            let outcome = model.carry_out(&action, &format!("b{number}").into());
+            models.push_back(model);
             last += 1;
-            if worlds.len() > 6 {
-                worlds.pop_front();
+            if models.len() > 6 {
+                models.pop_front();
             }
             (last, outcome)
         } else {
-            let now = worlds.len() - 1;
-            (last, worlds[now].carry_out(&action, &"none".into()))
+            let now = models.len() - 1;
+            (last, models[now].carry_out(&action, &"none".into()))
         };
         if unknown {
             continue_without(&mut history, number, call, action);

@@ -3,7 +3,7 @@
 
 mod brute;
 mod generate;
-mod world;
+mod model;
 
 use crate::checker::history::History;
 use crate::checker::object::steps::{BookingStep, HolderStep, Standing};

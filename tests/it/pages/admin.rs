@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use serde_json::{Value, json};
 
 use super::browser::{Browser, Form, HOST};
-use crate::api::fixture::{Answer, Call, OPERATOR, PASSWORD, TOMORROW, World, get, post, put};
+use crate::api::fixture::{Call, Fixture, OPERATOR, PASSWORD, Response, TOMORROW, get, post, put};
 
 /// Every page, in the example space. `{hall}` is its hall.
 const PAGES: [&str; 19] = [
@@ -54,16 +54,16 @@ const ACTIONS: [&str; 21] = [
     "/admin/webhooks/whk_0000000002000/remove",
 ];
 
-pub(crate) async fn admin(world: &World) -> Browser<'_> {
-    let browser = Browser::signed_in(world, "root@example.com").await;
+pub(crate) async fn admin(app: &Fixture) -> Browser<'_> {
+    let browser = Browser::signed_in(app, "root@example.com").await;
     let call = put("/api/v1/admin/users/root@example.com/role").token(OPERATOR);
-    let answer = world.send(call.json(&json!({"role": "admin"}))).await;
-    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
+    let response = app.send(call.json(&json!({"role": "admin"}))).await;
+    assert_eq!(response.status, StatusCode::OK, "{response:?}");
     browser
 }
 
-async fn hall(world: &World) -> String {
-    let space = world.send(get("/api/v1/spaces/nevsky")).await;
+async fn hall(app: &Fixture) -> String {
+    let space = app.send(get("/api/v1/spaces/nevsky")).await;
     space.body["halls"][0]["id"]
         .as_str()
         .expect("a hall")
@@ -71,7 +71,7 @@ async fn hall(world: &World) -> String {
 }
 
 /// What a page has in an attribute, as it stands there.
-fn attribute(page: &Answer, name: &str) -> String {
+fn attribute(page: &Response, name: &str) -> String {
     let start = format!(" {name}=\"");
     let (_, rest) = page
         .text
@@ -89,38 +89,38 @@ fn sent(call: Call, form: &Form) -> Call {
 
 #[tokio::test]
 async fn only_administrators_see_the_admin_pages() {
-    let world = World::furnished().await;
-    let hall = hall(&world).await;
-    let mut stranger = Browser::new(&world);
-    let mut member = Browser::signed_in(&world, "anna@example.com").await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let hall = hall(&app).await;
+    let mut stranger = Browser::new(&app);
+    let mut member = Browser::signed_in(&app, "anna@example.com").await;
+    let mut root = admin(&app).await;
     for page in PAGES {
         let path = page.replace("{hall}", &hall);
-        let answer = stranger.open(&path).await;
-        assert_eq!(answer.status, StatusCode::SEE_OTHER, "{path}");
+        let response = stranger.open(&path).await;
+        assert_eq!(response.status, StatusCode::SEE_OTHER, "{path}");
         assert!(
-            answer.header("location").starts_with("/sign-in?next="),
+            response.header("location").starts_with("/sign-in?next="),
             "{path}"
         );
-        let answer = member.open(&path).await;
-        assert_eq!(answer.status, StatusCode::NOT_FOUND, "{path}");
-        assert!(answer.text.contains("Page not found"), "{path}");
-        let answer = root.open(&path).await;
-        assert_eq!(answer.status, StatusCode::OK, "{path}: {}", answer.text);
+        let response = member.open(&path).await;
+        assert_eq!(response.status, StatusCode::NOT_FOUND, "{path}");
+        assert!(response.text.contains("Page not found"), "{path}");
+        let response = root.open(&path).await;
+        assert_eq!(response.status, StatusCode::OK, "{path}: {}", response.text);
     }
     assert!(!member.open("/").await.text.contains("/admin"));
     for action in ACTIONS {
         let path = action.replace("{hall}", &hall);
         let form = member.open("/profile").await.form("/profile/name");
-        let answer = stranger.send(sent(post(&path), &form)).await;
-        assert_eq!(answer.status, StatusCode::SEE_OTHER, "{path}");
+        let response = stranger.send(sent(post(&path), &form)).await;
+        assert_eq!(response.status, StatusCode::SEE_OTHER, "{path}");
         // Where forms go there need not be a page to come back to.
-        assert_eq!(answer.header("location"), "/sign-in", "{path}");
-        let answer = member.send(sent(post(&path), &form)).await;
-        assert_eq!(answer.status, StatusCode::NOT_FOUND, "{path}");
+        assert_eq!(response.header("location"), "/sign-in", "{path}");
+        let response = member.send(sent(post(&path), &form)).await;
+        assert_eq!(response.status, StatusCode::NOT_FOUND, "{path}");
         // The form of another browser is no form of this one.
-        let answer = root.send(sent(post(&path), &form)).await;
-        assert_eq!(answer.status, StatusCode::FORBIDDEN, "{path}");
+        let response = root.send(sent(post(&path), &form)).await;
+        assert_eq!(response.status, StatusCode::FORBIDDEN, "{path}");
     }
     for path in [
         "/admin/spaces/nevsky/floor.json".to_owned(),
@@ -138,11 +138,11 @@ async fn only_administrators_see_the_admin_pages() {
 /// Saves a floor as the editor does.
 async fn save(
     root: &mut Browser<'_>,
-    page: &Answer,
+    page: &Response,
     path: &str,
     body: &Value,
     tag: Option<&str>,
-) -> Answer {
+) -> Response {
     let token = attribute(page, "data-form");
     let mut call = put(path)
         .header("mesto-form", &token)
@@ -156,8 +156,8 @@ async fn save(
 
 #[tokio::test]
 async fn a_hall_is_drawn_saved_and_a_desk_of_it_booked() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let page = root.open("/admin/spaces/nevsky/new-hall").await;
     let path = attribute(&page, "data-save");
     let body = json!({
@@ -171,7 +171,7 @@ async fn a_hall_is_drawn_saved_and_a_desk_of_it_booked() {
     let editor = root.open(&format!("/admin/spaces/nevsky/halls/{id}")).await;
     let floor: Value = serde_json::from_str(&attribute(&editor, "data-floor")).expect("JSON");
     assert_eq!(floor["desks"][0]["label"], "R-1");
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let plan = anna
         .open(&format!(
             "/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00&hall={id}"
@@ -186,9 +186,9 @@ async fn a_hall_is_drawn_saved_and_a_desk_of_it_booked() {
 
 #[tokio::test]
 async fn two_editors_do_not_overwrite_each_other_and_are_told_in_their_words() {
-    let world = World::furnished().await;
-    let hall = hall(&world).await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let hall = hall(&app).await;
+    let mut root = admin(&app).await;
     root.language = "ru";
     let page = root
         .open(&format!("/admin/spaces/nevsky/halls/{hall}"))
@@ -217,8 +217,8 @@ async fn two_editors_do_not_overwrite_each_other_and_are_told_in_their_words() {
 
 #[tokio::test]
 async fn a_space_is_made_and_changed_and_mistakes_are_named() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let form = root.open("/admin/spaces").await.form("/admin/spaces");
     let bad = form
         .clone()
@@ -247,7 +247,7 @@ async fn a_space_is_made_and_changed_and_mistakes_are_named() {
         .fill("open", "yes");
     let changed = root.submit(&change).await;
     assert!(root.follow(&changed).await.text.contains("Saved."));
-    let space = world.send(get("/api/v1/spaces/moika")).await.body;
+    let space = app.send(get("/api/v1/spaces/moika")).await.body;
     assert_eq!(
         space["opening_hours"]["sat"],
         json!([["10:00", "12:00"], ["13:00", "24:00"]])
@@ -261,9 +261,9 @@ async fn a_space_is_made_and_changed_and_mistakes_are_named() {
 
 #[tokio::test]
 async fn users_are_suspended_and_reactivated() {
-    let world = World::furnished().await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
+    let mut root = admin(&app).await;
     let list = root.open("/admin/users?email=anna").await;
     let start = list.links("/").len();
     assert!(start > 0 && list.text.contains("anna@example.com"));
@@ -283,8 +283,8 @@ async fn users_are_suspended_and_reactivated() {
             .text
             .contains("User suspended and signed out")
     );
-    let answer = anna.open("/bookings").await;
-    assert_eq!(answer.status, StatusCode::SEE_OTHER, "{}", answer.text);
+    let response = anna.open("/bookings").await;
+    assert_eq!(response.status, StatusCode::SEE_OTHER, "{}", response.text);
     let again = root.submit(&bar.clone().fill("status", "active")).await;
     assert_eq!(
         again.status,
@@ -297,10 +297,10 @@ async fn users_are_suspended_and_reactivated() {
 
 #[tokio::test]
 async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
-    let world = World::furnished().await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
-    world.front_desk("desk@example.com", "nevsky").await;
-    let mut root = Browser::signed_in_as(&world, "desk@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
+    app.front_desk("desk@example.com", "nevsky").await;
+    let mut root = Browser::signed_in_as(&app, "desk@example.com").await;
     let path = "/admin/spaces/nevsky/book";
     let page = root.open(&format!("{path}?date={TOMORROW}")).await;
     let option = |start: &str, number: usize| {
@@ -384,18 +384,18 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
 
 #[tokio::test]
 async fn who_cancelled_for_somebody_is_offered_nothing_instead_for_themselves() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
-    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
+    let booked = app.book(&anna, &desks[0], "10:00", "12:00").await;
     let path = format!("/bookings/{}", booked.body["id"].as_str().expect("an id"));
-    world.front_desk("desk@example.com", "nevsky").await;
-    let mut staff = Browser::signed_in_as(&world, "desk@example.com").await;
+    app.front_desk("desk@example.com", "nevsky").await;
+    let mut staff = Browser::signed_in_as(&app, "desk@example.com").await;
     let cancel = staff.open(&path).await.form(&format!("{path}/cancel"));
     let cancelled = staff.submit(&cancel).await;
     let undo = staff.follow(&cancelled).await.form(&format!("{path}/undo"));
-    let taken = world.book(&boris, &desks[0], "10:00", "12:00").await;
+    let taken = app.book(&boris, &desks[0], "10:00", "12:00").await;
     assert_eq!(taken.status, StatusCode::CREATED, "{taken:?}");
     let late = staff.submit(&undo).await;
     assert_eq!(late.status, StatusCode::CONFLICT, "{}", late.text);
@@ -408,9 +408,9 @@ async fn who_cancelled_for_somebody_is_offered_nothing_instead_for_themselves() 
 
 #[tokio::test]
 async fn desks_are_blocked_and_taken_out_of_service() {
-    let world = World::furnished().await;
-    let hall = hall(&world).await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let hall = hall(&app).await;
+    let mut root = admin(&app).await;
     let path = "/admin/spaces/nevsky/blocks";
     let page = root.open(path).await;
     let desk = page
@@ -437,7 +437,7 @@ async fn desks_are_blocked_and_taken_out_of_service() {
         .await;
     let list = root.follow(&blocked).await;
     assert!(list.text.contains("New lamp"), "{}", list.text);
-    let blocks = world
+    let blocks = app
         .send(get("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR))
         .await;
     let block = &blocks.body["items"][0];
@@ -467,8 +467,8 @@ async fn desks_are_blocked_and_taken_out_of_service() {
 
 #[tokio::test]
 async fn the_cluster_page_says_what_it_cannot_do_here() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let page = root.open("/admin/cluster").await;
     assert!(page.text.contains("id=\"cluster-now\""), "{}", page.text);
     let refused = root.submit(&page.form("/admin/cluster/transfer")).await;
@@ -482,12 +482,12 @@ async fn the_cluster_page_says_what_it_cannot_do_here() {
 
 #[tokio::test]
 async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    world.front_desk("desk@example.com", "nevsky").await;
-    let anna = world.member("anna@example.com").await;
-    world.book(&anna, &desks[0], "10:00", "11:00").await;
-    let mut desk = Browser::signed_in_as(&world, "desk@example.com").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    app.front_desk("desk@example.com", "nevsky").await;
+    let anna = app.member("anna@example.com").await;
+    app.book(&anna, &desks[0], "10:00", "11:00").await;
+    let mut desk = Browser::signed_in_as(&app, "desk@example.com").await;
     let home = desk.open("/admin").await;
     assert_eq!(home.header("location"), "/admin/bookings");
     let list = desk.open("/admin/bookings?order=newest").await;
@@ -539,7 +539,7 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
     let call = put("/api/v1/admin/spaces/moika").token(OPERATOR);
     let mut other = crate::api::fixture::nevsky();
     other["slug"] = json!("moika");
-    assert!(world.send(call.json(&other)).await.status.is_success());
+    assert!(app.send(call.json(&other)).await.status.is_success());
     let elsewhere = desk.open("/admin/bookings?space=moika").await;
     assert!(elsewhere.text.contains("Space “moika”"), "it is not known");
     assert!(!elsewhere.text.contains("value=\"moika\""));
@@ -548,19 +548,22 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
         "/admin/spaces/moika/clear",
         "/admin/spaces/moika/book",
     ] {
-        let answer = desk.open(path).await;
+        let response = desk.open(path).await;
         assert!(
-            matches!(answer.status, StatusCode::FORBIDDEN | StatusCode::NOT_FOUND),
+            matches!(
+                response.status,
+                StatusCode::FORBIDDEN | StatusCode::NOT_FOUND
+            ),
             "{path}: {}",
-            answer.text
+            response.text
         );
     }
 }
 
 #[tokio::test]
 async fn who_may_register_is_set_and_an_invitation_lets_somebody_in_all_the_same() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let form = root.open("/admin/settings").await.form("/admin/settings");
     let sent = form
         .clone()
@@ -587,7 +590,7 @@ async fn who_may_register_is_set_and_an_invitation_lets_somebody_in_all_the_same
         .submit(&form.fill("policy", "open").fill("language", "en"))
         .await;
     assert_eq!(stale.status, StatusCode::PRECONDITION_FAILED);
-    let mut boris = Browser::new(&world);
+    let mut boris = Browser::new(&app);
     let form = boris.open("/register").await.form("/register");
     let form = form
         .fill("email", "boris@example.com")

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::{admin::admin, browser::Browser, times_and_places::says};
 use crate::api::{
     accounts::credentials::turn_on,
-    fixture::{Answer, OPERATOR, TOMORROW, World, at, get, nevsky, patch, post, put},
+    fixture::{Fixture, OPERATOR, Response, TOMORROW, at, get, nevsky, patch, post, put},
 };
 
 const NEVSKY: &str = "/admin/spaces/nevsky";
@@ -14,13 +14,13 @@ const CLOSURES: &str = "2026-03-06 Repairs";
 const HOUR_MS: u64 = 3_600_000;
 
 /// What somebody else changes meanwhile.
-async fn theirs(world: &World, path: &str, change: &Value) {
-    let answer = world.send(patch(path).token(OPERATOR).json(change)).await;
-    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
+async fn theirs(app: &Fixture, path: &str, change: &Value) {
+    let response = app.send(patch(path).token(OPERATOR).json(change)).await;
+    assert_eq!(response.status, StatusCode::OK, "{response:?}");
 }
 
 /// Whether an option, or a box, of a page is chosen.
-fn is_chosen(page: &Answer, value: &str) -> bool {
+fn is_chosen(page: &Response, value: &str) -> bool {
     [" selected", " checked"].iter().any(|chosen| {
         let chosen = format!("value=\"{value}\"{chosen}");
         page.text.contains(&chosen)
@@ -29,23 +29,23 @@ fn is_chosen(page: &Answer, value: &str) -> bool {
 
 #[tokio::test]
 async fn a_limit_that_is_left_empty_limits_nothing() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let form = root.open(NEVSKY).await.form(NEVSKY);
     let form = form.fill("open", "yes").fill("closures", CLOSURES);
     let saved = root.submit(&form.fill("rules/days_ahead", "")).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
-    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     assert_eq!(space["rules"]["days_ahead"], 366);
 }
 
 #[tokio::test]
 async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let form = root.open(NEVSKY).await.form(NEVSKY);
     let change = json!({"open": false, "name": "Theirs", "slot_minutes": 30});
-    theirs(&world, "/api/v1/admin/spaces/nevsky", &change).await;
+    theirs(&app, "/api/v1/admin/spaces/nevsky", &change).await;
     let mine = form
         .fill("open", "yes")
         .fill("closures", CLOSURES)
@@ -69,7 +69,7 @@ async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it(
     let bad = root.submit(&bad).await;
     assert_eq!(bad.status, StatusCode::UNPROCESSABLE_ENTITY);
     theirs(
-        &world,
+        &app,
         "/api/v1/admin/spaces/nevsky",
         &json!({"name": "Anew"}),
     )
@@ -80,7 +80,7 @@ async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it(
     let form = late.form(NEVSKY).fill("closures", CLOSURES);
     let saved = root.submit(&form).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
-    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let now = [&space["open"], &space["name"], &space["slot_minutes"]];
     assert_eq!(now, [&json!(false), &json!("Anew"), &json!(120)]);
     assert_eq!(space["rules"]["longest_slots"], 4);
@@ -88,12 +88,12 @@ async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it(
 
 #[tokio::test]
 async fn after_a_clash_choices_are_theirs_too_or_say_what_theirs_is() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let path = "/admin/settings";
     let form = root.open(path).await.form(path).fill("policy", "open");
     let change = json!({"registration": {"policy": "invitation"}, "verify_email": true});
-    theirs(&world, "/api/v1/admin/settings", &change).await;
+    theirs(&app, "/api/v1/admin/settings", &change).await;
     let late = root.submit(&form.clone().fill("language", "ru")).await;
     assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
     for theirs_or_mine in ["invitation", "yes", "ru"] {
@@ -115,7 +115,7 @@ async fn after_a_clash_choices_are_theirs_too_or_say_what_theirs_is() {
     let own = format!("{path}/{id}");
     let form = root.open(&own).await.form(&own);
     let api = format!("/api/v1/admin/webhooks/{id}");
-    theirs(&world, &api, &json!({"events": ["booked"]})).await;
+    theirs(&app, &api, &json!({"events": ["booked"]})).await;
     let mine = form.fill("which", "some").fill("events", "moved");
     let late = root
         .submit(&mine.fill("url", "https://example.com/mine"))
@@ -127,22 +127,22 @@ async fn after_a_clash_choices_are_theirs_too_or_say_what_theirs_is() {
 
 #[tokio::test]
 async fn every_space_is_known_however_many_there_are() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     for number in 0..101 {
         let mut space = nevsky();
         space["slug"] = format!("space-{number}").into();
         space["name"] = format!("Space {number}").into();
         space["halls"] = json!([]);
         let call = put(&format!("/api/v1/admin/spaces/space-{number}")).token(OPERATOR);
-        assert!(world.send(call.json(&space)).await.status.is_success());
+        assert!(app.send(call.json(&space)).await.status.is_success());
     }
-    world.front_desk("desk@example.com", "space-100").await;
-    let mut staff = Browser::signed_in_as(&world, "desk@example.com").await;
+    app.front_desk("desk@example.com", "space-100").await;
+    let mut staff = Browser::signed_in_as(&app, "desk@example.com").await;
     let list = staff.open("/admin/bookings").await;
     assert_eq!(list.status, StatusCode::OK, "{}", list.text);
     assert!(list.text.contains("/admin/spaces/space-100/book"));
 
-    let mut root = admin(&world).await;
+    let mut root = admin(&app).await;
     let people = root.open("/admin/users?email=desk@").await;
     let own = people
         .text
@@ -166,24 +166,24 @@ async fn every_space_is_known_however_many_there_are() {
 
 #[tokio::test]
 async fn blocks_that_have_not_ended_are_listed_page_by_page() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
     let block = async |number: usize, from: String, to: String| {
         let reason = format!("reason {number}");
         let body = json!({"desks": [desks[number % 4]], "starts_at": from, "ends_at": to, "reason": reason});
         let call = post("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR);
-        let made = world.send(call.json(&body)).await;
+        let made = app.send(call.json(&body)).await;
         assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     };
     let today = |time: &str| at(time).replace(TOMORROW, "2026-03-02");
     block(1_000, today("10:00"), today("11:00")).await;
-    world.clock.advance_ms(2 * HOUR_MS);
+    app.clock.advance_ms(2 * HOUR_MS);
     // The first one made is the last to end.
     for number in 0..101 {
         let to = format!("{:02}:{:02}", 22 - number / 60, 59 - number % 60);
         block(number, at("08:00"), at(&to)).await;
     }
-    let mut root = admin(&world).await;
+    let mut root = admin(&app).await;
     let path = format!("{NEVSKY}/blocks");
     let first = root.open(&path).await;
     assert!(first.text.contains("reason 100<") && !first.text.contains("reason 0<"));
@@ -196,14 +196,14 @@ async fn blocks_that_have_not_ended_are_listed_page_by_page() {
 
 #[tokio::test]
 async fn who_blocks_a_desk_in_use_is_told_by_whom_and_from_when_on_it_can_be() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let anna = world.member("anna@example.com").await;
-    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let anna = app.member("anna@example.com").await;
+    let booked = app.book(&anna, &desks[0], "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id");
     // Tomorrow, at half past ten.
-    world.clock.advance_ms(25 * HOUR_MS);
-    let mut root = admin(&world).await;
+    app.clock.advance_ms(25 * HOUR_MS);
+    let mut root = admin(&app).await;
     let path = format!("{NEVSKY}/blocks");
     let form = root.open(&path).await.form(&path);
     let form = form.fill("desks", &desks[0]).fill("cancel", "yes");
@@ -220,14 +220,14 @@ async fn who_blocks_a_desk_in_use_is_told_by_whom_and_from_when_on_it_can_be() {
 
 #[tokio::test]
 async fn the_booking_list_starts_with_upcoming_bookings_and_can_show_any_state() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let anna = world.member("anna@example.com").await;
-    let booked = world.book(&anna, &desks[0], "10:00", "12:00").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let anna = app.member("anna@example.com").await;
+    let booked = app.book(&anna, &desks[0], "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id");
     let cancel = post(&format!("/api/v1/bookings/{id}/cancel")).token(&anna);
-    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
-    let mut root = admin(&world).await;
+    assert_eq!(app.send(cancel).await.status, StatusCode::OK);
+    let mut root = admin(&app).await;
     let list = root.open("/admin/bookings?space=nevsky").await;
     assert!(!list.text.contains(id) && is_chosen(&list, "active"));
     for query in ["status=", "user=anna@example.com", "status=cancelled"] {
@@ -239,8 +239,8 @@ async fn the_booking_list_starts_with_upcoming_bookings_and_can_show_any_state()
 
 #[tokio::test]
 async fn changing_the_language_after_a_form_leads_back_to_a_page() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let page = "/admin/cluster";
     let form = root.open(page).await.form("/admin/cluster/transfer");
     let refused = root.submit(&form).await;
@@ -252,19 +252,19 @@ async fn changing_the_language_after_a_form_leads_back_to_a_page() {
 
     // The second answer comes of a form in the first one, whose address is no page.
     let page = "/profile/security";
-    let mut answer = root.open(page).await;
+    let mut response = root.open(page).await;
     for _ in 0..2 {
-        let form = answer.form("/profile/tokens").fill("name", " ");
-        answer = root.submit(&form).await;
-        assert_eq!(answer.status, StatusCode::UNPROCESSABLE_ENTITY);
-        assert_eq!(answer.form("/preferences").value("back"), page);
+        let form = response.form("/profile/tokens").fill("name", " ");
+        response = root.submit(&form).await;
+        assert_eq!(response.status, StatusCode::UNPROCESSABLE_ENTITY);
+        assert_eq!(response.form("/preferences").value("back"), page);
     }
 }
 
 #[tokio::test]
 async fn nothing_beside_a_secret_that_is_shown_once_takes_it_away() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let path = "/admin/webhooks";
     let form = root.open(path).await.form(path).fill("which", "all");
     let form = form.fill("url", "https://example.com/in");
@@ -283,27 +283,27 @@ async fn nothing_beside_a_secret_that_is_shown_once_takes_it_away() {
 
 #[tokio::test]
 async fn a_space_without_a_hall_has_a_page_of_codes_without_any() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let mut space = nevsky();
     space["slug"] = json!("moika");
     space["halls"] = json!([]);
     let call = put("/api/v1/admin/spaces/moika").token(OPERATOR);
-    assert!(world.send(call.json(&space)).await.status.is_success());
-    let mut root = admin(&world).await;
+    assert!(app.send(call.json(&space)).await.status.is_success());
+    let mut root = admin(&app).await;
     let codes = root.open("/admin/spaces/moika/codes").await;
     assert_eq!(codes.status, StatusCode::OK, "{}", codes.text);
 }
 
 #[tokio::test]
 async fn who_closes_a_day_is_told_which_bookings_stand_on_it() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let anna = world.member("anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let anna = app.member("anna@example.com").await;
     for (desk, from, to) in [(0, "09:00", "10:00"), (1, "18:00", "20:00")] {
-        let booked = world.book(&anna, &desks[desk], from, to).await;
+        let booked = app.book(&anna, &desks[desk], from, to).await;
         assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     }
-    let mut root = admin(&world).await;
+    let mut root = admin(&app).await;
     let page = root.open(NEVSKY).await;
     assert!(!page.text.contains("on a closed day"), "{}", page.text);
     // What ends early leaves those standing that went on for longer.
@@ -336,21 +336,21 @@ async fn who_closes_a_day_is_told_which_bookings_stand_on_it() {
 
 #[tokio::test]
 async fn the_list_of_bookings_says_the_order_that_it_has_and_whose_space_each_is_in() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let mut other = nevsky();
     other["slug"] = json!("moika");
     other["name"] = json!("On the Moika");
     let made = put("/api/v1/admin/spaces/moika").token(OPERATOR);
-    let made = world.send(made.json(&other)).await;
+    let made = app.send(made.json(&other)).await;
     assert!(made.status.is_success(), "{made:?}");
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    world.book(&anna, &desks[0], "10:00", "12:00").await;
-    let mut root = admin(&world).await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    app.book(&anna, &desks[0], "10:00", "12:00").await;
+    let mut root = admin(&app).await;
     let list = root.open("/admin/bookings").await;
     assert!(!list.text.contains("Start time<"), "{}", list.text);
     let row = list.text.split("<tbody>").nth(1).expect("a row");
-    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     assert!(
         row.contains(space["name"].as_str().expect("a name")),
         "{row}"
@@ -363,8 +363,8 @@ async fn the_list_of_bookings_says_the_order_that_it_has_and_whose_space_each_is
 
 #[tokio::test]
 async fn what_is_wrong_with_a_space_is_said_at_the_field_and_by_its_name() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let form = root.open(NEVSKY).await.form(NEVSKY);
     let wrong = form
         .fill("slug", "Not A Slug")
@@ -390,13 +390,13 @@ async fn what_is_wrong_with_a_space_is_said_at_the_field_and_by_its_name() {
 
 #[tokio::test]
 async fn who_lost_phone_and_codes_is_let_in_without_the_second_factor() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let mut root = admin(&app).await;
     let people = "/admin/users?email=anna";
     let list = root.open(people).await;
     assert!(!list.text.contains("second-factor"), "{}", list.text);
-    turn_on(&world, &anna).await;
+    turn_on(&app, &anna).await;
     let list = root.open(people).await;
     let action = list.text.split("action=\"").find_map(|rest| {
         let action = rest.split('"').next()?;
@@ -406,7 +406,7 @@ async fn who_lost_phone_and_codes_is_let_in_without_the_second_factor() {
     let off = root.submit(&form).await;
     let page = root.follow(&off).await;
     assert!(page.text.contains("Two-factor authentication is off"));
-    let signed_in = world.sign_in("anna@example.com").await;
+    let signed_in = app.sign_in("anna@example.com").await;
     assert!(signed_in["access_token"].is_string(), "{signed_in}");
     let audit = root.open("/admin/audit?kind=second_factor_off").await;
     let row = audit.text.split("<tbody>").nth(1).expect("a row");
@@ -415,18 +415,18 @@ async fn who_lost_phone_and_codes_is_let_in_without_the_second_factor() {
 
 #[tokio::test]
 async fn the_audit_trail_says_who_and_what_it_was_about() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
-    world.member("anna@example.com").await;
-    let desk = world.desks().await.remove(0);
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+    app.member("anna@example.com").await;
+    let desk = app.desks().await.remove(0);
     theirs(
-        &world,
+        &app,
         &format!("/api/v1/admin/desks/{desk}"),
         &json!({"active": false}),
     )
     .await;
     theirs(
-        &world,
+        &app,
         "/api/v1/admin/settings",
         &json!({"verify_email": true}),
     )
@@ -449,14 +449,14 @@ async fn the_audit_trail_says_who_and_what_it_was_about() {
 
 #[tokio::test]
 async fn somebody_elses_booking_is_not_spoken_of_as_ones_own() {
-    let world = World::furnished().await;
-    let desk = world.desks().await.remove(0);
-    let token = world.member("anna@example.com").await;
-    let booked = world.book(&token, &desk, "10:00", "12:00").await;
+    let app = Fixture::with_space().await;
+    let desk = app.desks().await.remove(0);
+    let token = app.member("anna@example.com").await;
+    let booked = app.book(&token, &desk, "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id");
     let path = format!("/bookings/{id}");
-    world.front_desk("desk@example.com", "nevsky").await;
-    let mut staff = Browser::signed_in_as(&world, "desk@example.com").await;
+    app.front_desk("desk@example.com", "nevsky").await;
+    let mut staff = Browser::signed_in_as(&app, "desk@example.com").await;
     let page = staff.open(&path).await;
     says(&page, "<dt>Member</dt>");
     says(&page, "anna@example.com");
@@ -471,7 +471,7 @@ async fn somebody_elses_booking_is_not_spoken_of_as_ones_own() {
     let back = staff.submit(&gone.form(&format!("{path}/undo"))).await;
     says(&staff.follow(&back).await, "Member's booking restored");
 
-    let mut anna = Browser::signed_in_as(&world, "anna@example.com").await;
+    let mut anna = Browser::signed_in_as(&app, "anna@example.com").await;
     let own = anna.open(back.header("location")).await;
     says(&own, "Booking restored");
     assert!(!own.text.contains("<dt>Member</dt>"), "{}", own.text);

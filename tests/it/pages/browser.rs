@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use axum::http::{HeaderMap, StatusCode};
 
-use crate::api::fixture::{Answer, Call, PASSWORD, World, get, post};
+use crate::api::fixture::{Call, Fixture, PASSWORD, Response, get, post};
 
 pub(crate) const HOST: &str = "desks.example";
 
 /// One browser.
 pub(crate) struct Browser<'a> {
-    pub(crate) world: &'a World,
+    pub(crate) app: &'a Fixture,
     pub(crate) cookies: BTreeMap<String, String>,
     pub(crate) language: &'static str,
 }
@@ -23,28 +23,28 @@ pub(crate) struct Form {
 }
 
 impl<'a> Browser<'a> {
-    pub(crate) fn new(world: &'a World) -> Self {
+    pub(crate) fn new(app: &'a Fixture) -> Self {
         Self {
-            world,
+            app,
             cookies: BTreeMap::new(),
             language: "en-GB,en",
         }
     }
 
     /// A browser in which somebody new is signed in.
-    pub(crate) async fn signed_in(world: &'a World, email: &str) -> Self {
-        world.register(email).await;
-        Self::signed_in_as(world, email).await
+    pub(crate) async fn signed_in(app: &'a Fixture, email: &str) -> Self {
+        app.register(email).await;
+        Self::signed_in_as(app, email).await
     }
 
     /// A browser in which somebody who has an account is signed in.
-    pub(crate) async fn signed_in_as(world: &'a World, email: &str) -> Self {
-        let mut browser = Self::new(world);
+    pub(crate) async fn signed_in_as(app: &'a Fixture, email: &str) -> Self {
+        let mut browser = Self::new(app);
         let page = browser.open("/sign-in").await;
         let form = page.form("/sign-in");
         let form = form.fill("email", email).fill("password", PASSWORD);
-        let answer = browser.submit(&form).await;
-        assert_eq!(answer.status, StatusCode::SEE_OTHER, "{}", answer.text);
+        let response = browser.submit(&form).await;
+        assert_eq!(response.status, StatusCode::SEE_OTHER, "{}", response.text);
         browser
     }
 
@@ -60,17 +60,17 @@ impl<'a> Browser<'a> {
             .header("cookie", &cookies.join("; "))
     }
 
-    pub(crate) async fn send(&mut self, call: Call) -> Answer {
-        let answer = self.world.send(self.with_headers(call)).await;
-        self.keep(&answer.headers);
-        answer
+    pub(crate) async fn send(&mut self, call: Call) -> Response {
+        let response = self.app.send(self.with_headers(call)).await;
+        self.keep(&response.headers);
+        response
     }
 
-    pub(crate) async fn open(&mut self, path: &str) -> Answer {
+    pub(crate) async fn open(&mut self, path: &str) -> Response {
         self.send(get(path)).await
     }
 
-    pub(crate) async fn submit(&mut self, form: &Form) -> Answer {
+    pub(crate) async fn submit(&mut self, form: &Form) -> Response {
         let call = post(&form.action)
             .header("origin", &format!("http://{HOST}"))
             .header("content-type", "application/x-www-form-urlencoded")
@@ -79,9 +79,9 @@ impl<'a> Browser<'a> {
     }
 
     /// Opens where an answer points.
-    pub(crate) async fn follow(&mut self, answer: &Answer) -> Answer {
-        assert_eq!(answer.status, StatusCode::SEE_OTHER, "{}", answer.text);
-        let to = answer.header("location").to_owned();
+    pub(crate) async fn follow(&mut self, response: &Response) -> Response {
+        assert_eq!(response.status, StatusCode::SEE_OTHER, "{}", response.text);
+        let to = response.header("location").to_owned();
         self.open(&to).await
     }
 
@@ -120,7 +120,7 @@ impl Form {
     }
 }
 
-impl Answer {
+impl Response {
     /// The forms of a page that go to this address.
     pub(crate) fn forms(&self, action: &str) -> Vec<Form> {
         let start = format!("action=\"{action}\"");

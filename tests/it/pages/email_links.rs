@@ -4,13 +4,13 @@ use axum::http::StatusCode;
 use serde_json::json;
 
 use super::browser::Browser;
-use crate::api::fixture::{OPERATOR, PASSWORD, World, get, patch, post};
+use crate::api::fixture::{Fixture, OPERATOR, PASSWORD, get, patch, post};
 
 #[tokio::test]
 async fn a_forgotten_password_is_set_anew_from_the_sign_in_page() {
-    let world = World::new();
-    world.register("anna@example.com").await;
-    let mut browser = Browser::new(&world);
+    let app = Fixture::new();
+    app.register("anna@example.com").await;
+    let mut browser = Browser::new(&app);
     let page = browser.open("/sign-in").await;
     assert!(!page.links("/password-reset").is_empty(), "{}", page.text);
     let page = browser.open("/password-reset").await;
@@ -19,7 +19,7 @@ async fn a_forgotten_password_is_set_anew_from_the_sign_in_page() {
         .fill("email", "anna@example.com");
     let sent = browser.submit(&form).await;
     assert_eq!(sent.status, StatusCode::OK, "{}", sent.text);
-    let (_, token) = world.letter().expect("a letter");
+    let (_, token) = app.take_email().expect("an email");
     // Whoever looks at the link uses nothing up.
     let link = format!("/password-reset?token={token}");
     browser.open(&link).await;
@@ -56,18 +56,18 @@ async fn a_forgotten_password_is_set_anew_from_the_sign_in_page() {
         again.text
     );
     let body = json!({"email": "anna@example.com", "password": "a password to keep"});
-    let session = world.send(post("/api/v1/sessions").json(&body)).await;
+    let session = app.send(post("/api/v1/sessions").json(&body)).await;
     assert_eq!(session.status, StatusCode::CREATED, "{session:?}");
 }
 
 #[tokio::test]
 async fn an_address_is_verified_from_the_profile() {
-    let world = World::new();
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::new();
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let profile = browser.open("/profile").await;
     let sent = browser.submit(&profile.form("/profile/verify-email")).await;
     assert_eq!(sent.status, StatusCode::OK, "{}", sent.text);
-    let (_, token) = world.letter().expect("a letter");
+    let (_, token) = app.take_email().expect("an email");
     let page = browser
         .open(&format!("/email-verification?token={token}"))
         .await;
@@ -83,23 +83,22 @@ async fn an_address_is_verified_from_the_profile() {
 
 #[tokio::test]
 async fn an_invitation_and_a_code_are_asked_for_where_they_are_needed() {
-    let world = World::new();
+    let app = Fixture::new();
     let closed = json!({"registration": {"policy": "invitation"}});
-    world
-        .send(
-            patch("/api/v1/admin/settings")
-                .token(OPERATOR)
-                .json(&closed),
-        )
-        .await;
-    let invite = world
+    app.send(
+        patch("/api/v1/admin/settings")
+            .token(OPERATOR)
+            .json(&closed),
+    )
+    .await;
+    let invite = app
         .send(
             post("/api/v1/admin/invites")
                 .token(OPERATOR)
                 .json(&json!({})),
         )
         .await;
-    let mut browser = Browser::new(&world);
+    let mut browser = Browser::new(&app);
     let page = browser.open("/register").await;
     let filled = |form: crate::pages::browser::Form| {
         form.fill("email", "anna@example.com")
@@ -117,17 +116,17 @@ async fn an_invitation_and_a_code_are_asked_for_where_they_are_needed() {
         registered.text
     );
 
-    let token = world.access("anna@example.com").await;
-    let recovery = crate::api::accounts::credentials::turn_on(&world, &token)
+    let token = app.access("anna@example.com").await;
+    let recovery = crate::api::accounts::credentials::turn_on(&app, &token)
         .await
         .1;
-    let mut other = Browser::new(&world);
+    let mut other = Browser::new(&app);
     let page = other.open("/sign-in").await;
     let asked = other.submit(&filled(page.form("/sign-in"))).await;
     assert_eq!(asked.status, StatusCode::UNAUTHORIZED, "{}", asked.text);
     let form = filled(asked.form("/sign-in")).fill("code", &recovery[0]);
     let opened = other.submit(&form).await;
     assert_eq!(opened.status, StatusCode::SEE_OTHER, "{}", opened.text);
-    let sessions = world.send(get("/api/v1/me/sessions").token(&token)).await;
+    let sessions = app.send(get("/api/v1/me/sessions").token(&token)).await;
     assert_eq!(sessions.body["items"].as_array().map(Vec::len), Some(3));
 }

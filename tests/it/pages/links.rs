@@ -4,23 +4,23 @@ use axum::http::StatusCode;
 use serde_json::json;
 
 use super::{browser::Browser, times_and_places::says, waitlist_groups_series::asking};
-use crate::api::fixture::{Answer, OPERATOR, PASSWORD, TOMORROW, World, nevsky, put};
+use crate::api::fixture::{Fixture, OPERATOR, PASSWORD, Response, TOMORROW, nevsky, put};
 
 /// Books a desk for tomorrow; answers the booking.
-async fn booked(world: &World, token: &str, desk: &str, from: &str, to: &str) -> String {
-    let answer = world.book(token, desk, from, to).await;
-    assert_eq!(answer.status, StatusCode::CREATED, "{answer:?}");
-    answer.body["id"].as_str().expect("an id").to_owned()
+async fn booked(app: &Fixture, token: &str, desk: &str, from: &str, to: &str) -> String {
+    let response = app.book(token, desk, from, to).await;
+    assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
+    response.body["id"].as_str().expect("an id").to_owned()
 }
 
 #[tokio::test]
 async fn a_desk_says_for_when_its_link_books_it() {
-    let world = World::furnished().await;
-    let desk = world.desks().await.remove(0);
-    let other = world.member("other@example.com").await;
-    booked(&world, &other, &desk, "10:00", "14:00").await;
-    booked(&world, &other, &desk, "16:00", "18:00").await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let desk = app.desks().await.remove(0);
+    let other = app.member("other@example.com").await;
+    booked(&app, &other, &desk, "10:00", "14:00").await;
+    booked(&app, &other, &desk, "16:00", "18:00").await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let asked = format!("date={TOMORROW}&from=14:00&to=18:00");
     let page = anna.open(&format!("/spaces/nevsky?{asked}")).await;
     says(&page, "data-when=\"14:00–\u{2060}16:00\"");
@@ -34,12 +34,12 @@ async fn a_desk_says_for_when_its_link_books_it() {
 
 #[tokio::test]
 async fn another_desk_is_for_the_same_time_and_the_same_booking() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
-    let token = world.access("anna@example.com").await;
-    let id = booked(&world, &token, &desks[0], "10:00", "12:00").await;
-    let leads = |page: &Answer, moving: &str| {
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
+    let token = app.access("anna@example.com").await;
+    let id = booked(&app, &token, &desks[0], "10:00", "12:00").await;
+    let leads = |page: &Response, moving: &str| {
         let links = page.links("/spaces/nevsky");
         let time = format!("?date={TOMORROW}&from=15%3A00&to=17%3A00");
         let same = |link: &&String| link.contains(&time) && link.contains(moving);
@@ -53,8 +53,8 @@ async fn another_desk_is_for_the_same_time_and_the_same_booking() {
     leads(&confirm, &moving);
     says(&confirm, "<dt>Replaces</dt>");
     says(&confirm, "10:00–\u{2060}12:00");
-    let other = world.member("other@example.com").await;
-    booked(&world, &other, &desks[3], "15:00", "17:00").await;
+    let other = app.member("other@example.com").await;
+    booked(&app, &other, &desks[3], "15:00", "17:00").await;
     let form = confirm.form(&format!("/bookings/{id}/move"));
     let conflict = anna.submit(&form).await;
     assert_eq!(conflict.status, StatusCode::CONFLICT, "{}", conflict.text);
@@ -73,15 +73,15 @@ async fn another_desk_is_for_the_same_time_and_the_same_booking() {
 
 #[tokio::test]
 async fn slots_follow_each_other_whatever_other_zones_have_in_between() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut document = nevsky();
     document["halls"][0]["zones"][1]["rules"] =
         json!({"opening_hours": {"tue": [["08:30", "21:30"]]}});
     let made = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-    let made = world.send(made.json(&document)).await;
+    let made = app.send(made.json(&document)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
-    let desk = world.desks().await.remove(0);
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let desk = app.desks().await.remove(0);
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let picked = |hours: [u32; 2]| {
         let cells = hours.map(|hour| format!("c={desk}.{TOMORROW}T{:02}:00:00Z", hour - 3));
         format!("/spaces/nevsky/book?{}", cells.join("&"))
@@ -93,11 +93,11 @@ async fn slots_follow_each_other_whatever_other_zones_have_in_between() {
 
 #[tokio::test]
 async fn what_is_taken_has_its_place_for_when_it_is_free() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let other = world.member("other@example.com").await;
-    booked(&world, &other, &desks[0], "10:00", "12:00").await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let other = app.member("other@example.com").await;
+    booked(&app, &other, &desks[0], "10:00", "12:00").await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let asked = format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00");
     let table = anna.open(&format!("{asked}&view=table")).await;
     assert_eq!(table.links("/spaces/nevsky/wait?").len(), 1);
@@ -116,13 +116,13 @@ async fn what_is_taken_has_its_place_for_when_it_is_free() {
 
 #[tokio::test]
 async fn who_signs_in_comes_back_to_where_that_was_wanted() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let plan = format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00");
     let sign_in = |page: &str| {
         let next: String = form_urlencoded::byte_serialize(page.as_bytes()).collect();
         format!("/sign-in?next={next}")
     };
-    let mut stranger = Browser::new(&world);
+    let mut stranger = Browser::new(&app);
     let page = stranger.open(&plan).await;
     assert_eq!(page.links("/sign-in")[0], sign_in(&plan));
     for path in ["/sign-in", "/offline"] {
@@ -131,7 +131,7 @@ async fn who_signs_in_comes_back_to_where_that_was_wanted() {
     }
 
     // Signed out in another window, and then a form of this one is sent.
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let link = anna
         .open(&plan)
         .await
@@ -145,7 +145,7 @@ async fn who_signs_in_comes_back_to_where_that_was_wanted() {
     assert_eq!(refused.status, StatusCode::FORBIDDEN, "{}", refused.text);
     assert!(refused.links("/sign-in").contains(&sign_in(&link)));
     // Who is signed in anew goes back to the page itself.
-    let mut again = Browser::signed_in_as(&world, "anna@example.com").await;
+    let mut again = Browser::signed_in_as(&app, "anna@example.com").await;
     again
         .cookies
         .insert("mesto_form".to_owned(), session["mesto_form"].clone());
@@ -156,9 +156,9 @@ async fn who_signs_in_comes_back_to_where_that_was_wanted() {
 
 #[tokio::test]
 async fn a_new_password_invalidates_copies_of_the_browser_s_session() {
-    let world = World::furnished().await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
-    let mut copy = Browser::new(&world);
+    let app = Fixture::with_space().await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
+    let mut copy = Browser::new(&app);
     copy.cookies = anna.cookies.clone();
     let form = anna.open("/profile").await.form("/profile/password");
     let form = form.fill("current_password", PASSWORD);

@@ -13,9 +13,9 @@ use super::{
     admin::admin,
     browser::{Browser, HOST},
 };
-use crate::api::fixture::{PASSWORD, TOMORROW, World, get, post};
+use crate::api::fixture::{Fixture, PASSWORD, TOMORROW, get, post};
 
-async fn plan(browser: &mut Browser<'_>) -> crate::api::fixture::Answer {
+async fn plan(browser: &mut Browser<'_>) -> crate::api::fixture::Response {
     let page = browser
         .open(&format!(
             "/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00"
@@ -27,8 +27,8 @@ async fn plan(browser: &mut Browser<'_>) -> crate::api::fixture::Answer {
 
 #[tokio::test]
 async fn a_desk_is_booked_cancelled_and_had_back_without_scripts() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let plan = plan(&mut browser).await;
     let link = plan.links("/spaces/nevsky/book").remove(0);
     let confirm = browser.open(&link).await;
@@ -62,8 +62,8 @@ async fn a_desk_is_booked_cancelled_and_had_back_without_scripts() {
 
 #[tokio::test]
 async fn a_booking_is_moved_and_its_old_place_counts_as_free_meanwhile() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let link = plan(&mut browser)
         .await
         .links("/spaces/nevsky/book")
@@ -94,8 +94,8 @@ async fn a_booking_is_moved_and_its_old_place_counts_as_free_meanwhile() {
 
 #[tokio::test]
 async fn a_form_that_is_sent_twice_books_once() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let link = plan(&mut browser)
         .await
         .links("/spaces/nevsky/book")
@@ -114,9 +114,9 @@ async fn a_form_that_is_sent_twice_books_once() {
 
 #[tokio::test]
 async fn whoever_comes_second_is_told_kindly_and_offered_the_nearest() {
-    let world = World::furnished().await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
-    let mut boris = Browser::signed_in(&world, "boris@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
+    let mut boris = Browser::signed_in(&app, "boris@example.com").await;
     boris.language = "ru";
     let link = plan(&mut anna).await.links("/spaces/nevsky/book").remove(0);
     let hers = anna.open(&link).await.form("/bookings");
@@ -138,8 +138,8 @@ async fn whoever_comes_second_is_told_kindly_and_offered_the_nearest() {
 
 #[tokio::test]
 async fn whoever_has_the_desk_already_is_not_told_that_someone_was_quicker() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let link = plan(&mut browser)
         .await
         .links("/spaces/nevsky/book")
@@ -165,9 +165,9 @@ async fn whoever_has_the_desk_already_is_not_told_that_someone_was_quicker() {
 
 #[tokio::test]
 async fn the_timeline_books_slots_that_follow_each_other_and_nothing_else() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
+    let desks = app.desks().await;
     let cell = |desk: &str, hour: u32| format!("c={desk}.{TOMORROW}T{:02}:00:00Z", hour - 3);
     let book = |cells: &[String]| format!("/spaces/nevsky/book?{}", cells.join("&"));
     let good = [
@@ -200,17 +200,17 @@ async fn the_timeline_books_slots_that_follow_each_other_and_nothing_else() {
 
 #[tokio::test]
 async fn csrf_a_form_of_another_site_is_refused_and_changes_nothing() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let link = plan(&mut browser)
         .await
         .links("/spaces/nevsky/book")
         .remove(0);
     let form = browser.open(&link).await.form("/bookings");
-    let other = Browser::signed_in(&world, "eve@example.com").await;
+    let other = Browser::signed_in(&app, "eve@example.com").await;
     let mut other = other;
     let foreign = other.open(&link).await.form("/bookings");
-    let before = world.state();
+    let before = app.state();
     let sent = |headers: &[(&str, &str)], body: &str| {
         let call = post("/bookings").header("content-type", "application/x-www-form-urlencoded");
         let call = headers
@@ -228,15 +228,15 @@ async fn csrf_a_form_of_another_site_is_refused_and_changes_nothing() {
         (vec![("origin", origin.as_str())], without),
         (vec![("origin", origin.as_str())], theirs),
     ] {
-        let answer = browser.send(sent(&headers, &body)).await;
-        assert_eq!(answer.status, StatusCode::FORBIDDEN, "{headers:?}");
+        let response = browser.send(sent(&headers, &body)).await;
+        assert_eq!(response.status, StatusCode::FORBIDDEN, "{headers:?}");
         assert!(
-            answer.text.contains("This form has expired"),
+            response.text.contains("This form has expired"),
             "{}",
-            answer.text
+            response.text
         );
     }
-    assert_eq!(world.state(), before);
+    assert_eq!(app.state(), before);
     assert_eq!(
         browser.submit(&form).await.status,
         StatusCode::SEE_OTHER,
@@ -246,8 +246,8 @@ async fn csrf_a_form_of_another_site_is_refused_and_changes_nothing() {
 
 #[tokio::test]
 async fn the_content_security_policy_forbids_foreign_scripts_and_framing() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     for path in [
         "/",
         "/spaces/nevsky",
@@ -296,9 +296,9 @@ async fn the_content_security_policy_forbids_foreign_scripts_and_framing() {
 
 #[tokio::test]
 async fn sessions_are_in_cookies_that_no_script_reads_and_go_on_by_themselves() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
-    let page = Browser::new(&world).open("/sign-in").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
+    let page = Browser::new(&app).open("/sign-in").await;
     for line in page.headers.get_all("set-cookie") {
         let line = line.to_str().expect("text");
         assert!(
@@ -315,7 +315,7 @@ async fn sessions_are_in_cookies_that_no_script_reads_and_go_on_by_themselves() 
         "a token is in no page"
     );
     // The access token expires; two requests at once renew the session, and neither looks like a thief.
-    world.clock.advance_ms(16 * 60 * 1_000);
+    app.clock.advance_ms(16 * 60 * 1_000);
     let old = browser.cookies.clone();
     assert_eq!(browser.open("/bookings").await.status, StatusCode::OK);
     assert_ne!(browser.cookies["mesto_refresh"], refresh);
@@ -332,15 +332,15 @@ async fn sessions_are_in_cookies_that_no_script_reads_and_go_on_by_themselves() 
     browser.submit(&form).await;
     assert!(!browser.cookies.contains_key("mesto_access"));
     browser.cookies = kept;
-    let answer = browser.open("/bookings").await;
-    assert_eq!(answer.header("location"), "/sign-in?next=%2Fbookings");
+    let response = browser.open("/bookings").await;
+    assert_eq!(response.header("location"), "/sign-in?next=%2Fbookings");
 }
 
 #[tokio::test]
 async fn a_cookie_is_for_tls_only_where_the_operator_says_so() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let secure = axum::Router::new().merge(mesto_api::router(
-        std::sync::Arc::clone(&world.service),
+        std::sync::Arc::clone(&app.service),
         None,
         prometheus_client::registry::Registry::default(),
         mesto_api::Settings::default(),
@@ -348,46 +348,46 @@ async fn a_cookie_is_for_tls_only_where_the_operator_says_so() {
             secure_cookies: mesto_pages::SecureCookies::Forwarded,
         },
     ));
-    let world = World {
+    let app = Fixture {
         router: secure,
-        ..world
+        ..app
     };
-    let lines = |answer: crate::api::fixture::Answer| {
-        let lines = answer.headers.get_all("set-cookie").iter();
+    let lines = |response: crate::api::fixture::Response| {
+        let lines = response.headers.get_all("set-cookie").iter();
         lines
             .map(|line| line.to_str().expect("text").to_owned())
             .collect::<Vec<_>>()
             .join("\n")
     };
-    let browser = Browser::new(&world);
-    let plain = world.send(browser.with_headers(get("/sign-in"))).await;
+    let browser = Browser::new(&app);
+    let plain = app.send(browser.with_headers(get("/sign-in"))).await;
     assert!(!lines(plain).contains("Secure"));
     let call = browser
         .with_headers(get("/sign-in"))
         .header("x-forwarded-proto", "https");
-    let said = lines(world.send(call).await);
+    let said = lines(app.send(call).await);
     assert!(
         said.contains("__Host-mesto_form=") && said.contains("; Secure"),
         "{said}"
     );
     // Another host of the domain can put a cookie without the prefix, and none with it: over TLS that opens no session.
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let planted = browser.with_headers(get("/bookings"));
     let planted = planted.header("x-forwarded-proto", "https");
-    assert_eq!(world.send(planted).await.status, StatusCode::SEE_OTHER);
+    assert_eq!(app.send(planted).await.status, StatusCode::SEE_OTHER);
     let prefixed = std::mem::take(&mut browser.cookies).into_iter();
     browser.cookies = prefixed
         .map(|(name, value)| (format!("__Host-{name}"), value))
         .collect();
     let ours = browser.with_headers(get("/bookings"));
     let ours = ours.header("x-forwarded-proto", "https");
-    assert_eq!(world.send(ours).await.status, StatusCode::OK);
+    assert_eq!(app.send(ours).await.status, StatusCode::OK);
 }
 
 #[tokio::test]
 async fn the_language_is_the_readers_and_a_choice_is_remembered() {
-    let world = World::furnished().await;
-    let mut browser = Browser::new(&world);
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::new(&app);
     browser.language = "ru-RU,ru;q=0.9,en;q=0.5";
     let page = browser.open("/sign-in").await;
     assert!(
@@ -399,9 +399,9 @@ async fn the_language_is_the_readers_and_a_choice_is_remembered() {
         .form("/preferences")
         .fill("language", "en")
         .fill("theme", "dark");
-    let answer = browser.submit(&form).await;
-    assert_eq!(answer.header("location"), "/sign-in");
-    let page = browser.follow(&answer).await;
+    let response = browser.submit(&form).await;
+    assert_eq!(response.header("location"), "/sign-in");
+    let page = browser.follow(&response).await;
     assert!(
         page.text.contains("<html lang=\"en\" data-theme=\"dark\"")
             && page.text.contains("Password")
@@ -413,8 +413,8 @@ async fn the_language_is_the_readers_and_a_choice_is_remembered() {
 
 #[tokio::test]
 async fn what_is_wrong_with_a_form_is_said_at_its_field() {
-    let world = World::furnished().await;
-    let mut browser = Browser::new(&world);
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::new(&app);
     let form = browser.open("/register").await.form("/register");
     let bad = form
         .clone()
@@ -448,14 +448,14 @@ async fn what_is_wrong_with_a_form_is_said_at_its_field() {
         .fill("invite", "")
         .fill("email", "new@example.com")
         .fill("password", PASSWORD);
-    let answer = browser.submit(&good.fill("next", "/bookings")).await;
-    assert_eq!(answer.header("location"), "/bookings");
+    let response = browser.submit(&good.fill("next", "/bookings")).await;
+    assert_eq!(response.header("location"), "/bookings");
     assert_eq!(
         browser.open("/bookings").await.status,
         StatusCode::OK,
         "who registers is signed in"
     );
-    let mut other = Browser::new(&world);
+    let mut other = Browser::new(&app);
     let form = other
         .open("/sign-in?next=//evil.example")
         .await
@@ -482,9 +482,9 @@ async fn what_is_wrong_with_a_form_is_said_at_its_field() {
 
 #[tokio::test]
 async fn without_a_leader_pages_show_what_there_is_and_ask_again() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
-    world.fail(Some(Fault::NoLeader));
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
+    app.fail(Some(Fault::NoLeader));
     let page = browser.open("/spaces/nevsky").await;
     assert_eq!(page.status, StatusCode::OK, "{}", page.text);
     assert!(
@@ -497,22 +497,20 @@ async fn without_a_leader_pages_show_what_there_is_and_ask_again() {
 
 #[tokio::test]
 async fn assets_are_cached_by_their_hash_and_revalidated_by_etag() {
-    let world = World::new();
-    let mut browser = Browser::new(&world);
+    let app = Fixture::new();
+    let mut browser = Browser::new(&app);
     let page = browser.open("/").await;
     let style = page.links("/assets/mesto-").remove(0);
-    let answer = browser.open(&style).await;
+    let response = browser.open(&style).await;
     assert_eq!(
-        answer.header("cache-control"),
+        response.header("cache-control"),
         "public, max-age=31536000, immutable"
     );
-    assert!(answer.header("content-type").starts_with("text/css"));
-    let tag = answer.header("etag").to_owned();
+    assert!(response.header("content-type").starts_with("text/css"));
+    let tag = response.header("etag").to_owned();
     // Among others, as a cache in between asks.
     let known = format!("\"another\", {tag}");
-    let again = world
-        .send(get(&style).header("if-none-match", &known))
-        .await;
+    let again = app.send(get(&style).header("if-none-match", &known)).await;
     assert_eq!(
         (again.status, again.text.as_str()),
         (StatusCode::NOT_MODIFIED, "")
@@ -523,7 +521,7 @@ async fn assets_are_cached_by_their_hash_and_revalidated_by_etag() {
         ("/icon.svg", "image/svg+xml"),
     ] {
         assert_eq!(
-            world.send(get(path)).await.header("content-type"),
+            app.send(get(path)).await.header("content-type"),
             kind,
             "{path}"
         );
@@ -535,14 +533,14 @@ async fn assets_are_cached_by_their_hash_and_revalidated_by_etag() {
 }
 
 /// What is sent to a client that takes gzip: how it is encoded, its length, and what it says.
-async fn get_gzipped(world: &World, path: &str) -> (HeaderMap, usize, String) {
+async fn get_gzipped(app: &Fixture, path: &str) -> (HeaderMap, usize, String) {
     let request = Request::builder()
         .uri(path)
         .header("accept", "text/html")
         .header("accept-encoding", "gzip, deflate, br");
     let request = request.body(Body::empty()).expect("a request");
-    let answer = world.router.clone().oneshot(request).await;
-    let (head, body) = answer.expect("an answer").into_parts();
+    let response = app.router.clone().oneshot(request).await;
+    let (head, body) = response.expect("a response").into_parts();
     let bytes = to_bytes(body, 1 << 24).await.expect("the body ends");
     let mut text = String::new();
     flate2::read::GzDecoder::new(&*bytes)
@@ -553,14 +551,14 @@ async fn get_gzipped(world: &World, path: &str) -> (HeaderMap, usize, String) {
 
 #[tokio::test]
 async fn pages_and_assets_are_gzipped_for_clients_that_accept_it() {
-    let world = World::furnished().await;
-    let mut browser = Browser::new(&world);
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::new(&app);
     let plan = format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00");
     let page = browser.open(&plan).await;
     assert!(page.headers.get("content-encoding").is_none());
     let style = page.links("/assets/mesto-").remove(0);
     for (path, whole) in [(&style, browser.open(&style).await), (&plan, page)] {
-        let (headers, length, text) = get_gzipped(&world, path).await;
+        let (headers, length, text) = get_gzipped(&app, path).await;
         assert_eq!(headers["content-encoding"], "gzip", "{path}");
         let vary = headers["vary"].to_str().expect("text");
         assert!(vary.contains("Accept-Encoding"), "{path}: {vary}");
@@ -576,8 +574,8 @@ async fn pages_and_assets_are_gzipped_for_clients_that_accept_it() {
 
 #[tokio::test]
 async fn the_csrf_token_differs_in_every_page_and_stays_valid() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let first = browser.open("/profile").await.form("/profile/name");
     let second = browser.open("/profile").await.form("/profile/name");
     assert_ne!(first.value("form"), second.value("form"));
@@ -596,8 +594,8 @@ async fn the_csrf_token_differs_in_every_page_and_stays_valid() {
 
 #[tokio::test]
 async fn what_a_filter_names_and_nobody_knows_is_said() {
-    let world = World::furnished().await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let plain = format!("/spaces/nevsky?date={TOMORROW}");
     let page = anna.open(&plain).await;
     assert!(!page.text.contains("Unknown filters"), "{}", page.text);
@@ -620,7 +618,7 @@ async fn what_a_filter_names_and_nobody_knows_is_said() {
     anna.language = "ru";
     let page = anna.open("/bookings?show=lost").await;
     assert!(page.text.contains("«lost»"), "{}", page.text);
-    let mut root = admin(&world).await;
+    let mut root = admin(&app).await;
     for path in [
         "/admin/bookings?space=lost",
         "/admin/bookings?status=lost",
@@ -637,8 +635,8 @@ async fn what_a_filter_names_and_nobody_knows_is_said() {
 
 #[tokio::test]
 async fn the_address_of_the_calendar_is_shown_once_and_opens_it() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let form = browser.open("/profile").await.form("/profile/calendar");
     let shown = browser.submit(&form).await;
     let start = format!("value=\"http://{HOST}");
@@ -648,23 +646,20 @@ async fn the_address_of_the_calendar_is_shown_once_and_opens_it() {
         .nth(1)
         .and_then(|rest| rest.split('"').next());
     let path = address.expect("the address is shown").replace("&amp;", "&");
-    let feed = world.send(get(&path)).await;
+    let feed = app.send(get(&path)).await;
     assert_eq!(feed.status, StatusCode::OK, "{}", feed.text);
     assert!(feed.text.starts_with("BEGIN:VCALENDAR"), "{}", feed.text);
     let page = browser.open("/profile").await;
     assert!(!page.text.contains(&start), "it is shown this once");
     let closed = browser.submit(&page.form("/profile/calendar/close")).await;
     assert_eq!(closed.header("location"), "/profile?done=calendar");
-    assert_eq!(
-        world.send(get(&path)).await.status,
-        StatusCode::UNAUTHORIZED
-    );
+    assert_eq!(app.send(get(&path)).await.status, StatusCode::UNAUTHORIZED);
 }
 
 #[tokio::test]
 async fn a_refused_name_stays_in_its_field() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let form = browser.open("/profile").await.form("/profile/name");
     let long = "Anna ".repeat(30);
     let refused = browser.submit(&form.fill("display_name", &long)).await;
@@ -677,8 +672,8 @@ async fn a_refused_name_stays_in_its_field() {
 
 #[tokio::test]
 async fn an_api_token_is_shown_once_and_revoked() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let form = browser
         .open("/profile/security")
         .await
@@ -690,7 +685,7 @@ async fn an_api_token_is_shown_once_and_revoked() {
         "it must be good for something"
     );
     // What was sent stands there still.
-    let is_ticked = |page: &crate::api::fixture::Answer, scope: &str| {
+    let is_ticked = |page: &crate::api::fixture::Response, scope: &str| {
         page.text.contains(&format!("value=\"{scope}\" checked"))
     };
     assert_eq!(without.form("/profile/tokens").value("name"), "report");
@@ -710,7 +705,7 @@ async fn an_api_token_is_shown_once_and_revoked() {
         .and_then(|rest| rest.split('"').next());
     let token = format!("mesto_{}", token.expect("it is shown"));
     assert_eq!(
-        world.send(get("/api/v1/me").token(&token)).await.status,
+        app.send(get("/api/v1/me").token(&token)).await.status,
         StatusCode::OK
     );
     let page = browser.open("/profile/security").await;
@@ -726,15 +721,15 @@ async fn an_api_token_is_shown_once_and_revoked() {
     ));
     assert_eq!(browser.submit(&form).await.status, StatusCode::SEE_OTHER);
     assert_eq!(
-        world.send(get("/api/v1/me").token(&token)).await.status,
+        app.send(get("/api/v1/me").token(&token)).await.status,
         StatusCode::UNAUTHORIZED
     );
 }
 
 #[tokio::test]
 async fn a_second_factor_is_set_up_and_a_wrong_code_is_said() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let form = browser
         .open("/profile/security")
         .await

@@ -6,33 +6,33 @@ use serde_json::json;
 use super::browser::Browser;
 use crate::api::{
     accounts::credentials::{code, turn_on},
-    fixture::{Answer, OPERATOR, PASSWORD, TOMORROW, World, at, get, nevsky, post, put},
+    fixture::{Fixture, OPERATOR, PASSWORD, Response, TOMORROW, at, get, nevsky, post, put},
 };
 
 const BOOKED: &str = "/spaces/nevsky?date=2026-03-03&from=10:00&to=12:00";
 
 /// Books a desk from one hour of today to another.
-async fn book_today(world: &World, token: &str, desk: &str, (from, to): (&str, &str)) -> String {
+async fn book_today(app: &Fixture, token: &str, desk: &str, (from, to): (&str, &str)) -> String {
     let ends = [from, to].map(|hour| format!("2026-03-02T{hour}:00:00+03:00"));
     let body = json!({"desk": desk, "starts_at": ends[0], "ends_at": ends[1]});
-    let booked = world.send(post("/api/v1/bookings").token(token).json(&body));
+    let booked = app.send(post("/api/v1/bookings").token(token).json(&body));
     let booked = booked.await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     booked.body["id"].as_str().expect("an id").to_owned()
 }
 
 #[track_caller]
-pub(crate) fn says(page: &Answer, text: &str) {
+pub(crate) fn says(page: &Response, text: &str) {
     assert!(page.text.contains(text), "no “{text}” in {}", page.text);
 }
 
 #[tokio::test]
 async fn a_code_is_asked_for_without_a_password_in_the_page() {
-    let world = World::new();
-    let token = world.member("anna@example.com").await;
-    let (secret, _) = turn_on(&world, &token).await;
-    world.clock.advance_ms(60_000);
-    let mut browser = Browser::new(&world);
+    let app = Fixture::new();
+    let token = app.member("anna@example.com").await;
+    let (secret, _) = turn_on(&app, &token).await;
+    app.clock.advance_ms(60_000);
+    let mut browser = Browser::new(&app);
     let form = browser.open("/sign-in").await.form("/sign-in");
     let form = form
         .fill("email", "anna@example.com")
@@ -48,18 +48,18 @@ async fn a_code_is_asked_for_without_a_password_in_the_page() {
     assert_eq!(again.value("email"), "anna@example.com");
     let again = again
         .fill("password", PASSWORD)
-        .fill("code", &code(&world, &secret));
+        .fill("code", &code(&app, &secret));
     let opened = browser.submit(&again).await;
     assert_eq!(opened.status, StatusCode::SEE_OTHER, "{}", opened.text);
 }
 
 #[tokio::test]
 async fn the_key_of_a_second_factor_can_be_scanned_and_outlives_a_wrong_code() {
-    let world = World::new();
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::new();
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let page = browser.open("/profile/security").await;
     let shown = browser.submit(&page.form("/profile/factor")).await;
-    let key = |page: &Answer| {
+    let key = |page: &Response| {
         let rest = page.text.split("class=\"secret\">").nth(1);
         let key = rest.and_then(|rest| rest.split('<').next());
         key.expect("a key").to_owned()
@@ -75,7 +75,7 @@ async fn the_key_of_a_second_factor_can_be_scanned_and_outlives_a_wrong_code() {
     assert_eq!(key(&wrong), secret);
     says(&wrong, "class=\"qr\"");
     let form = wrong.form("/profile/factor/confirm");
-    let form = form.fill("code", &code(&world, &secret.replace(' ', "")));
+    let form = form.fill("code", &code(&app, &secret.replace(' ', "")));
     let on = browser.submit(&form).await;
     says(&on, "Two-factor authentication is on.");
     // Once it guards the account, nobody is told the key again.
@@ -85,11 +85,11 @@ async fn the_key_of_a_second_factor_can_be_scanned_and_outlives_a_wrong_code() {
 
 #[tokio::test]
 async fn times_name_their_city_only_where_spaces_keep_different_time() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
-    let token = world.access("anna@example.com").await;
-    let desk = world.desks().await.remove(0);
-    let booked = world.book(&token, &desk, "10:00", "12:00").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
+    let token = app.access("anna@example.com").await;
+    let desk = app.desks().await.remove(0);
+    let booked = app.book(&token, &desk, "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id");
     let pages = [
         "/".to_owned(),
@@ -105,7 +105,7 @@ async fn times_name_their_city_only_where_spaces_keep_different_time() {
     other["slug"] = json!("broadway");
     other["time_zone"] = json!("America/New_York");
     let made = put("/api/v1/admin/spaces/broadway").token(OPERATOR);
-    let made = world.send(made.json(&other)).await;
+    let made = app.send(made.json(&other)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     for path in &pages {
         says(&browser.open(path).await, "10:00–\u{2060}12:00 (Moscow)");
@@ -116,8 +116,8 @@ async fn times_name_their_city_only_where_spaces_keep_different_time() {
 
 #[tokio::test]
 async fn a_day_beyond_the_window_says_from_when_on_it_can_be_booked() {
-    let world = World::furnished().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let page = browser.open("/spaces/nevsky?date=2026-04-06").await;
     says(
         &page,
@@ -134,13 +134,13 @@ async fn a_day_beyond_the_window_says_from_when_on_it_can_be_booked() {
 
 #[tokio::test]
 async fn members_are_told_why_a_desk_is_blocked() {
-    let world = World::furnished().await;
-    let desk = world.desks().await.remove(0);
+    let app = Fixture::with_space().await;
+    let desk = app.desks().await.remove(0);
     let body = json!({"desks": [desk], "starts_at": at("08:00"), "ends_at": at("13:00"), "reason": "new floor"});
     let blocked = post("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR);
-    let blocked = world.send(blocked.json(&body)).await;
+    let blocked = app.send(blocked.json(&body)).await;
     assert_eq!(blocked.status, StatusCode::CREATED, "{blocked:?}");
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     says(
         &browser.open(BOOKED).await,
         "A-1: Blocked: new floor · Quiet",
@@ -151,17 +151,17 @@ async fn members_are_told_why_a_desk_is_blocked() {
     says(&timeline, "title=\"new floor\"");
     let live = browser.open(&BOOKED.replace('?', "/day.json?")).await;
     assert_eq!(live.body["desks"][&desk]["why"], "new floor", "{live:?}");
-    let page = Browser::new(&world).open(BOOKED).await;
+    let page = Browser::new(&app).open(BOOKED).await;
     says(&page, "A-1: Blocked · Quiet");
 }
 
 #[tokio::test]
 async fn the_start_page_offers_desks_for_when_one_has_none() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
-    let token = world.access("anna@example.com").await;
-    let offered = |page: &Answer| {
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
+    let token = app.access("anna@example.com").await;
+    let offered = |page: &Response| {
         let links = page.links("/spaces/nevsky/book?");
         links.first().map(|link| {
             let hour = |name: &str| {
@@ -174,11 +174,11 @@ async fn the_start_page_offers_desks_for_when_one_has_none() {
     let hours = |from: &str, to: &str| Some((from.to_owned(), to.to_owned()));
     // In UTC, three hours behind the space.
     assert_eq!(offered(&browser.open("/").await), hours("07", "11"));
-    let id = book_today(&world, &token, &desks[0], ("11", "14")).await;
+    let id = book_today(&app, &token, &desks[0], ("11", "14")).await;
     assert_eq!(offered(&browser.open("/").await), hours("07", "08"));
-    book_today(&world, &token, &desks[0], ("10", "11")).await;
+    book_today(&app, &token, &desks[0], ("10", "11")).await;
     assert_eq!(offered(&browser.open("/").await), hours("11", "15"));
-    book_today(&world, &token, &desks[0], ("14", "22")).await;
+    book_today(&app, &token, &desks[0], ("14", "22")).await;
     let full = browser.open("/").await;
     assert_eq!(offered(&full), None);
     says(
@@ -198,23 +198,23 @@ async fn the_start_page_offers_desks_for_when_one_has_none() {
 
 #[tokio::test]
 async fn the_usual_desk_of_no_zone_is_followed_by_nothing() {
-    let world = World::furnished().await;
-    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    let app = Fixture::with_space().await;
+    let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let attic = space["halls"][1]["desks"][0]["id"].as_str();
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
-    let token = world.access("anna@example.com").await;
-    let booked = world.book(&token, attic.expect("an id"), "10:00", "12:00");
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
+    let token = app.access("anna@example.com").await;
+    let booked = app.book(&token, attic.expect("an id"), "10:00", "12:00");
     assert_eq!(booked.await.status, StatusCode::CREATED);
     says(&browser.open("/").await, "<span>Your usual desk</span>");
 }
 
 #[tokio::test]
 async fn the_desk_that_one_moves_from_is_ones_own() {
-    let world = World::furnished().await;
-    let desk = world.desks().await.remove(0);
-    let mut browser = Browser::signed_in(&world, "anna@example.com").await;
-    let token = world.access("anna@example.com").await;
-    let booked = world.book(&token, &desk, "10:00", "12:00").await;
+    let app = Fixture::with_space().await;
+    let desk = app.desks().await.remove(0);
+    let mut browser = Browser::signed_in(&app, "anna@example.com").await;
+    let token = app.access("anna@example.com").await;
+    let booked = app.book(&token, &desk, "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id");
     let way = browser.open(&format!("/bookings/{id}/move")).await;
     says(&browser.follow(&way).await, "A-1: Yours · Quiet");

@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 
 use super::browser::{Browser, Form};
-use crate::api::fixture::{Answer, TOMORROW, World, at, get, post};
+use crate::api::fixture::{Fixture, Response, TOMORROW, at, get, post};
 
 pub(crate) fn asking(way: &str, desk: &str, from: &str, to: &str) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
@@ -16,7 +16,7 @@ pub(crate) fn asking(way: &str, desk: &str, from: &str, to: &str) -> String {
 
 /// The form of a page whose action begins and ends like this.
 #[track_caller]
-fn form(page: &Answer, start: &str, end: &str) -> Form {
+fn form(page: &Response, start: &str, end: &str) -> Form {
     let actions = page.text.split("action=\"").skip(1);
     let mut actions = actions.filter_map(|rest| rest.split('"').next());
     let action = actions.find(|action| action.starts_with(start) && action.ends_with(end));
@@ -26,23 +26,23 @@ fn form(page: &Answer, start: &str, end: &str) -> Form {
 
 #[tokio::test]
 async fn a_waitlist_books_the_desk_or_offers_a_hold_to_confirm_or_decline() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let other = world.member("other@example.com").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let other = app.member("other@example.com").await;
     let book = |hour: u32| {
         let (from, to) = (format!("{hour}:00"), format!("{}:00", hour + 1));
-        let (world, other, desk) = (&world, &other, &desks[0]);
+        let (app, other, desk) = (&app, &other, &desks[0]);
         async move {
-            let answer = world.book(other, desk, &from, &to).await;
-            answer.body["id"].as_str().expect("a booking").to_owned()
+            let response = app.book(other, desk, &from, &to).await;
+            response.body["id"].as_str().expect("a booking").to_owned()
         }
     };
     let (first, second, third) = (book(10).await, book(12).await, book(14).await);
     let give_up = |id: String| {
         let call = post(&format!("/api/v1/bookings/{id}/cancel")).token(&other);
-        world.send(call)
+        app.send(call)
     };
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let join = async |anna: &mut Browser<'_>, from: &str, to: &str, how: &str| {
         let page = anna.open(&asking("wait", &desks[0], from, to)).await;
         assert_eq!(page.status, StatusCode::OK, "{}", page.text);
@@ -107,10 +107,10 @@ async fn a_waitlist_books_the_desk_or_offers_a_hold_to_confirm_or_decline() {
 
 #[tokio::test]
 async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    world.register("boris@example.com").await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    app.register("boris@example.com").await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let together = format!("/spaces/nevsky/together?date={TOMORROW}&from=10:00&to=12:00&seats=2");
     let page = anna.open(&together).await;
     assert!(
@@ -145,12 +145,12 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         malformed.text
     );
     // What another has elsewhere is in the way, and no more is told of it.
-    let boris = world.access("boris@example.com").await;
+    let boris = app.access("boris@example.com").await;
     let elsewhere = desks
         .iter()
         .find(|desk| !link.contains(*desk))
         .expect("another desk");
-    let his = world.book(&boris, elsewhere, "10:00", "11:00").await;
+    let his = app.book(&boris, elsewhere, "10:00", "11:00").await;
     let his = his.body["id"].as_str().expect("a booking").to_owned();
     let busy = anna.submit(&two("boris@example.com")).await;
     assert!(
@@ -160,8 +160,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         busy.text
     );
     assert!(!busy.text.contains(&his), "{}", busy.text);
-    world
-        .send(post(&format!("/api/v1/bookings/{his}/cancel")).token(&boris))
+    app.send(post(&format!("/api/v1/bookings/{his}/cancel")).token(&boris))
         .await;
     let booked = anna
         .submit(&two("boris@example.com").fill("key", "another"))
@@ -182,7 +181,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         "{}",
         group.text
     );
-    let mut guest = Browser::signed_in_as(&world, "boris@example.com").await;
+    let mut guest = Browser::signed_in_as(&app, "boris@example.com").await;
     let list = guest.open("/bookings").await;
     assert!(list.text.contains("booking-what"), "{}", list.text);
     let path = booked
@@ -204,12 +203,12 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
 
 #[tokio::test]
 async fn a_series_lists_what_is_in_the_way_goes_without_it_and_is_one_line() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
-    let other = world.member("other@example.com").await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let other = app.member("other@example.com").await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     anna.language = "ru";
-    world.book(&other, &desks[0], "10:00", "11:00").await;
+    app.book(&other, &desks[0], "10:00", "11:00").await;
     let page = anna
         .open(&asking("again", &desks[0], "10:00", "12:00"))
         .await;
@@ -270,14 +269,14 @@ async fn a_series_lists_what_is_in_the_way_goes_without_it_and_is_one_line() {
         "{}",
         gone.text
     );
-    let mut eve = Browser::signed_in(&world, "eve@example.com").await;
+    let mut eve = Browser::signed_in(&app, "eve@example.com").await;
     assert_eq!(eve.open(&path).await.status, StatusCode::NOT_FOUND);
 }
 
 #[tokio::test]
 async fn everybody_chooses_which_emails_to_get() {
-    let world = World::furnished().await;
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let form = anna.open("/profile").await.form("/profile/letters");
     let form = form
         .fill("topic", "cancelled")
@@ -285,8 +284,8 @@ async fn everybody_chooses_which_emails_to_get() {
         .fill("reminder_minutes", "120");
     let saved = anna.submit(&form).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
-    let token = world.access("anna@example.com").await;
-    let kept = world
+    let token = app.access("anna@example.com").await;
+    let kept = app
         .send(get("/api/v1/me/notifications").token(&token))
         .await;
     assert_eq!(kept.body["language"], "ru", "{kept:?}");
@@ -307,18 +306,18 @@ async fn everybody_chooses_which_emails_to_get() {
 
 #[tokio::test]
 async fn the_next_booking_is_the_next_however_many_were_made_since() {
-    let world = World::furnished().await;
-    let desk = world.desks().await.remove(0);
-    let mut anna = Browser::signed_in(&world, "anna@example.com").await;
-    let token = world.access("anna@example.com").await;
-    let first = world.book(&token, &desk, "08:00", "09:00").await;
+    let app = Fixture::with_space().await;
+    let desk = app.desks().await.remove(0);
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
+    let token = app.access("anna@example.com").await;
+    let first = app.book(&token, &desk, "08:00", "09:00").await;
     let first = first.body["id"].as_str().expect("an id");
     for day in ["03", "04", "05", "09", "10", "11", "12", "13"] {
         for hour in 9..22 {
             let starts_at = format!("2026-03-{day}T{hour:02}:00:00+03:00");
             let body = serde_json::json!({"desk": desk, "starts_at": starts_at});
             let call = post("/api/v1/bookings").token(&token).json(&body);
-            assert_eq!(world.send(call).await.status, StatusCode::CREATED);
+            assert_eq!(app.send(call).await.status, StatusCode::CREATED);
         }
     }
     let start = anna.open("/").await;

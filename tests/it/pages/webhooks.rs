@@ -10,7 +10,7 @@ use mesto_service::webhooks::{HttpWebhookClient, SystemResolver, dispatcher::Dis
 use tokio::{net::TcpListener, sync::watch};
 
 use super::{admin::admin, browser::Browser};
-use crate::api::fixture::{Answer, OPERATOR, World, get, patch};
+use crate::api::fixture::{Fixture, OPERATOR, Response, get, patch};
 
 const HOME: &str = "/admin/webhooks";
 
@@ -18,7 +18,7 @@ const HOME: &str = "/admin/webhooks";
 async fn receiver(takes: Arc<AtomicBool>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let port = listener.local_addr().expect("an address").port();
-    let answer = move || {
+    let response = move || {
         let takes = Arc::clone(&takes);
         async move {
             match takes.load(Ordering::Relaxed) {
@@ -27,18 +27,18 @@ async fn receiver(takes: Arc<AtomicBool>) -> String {
             }
         }
     };
-    let router = Router::new().fallback(answer);
+    let router = Router::new().fallback(response);
     tokio::spawn(async move { axum::serve(listener, router).await });
     format!("http://127.0.0.1:{port}/in")
 }
 
 /// A node that leads, as far as webhooks go, until this is dropped.
-fn dispatcher(world: &World) -> watch::Sender<bool> {
+fn dispatcher(app: &Fixture) -> watch::Sender<bool> {
     let (stop, stopped) = watch::channel(false);
     let allowed = "127.0.0.1".parse().expect("a network");
     let client = HttpWebhookClient::new(&[allowed], Arc::new(SystemResolver));
     let dispatcher = Dispatcher {
-        service: Arc::clone(&world.service),
+        service: Arc::clone(&app.service),
         client: Arc::new(client),
     };
     tokio::spawn(dispatcher.run(stopped));
@@ -46,7 +46,7 @@ fn dispatcher(world: &World) -> watch::Sender<bool> {
 }
 
 /// Makes a webhook through the page; answers the page with its secret, and its own address.
-async fn made(root: &mut Browser<'_>, url: &str) -> (Answer, String) {
+async fn made(root: &mut Browser<'_>, url: &str) -> (Response, String) {
     let form = root.open(HOME).await.form(HOME);
     let form = form.fill("url", url).fill("which", "all");
     let page = root.submit(&form).await;
@@ -58,7 +58,7 @@ async fn made(root: &mut Browser<'_>, url: &str) -> (Answer, String) {
 }
 
 /// The page once it says something.
-async fn says(root: &mut Browser<'_>, path: &str, what: &str) -> Answer {
+async fn says(root: &mut Browser<'_>, path: &str, what: &str) -> Response {
     let mut page = root.open(path).await;
     for _ in 0..500 {
         if page.text.contains(what) {
@@ -72,8 +72,8 @@ async fn says(root: &mut Browser<'_>, path: &str, what: &str) -> Answer {
 
 #[tokio::test]
 async fn a_webhook_is_said_to_deliver_when_it_has_and_not_before() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let takes = Arc::new(AtomicBool::new(true));
     let url = receiver(Arc::clone(&takes)).await;
     let (page, path) = made(&mut root, &url).await;
@@ -85,7 +85,7 @@ async fn a_webhook_is_said_to_deliver_when_it_has_and_not_before() {
         assert!(!page.text.contains("Active"), "{}", page.text);
     }
 
-    let _leads = dispatcher(&world);
+    let _leads = dispatcher(&app);
     let ping = root.open(&path).await.form(&format!("{path}/ping"));
     let pinged = root.submit(&ping).await;
     assert_eq!(pinged.status, StatusCode::SEE_OTHER, "{}", pinged.text);
@@ -113,8 +113,8 @@ async fn a_webhook_is_said_to_deliver_when_it_has_and_not_before() {
 
 #[tokio::test]
 async fn what_was_typed_stays_when_an_edit_is_refused_or_comes_too_late() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     let form = root.open(HOME).await.form(HOME).fill("which", "some");
     let none = root
         .submit(&form.clone().fill("url", "https://example.com/typed"))
@@ -140,7 +140,7 @@ async fn what_was_typed_stays_when_an_edit_is_refused_or_comes_too_late() {
     // Somebody else is quicker.
     let call = patch(&path.replace("/admin", "/api/v1/admin")).token(OPERATOR);
     let theirs = serde_json::json!({"url": "https://example.com/theirs"});
-    assert!(world.send(call.json(&theirs)).await.status.is_success());
+    assert!(app.send(call.json(&theirs)).await.status.is_success());
     let mine = form.fill("url", "https://example.com/mine");
     let late = root.submit(&mine).await;
     assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
@@ -163,7 +163,7 @@ async fn what_was_typed_stays_when_an_edit_is_refused_or_comes_too_late() {
         .fill("events", "moved");
     let saved = root.submit(&again).await;
     assert!(root.follow(&saved).await.text.contains("Saved."));
-    let hook = world
+    let hook = app
         .send(get(&path.replace("/admin", "/api/v1/admin")).token(OPERATOR))
         .await;
     assert_eq!(hook.body["url"], "https://example.com/mine");
@@ -172,11 +172,11 @@ async fn what_was_typed_stays_when_an_edit_is_refused_or_comes_too_late() {
 
 #[tokio::test]
 async fn a_secret_is_changed_an_index_gone_back_to_and_a_webhook_removed() {
-    let world = World::furnished().await;
-    let mut root = admin(&world).await;
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
     root.language = "ru";
     let (page, path) = made(&mut root, "https://example.com/in").await;
-    let secret = |page: &Answer| {
+    let secret = |page: &Response| {
         let rest = page.text.split("value=\"whsec_").nth(1).expect("a secret");
         rest.split('"').next().expect("it ends").to_owned()
     };
@@ -204,7 +204,7 @@ async fn a_secret_is_changed_an_index_gone_back_to_and_a_webhook_removed() {
             .text
             .contains("Доставка продолжится с этой записи")
     );
-    let hook = world
+    let hook = app
         .send(get(&path.replace("/admin", "/api/v1/admin")).token(OPERATOR))
         .await;
     assert_eq!(hook.body["worked_off"], 3, "{hook:?}");

@@ -10,13 +10,13 @@ use futures_util::future::join_all;
 use mesto_service::{accounts::passwords::PasswordCost, limits::Limits};
 use serde_json::{Value, json};
 
-use crate::api::fixture::{PASSWORD, World, at, delete, get, patch, post, put};
+use crate::api::fixture::{Fixture, PASSWORD, at, delete, get, patch, post, put};
 
 #[tokio::test]
 async fn a_stranger_registers_signs_in_and_books() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let body = json!({"email": " Anna@Example.com ", "password": PASSWORD, "display_name": "Anna"});
-    let user = world.send(post("/api/v1/users").json(&body)).await;
+    let user = app.send(post("/api/v1/users").json(&body)).await;
     assert_eq!(user.status, StatusCode::CREATED);
     assert_eq!(user.body["email"], "anna@example.com");
     assert_eq!(
@@ -25,7 +25,7 @@ async fn a_stranger_registers_signs_in_and_books() {
     );
     assert!(!user.text.contains("argon2"));
 
-    let session = world.sign_in("ANNA@example.com").await;
+    let session = app.sign_in("ANNA@example.com").await;
     assert_eq!(
         (&session["token_type"], &session["expires_in"]),
         (&json!("Bearer"), &json!(900))
@@ -33,9 +33,9 @@ async fn a_stranger_registers_signs_in_and_books() {
     assert_eq!(session["user"]["id"], user.body["id"]);
     let token = session["access_token"].as_str().expect("a token");
 
-    let desks = world.desks().await;
+    let desks = app.desks().await;
     let request = json!({"desk": desks[0], "starts_at": at("10:00")});
-    let booked = world
+    let booked = app
         .send(post("/api/v1/bookings").token(token).json(&request))
         .await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
@@ -61,7 +61,7 @@ async fn a_stranger_registers_signs_in_and_books() {
     ] {
         assert_eq!(booked.body[member], value, "{member}");
     }
-    let shown = world
+    let shown = app
         .send(get(&format!("/api/v1/bookings/{id}")).token(token))
         .await;
     assert_eq!((shown.status, &shown.body), (StatusCode::OK, &booked.body));
@@ -69,11 +69,10 @@ async fn a_stranger_registers_signs_in_and_books() {
 
 #[tokio::test]
 async fn accounts_refuse_what_they_must() {
-    let world = World::new();
-    world.register("anna@example.com").await;
+    let app = Fixture::new();
+    app.register("anna@example.com").await;
     let again = json!({"email": "ANNA@example.com", "password": "another password"});
-    world
-        .send(post("/api/v1/users").json(&again))
+    app.send(post("/api/v1/users").json(&again))
         .await
         .is_problem(409, "email_taken");
     for (email, password) in [
@@ -81,8 +80,7 @@ async fn accounts_refuse_what_they_must() {
         ("nobody@example.com", PASSWORD),
     ] {
         let body = json!({"email": email, "password": password});
-        world
-            .send(post("/api/v1/sessions").json(&body))
+        app.send(post("/api/v1/sessions").json(&body))
             .await
             .is_problem(401, "bad_credentials");
     }
@@ -92,27 +90,27 @@ async fn accounts_refuse_what_they_must() {
         "/api/v1/me/export",
         "/api/v1/cluster",
     ] {
-        let answer = world.send(get(uri)).await;
-        answer.is_problem(401, "unauthenticated");
-        assert!(answer.header("www-authenticate").starts_with("Bearer"));
+        let response = app.send(get(uri)).await;
+        response.is_problem(401, "unauthenticated");
+        assert!(response.header("www-authenticate").starts_with("Bearer"));
     }
 }
 
 #[tokio::test]
 async fn a_session_is_refreshed_once_a_token_and_ends_when_told() {
-    let world = World::new();
-    world.register("anna@example.com").await;
-    let session = world.sign_in("anna@example.com").await;
+    let app = Fixture::new();
+    app.register("anna@example.com").await;
+    let session = app.sign_in("anna@example.com").await;
     let refresh =
         |token: &Value| post("/api/v1/sessions/refresh").json(&json!({"refresh_token": token}));
 
-    let second = world
+    let second = app
         .send(refresh(&session["refresh_token"]).key("r-1"))
         .await;
     assert_eq!(second.status, StatusCode::CREATED, "{second:?}");
     assert_ne!(second.body["refresh_token"], session["refresh_token"]);
     // The answer was lost on the way: the same key gets the same token, and nobody is suspected of theft.
-    let retried = world
+    let retried = app
         .send(refresh(&session["refresh_token"]).key("r-1"))
         .await;
     assert_eq!(retried.status, StatusCode::CREATED, "{retried:?}");
@@ -123,117 +121,111 @@ async fn a_session_is_refreshed_once_a_token_and_ends_when_told() {
         .expect("a token")
         .to_owned();
     assert_eq!(
-        world.send(get("/api/v1/me").token(&token)).await.status,
+        app.send(get("/api/v1/me").token(&token)).await.status,
         StatusCode::OK
     );
-    world
-        .send(refresh(&session["refresh_token"]))
+    app.send(refresh(&session["refresh_token"]))
         .await
         .is_problem(401, "refresh_token_reused");
-    world
-        .send(get("/api/v1/me").token(&token))
+    app.send(get("/api/v1/me").token(&token))
         .await
         .is_problem(401, "unauthenticated");
-    world
-        .send(refresh(&second.body["refresh_token"]))
+    app.send(refresh(&second.body["refresh_token"]))
         .await
         .is_problem(401, "session_unknown");
 
-    let third = world.sign_in("anna@example.com").await;
-    let fourth = world.sign_in("anna@example.com").await;
+    let third = app.sign_in("anna@example.com").await;
+    let fourth = app.sign_in("anna@example.com").await;
     let token = |session: &Value| {
         session["access_token"]
             .as_str()
             .expect("a token")
             .to_owned()
     };
-    let out = world
+    let out = app
         .send(delete("/api/v1/sessions/current").token(&token(&third)))
         .await;
     assert_eq!(out.status, StatusCode::NO_CONTENT);
-    world
-        .send(get("/api/v1/me").token(&token(&third)))
+    app.send(get("/api/v1/me").token(&token(&third)))
         .await
         .is_problem(401, "unauthenticated");
     assert_eq!(
-        world
-            .send(get("/api/v1/me").token(&token(&fourth)))
+        app.send(get("/api/v1/me").token(&token(&fourth)))
             .await
             .status,
         StatusCode::OK
     );
-    let all = world
+    let all = app
         .send(delete("/api/v1/sessions").token(&token(&fourth)))
         .await;
     assert_eq!(all.status, StatusCode::NO_CONTENT);
-    world
-        .send(get("/api/v1/me").token(&token(&fourth)))
+    app.send(get("/api/v1/me").token(&token(&fourth)))
         .await
         .is_problem(401, "unauthenticated");
 }
 
 #[tokio::test]
 async fn an_access_token_ends_with_its_time() {
-    let world = World::new();
-    let token = world.member("anna@example.com").await;
-    world.clock.advance_ms(15 * 60 * 1_000 - 1_000);
+    let app = Fixture::new();
+    let token = app.member("anna@example.com").await;
+    app.clock.advance_ms(15 * 60 * 1_000 - 1_000);
     assert_eq!(
-        world.send(get("/api/v1/me").token(&token)).await.status,
+        app.send(get("/api/v1/me").token(&token)).await.status,
         StatusCode::OK
     );
-    world.clock.advance_ms(1_000);
-    let answer = world.send(get("/api/v1/me").token(&token)).await;
-    answer.is_problem(401, "token_expired");
-    assert!(answer.header("www-authenticate").contains("invalid_token"));
+    app.clock.advance_ms(1_000);
+    let response = app.send(get("/api/v1/me").token(&token)).await;
+    response.is_problem(401, "token_expired");
+    assert!(
+        response
+            .header("www-authenticate")
+            .contains("invalid_token")
+    );
 }
 
 #[tokio::test]
 async fn a_password_is_changed_with_a_retry_and_closes_other_sessions() {
-    let world = World::new();
-    world.register("anna@example.com").await;
+    let app = Fixture::new();
+    app.register("anna@example.com").await;
     let (one, other) = (
-        world.sign_in("anna@example.com").await,
-        world.sign_in("anna@example.com").await,
+        app.sign_in("anna@example.com").await,
+        app.sign_in("anna@example.com").await,
     );
     let token = one["access_token"].as_str().expect("a token");
     let change = |current: &str| {
         let body = json!({"current_password": current, "new_password": "a fresh password"});
         post("/api/v1/me/password").token(token).json(&body)
     };
-    world
-        .send(change("not the password"))
+    app.send(change("not the password"))
         .await
         .is_problem(401, "bad_credentials");
     assert_eq!(
-        world.send(change(PASSWORD).key("p-1")).await.status,
+        app.send(change(PASSWORD).key("p-1")).await.status,
         StatusCode::NO_CONTENT
     );
     assert_eq!(
-        world.send(change(PASSWORD).key("p-1")).await.status,
+        app.send(change(PASSWORD).key("p-1")).await.status,
         StatusCode::NO_CONTENT,
         "a retry"
     );
-    world
-        .send(change(PASSWORD))
+    app.send(change(PASSWORD))
         .await
         .is_problem(401, "bad_credentials");
     assert_eq!(
-        world.send(get("/api/v1/me").token(token)).await.status,
+        app.send(get("/api/v1/me").token(token)).await.status,
         StatusCode::OK
     );
     let other = other["access_token"].as_str().expect("a token");
-    world
-        .send(get("/api/v1/me").token(other))
+    app.send(get("/api/v1/me").token(other))
         .await
         .is_problem(401, "unauthenticated");
     let old = json!({"email": "anna@example.com", "password": PASSWORD});
-    world
-        .send(post("/api/v1/sessions").json(&old))
+    app.send(post("/api/v1/sessions").json(&old))
         .await
         .is_problem(401, "bad_credentials");
     let new = json!({"email": "anna@example.com", "password": "a fresh password"});
     assert_eq!(
-        world.send(post("/api/v1/sessions").json(&new)).await.status,
+        app.send(post("/api/v1/sessions").json(&new)).await.status,
         StatusCode::CREATED
     );
 }
@@ -250,25 +242,28 @@ async fn guesses_of_a_password_that_wait_together_are_counted() {
         memory_kib: PasswordCost::LEAST.memory_kib * 64,
         ..PasswordCost::LEAST
     };
-    let world = World::build(limits, slow);
-    let token = world.member("anna@example.com").await;
+    let app = Fixture::build(limits, slow);
+    let token = app.member("anna@example.com").await;
     let body = json!({"current_password": "a wrong guess", "new_password": "a fresh password"});
-    let guess = || world.send(post("/api/v1/me/password").token(&token).json(&body));
-    let answers = join_all((0..20).map(|_| guess())).await;
-    let tried = answers.iter().filter(|answer| answer.status == 401).count();
+    let guess = || app.send(post("/api/v1/me/password").token(&token).json(&body));
+    let responses = join_all((0..20).map(|_| guess())).await;
+    let tried = responses
+        .iter()
+        .filter(|response| response.status == 401)
+        .count();
     // The next one may begin while the last is being counted.
     assert!((3..=5).contains(&tried), "{tried} were tried");
     assert!(
-        answers
+        responses
             .iter()
-            .all(|answer| [401, 429].contains(&answer.status.as_u16()))
+            .all(|response| [401, 429].contains(&response.status.as_u16()))
     );
 }
 
 #[tokio::test]
 async fn a_change_of_password_is_retried_even_after_the_next_change() {
-    let world = World::new();
-    let token = world.member("anna@example.com").await;
+    let app = Fixture::new();
+    let token = app.member("anna@example.com").await;
     let change = |key: &str, current: &str, new: &str| {
         let body = json!({"current_password": current, "new_password": new});
         post("/api/v1/me/password")
@@ -276,38 +271,36 @@ async fn a_change_of_password_is_retried_even_after_the_next_change() {
             .key(key)
             .json(&body)
     };
-    let first = world.send(change("one", PASSWORD, "the second one")).await;
+    let first = app.send(change("one", PASSWORD, "the second one")).await;
     assert_eq!(first.status, StatusCode::NO_CONTENT, "{first:?}");
-    let next = world.send(change("two", "the second one", "the third one"));
+    let next = app.send(change("two", "the second one", "the third one"));
     assert_eq!(next.await.status, StatusCode::NO_CONTENT);
-    let again = world.send(change("one", PASSWORD, "the second one")).await;
+    let again = app.send(change("one", PASSWORD, "the second one")).await;
     assert_eq!(
         (again.status, again.index()),
         (StatusCode::NO_CONTENT, first.index())
     );
     // Neither a new key nor another wish gets through with an old password.
-    let fresh = world
-        .send(change("three", PASSWORD, "the second one"))
-        .await;
+    let fresh = app.send(change("three", PASSWORD, "the second one")).await;
     fresh.is_problem(401, "bad_credentials");
-    let other = world.send(change("one", PASSWORD, "the fourth one")).await;
+    let other = app.send(change("one", PASSWORD, "the fourth one")).await;
     other.is_problem(422, "idempotency_key_reused");
     let body = json!({"email": "anna@example.com", "password": "the third one"});
-    let signed_in = world.send(post("/api/v1/sessions").json(&body)).await;
+    let signed_in = app.send(post("/api/v1/sessions").json(&body)).await;
     assert_eq!(signed_in.status, StatusCode::CREATED, "{signed_in:?}");
 }
 
 #[tokio::test]
 async fn one_changes_exports_and_erases_oneself() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     assert_eq!(
-        world.book(&token, &desks[0], "10:00", "12:00").await.status,
+        app.book(&token, &desks[0], "10:00", "12:00").await.status,
         StatusCode::CREATED
     );
 
-    let named = world
+    let named = app
         .send(
             patch("/api/v1/me")
                 .token(&token)
@@ -323,26 +316,26 @@ async fn one_changes_exports_and_erases_oneself() {
         .token(&token)
         .header("if-match", "\"v1\"")
         .json(&json!({"display_name": null}));
-    let answer = world.send(stale).await;
-    answer.is_problem(412, "version_mismatch");
-    assert_eq!(answer.body["current_version"], 2);
-    let unchanged = world
+    let response = app.send(stale).await;
+    response.is_problem(412, "version_mismatch");
+    assert_eq!(response.body["current_version"], 2);
+    let unchanged = app
         .send(patch("/api/v1/me").token(&token).json(&json!({})))
         .await;
     assert_eq!(unchanged.body, named.body);
 
-    let boris = world.member("boris@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let wait = json!({"space": "nevsky", "desk": desks[1], "starts_at": at("14:00"), "ends_at": at("15:00")});
-    world.book(&boris, &desks[1], "14:00", "15:00").await;
+    app.book(&boris, &desks[1], "14:00", "15:00").await;
     for call in [
         post("/api/v1/waitlist").json(&wait),
         post("/api/v1/me/calendar-token"),
         put("/api/v1/me/notifications").json(&json!({"booked": false})),
     ] {
-        let answer = world.send(call.token(&token)).await;
-        assert!(answer.status.is_success(), "{answer:?}");
+        let response = app.send(call.token(&token)).await;
+        assert!(response.status.is_success(), "{response:?}");
     }
-    let export = world.send(get("/api/v1/me/export").token(&token)).await;
+    let export = app.send(get("/api/v1/me/export").token(&token)).await;
     assert_eq!(export.body["notifications"]["booked"], false);
     assert!(export.body["calendar_since"].is_string(), "{export:?}");
     assert_eq!(export.body["waitlist"].as_array().map(Vec::len), Some(1));
@@ -352,25 +345,23 @@ async fn one_changes_exports_and_erases_oneself() {
     assert!(!export.text.contains("hash") && !export.text.contains("argon2"));
 
     assert_eq!(
-        world.send(delete("/api/v1/me").token(&token)).await.status,
+        app.send(delete("/api/v1/me").token(&token)).await.status,
         StatusCode::NO_CONTENT
     );
-    world
-        .send(get("/api/v1/me").token(&token))
+    app.send(get("/api/v1/me").token(&token))
         .await
         .is_problem(401, "unauthenticated");
     let body = json!({"email": "anna@example.com", "password": PASSWORD});
-    world
-        .send(post("/api/v1/sessions").json(&body))
+    app.send(post("/api/v1/sessions").json(&body))
         .await
         .is_problem(401, "bad_credentials");
-    world.register("anna@example.com").await;
-    let other = world.sign_in("anna@example.com").await["access_token"]
+    app.register("anna@example.com").await;
+    let other = app.sign_in("anna@example.com").await["access_token"]
         .as_str()
         .expect("a token")
         .to_owned();
     assert_eq!(
-        world.book(&other, &desks[0], "10:00", "12:00").await.status,
+        app.book(&other, &desks[0], "10:00", "12:00").await.status,
         StatusCode::CREATED,
         "the desk is free"
     );
@@ -378,29 +369,28 @@ async fn one_changes_exports_and_erases_oneself() {
 
 #[tokio::test]
 async fn a_registration_is_safe_to_retry_and_its_key_does_not_open_another_account() {
-    let world = World::new();
+    let app = Fixture::new();
     let register = |email: &str, password: &str| {
         post("/api/v1/users")
             .key("reg-1")
             .json(&json!({"email": email, "password": password}))
     };
-    let first = world.send(register("anna@example.com", PASSWORD)).await;
-    let again = world.send(register("anna@example.com", PASSWORD)).await;
+    let first = app.send(register("anna@example.com", PASSWORD)).await;
+    let again = app.send(register("anna@example.com", PASSWORD)).await;
     assert_eq!(
         (again.status, &again.body),
         (StatusCode::CREATED, &first.body)
     );
-    world
-        .send(register("anna@example.com", "another password"))
+    app.send(register("anna@example.com", "another password"))
         .await
         .is_problem(422, "idempotency_key_reused");
-    let other = world.send(register("boris@example.com", PASSWORD)).await;
+    let other = app.send(register("boris@example.com", PASSWORD)).await;
     assert_eq!(
         other.status,
         StatusCode::CREATED,
         "a stranger's key is bound to the e-mail"
     );
-    world.sign_in("anna@example.com").await;
+    app.sign_in("anna@example.com").await;
 }
 
 #[tokio::test]
@@ -410,44 +400,35 @@ async fn failed_sign_ins_are_limited_by_account_and_by_address() {
         failed_sign_ins_per_address: 5,
         ..Limits::default()
     };
-    let world = World::with(limits);
-    world.register("anna@example.com").await;
-    world.register("boris@example.com").await;
+    let app = Fixture::with(limits);
+    app.register("anna@example.com").await;
+    app.register("boris@example.com").await;
     let try_in = |email: &str, password: &str| {
         post("/api/v1/sessions").json(&json!({"email": email, "password": password}))
     };
     for _ in 0..3 {
-        world
-            .send(try_in("anna@example.com", "a wrong guess"))
+        app.send(try_in("anna@example.com", "a wrong guess"))
             .await
             .is_problem(401, "bad_credentials");
     }
-    let suspended = world.send(try_in("anna@example.com", PASSWORD)).await;
+    let suspended = app.send(try_in("anna@example.com", PASSWORD)).await;
     suspended.is_problem(429, "too_many_attempts");
     assert_eq!(suspended.header("retry-after"), "900");
     assert_eq!(
-        world
-            .send(try_in("boris@example.com", PASSWORD))
-            .await
-            .status,
+        app.send(try_in("boris@example.com", PASSWORD)).await.status,
         StatusCode::CREATED
     );
     for _ in 0..2 {
-        world
-            .send(try_in("nobody@example.com", "a wrong guess"))
+        app.send(try_in("nobody@example.com", "a wrong guess"))
             .await
             .is_problem(401, "bad_credentials");
     }
-    world
-        .send(try_in("boris@example.com", PASSWORD))
+    app.send(try_in("boris@example.com", PASSWORD))
         .await
         .is_problem(429, "too_many_attempts");
-    world.clock.advance_ms(15 * 60 * 1_000);
+    app.clock.advance_ms(15 * 60 * 1_000);
     assert_eq!(
-        world
-            .send(try_in("anna@example.com", PASSWORD))
-            .await
-            .status,
+        app.send(try_in("anna@example.com", PASSWORD)).await.status,
         StatusCode::CREATED
     );
 }
@@ -455,35 +436,35 @@ async fn failed_sign_ins_are_limited_by_account_and_by_address() {
 /// Passwords take long to hash, and signing in waits for its turn behind them.
 #[tokio::test]
 async fn refused_registrations_cost_little_and_are_limited_by_address() {
-    let world = World::with(Limits {
+    let app = Fixture::with(Limits {
         failed_sign_ins_per_address: 2,
         ..Limits::default()
     });
     let register =
         |email: &str| post("/api/v1/users").json(&json!({"email": email, "password": PASSWORD}));
     for number in 0..4 {
-        world.register(&format!("person{number}@example.com")).await;
+        app.register(&format!("person{number}@example.com")).await;
     }
-    let state = world.replica.digest();
+    let state = app.replica.digest();
     for _ in 0..2 {
-        let taken = world.send(register("person0@example.com")).await;
+        let taken = app.send(register("person0@example.com")).await;
         taken.is_problem(409, "email_taken");
     }
-    assert_eq!(world.replica.digest(), state, "nothing reached the log");
+    assert_eq!(app.replica.digest(), state, "nothing reached the log");
     for email in ["person0@example.com", "nobody@example.com"] {
-        let suspended = world.send(register(email)).await;
+        let suspended = app.send(register(email)).await;
         suspended.is_problem(429, "too_many_attempts");
     }
-    world.clock.advance_ms(15 * 60 * 1_000);
-    world.register("nobody@example.com").await;
+    app.clock.advance_ms(15 * 60 * 1_000);
+    app.register("nobody@example.com").await;
 }
 
 #[tokio::test]
 async fn a_hundred_people_behind_one_address_register_and_sign_in_at_once() {
-    let world = std::sync::Arc::new(World::new());
+    let app = std::sync::Arc::new(Fixture::new());
     let people = (0..100).map(|number| {
-        let world = std::sync::Arc::clone(&world);
-        tokio::spawn(async move { world.member(&format!("person{number}@example.com")).await })
+        let app = std::sync::Arc::clone(&app);
+        tokio::spawn(async move { app.member(&format!("person{number}@example.com")).await })
     });
     let mut tokens = BTreeSet::new();
     for person in people.collect::<Vec<_>>() {
@@ -495,19 +476,19 @@ async fn a_hundred_people_behind_one_address_register_and_sign_in_at_once() {
 /// The one test with passwords of full cost: whether there is an account must not show in the time that it takes.
 #[tokio::test]
 async fn an_unknown_e_mail_takes_as_long_as_a_wrong_password() {
-    let world = World::build(
+    let app = Fixture::build(
         Limits {
             failed_sign_ins_per_account: 100,
             ..Limits::default()
         },
         PasswordCost::RECOMMENDED,
     );
-    world.register("anna@example.com").await;
+    app.register("anna@example.com").await;
     let time = async |email: &str| {
         let body = json!({"email": email, "password": "a wrong guess"});
         let started = Instant::now();
-        let answer = world.send(post("/api/v1/sessions").json(&body)).await;
-        answer.is_problem(401, "bad_credentials");
+        let response = app.send(post("/api/v1/sessions").json(&body)).await;
+        response.is_problem(401, "bad_credentials");
         started.elapsed()
     };
     // In turn, and the shortest of each: what else the machine does only makes them longer.
@@ -525,11 +506,11 @@ async fn an_unknown_e_mail_takes_as_long_as_a_wrong_password() {
 
 #[tokio::test]
 async fn a_sign_in_is_safe_to_retry_as_long_as_its_session_stands() {
-    let world = World::new();
-    world.register("anna@example.com").await;
+    let app = Fixture::new();
+    app.register("anna@example.com").await;
     let sign_in = |key: &str, password: &str| {
         let body = json!({"email": "anna@example.com", "password": password});
-        world.send(post("/api/v1/sessions").key(key).json(&body))
+        app.send(post("/api/v1/sessions").key(key).json(&body))
     };
     let first = sign_in("one", PASSWORD).await;
     assert_eq!(first.status, StatusCode::CREATED, "{first:?}");
@@ -544,7 +525,7 @@ async fn a_sign_in_is_safe_to_retry_as_long_as_its_session_stands() {
         .is_problem(401, "bad_credentials");
     // A session that went on is not given away again: this is a sign-in like any other.
     let refresh = json!({"refresh_token": first.body["refresh_token"]});
-    let went_on = world
+    let went_on = app
         .send(post("/api/v1/sessions/refresh").json(&refresh))
         .await;
     assert_eq!(went_on.status, StatusCode::CREATED, "{went_on:?}");
@@ -553,6 +534,6 @@ async fn a_sign_in_is_safe_to_retry_as_long_as_its_session_stands() {
     assert_ne!(later.body["refresh_token"], first.body["refresh_token"]);
     assert_ne!(later.body["refresh_token"], went_on.body["refresh_token"]);
     let token = went_on.body["access_token"].as_str().expect("a token");
-    let me = world.send(get("/api/v1/me").token(token)).await;
+    let me = app.send(get("/api/v1/me").token(token)).await;
     assert_eq!(me.status, StatusCode::OK, "the first session is as it was");
 }

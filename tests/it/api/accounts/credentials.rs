@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use sha1::Sha1;
 
 use crate::api::fixture::{
-    Answer, OPERATOR, PASSWORD, World, booking, delete, get, other, patch, post, put,
+    Fixture, OPERATOR, PASSWORD, Response, booking, delete, get, other, patch, post, put,
 };
 
 const MINUTE_MS: u64 = 60_000;
@@ -20,14 +20,13 @@ fn credentials(code: Option<&str>) -> Value {
     body
 }
 
-async fn sign_in(world: &World, code: Option<&str>) -> Answer {
-    world
-        .send(post("/api/v1/sessions").json(&credentials(code)))
+async fn sign_in(app: &Fixture, code: Option<&str>) -> Response {
+    app.send(post("/api/v1/sessions").json(&credentials(code)))
         .await
 }
 
 /// What an authenticator app shows now, written down once more: base 32, then RFC 4226.
-pub(crate) fn code(world: &World, secret: &str) -> String {
+pub(crate) fn code(app: &Fixture, secret: &str) -> String {
     use mesto_service::clock::Clock;
     let mut bits = String::new();
     for symbol in secret.bytes() {
@@ -43,7 +42,7 @@ pub(crate) fn code(world: &World, secret: &str) -> String {
         .chunks(8)
         .map(|byte| byte.iter().fold(0, |number, bit| number * 2 + (bit - b'0')))
         .collect();
-    let step = world.clock.now_ms() / 30_000;
+    let step = app.clock.now_ms() / 30_000;
     let mut mac: Hmac<Sha1> = Hmac::new_from_slice(&bytes).expect("a key of any length");
     mac.update(&step.to_be_bytes());
     let hash = mac.finalize().into_bytes();
@@ -53,12 +52,12 @@ pub(crate) fn code(world: &World, secret: &str) -> String {
 }
 
 /// Turns the second factor on; answers its secret and the codes to recover with.
-pub(crate) async fn turn_on(world: &World, token: &str) -> (String, Vec<String>) {
-    let set_up = world.send(post("/api/v1/me/totp").token(token)).await;
+pub(crate) async fn turn_on(app: &Fixture, token: &str) -> (String, Vec<String>) {
+    let set_up = app.send(post("/api/v1/me/totp").token(token)).await;
     assert_eq!(set_up.status, StatusCode::CREATED, "{set_up:?}");
     let secret = set_up.body["secret"].as_str().expect("a secret").to_owned();
-    let body = json!({"code": code(world, &secret)});
-    let confirmed = world
+    let body = json!({"code": code(app, &secret)});
+    let confirmed = app
         .send(post("/api/v1/me/totp/confirm").token(token).json(&body))
         .await;
     assert_eq!(confirmed.status, StatusCode::OK, "{confirmed:?}");
@@ -72,14 +71,14 @@ pub(crate) async fn turn_on(world: &World, token: &str) -> (String, Vec<String>)
 
 #[tokio::test]
 async fn sessions_are_listed_with_who_opened_them_and_closed_one_by_one() {
-    let world = World::new();
-    world.register("anna@example.com").await;
+    let app = Fixture::new();
+    app.register("anna@example.com").await;
     let open = |agent: &str| {
         let call = post("/api/v1/sessions").header("user-agent", agent);
-        world.send(call.json(&credentials(None)))
+        app.send(call.json(&credentials(None)))
     };
     let first = open("Firefox/140").await.body;
-    world.clock.advance_ms(MINUTE_MS);
+    app.clock.advance_ms(MINUTE_MS);
     let second = open(&"x".repeat(500)).await.body;
     let token = |session: &Value| {
         session["access_token"]
@@ -87,7 +86,7 @@ async fn sessions_are_listed_with_who_opened_them_and_closed_one_by_one() {
             .expect("a token")
             .to_owned()
     };
-    let list = world
+    let list = app
         .send(get("/api/v1/me/sessions").token(&token(&first)))
         .await;
     let items = list.body["items"].as_array().expect("items");
@@ -100,45 +99,40 @@ async fn sessions_are_listed_with_who_opened_them_and_closed_one_by_one() {
     assert_eq!(items[1]["current"], false);
     assert_eq!(items[1]["user_agent"].as_str().map(str::len), Some(120));
 
-    let boris = world.member("boris@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let path = format!(
         "/api/v1/me/sessions/{}",
         items[1]["id"].as_str().expect("an id")
     );
-    world
-        .send(delete(&path).token(&boris))
+    app.send(delete(&path).token(&boris))
         .await
         .is_problem(404, "not_found");
-    let admin = world.admin("admin@example.com").await;
-    world
-        .send(delete(&path).token(&admin))
+    let admin = app.admin("admin@example.com").await;
+    app.send(delete(&path).token(&admin))
         .await
         .is_problem(404, "not_found");
     let close = || delete(&path).token(&token(&first)).key("close-1");
-    assert_eq!(world.send(close()).await.status, StatusCode::NO_CONTENT);
+    assert_eq!(app.send(close()).await.status, StatusCode::NO_CONTENT);
     assert_eq!(
-        world.send(close()).await.status,
+        app.send(close()).await.status,
         StatusCode::NO_CONTENT,
         "a retry"
     );
-    world
-        .send(get("/api/v1/me").token(&token(&second)))
+    app.send(get("/api/v1/me").token(&token(&second)))
         .await
         .is_problem(401, "unauthenticated");
-    world
-        .send(delete(&path).token(&token(&first)))
+    app.send(delete(&path).token(&token(&first)))
         .await
         .is_problem(404, "not_found");
-    world
-        .send(delete("/api/v1/me/sessions/nonsense").token(&token(&first)))
+    app.send(delete("/api/v1/me/sessions/nonsense").token(&token(&first)))
         .await
         .is_problem(404, "not_found");
 }
 
 #[tokio::test]
 async fn an_api_token_opens_what_it_says_until_it_is_revoked() {
-    let world = World::furnished().await;
-    let session = world.member("anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let session = app.member("anna@example.com").await;
     let wanted = json!({"name": "report", "scopes": ["read", "read"], "expires_in_days": 2});
     let make = || {
         post("/api/v1/me/tokens")
@@ -146,7 +140,7 @@ async fn an_api_token_opens_what_it_says_until_it_is_revoked() {
             .key("token-1")
             .json(&wanted)
     };
-    let made = world.send(make()).await;
+    let made = app.send(make()).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     let token = made.body["token"].as_str().expect("a token").to_owned();
     assert!(token.starts_with("mesto_"));
@@ -156,26 +150,26 @@ async fn an_api_token_opens_what_it_says_until_it_is_revoked() {
         (&json!(["read"]), &json!("2026-03-04T06:30:00Z"))
     );
     assert_eq!(
-        world.send(make()).await.body,
+        app.send(make()).await.body,
         made.body,
         "a retry is told the same"
     );
-    let list = world.send(get("/api/v1/me/tokens").token(&token)).await;
+    let list = app.send(get("/api/v1/me/tokens").token(&token)).await;
     assert_eq!(list.body["items"].as_array().map(Vec::len), Some(1));
     assert!(!list.text.contains(&token));
-    let head = world.send(other("HEAD", "/api/v1/me").token(&token)).await;
+    let head = app.send(other("HEAD", "/api/v1/me").token(&token)).await;
     assert_eq!(
         head.status,
         StatusCode::OK,
         "who may read it may ask for its header"
     );
 
-    let desks = world.desks().await;
-    let refused = world.book(&token, &desks[0], "10:00", "11:00").await;
+    let desks = app.desks().await;
+    let refused = app.book(&token, &desks[0], "10:00", "11:00").await;
     refused.is_problem(403, "insufficient_scope");
     assert_eq!(refused.body["scope"], "book");
     let wanted = json!({"name": "robot", "scopes": ["book"]});
-    let robot = world
+    let robot = app
         .send(post("/api/v1/me/tokens").token(&session).json(&wanted))
         .await;
     assert_eq!(
@@ -183,10 +177,9 @@ async fn an_api_token_opens_what_it_says_until_it_is_revoked() {
         "ninety days"
     );
     let robot = robot.body["token"].as_str().expect("a token").to_owned();
-    let booked = world.book(&robot, &desks[0], "10:00", "11:00").await;
+    let booked = app.book(&robot, &desks[0], "10:00", "11:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
-    world
-        .send(get("/api/v1/me").token(&robot))
+    app.send(get("/api/v1/me").token(&robot))
         .await
         .is_problem(403, "insufficient_scope");
 
@@ -199,80 +192,71 @@ async fn an_api_token_opens_what_it_says_until_it_is_revoked() {
         "mesto_".to_owned(),
         format!("{}{}", &token[..20], &robot[20..]),
     ] {
-        world
-            .send(get("/api/v1/me").token(&bad))
+        app.send(get("/api/v1/me").token(&bad))
             .await
             .is_problem(401, "unauthenticated");
     }
     let id = made.body["id"].as_str().expect("an id");
     let path = format!("/api/v1/me/tokens/{id}");
-    let boris = world.member("boris@example.com").await;
-    world
-        .send(delete(&path).token(&boris))
+    let boris = app.member("boris@example.com").await;
+    app.send(delete(&path).token(&boris))
         .await
         .is_problem(404, "not_found");
     assert_eq!(
-        world.send(delete(&path).token(&session)).await.status,
+        app.send(delete(&path).token(&session)).await.status,
         StatusCode::NO_CONTENT
     );
-    world
-        .send(get("/api/v1/me").token(&token))
+    app.send(get("/api/v1/me").token(&token))
         .await
         .is_problem(401, "unauthenticated");
 }
 
 #[tokio::test]
 async fn api_tokens_end_with_their_time_and_their_user() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let make = |session: &str, days: u16| {
         let wanted = json!({"name": "t", "scopes": ["read", "admin"], "expires_in_days": days});
-        world.send(post("/api/v1/me/tokens").token(session).json(&wanted))
+        app.send(post("/api/v1/me/tokens").token(session).json(&wanted))
     };
-    let text = |answer: Answer| answer.body["token"].as_str().expect("a token").to_owned();
-    let anna = world.member("anna@example.com").await;
+    let text = |response: Response| response.body["token"].as_str().expect("a token").to_owned();
+    let anna = app.member("anna@example.com").await;
     let (short, long) = (text(make(&anna, 1).await), text(make(&anna, 5).await));
-    let boris = world.admin("boris@example.com").await;
+    let boris = app.admin("boris@example.com").await;
     let managing = text(make(&boris, 5).await);
     assert_eq!(
-        world
-            .send(get("/api/v1/admin/settings").token(&managing))
+        app.send(get("/api/v1/admin/settings").token(&managing))
             .await
             .status,
         StatusCode::OK
     );
-    world
-        .send(get("/api/v1/admin/settings").token(&long))
+    app.send(get("/api/v1/admin/settings").token(&long))
         .await
         .is_problem(403, "forbidden");
-    world.clock.advance_ms(24 * 60 * MINUTE_MS);
-    world
-        .send(get("/api/v1/me").token(&short))
+    app.clock.advance_ms(24 * 60 * MINUTE_MS);
+    app.send(get("/api/v1/me").token(&short))
         .await
         .is_problem(401, "unauthenticated");
     assert_eq!(
-        world.send(get("/api/v1/me").token(&long)).await.status,
+        app.send(get("/api/v1/me").token(&long)).await.status,
         StatusCode::OK
     );
     // A role that was taken away is gone for the token too.
     let member = json!({"role": "member"});
-    world
-        .send(
-            put("/api/v1/admin/users/boris@example.com/role")
-                .token(OPERATOR)
-                .json(&member),
-        )
-        .await;
-    world
-        .send(get("/api/v1/admin/settings").token(&managing))
+    app.send(
+        put("/api/v1/admin/users/boris@example.com/role")
+            .token(OPERATOR)
+            .json(&member),
+    )
+    .await;
+    app.send(get("/api/v1/admin/settings").token(&managing))
         .await
         .is_problem(403, "forbidden");
-    let again = world.access("anna@example.com").await;
+    let again = app.access("anna@example.com").await;
     assert_eq!(
-        world.send(delete("/api/v1/me").token(&again)).await.status,
+        app.send(delete("/api/v1/me").token(&again)).await.status,
         StatusCode::NO_CONTENT
     );
-    world
-        .send(get("/api/v1/me").token(&long))
+    app.send(get("/api/v1/me").token(&long))
         .await
         .is_problem(401, "unauthenticated");
     for (bad, pointer) in [
@@ -284,37 +268,36 @@ async fn api_tokens_end_with_their_time_and_their_user() {
             "/expires_in_days",
         ),
     ] {
-        let boris = world.access("boris@example.com").await;
-        let answer = world
+        let boris = app.access("boris@example.com").await;
+        let response = app
             .send(post("/api/v1/me/tokens").token(&boris).json(&bad))
             .await;
-        answer.is_problem(422, "invalid_fields");
-        assert_eq!(answer.body["errors"][0]["pointer"], pointer, "{bad}");
+        response.is_problem(422, "invalid_fields");
+        assert_eq!(response.body["errors"][0]["pointer"], pointer, "{bad}");
     }
 }
 
 #[tokio::test]
 async fn a_second_factor_is_asked_for_once_it_was_confirmed() {
-    let world = World::new();
-    let token = world.member("anna@example.com").await;
-    let none = world.send(get("/api/v1/me/totp").token(&token)).await;
+    let app = Fixture::new();
+    let token = app.member("anna@example.com").await;
+    let none = app.send(get("/api/v1/me/totp").token(&token)).await;
     assert_eq!(
         none.body,
         json!({"enabled": false, "enabled_at": null, "pending": false, "recovery_codes_left": 0})
     );
-    world
-        .send(
-            post("/api/v1/me/totp/confirm")
-                .token(&token)
-                .json(&json!({"code": "123456"})),
-        )
-        .await
-        .is_problem(404, "not_found");
+    app.send(
+        post("/api/v1/me/totp/confirm")
+            .token(&token)
+            .json(&json!({"code": "123456"})),
+    )
+    .await
+    .is_problem(404, "not_found");
     let set_up = || post("/api/v1/me/totp").token(&token).key("totp-1");
-    let first = world.send(set_up()).await;
+    let first = app.send(set_up()).await;
     assert_eq!(first.status, StatusCode::CREATED, "{first:?}");
     assert_eq!(
-        world.send(set_up()).await.body,
+        app.send(set_up()).await.body,
         first.body,
         "a retry is told the same secret"
     );
@@ -326,68 +309,65 @@ async fn a_second_factor_is_asked_for_once_it_was_confirmed() {
         )
     );
     assert_eq!(
-        sign_in(&world, None).await.status,
+        sign_in(&app, None).await.status,
         StatusCode::CREATED,
         "not asked for yet"
     );
-    world
-        .send(
-            post("/api/v1/me/totp/confirm")
-                .token(&token)
-                .json(&json!({"code": "000000"})),
-        )
-        .await
-        .is_problem(401, "code_rejected");
-    let now = code(&world, &secret);
+    app.send(
+        post("/api/v1/me/totp/confirm")
+            .token(&token)
+            .json(&json!({"code": "000000"})),
+    )
+    .await
+    .is_problem(401, "code_rejected");
+    let now = code(&app, &secret);
     let confirm = || {
         let call = post("/api/v1/me/totp/confirm")
             .token(&token)
             .key("confirm-1");
         call.json(&json!({"code": now}))
     };
-    let codes = world.send(confirm()).await;
+    let codes = app.send(confirm()).await;
     assert_eq!(codes.status, StatusCode::OK, "{codes:?}");
     assert_eq!(
         codes.body["recovery_codes"].as_array().map(Vec::len),
         Some(10)
     );
     // Much later still the same answer: the code is long over, and was used.
-    world.clock.advance_ms(10 * MINUTE_MS);
-    assert_eq!(world.send(confirm()).await.body, codes.body);
-    world
-        .send(post("/api/v1/me/totp").token(&token))
+    app.clock.advance_ms(10 * MINUTE_MS);
+    assert_eq!(app.send(confirm()).await.body, codes.body);
+    app.send(post("/api/v1/me/totp").token(&token))
         .await
         .is_problem(409, "second_factor_on");
 
-    sign_in(&world, None)
+    sign_in(&app, None)
         .await
         .is_problem(401, "second_factor_required");
-    sign_in(&world, Some(&now))
+    sign_in(&app, Some(&now))
         .await
         .is_problem(401, "code_rejected");
-    let fresh = code(&world, &secret);
+    let fresh = code(&app, &secret);
     assert_eq!(
-        sign_in(&world, Some(&fresh)).await.status,
+        sign_in(&app, Some(&fresh)).await.status,
         StatusCode::CREATED
     );
-    sign_in(&world, Some(&fresh))
+    sign_in(&app, Some(&fresh))
         .await
         .is_problem(401, "code_rejected");
     let wrong_password =
         json!({"email": "anna@example.com", "password": "not her password", "code": fresh});
-    world
-        .send(post("/api/v1/sessions").json(&wrong_password))
+    app.send(post("/api/v1/sessions").json(&wrong_password))
         .await
         .is_problem(401, "bad_credentials");
     let recovery = codes.body["recovery_codes"][3].as_str().expect("a code");
     assert_eq!(
-        sign_in(&world, Some(&recovery.to_lowercase())).await.status,
+        sign_in(&app, Some(&recovery.to_lowercase())).await.status,
         StatusCode::CREATED
     );
-    sign_in(&world, Some(recovery))
+    sign_in(&app, Some(recovery))
         .await
         .is_problem(401, "code_rejected");
-    let left = world.send(get("/api/v1/me/totp").token(&token)).await;
+    let left = app.send(get("/api/v1/me/totp").token(&token)).await;
     assert_eq!(
         (&left.body["enabled"], &left.body["recovery_codes_left"]),
         (&json!(true), &json!(9))
@@ -396,39 +376,36 @@ async fn a_second_factor_is_asked_for_once_it_was_confirmed() {
 
 #[tokio::test]
 async fn codes_are_guessed_no_more_often_than_passwords() {
-    let world = World::with(Limits {
+    let app = Fixture::with(Limits {
         failed_sign_ins_per_account: 3,
         ..Limits::default()
     });
-    let token = world.member("anna@example.com").await;
-    let (secret, _) = turn_on(&world, &token).await;
-    world.clock.advance_ms(MINUTE_MS);
+    let token = app.member("anna@example.com").await;
+    let (secret, _) = turn_on(&app, &token).await;
+    app.clock.advance_ms(MINUTE_MS);
     for _ in 0..3 {
         // That the password is right in between resets nothing.
-        sign_in(&world, None)
+        sign_in(&app, None)
             .await
             .is_problem(401, "second_factor_required");
-        sign_in(&world, Some("000000"))
+        sign_in(&app, Some("000000"))
             .await
             .is_problem(401, "code_rejected");
     }
-    let right = code(&world, &secret);
-    sign_in(&world, Some(&right))
+    let right = code(&app, &secret);
+    sign_in(&app, Some(&right))
         .await
         .is_problem(429, "too_many_attempts");
-    world.clock.advance_ms(15 * MINUTE_MS);
-    let right = code(&world, &secret);
+    app.clock.advance_ms(15 * MINUTE_MS);
+    let right = code(&app, &secret);
     assert_eq!(
-        sign_in(&world, Some(&right)).await.status,
+        sign_in(&app, Some(&right)).await.status,
         StatusCode::CREATED
     );
 
-    let boris = world.member("boris@example.com").await;
+    let boris = app.member("boris@example.com").await;
     assert_eq!(
-        world
-            .send(post("/api/v1/me/totp").token(&boris))
-            .await
-            .status,
+        app.send(post("/api/v1/me/totp").token(&boris)).await.status,
         StatusCode::CREATED
     );
     let guess = || {
@@ -437,49 +414,45 @@ async fn codes_are_guessed_no_more_often_than_passwords() {
             .json(&json!({"code": "000000"}))
     };
     for _ in 0..3 {
-        world.send(guess()).await.is_problem(401, "code_rejected");
+        app.send(guess()).await.is_problem(401, "code_rejected");
     }
-    world
-        .send(guess())
-        .await
-        .is_problem(429, "too_many_attempts");
+    app.send(guess()).await.is_problem(429, "too_many_attempts");
 }
 
 #[tokio::test]
 async fn turning_off_a_second_factor_needs_a_recent_sign_in() {
-    let world = World::new();
-    let token = world.member("anna@example.com").await;
-    let (secret, _) = turn_on(&world, &token).await;
-    world.clock.advance_ms(14 * MINUTE_MS);
-    let fresh = sign_in(&world, Some(&code(&world, &secret))).await;
+    let app = Fixture::new();
+    let token = app.member("anna@example.com").await;
+    let (secret, _) = turn_on(&app, &token).await;
+    app.clock.advance_ms(14 * MINUTE_MS);
+    let fresh = sign_in(&app, Some(&code(&app, &secret))).await;
     let fresh = fresh.body["access_token"]
         .as_str()
         .expect("a token")
         .to_owned();
-    world.clock.advance_ms(MINUTE_MS + 1_000);
-    let refreshed = world.send(delete("/api/v1/me/totp").token(&token)).await;
+    app.clock.advance_ms(MINUTE_MS + 1_000);
+    let refreshed = app.send(delete("/api/v1/me/totp").token(&token)).await;
     refreshed.is_problem(401, "token_expired");
-    world.clock.advance_ms(13 * MINUTE_MS);
+    app.clock.advance_ms(13 * MINUTE_MS);
     let off = || delete("/api/v1/me/totp").token(&fresh).key("off-1");
-    assert_eq!(world.send(off()).await.status, StatusCode::NO_CONTENT);
+    assert_eq!(app.send(off()).await.status, StatusCode::NO_CONTENT);
     assert_eq!(
-        world.send(off()).await.status,
+        app.send(off()).await.status,
         StatusCode::NO_CONTENT,
         "a retry"
     );
-    world
-        .send(delete("/api/v1/me/totp").token(&fresh))
+    app.send(delete("/api/v1/me/totp").token(&fresh))
         .await
         .is_problem(404, "not_found");
-    assert_eq!(sign_in(&world, None).await.status, StatusCode::CREATED);
+    assert_eq!(sign_in(&app, None).await.status, StatusCode::CREATED);
 
     // Too long after the sign-in it takes a new one; an administrator helps who can't.
-    let session = world.sign_in("anna@example.com").await;
+    let session = app.sign_in("anna@example.com").await;
     let token = session["access_token"].as_str().expect("a token");
-    turn_on(&world, token).await;
-    world.clock.advance_ms(16 * MINUTE_MS);
+    turn_on(&app, token).await;
+    app.clock.advance_ms(16 * MINUTE_MS);
     let refresh = json!({"refresh_token": session["refresh_token"]});
-    let later = world
+    let later = app
         .send(post("/api/v1/sessions/refresh").json(&refresh))
         .await
         .body;
@@ -489,51 +462,47 @@ async fn turning_off_a_second_factor_needs_a_recent_sign_in() {
         post("/api/v1/me/totp"),
         delete("/api/v1/me"),
     ] {
-        let answer = world.send(call.token(later)).await;
-        answer.is_problem(403, "sign_in_too_old");
+        let response = app.send(call.token(later)).await;
+        response.is_problem(403, "sign_in_too_old");
     }
     let id = session["user"]["id"].as_str().expect("an id");
     let path = format!("/api/v1/admin/users/{id}/totp");
-    world
-        .send(delete(&path).token(later))
+    app.send(delete(&path).token(later))
         .await
         .is_problem(403, "forbidden");
     assert_eq!(
-        world.send(delete(&path).token(OPERATOR)).await.status,
+        app.send(delete(&path).token(OPERATOR)).await.status,
         StatusCode::NO_CONTENT
     );
-    assert_eq!(sign_in(&world, None).await.status, StatusCode::CREATED);
+    assert_eq!(sign_in(&app, None).await.status, StatusCode::CREATED);
 }
 
 #[tokio::test]
 async fn credentials_are_in_the_export_and_gone_after_erasure() {
-    let world = World::furnished().await;
-    let token = world.member("anna@example.com").await;
-    let (_, codes) = turn_on(&world, &token).await;
+    let app = Fixture::with_space().await;
+    let token = app.member("anna@example.com").await;
+    let (_, codes) = turn_on(&app, &token).await;
     let wanted = json!({"name": "report", "scopes": ["read", "book"]});
-    let made = world
+    let made = app
         .send(post("/api/v1/me/tokens").token(&token).json(&wanted))
         .await;
     assert_eq!(
-        world
-            .send(post("/api/v1/me/email/verification").token(&token))
+        app.send(post("/api/v1/me/email/verification").token(&token))
             .await
             .status,
         StatusCode::ACCEPTED
     );
     let invite = json!({"email": "anna@example.com"});
-    world
-        .send(post("/api/v1/admin/invites").token(OPERATOR).json(&invite))
+    app.send(post("/api/v1/admin/invites").token(OPERATOR).json(&invite))
         .await;
-    let desks = world.desks().await;
-    world
-        .send(
-            post("/api/v1/bookings")
-                .token(&token)
-                .json(&booking(&desks[0], "10:00", "11:00")),
-        )
-        .await;
-    let export = world.send(get("/api/v1/me/export").token(&token)).await;
+    let desks = app.desks().await;
+    app.send(
+        post("/api/v1/bookings")
+            .token(&token)
+            .json(&booking(&desks[0], "10:00", "11:00")),
+    )
+    .await;
+    let export = app.send(get("/api/v1/me/export").token(&token)).await;
     assert_eq!(export.body["api_tokens"][0]["name"], "report");
     assert_eq!(export.body["second_factor"]["enabled"], true);
     assert_eq!(export.body["letters"][0]["purpose"], "email_verification");
@@ -548,17 +517,14 @@ async fn credentials_are_in_the_export_and_gone_after_erasure() {
         assert!(!export.text.contains(secret), "{secret} is in the export");
     }
     assert_eq!(
-        world.send(delete("/api/v1/me").token(&token)).await.status,
+        app.send(delete("/api/v1/me").token(&token)).await.status,
         StatusCode::NO_CONTENT
     );
-    let invites = world
-        .send(get("/api/v1/admin/invites").token(OPERATOR))
-        .await;
+    let invites = app.send(get("/api/v1/admin/invites").token(OPERATOR)).await;
     assert_eq!(invites.body["items"], json!([]));
     let rename = json!({"display_name": "Anna"});
     for gone in [made.body["token"].as_str().expect("a token"), &token] {
-        world
-            .send(patch("/api/v1/me").token(gone).json(&rename))
+        app.send(patch("/api/v1/me").token(gone).json(&rename))
             .await
             .is_problem(401, "unauthenticated");
     }

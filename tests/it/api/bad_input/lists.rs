@@ -6,9 +6,9 @@ use super::*;
 #[tokio::test]
 async fn no_call_takes_a_list_for_its_object() {
     let setup = Setup::new().await;
-    let token = setup.world.admin("admin@example.com").await;
-    let document = setup.world.send(get("/api/v1/openapi.json")).await.body;
-    let before = setup.world.state();
+    let token = setup.app.admin("admin@example.com").await;
+    let document = setup.app.send(get("/api/v1/openapi.json")).await.body;
+    let before = setup.app.state();
     let mut with_bodies = 0;
     for (path, item) in document["paths"].as_object().expect("paths") {
         for (method, operation) in item.as_object().expect("operations") {
@@ -25,16 +25,16 @@ async fn no_call_takes_a_list_for_its_object() {
                 let call = other(&method.to_uppercase(), path)
                     .token(&token)
                     .json(&body);
-                let answer = setup.world.send(call).await;
-                let errors = &answer.body["errors"];
+                let response = setup.app.send(call).await;
+                let errors = &response.body["errors"];
                 assert_eq!(
                     (
-                        answer.status.as_u16(),
+                        response.status.as_u16(),
                         &errors[0]["code"],
                         &errors[0]["pointer"]
                     ),
                     (422, &json!("wrong_type"), &json!("")),
-                    "{method} {path} {body}: {answer:?}"
+                    "{method} {path} {body}: {response:?}"
                 );
             }
         }
@@ -43,7 +43,7 @@ async fn no_call_takes_a_list_for_its_object() {
         with_bodies >= 30,
         "only {with_bodies} operations take a body"
     );
-    assert_eq!(setup.world.state(), before);
+    assert_eq!(setup.app.state(), before);
 }
 
 /// The same within a body, where the pointer says which list it is.
@@ -106,10 +106,10 @@ async fn no_call_takes_a_list_for_an_object_within() {
             "/opening_hours/mon/1",
         ),
     ] {
-        let answer = setup.world.send(case.call.clone()).await;
-        check(&case, &answer).expect("the documented problem");
+        let response = setup.app.send(case.call.clone()).await;
+        check(&case, &response).expect("the documented problem");
         assert_eq!(
-            answer.body["errors"][0]["code"], "wrong_type",
+            response.body["errors"][0]["code"], "wrong_type",
             "{}",
             case.name
         );

@@ -5,13 +5,13 @@ mod lists;
 use serde_json::{Value, json};
 
 use super::fixture::{
-    Answer, Call, OPERATOR, PASSWORD, World, at, booking, delete, get, nevsky, other, patch, post,
-    put,
+    Call, Fixture, OPERATOR, PASSWORD, Response, at, booking, delete, get, nevsky, other, patch,
+    post, put,
 };
 
 /// What the bad requests are made from.
 struct Setup {
-    world: World,
+    app: Fixture,
     token: String,
     desk: String,
     booking: String,
@@ -49,13 +49,13 @@ fn field(name: &'static str, call: Call, pointer: &'static str) -> Case {
 
 impl Setup {
     async fn new() -> Self {
-        let world = World::furnished().await;
-        let token = world.member("anna@example.com").await;
-        let desk = world.desks().await[0].clone();
-        let booked = world.book(&token, &desk, "18:00", "20:00").await;
+        let app = Fixture::with_space().await;
+        let token = app.member("anna@example.com").await;
+        let desk = app.desks().await[0].clone();
+        let booked = app.book(&token, &desk, "18:00", "20:00").await;
         let booking = booked.body["id"].as_str().expect("an id").to_owned();
         Self {
-            world,
+            app,
             token,
             desk,
             booking,
@@ -689,22 +689,22 @@ fn tokens(setup: &Setup) -> Vec<Case> {
     ]
 }
 
-fn check(case: &Case, answer: &Answer) -> Result<(), String> {
-    let code = answer.body["code"].as_str().unwrap_or("none");
-    if (answer.status.as_u16(), code) != (case.status, case.code) {
+fn check(case: &Case, response: &Response) -> Result<(), String> {
+    let code = response.body["code"].as_str().unwrap_or("none");
+    if (response.status.as_u16(), code) != (case.status, case.code) {
         return Err(format!(
-            "{} wants {} {}, got {answer:?}",
+            "{} wants {} {}, got {response:?}",
             case.name, case.status, case.code
         ));
     }
-    let pointer = answer.body["errors"][0]["pointer"].as_str();
+    let pointer = response.body["errors"][0]["pointer"].as_str();
     if case.pointer.is_some() && pointer != case.pointer {
         return Err(format!(
-            "{} points at {pointer:?}, not at {:?}: {answer:?}",
+            "{} points at {pointer:?}, not at {:?}: {response:?}",
             case.name, case.pointer
         ));
     }
-    if case.status == 405 && answer.header("allow").is_empty() {
+    if case.status == 405 && response.header("allow").is_empty() {
         return Err(format!("{} does not say what is allowed", case.name));
     }
     Ok(())
@@ -723,26 +723,26 @@ async fn bad_input_gets_its_problem_and_changes_nothing() {
     .flatten()
     .collect();
     assert!(cases.len() >= 60, "only {} kinds", cases.len());
-    let before = setup.world.state();
+    let before = setup.app.state();
     let mut failures = Vec::new();
     for case in &cases {
-        let digest = setup.world.replica.digest();
-        let answer = setup.world.send(case.call.clone()).await;
+        let digest = setup.app.replica.digest();
+        let response = setup.app.send(case.call.clone()).await;
         assert!(
-            !answer.status.is_server_error(),
-            "{}: {answer:?}",
+            !response.status.is_server_error(),
+            "{}: {response:?}",
             case.name
         );
-        answer.is_problem(
-            answer.status.as_u16(),
-            answer.body["code"].as_str().unwrap_or("none"),
+        response.is_problem(
+            response.status.as_u16(),
+            response.body["code"].as_str().unwrap_or("none"),
         );
-        failures.extend(check(case, &answer).err());
+        failures.extend(check(case, &response).err());
         let reached_the_log = ["off_grid", "version_mismatch"].contains(&case.code);
-        if !reached_the_log && setup.world.replica.digest() != digest {
+        if !reached_the_log && setup.app.replica.digest() != digest {
             failures.push(format!("{} reached the log", case.name));
         }
-        if setup.world.state() != before {
+        if setup.app.state() != before {
             failures.push(format!("{} changed the state", case.name));
             break;
         }
@@ -760,15 +760,15 @@ async fn bad_input_gets_its_problem_and_changes_nothing() {
 #[tokio::test]
 async fn the_good_request_beside_the_bad_ones_is_taken() {
     let setup = Setup::new().await;
-    let before = setup.world.state();
-    let answer = setup.world.send(setup.book().json(&setup.good())).await;
-    assert!(answer.status.is_success(), "{answer:?}");
-    assert_ne!(setup.world.state(), before);
+    let before = setup.app.state();
+    let response = setup.app.send(setup.book().json(&setup.good())).await;
+    assert!(response.status.is_success(), "{response:?}");
+    assert_ne!(setup.app.state(), before);
     let wrong = case(
         "a good request",
         setup.book().json(&setup.good()),
         400,
         "malformed_json",
     );
-    assert!(check(&wrong, &answer).is_err());
+    assert!(check(&wrong, &response).is_err());
 }

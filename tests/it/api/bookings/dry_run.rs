@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use mesto_service::replica::Fault;
 use serde_json::{Value, json};
 
-use crate::api::fixture::{Answer, Call, OPERATOR, World, at, nevsky, patch, post, put};
+use crate::api::fixture::{Call, Fixture, OPERATOR, Response, at, nevsky, patch, post, put};
 
 const CHECK: &str = "/api/v1/bookings/check";
 
@@ -21,8 +21,8 @@ fn check(token: &str, body: &Value) -> Call {
 }
 
 /// The verdicts of an interval that are not `pass`, by rule.
-fn not_passed(answer: &Answer, number: usize) -> Vec<(String, String)> {
-    let rules = answer.body["intervals"][number]["rules"].as_array();
+fn not_passed(response: &Response, number: usize) -> Vec<(String, String)> {
+    let rules = response.body["intervals"][number]["rules"].as_array();
     let text = |value: &Value| value.as_str().expect("a text").to_owned();
     rules
         .expect("rules")
@@ -39,21 +39,21 @@ fn pairs(expected: &[(&str, &str)]) -> Vec<(String, String)> {
 
 #[tokio::test]
 async fn every_rule_is_answered_for_every_interval() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut document = nevsky();
     document["rules"] =
         json!({"longest_slots": 2, "buffer_minutes": 60, "open_bookings_per_user": 2});
     let document = put("/api/v1/admin/spaces/nevsky")
         .token(OPERATOR)
         .json(&document);
-    world.send(document).await;
+    app.send(document).await;
     let (anna, boris) = (
-        world.member("anna@example.com").await,
-        world.member("boris@example.com").await,
+        app.member("anna@example.com").await,
+        app.member("boris@example.com").await,
     );
-    let desks = world.desks().await;
-    world.book(&anna, &desks[0], "12:00", "13:00").await;
-    world.book(&boris, &desks[1], "12:00", "13:00").await;
+    let desks = app.desks().await;
+    app.book(&anna, &desks[0], "12:00", "13:00").await;
+    app.book(&boris, &desks[1], "12:00", "13:00").await;
     let spans = [
         ("09:00", "10:00"),
         ("12:00", "15:00"),
@@ -61,16 +61,16 @@ async fn every_rule_is_answered_for_every_interval() {
         ("12:30", "13:30"),
         ("21:00", "23:00"),
     ];
-    let answer = world.send(check(&boris, &asking(&desks[0], &spans))).await;
-    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
+    let response = app.send(check(&boris, &asking(&desks[0], &spans))).await;
+    assert_eq!(response.status, StatusCode::OK, "{response:?}");
     assert_eq!(
-        (&answer.body["desk"], &answer.body["time_zone"]),
+        (&response.body["desk"], &response.body["time_zone"]),
         (&json!(desks[0]), &json!("Europe/Moscow"))
     );
-    let intervals = answer.body["intervals"].as_array().expect("intervals");
+    let intervals = response.body["intervals"].as_array().expect("intervals");
     assert_eq!(intervals.len(), spans.len());
     assert_eq!(intervals[0]["allowed"], true);
-    assert!(intervals[0]["code"].is_null() && not_passed(&answer, 0).is_empty());
+    assert!(intervals[0]["code"].is_null() && not_passed(&response, 0).is_empty());
     let rules = intervals[0]["rules"].as_array().expect("rules").iter();
     let names: Vec<&str> = rules.filter_map(|rule| rule["rule"].as_str()).collect();
     assert_eq!(
@@ -95,7 +95,7 @@ async fn every_rule_is_answered_for_every_interval() {
         ]
     );
     assert_eq!(
-        not_passed(&answer, 1),
+        not_passed(&response, 1),
         pairs(&[
             ("longest_booking", "fail"),
             ("desk_free", "fail"),
@@ -108,9 +108,9 @@ async fn every_rule_is_answered_for_every_interval() {
         taken["members"]["taken"]["starts_at"],
         "2026-03-03T09:00:00Z"
     );
-    assert_eq!(not_passed(&answer, 2), pairs(&[("buffer", "fail")]));
+    assert_eq!(not_passed(&response, 2), pairs(&[("buffer", "fail")]));
     assert_eq!(
-        not_passed(&answer, 3),
+        not_passed(&response, 3),
         pairs(&[
             ("grid", "fail"),
             ("opening_hours", "unknown"),
@@ -121,7 +121,7 @@ async fn every_rule_is_answered_for_every_interval() {
         ])
     );
     assert_eq!(
-        not_passed(&answer, 4),
+        not_passed(&response, 4),
         pairs(&[
             ("opening_hours", "fail"),
             ("closures", "unknown"),
@@ -130,111 +130,111 @@ async fn every_rule_is_answered_for_every_interval() {
     );
     // What the dry run says is what the booking is told.
     for (number, (from, to)) in spans.iter().enumerate().skip(1) {
-        let refused = world.book(&boris, &desks[0], from, to).await;
+        let refused = app.book(&boris, &desks[0], from, to).await;
         assert_eq!(
             refused.body["code"], intervals[number]["code"],
             "{refused:?}"
         );
         assert_eq!(intervals[number]["allowed"], false);
     }
-    let booked = world.book(&boris, &desks[0], "09:00", "10:00").await;
+    let booked = app.book(&boris, &desks[0], "09:00", "10:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
 }
 
 #[tokio::test]
 async fn a_dry_run_is_a_read_and_changes_nothing() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let (state, digest) = (world.state(), world.replica.digest());
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let (state, digest) = (app.state(), app.replica.digest());
     let body = json!({"desk": desks[0], "intervals": [{"starts_at": at("10:00")}]});
-    let answer = world.send(check(&anna, &body)).await;
-    assert_eq!(answer.body["intervals"][0]["ends_at"], at("11:00"));
-    assert_eq!((world.state(), world.replica.digest()), (state, digest));
+    let response = app.send(check(&anna, &body)).await;
+    assert_eq!(response.body["intervals"][0]["ends_at"], at("11:00"));
+    assert_eq!((app.state(), app.replica.digest()), (state, digest));
 
     let bounded = |query: &str| post(&format!("{CHECK}?{query}")).token(&anna).json(&body);
-    let local = world
+    let local = app
         .send(bounded("consistency=local&max_staleness_ms=1000"))
         .await;
     assert_eq!(local.status, StatusCode::OK, "{local:?}");
-    world
-        .send(bounded("at=now"))
+    app.send(bounded("at=now"))
         .await
         .is_problem(400, "invalid_query");
-    world.fail(Some(Fault::NoLeader));
-    let refused = world.send(check(&anna, &body)).await;
+    app.fail(Some(Fault::NoLeader));
+    let refused = app.send(check(&anna, &body)).await;
     refused.is_problem(503, "no_leader");
     assert_eq!(refused.body["outcome"], "not_applied");
     let stale = bounded("consistency=local&max_staleness_ms=1000");
-    world.send(stale).await.is_problem(503, "too_stale");
-    let local = world.send(bounded("consistency=local")).await;
+    app.send(stale).await.is_problem(503, "too_stale");
+    let local = app.send(bounded("consistency=local")).await;
     assert_eq!(local.status, StatusCode::OK, "{local:?}");
 }
 
 #[tokio::test]
 async fn a_move_is_judged_with_its_booking_out_of_the_way() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let (anna, boris) = (
-        world.member("anna@example.com").await,
-        world.member("boris@example.com").await,
+        app.member("anna@example.com").await,
+        app.member("boris@example.com").await,
     );
-    let admin = world.admin("root@example.com").await;
-    let desks = world.desks().await;
-    let booked = world.book(&anna, &desks[0], "12:00", "14:00").await;
+    let admin = app.admin("root@example.com").await;
+    let desks = app.desks().await;
+    let booked = app.book(&anna, &desks[0], "12:00", "14:00").await;
     let id = booked.body["id"].as_str().expect("an id");
-    world.book(&boris, &desks[0], "15:00", "16:00").await;
+    app.book(&boris, &desks[0], "15:00", "16:00").await;
     let body = json!({"booking": id, "intervals": [{"starts_at": at("13:00")}, {"starts_at": at("14:00")}]});
-    let answer = world.send(check(&anna, &body)).await;
-    assert_eq!(answer.body["desk"], desks[0]);
-    assert_eq!(answer.body["intervals"][0]["ends_at"], at("15:00"));
-    assert_eq!(answer.body["intervals"][0]["allowed"], true, "{answer:?}");
+    let response = app.send(check(&anna, &body)).await;
+    assert_eq!(response.body["desk"], desks[0]);
+    assert_eq!(response.body["intervals"][0]["ends_at"], at("15:00"));
     assert_eq!(
-        answer.body["intervals"][0]["rules"][0]["rule"],
+        response.body["intervals"][0]["allowed"], true,
+        "{response:?}"
+    );
+    assert_eq!(
+        response.body["intervals"][0]["rules"][0]["rule"],
         "not_cancelled"
     );
-    assert_eq!(not_passed(&answer, 1), pairs(&[("desk_free", "fail")]));
+    assert_eq!(not_passed(&response, 1), pairs(&[("desk_free", "fail")]));
     let moved = patch(&format!("/api/v1/bookings/{id}")).json(&json!({"starts_at": at("14:00")}));
-    let refused = world.send(moved.token(&anna)).await;
+    let refused = app.send(moved.token(&anna)).await;
     refused.is_problem(409, "slot_taken");
 
-    world
-        .send(check(&boris, &body))
+    app.send(check(&boris, &body))
         .await
         .is_problem(404, "not_found");
-    let by_admin = world.send(check(&admin, &body)).await;
+    let by_admin = app.send(check(&admin, &body)).await;
     assert_eq!(by_admin.status, StatusCode::OK, "{by_admin:?}");
 }
 
 #[tokio::test]
 async fn a_dry_run_for_another_user_needs_the_right_to_book_for_them() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let admin = world.admin("root@example.com").await;
-    world.register("boris@example.com").await;
-    let signed_in = world.sign_in("boris@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let admin = app.admin("root@example.com").await;
+    app.register("boris@example.com").await;
+    let signed_in = app.sign_in("boris@example.com").await;
+    let desks = app.desks().await;
     let mut body = asking(&desks[0], &[("10:00", "11:00")]);
-    let nobody = world.send(post(CHECK).json(&body)).await;
+    let nobody = app.send(post(CHECK).json(&body)).await;
     nobody.is_problem(401, "unauthenticated");
-    let operator = world.send(check(OPERATOR, &body)).await;
+    let operator = app.send(check(OPERATOR, &body)).await;
     operator.is_problem(401, "unauthenticated");
     body["user"] = signed_in["user"]["id"].clone();
-    let refused = world.send(check(&anna, &body)).await;
+    let refused = app.send(check(&anna, &body)).await;
     refused.is_problem(403, "forbidden");
-    let asked = world.send(check(&admin, &body)).await;
+    let asked = app.send(check(&admin, &body)).await;
     assert_eq!(asked.body["intervals"][0]["allowed"], true, "{asked:?}");
     body["user"] = "usr_0000000000000".into();
-    world
-        .send(check(&admin, &body))
+    app.send(check(&admin, &body))
         .await
         .is_problem(404, "not_found");
 }
 
 #[tokio::test]
 async fn an_invalid_dry_run_names_its_errors() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let one = json!({"starts_at": at("10:00")});
     for (body, pointer, code) in [
         (json!({"intervals": [one]}), "/desk", "missing"),
@@ -274,7 +274,7 @@ async fn an_invalid_dry_run_names_its_errors() {
             "unknown_field",
         ),
     ] {
-        let refused = world.send(check(&anna, &body)).await;
+        let refused = app.send(check(&anna, &body)).await;
         refused.is_problem(422, "invalid_fields");
         let error = &refused.body["errors"][0];
         assert_eq!(
@@ -287,10 +287,10 @@ async fn an_invalid_dry_run_names_its_errors() {
         json!({"desk": "dsk_0000000000000", "intervals": [one]}),
         json!({"booking": "bkg_0000000000000", "intervals": [one]}),
     ] {
-        let refused = world.send(check(&anna, &body)).await;
+        let refused = app.send(check(&anna, &body)).await;
         refused.is_problem(404, "not_found");
     }
     let far = json!({"desk": desks[0], "intervals": [{"starts_at": "9999-12-31T23:00:00Z"}]});
-    let far = world.send(check(&anna, &far)).await;
+    let far = app.send(check(&anna, &far)).await;
     assert!(far.status.as_u16() < 500, "{far:?}");
 }

@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use mesto_service::replica::Fault;
 use serde_json::{Value, json};
 
-use crate::api::fixture::{Answer, Call, OPERATOR, World, at, get, nevsky, patch, post, put};
+use crate::api::fixture::{Call, Fixture, OPERATOR, Response, at, get, nevsky, patch, post, put};
 
 const GROUP: &str = "/api/v1/bookings/group";
 
@@ -22,9 +22,9 @@ fn group(token: &str, body: &Value) -> Call {
 }
 
 /// The conflicts of a refusal: number of the seat, and code.
-fn conflicts(answer: &Answer) -> Vec<(u64, String)> {
-    answer.is_problem(409, "conflicts");
-    let conflicts = answer.body["conflicts"].as_array().expect("conflicts");
+fn conflicts(response: &Response) -> Vec<(u64, String)> {
+    response.is_problem(409, "conflicts");
+    let conflicts = response.body["conflicts"].as_array().expect("conflicts");
     let code = |conflict: &Value| conflict["code"].as_str().expect("a code").to_owned();
     let seat = |conflict: &Value| conflict["seat"].as_u64().expect("a number");
     conflicts.iter().map(|it| (seat(it), code(it))).collect()
@@ -43,16 +43,16 @@ fn id(value: &Value) -> &str {
 
 #[tokio::test]
 async fn all_seats_are_booked_and_each_is_its_own_users() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
     let body = seats(
         "10:00",
         "12:00",
         &[(&desks[0], None), (&desks[1], Some("Boris@Example.com"))],
     );
-    let made = world.send(group(&anna, &body)).await;
+    let made = app.send(group(&anna, &body)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     let uri = format!("/api/v1/bookings/groups/{}", id(&made.body));
     assert_eq!(made.header("location"), uri);
@@ -78,26 +78,25 @@ async fn all_seats_are_booked_and_each_is_its_own_users() {
 
     // The guest's booking is the guest's, and nobody else's; the group is the organiser's.
     let one = format!("/api/v1/bookings/{}", id(&bookings[1]));
-    let hers = world.send(get(&one).token(&anna)).await;
+    let hers = app.send(get(&one).token(&anna)).await;
     hers.is_problem(404, "not_found");
-    let his = world.send(get(&one).token(&boris)).await;
+    let his = app.send(get(&one).token(&boris)).await;
     assert_eq!(his.body["group"], made.body["id"], "{his:?}");
-    world
-        .send(get(&uri).token(&boris))
+    app.send(get(&uri).token(&boris))
         .await
         .is_problem(404, "not_found");
-    let admin = world.admin("root@example.com").await;
+    let admin = app.admin("root@example.com").await;
     for token in [&anna, &admin] {
-        assert_eq!(world.send(get(&uri).token(token)).await.body, made.body);
+        assert_eq!(app.send(get(&uri).token(token)).await.body, made.body);
     }
-    let local = world
+    let local = app
         .send(get(&format!("{uri}?consistency=local")).token(&anna))
         .await;
     assert_eq!(local.body, made.body);
 
     // An end that is left out is that of the slot.
     let body = json!({"starts_at": at("15:00"), "seats": [{"desk": desks[3]}]});
-    let short = world.send(group(&anna, &body)).await;
+    let short = app.send(group(&anna, &body)).await;
     assert_eq!(
         short.body["bookings"][0]["ends_at"],
         at("16:00"),
@@ -107,14 +106,14 @@ async fn all_seats_are_booked_and_each_is_its_own_users() {
 
 #[tokio::test]
 async fn everything_that_stands_in_the_way_is_listed_and_nothing_is_booked() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
-    let space = world.send(get("/api/v1/spaces/nevsky")).await.body;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
+    let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let attic = id(&space["halls"][1]["desks"][0]).to_owned();
-    world.book(&boris, &desks[0], "10:00", "11:00").await;
-    let (state, before) = (world.state(), world.replica.digest());
+    app.book(&boris, &desks[0], "10:00", "11:00").await;
+    let (state, before) = (app.state(), app.replica.digest());
     let body = seats(
         "10:00",
         "12:00",
@@ -127,7 +126,7 @@ async fn everything_that_stands_in_the_way_is_listed_and_nothing_is_booked() {
             (&attic, Some("anna@example.com")),
         ],
     );
-    let refused = world.send(group(&anna, &body)).await;
+    let refused = app.send(group(&anna, &body)).await;
     assert_eq!(
         conflicts(&refused),
         pairs(&[
@@ -162,8 +161,8 @@ async fn everything_that_stands_in_the_way_is_listed_and_nothing_is_booked() {
         (&refused.body["retryable"], &refused.body["outcome"]),
         (&json!(false), &json!("not_applied"))
     );
-    assert_eq!(world.state(), state);
-    assert_ne!(world.replica.digest(), before, "the refusal is remembered");
+    assert_eq!(app.state(), state);
+    assert_ne!(app.replica.digest(), before, "the refusal is remembered");
 
     // Without what was in the way it is had.
     let body = seats(
@@ -171,14 +170,14 @@ async fn everything_that_stands_in_the_way_is_listed_and_nothing_is_booked() {
         "12:00",
         &[(&desks[3], None), (&desks[1], Some("boris@example.com"))],
     );
-    let refused = world.send(group(&anna, &body)).await;
+    let refused = app.send(group(&anna, &body)).await;
     assert_eq!(conflicts(&refused), pairs(&[(1, "user_already_booked")]));
     let body = seats(
         "12:00",
         "13:00",
         &[(&desks[3], None), (&desks[1], Some("boris@example.com"))],
     );
-    let made = world.send(group(&anna, &body)).await;
+    let made = app.send(group(&anna, &body)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     // Nobody sits at two desks, whichever they are; of two people who are to have one, the other may have another.
     let body = seats(
@@ -190,7 +189,7 @@ async fn everything_that_stands_in_the_way_is_listed_and_nothing_is_booked() {
             (&desks[0], Some("boris@example.com")),
         ],
     );
-    let refused = world.send(group(&anna, &body)).await;
+    let refused = app.send(group(&anna, &body)).await;
     assert_eq!(
         conflicts(&refused),
         pairs(&[(1, "already_in_request"), (2, "already_in_request")])
@@ -199,15 +198,14 @@ async fn everything_that_stands_in_the_way_is_listed_and_nothing_is_booked() {
     assert_eq!(listed[0]["alternatives"], json!([]));
     assert_eq!(listed[1]["alternatives"][0]["label"], "A-3");
     let nowhere = seats("12:00", "13:00", &[("dsk_0000000000000", None)]);
-    world
-        .send(group(&anna, &nowhere))
+    app.send(group(&anna, &nowhere))
         .await
         .is_problem(404, "not_found");
 }
 
 #[tokio::test]
 async fn a_zones_rules_hold_of_its_seats_only() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut document = nevsky();
     let day = json!([["12:00", "22:00"]]);
     document["halls"][0]["zones"][0]["rules"] =
@@ -215,23 +213,23 @@ async fn a_zones_rules_hold_of_its_seats_only() {
     let document = put("/api/v1/admin/spaces/nevsky")
         .token(OPERATOR)
         .json(&document);
-    world.send(document).await;
-    let anna = world.member("anna@example.com").await;
-    world.member("boris@example.com").await;
-    let desks = world.desks().await;
+    app.send(document).await;
+    let anna = app.member("anna@example.com").await;
+    app.member("boris@example.com").await;
+    let desks = app.desks().await;
     let pair = [
         (desks[0].as_str(), None),
         (desks[2].as_str(), Some("boris@example.com")),
     ];
-    let refused = world
+    let refused = app
         .send(group(&anna, &seats("10:00", "11:00", &pair)))
         .await;
     assert_eq!(conflicts(&refused), pairs(&[(0, "outside_opening_hours")]));
-    let refused = world
+    let refused = app
         .send(group(&anna, &seats("12:00", "14:00", &pair)))
         .await;
     assert_eq!(conflicts(&refused), pairs(&[(0, "too_long")]));
-    let made = world
+    let made = app
         .send(group(&anna, &seats("12:00", "13:00", &pair)))
         .await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
@@ -239,28 +237,27 @@ async fn a_zones_rules_hold_of_its_seats_only() {
 
 #[tokio::test]
 async fn the_organiser_cancels_what_is_left_and_a_retry_gets_the_first_response() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
     let body = seats(
         "10:00",
         "12:00",
         &[(&desks[0], None), (&desks[1], Some("boris@example.com"))],
     );
     let call = group(&anna, &body).key("together");
-    let made = world.send(call.clone()).await;
+    let made = app.send(call.clone()).await;
     let uri = format!("/api/v1/bookings/groups/{}", id(&made.body));
     let his = id(&made.body["bookings"][1]).to_owned();
     let moved = patch(&format!("/api/v1/bookings/{his}")).json(&json!({"desk": desks[2]}));
-    assert_eq!(world.send(moved.token(&boris)).await.status, StatusCode::OK);
+    assert_eq!(app.send(moved.token(&boris)).await.status, StatusCode::OK);
 
     let cancel = || post(&format!("{uri}/cancel"));
-    world
-        .send(cancel().token(&boris))
+    app.send(cancel().token(&boris))
         .await
         .is_problem(404, "not_found");
-    let cancelled = world.send(cancel().token(&anna).key("apart")).await;
+    let cancelled = app.send(cancel().token(&anna).key("apart")).await;
     assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
     let bookings = cancelled.body["bookings"].as_array().expect("bookings");
     assert!(
@@ -272,39 +269,39 @@ async fn the_organiser_cancels_what_is_left_and_a_retry_gets_the_first_response(
         (&bookings[0]["version"], &bookings[1]["version"]),
         (&json!(2), &json!(3))
     );
-    let free = world.book(&boris, &desks[0], "10:00", "12:00").await;
+    let free = app.book(&boris, &desks[0], "10:00", "12:00").await;
     assert_eq!(free.status, StatusCode::CREATED, "{free:?}");
 
     for _ in 0..2 {
-        let again = world.send(call.clone()).await;
+        let again = app.send(call.clone()).await;
         assert_eq!(
             (again.status, &again.body),
             (StatusCode::CREATED, &made.body)
         );
         assert_eq!(again.index(), made.index());
-        let again = world.send(cancel().token(&anna).key("apart")).await;
+        let again = app.send(cancel().token(&anna).key("apart")).await;
         assert_eq!(again.body, cancelled.body);
     }
     let other = seats("10:00", "11:00", &[(&desks[0], None)]);
-    let reused = world.send(group(&anna, &other).key("together")).await;
+    let reused = app.send(group(&anna, &other).key("together")).await;
     reused.is_problem(422, "idempotency_key_reused");
 }
 
 #[tokio::test]
 async fn a_refused_group_is_told_the_same_again() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
-    let taken = world.book(&boris, &desks[0], "10:00", "11:00").await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
+    let taken = app.book(&boris, &desks[0], "10:00", "11:00").await;
     let call = group(&anna, &seats("10:00", "11:00", &[(&desks[0], None)])).key("once");
-    let refused = world.send(call.clone()).await;
+    let refused = app.send(call.clone()).await;
     let cancel = post(&format!("/api/v1/bookings/{}/cancel", id(&taken.body)));
-    world.send(cancel.token(&boris)).await;
-    let again = world.send(call).await;
+    app.send(cancel.token(&boris)).await;
+    let again = app.send(call).await;
     assert_eq!(conflicts(&again), conflicts(&refused));
-    world.fail(Some(Fault::NoLeader));
-    let unheard = world
+    app.fail(Some(Fault::NoLeader));
+    let unheard = app
         .send(group(&anna, &seats("10:00", "11:00", &[(&desks[0], None)])))
         .await;
     unheard.is_problem(503, "no_leader");
@@ -312,9 +309,9 @@ async fn a_refused_group_is_told_the_same_again() {
 
 #[tokio::test]
 async fn a_bad_group_is_told_what_is_wrong_with_it() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let one = json!({"desk": desks[0]});
     let body = |seats: Value| json!({"starts_at": at("10:00"), "seats": seats});
     for (body, pointer, code) in [
@@ -346,7 +343,7 @@ async fn a_bad_group_is_told_what_is_wrong_with_it() {
             "out_of_range",
         ),
     ] {
-        let refused = world.send(group(&anna, &body)).await;
+        let refused = app.send(group(&anna, &body)).await;
         refused.is_problem(422, "invalid_fields");
         let error = &refused.body["errors"][0];
         assert_eq!(
@@ -355,18 +352,18 @@ async fn a_bad_group_is_told_what_is_wrong_with_it() {
             "{refused:?}"
         );
     }
-    let nobody = world.send(post(GROUP).json(&body(json!([one])))).await;
+    let nobody = app.send(post(GROUP).json(&body(json!([one])))).await;
     nobody.is_problem(401, "unauthenticated");
     for uri in [
         "groups/grp_0000000000000",
         "groups/nonsense",
         "groups/srs_0000000000000",
     ] {
-        let missing = world
+        let missing = app
             .send(get(&format!("/api/v1/bookings/{uri}")).token(&anna))
             .await;
         missing.is_problem(404, "not_found");
-        let missing = world
+        let missing = app
             .send(post(&format!("/api/v1/bookings/{uri}/cancel")).token(&anna))
             .await;
         missing.is_problem(404, "not_found");

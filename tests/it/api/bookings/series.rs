@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
-use crate::api::fixture::{Answer, Call, OPERATOR, World, at, get, nevsky, patch, post, put};
+use crate::api::fixture::{Call, Fixture, OPERATOR, Response, at, get, nevsky, patch, post, put};
 
 const SERIES: &str = "/api/v1/bookings/series";
 
@@ -12,9 +12,12 @@ fn series(token: &str, body: &Value) -> Call {
 }
 
 /// The starts of a series' bookings.
-fn starts(answer: &Answer) -> Vec<&str> {
-    assert_eq!(answer.status, StatusCode::CREATED, "{answer:?}");
-    let bookings = answer.body["bookings"].as_array().expect("bookings").iter();
+fn starts(response: &Response) -> Vec<&str> {
+    assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
+    let bookings = response.body["bookings"]
+        .as_array()
+        .expect("bookings")
+        .iter();
     bookings
         .map(|booking| booking["starts_at"].as_str().expect("a time"))
         .collect()
@@ -25,9 +28,9 @@ fn text(value: &Value) -> &str {
 }
 
 /// The conflicts of a refusal: number and start of the occurrence, and code.
-fn conflicts(answer: &Answer) -> Vec<(u64, &str, &str)> {
-    answer.is_problem(409, "conflicts");
-    let conflicts = answer.body["conflicts"]
+fn conflicts(response: &Response) -> Vec<(u64, &str, &str)> {
+    response.is_problem(409, "conflicts");
+    let conflicts = response.body["conflicts"]
         .as_array()
         .expect("conflicts")
         .iter();
@@ -44,20 +47,19 @@ fn conflicts(answer: &Answer) -> Vec<(u64, &str, &str)> {
 
 #[tokio::test]
 async fn every_time_is_booked_or_none_and_one_of_them_is_like_any_booking() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
     let day = "2026-03-05T10:00:00+03:00";
     let body = json!({"desk": desks[0], "starts_at": day, "ends_at": "2026-03-05T11:00:00+03:00"});
-    world
-        .send(post("/api/v1/bookings").token(&boris).json(&body))
+    app.send(post("/api/v1/bookings").token(&boris).json(&body))
         .await;
 
     // From Tuesday on, every day: Thursday is taken, on Friday there are repairs, Sunday is a day off.
     let body = json!({"desk": desks[0], "starts_at": at("10:00"), "ends_at": at("12:00"), "every": "day", "until": "2026-03-09"});
-    let state = world.state();
-    let refused = world.send(series(&anna, &body)).await;
+    let state = app.state();
+    let refused = app.send(series(&anna, &body)).await;
     assert_eq!(
         conflicts(&refused),
         [
@@ -72,12 +74,12 @@ async fn every_time_is_booked_or_none_and_one_of_them_is_like_any_booking() {
         (&json!(desks[0]), &json!("A-2"))
     );
     assert_eq!(refused.body["conflicts"][1]["alternatives"], json!([]));
-    assert_eq!(world.state(), state);
+    assert_eq!(app.state(), state);
 
     let mut body = body;
     body["weekdays"] = json!(["mon", "tue", "wed", "thu", "fri", "sat"]);
     body["except"] = json!(["2026-03-05", "2026-03-06"]);
-    let made = world.send(series(&anna, &body).key("again")).await;
+    let made = app.send(series(&anna, &body).key("again")).await;
     assert_eq!(
         starts(&made),
         [
@@ -97,9 +99,8 @@ async fn every_time_is_booked_or_none_and_one_of_them_is_like_any_booking() {
     let bound =
         |booking: &Value| booking["series"] == made.body["id"] && booking["group"].is_null();
     assert!(bookings.iter().all(bound));
-    assert_eq!(world.send(get(&uri).token(&anna)).await.body, made.body);
-    world
-        .send(get(&uri).token(&boris))
+    assert_eq!(app.send(get(&uri).token(&anna)).await.body, made.body);
+    app.send(get(&uri).token(&boris))
         .await
         .is_problem(404, "not_found");
 
@@ -108,22 +109,24 @@ async fn every_time_is_booked_or_none_and_one_of_them_is_like_any_booking() {
         bookings[1]["id"].as_str().expect("an id")
     );
     assert_eq!(
-        world.send(post(&second).token(&anna)).await.status,
+        app.send(post(&second).token(&anna)).await.status,
         StatusCode::OK
     );
-    let status = |answer: &Answer| -> Vec<String> {
-        let bookings = answer.body["bookings"].as_array().expect("bookings").iter();
+    let status = |response: &Response| -> Vec<String> {
+        let bookings = response.body["bookings"]
+            .as_array()
+            .expect("bookings")
+            .iter();
         bookings
             .map(|booking| booking["status"].as_str().expect("a status").to_owned())
             .collect()
     };
     let cancel = |body: &Value| post(&format!("{uri}/cancel")).json(body);
     let rest = json!({"from": "2026-03-09T00:00:00+03:00"});
-    world
-        .send(cancel(&rest).token(&boris))
+    app.send(cancel(&rest).token(&boris))
         .await
         .is_problem(404, "not_found");
-    let ended = world.send(cancel(&rest).token(&anna)).await;
+    let ended = app.send(cancel(&rest).token(&anna)).await;
     assert_eq!(
         status(&ended),
         ["active", "cancelled", "active", "cancelled"],
@@ -131,47 +134,44 @@ async fn every_time_is_booked_or_none_and_one_of_them_is_like_any_booking() {
     );
 
     // What has started stays; the body may be left out.
-    world.clock.advance_ms(25 * 3_600_000);
-    let session = world.sign_in("anna@example.com").await;
+    app.clock.advance_ms(25 * 3_600_000);
+    let session = app.sign_in("anna@example.com").await;
     let anna = session["access_token"]
         .as_str()
         .expect("a token")
         .to_owned();
-    let ended = world
-        .send(post(&format!("{uri}/cancel")).token(&anna))
-        .await;
+    let ended = app.send(post(&format!("{uri}/cancel")).token(&anna)).await;
     assert_eq!(
         status(&ended),
         ["active", "cancelled", "cancelled", "cancelled"],
         "{ended:?}"
     );
-    let nothing = world.send(cancel(&json!({})).token(&anna)).await;
+    let nothing = app.send(cancel(&json!({})).token(&anna)).await;
     nothing.is_problem(409, "already_started");
     assert_eq!(
-        world.send(series(&anna, &body).key("again")).await.body,
+        app.send(series(&anna, &body).key("again")).await.body,
         made.body
     );
 }
 
 #[tokio::test]
 async fn every_occurrence_has_the_same_local_time() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut document = nevsky();
     document["time_zone"] = "Europe/Berlin".into();
     document["rules"]["days_ahead"] = 366.into();
-    world
-        .send(
-            put("/api/v1/admin/spaces/nevsky")
-                .token(OPERATOR)
-                .json(&document),
-        )
-        .await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    app.send(
+        put("/api/v1/admin/spaces/nevsky")
+            .token(OPERATOR)
+            .json(&document),
+    )
+    .await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     // Clocks go forward on 29 March and back on 25 October.
     let rule = json!({"desk": desks[0], "starts_at": "2026-03-25T09:00:00+01:00", "ends_at": "2026-03-25T11:00:00+01:00",
                       "rrule": "FREQ=WEEKLY;BYDAY=WE,SA;COUNT=4"});
-    let made = world.send(series(&anna, &rule)).await;
+    let made = app.send(series(&anna, &rule)).await;
     let refused = conflicts(&made);
     assert_eq!(
         refused,
@@ -181,7 +181,7 @@ async fn every_occurrence_has_the_same_local_time() {
         ]
     );
     let weekly = json!({"desk": desks[0], "starts_at": "2026-03-25T09:00:00+01:00", "every": "week", "until": "2026-04-08T07:00:00Z"});
-    let made = world.send(series(&anna, &weekly)).await;
+    let made = app.send(series(&anna, &weekly)).await;
     assert_eq!(
         starts(&made),
         [
@@ -192,35 +192,34 @@ async fn every_occurrence_has_the_same_local_time() {
     );
     assert_eq!(made.body["rrule"], "FREQ=WEEKLY;BYDAY=WE;UNTIL=20260408");
     let rule = json!({"desk": desks[1], "starts_at": "2026-10-21T09:00:00+02:00", "rrule": "FREQ=WEEKLY;INTERVAL=2;UNTIL=20261104T080000Z"});
-    let made = world.send(series(&anna, &rule)).await;
+    let made = app.send(series(&anna, &rule)).await;
     assert_eq!(
         starts(&made),
         ["2026-10-21T09:00:00+02:00", "2026-11-04T09:00:00+01:00"]
     );
     let rule = json!({"desk": desks[1], "starts_at": "2026-11-18T09:00:00+01:00", "rrule": "FREQ=WEEKLY;INTERVAL=2;UNTIL=20261202T075959Z"});
-    let made = world.send(series(&anna, &rule)).await;
+    let made = app.send(series(&anna, &rule)).await;
     assert_eq!(starts(&made), ["2026-11-18T09:00:00+01:00"]);
 }
 
 #[tokio::test]
 async fn quotas_count_earlier_occurrences() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut document = nevsky();
     document["rules"] = json!({"open_bookings_per_user": 3, "hours_per_week": 4, "days_ahead": 60});
-    world
-        .send(
-            put("/api/v1/admin/spaces/nevsky")
-                .token(OPERATOR)
-                .json(&document),
-        )
-        .await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    app.send(
+        put("/api/v1/admin/spaces/nevsky")
+            .token(OPERATOR)
+            .json(&document),
+    )
+    .await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let body = |weekdays: &[&str], ends: &str, until: &str| {
         json!({"desk": desks[0], "starts_at": at("10:00"), "ends_at": at(ends),
         "every": "week", "weekdays": weekdays, "until": until})
     };
-    let refused = world
+    let refused = app
         .send(series(&anna, &body(&["tue"], "11:00", "2026-04-07")))
         .await;
     let quota = |number: usize| refused.body["conflicts"][number]["quota"]["kind"].clone();
@@ -229,12 +228,12 @@ async fn quotas_count_earlier_occurrences() {
         .map(|(number, ..)| *number)
         .collect();
     assert_eq!((numbers, quota(0)), (vec![3, 4, 5], json!("open_bookings")));
-    let refused = world
+    let refused = app
         .send(series(&anna, &body(&["tue", "wed"], "13:00", "2026-03-10")))
         .await;
     let told = conflicts(&refused);
     assert_eq!(told, [(1, "2026-03-04T10:00:00+03:00", "quota_exceeded")]);
-    let made = world
+    let made = app
         .send(series(&anna, &body(&["tue", "wed"], "12:00", "2026-03-10")))
         .await;
     assert_eq!(starts(&made).len(), 3);
@@ -242,27 +241,26 @@ async fn quotas_count_earlier_occurrences() {
 
 #[tokio::test]
 async fn only_administrators_make_series_for_others() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let admin = world.admin("root@example.com").await;
-    let me = world.send(get("/api/v1/me").token(&anna)).await.body;
-    let desks = world.desks().await;
-    let boris = world.member("boris@example.com").await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let admin = app.admin("root@example.com").await;
+    let me = app.send(get("/api/v1/me").token(&anna)).await.body;
+    let desks = app.desks().await;
+    let boris = app.member("boris@example.com").await;
     let body = json!({"desk": desks[0], "starts_at": at("10:00"), "every": "week", "until": "2026-03-17", "user": me["id"]});
-    world
-        .send(series(&boris, &body))
+    app.send(series(&boris, &body))
         .await
         .is_problem(403, "forbidden");
-    let made = world.send(series(&admin, &body)).await;
+    let made = app.send(series(&admin, &body)).await;
     assert_eq!((starts(&made).len(), &made.body["user"]), (3, &me["id"]));
     let uri = format!("{SERIES}/{}", made.body["id"].as_str().expect("an id"));
     assert_eq!(
-        world.send(get(&uri).token(&anna)).await.status,
+        app.send(get(&uri).token(&anna)).await.status,
         StatusCode::OK
     );
 
     // Asked for again, it is told whose desk it is: not the administrator's.
-    let refused = world.send(series(&admin, &body)).await;
+    let refused = app.send(series(&admin, &body)).await;
     refused.is_problem(409, "conflicts");
     let detail = text(&refused.body["conflicts"][0]["detail"]);
     assert_eq!(detail, "the same person has this desk at that time");
@@ -270,8 +268,8 @@ async fn only_administrators_make_series_for_others() {
 
 #[tokio::test]
 async fn the_document_says_which_bodies_may_be_left_out() {
-    let world = World::furnished().await;
-    let document = world.send(get("/api/v1/openapi.json")).await.body;
+    let app = Fixture::with_space().await;
+    let document = app.send(get("/api/v1/openapi.json")).await.body;
     let path = "/api/v1/bookings/series/{id}/cancel";
     assert_ne!(
         document["paths"][path]["post"]["requestBody"]["required"],
@@ -281,9 +279,9 @@ async fn the_document_says_which_bodies_may_be_left_out() {
 
 #[tokio::test]
 async fn a_bad_series_is_told_what_is_wrong_with_it() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let with = |changes: Value| {
         let mut body = json!({"desk": desks[0], "starts_at": at("10:00"), "every": "day", "until": "2026-03-10"});
         for (name, value) in changes.as_object().expect("an object") {
@@ -346,7 +344,7 @@ async fn a_bad_series_is_told_what_is_wrong_with_it() {
         ),
         (with(json!({"why": 1})), "/why", "unknown_field"),
     ] {
-        let refused = world.send(series(&anna, &body)).await;
+        let refused = app.send(series(&anna, &body)).await;
         refused.is_problem(422, "invalid_fields");
         let error = &refused.body["errors"][0];
         assert_eq!(
@@ -356,60 +354,52 @@ async fn a_bad_series_is_told_what_is_wrong_with_it() {
         );
     }
     let nowhere = with(json!({"desk": "dsk_0000000000000"}));
-    world
-        .send(series(&anna, &nowhere))
+    app.send(series(&anna, &nowhere))
         .await
         .is_problem(404, "not_found");
-    world
-        .send(post(SERIES).json(&with(json!({}))))
+    app.send(post(SERIES).json(&with(json!({}))))
         .await
         .is_problem(401, "unauthenticated");
     let bad = post(&format!("{SERIES}/srs_0000000000000/cancel")).token(&anna);
-    world
-        .send(bad.clone().json(&json!({"from": "noon"})))
+    app.send(bad.clone().json(&json!({"from": "noon"})))
         .await
         .is_problem(422, "invalid_fields");
-    world
-        .send(bad.clone().bare_body(b"{}"))
+    app.send(bad.clone().bare_body(b"{}"))
         .await
         .is_problem(415, "unsupported_media_type");
-    world.send(bad).await.is_problem(404, "not_found");
+    app.send(bad).await.is_problem(404, "not_found");
 }
 
 /// What was moved to another space is nobody's business at the front desk of this one.
 #[tokio::test]
 async fn the_front_desk_sees_of_a_series_what_is_in_its_space() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let mut moika = nevsky();
     moika["slug"] = "moika".into();
     let moika = put("/api/v1/admin/spaces/moika")
         .token(OPERATOR)
         .json(&moika);
-    let moika = world.send(moika).await.body;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let moika = app.send(moika).await.body;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let body = json!({"desk": desks[0], "starts_at": at("10:00"), "ends_at": at("11:00"), "every": "day", "until": "2026-03-05"});
-    let made = world.send(series(&anna, &body)).await;
+    let made = app.send(series(&anna, &body)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     let second = format!("/api/v1/bookings/{}", text(&made.body["bookings"][1]["id"]));
     let elsewhere = json!({"desk": moika["halls"][0]["desks"][0]["id"]});
-    let moved = world
-        .send(patch(&second).token(&anna).json(&elsewhere))
-        .await;
+    let moved = app.send(patch(&second).token(&anna).json(&elsewhere)).await;
     assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
 
-    let here = world.front_desk("vera@example.com", "nevsky").await;
-    let there = world.front_desk("boris@example.com", "moika").await;
+    let here = app.front_desk("vera@example.com", "nevsky").await;
+    let there = app.front_desk("boris@example.com", "moika").await;
     let uri = format!("{SERIES}/{}", text(&made.body["id"]));
-    let number = |answer: &Answer| answer.body["bookings"].as_array().map(Vec::len);
+    let number = |response: &Response| response.body["bookings"].as_array().map(Vec::len);
     for (token, seen) in [(&anna, Some(3)), (&here, Some(2)), (&there, None)] {
-        let answer = world.send(get(&uri).token(token)).await;
-        assert_eq!(number(&answer), seen, "{answer:?}");
+        let response = app.send(get(&uri).token(token)).await;
+        assert_eq!(number(&response), seen, "{response:?}");
     }
-    let cancelled = world
-        .send(post(&format!("{uri}/cancel")).token(&here))
-        .await;
+    let cancelled = app.send(post(&format!("{uri}/cancel")).token(&here)).await;
     assert_eq!(number(&cancelled), Some(2), "{cancelled:?}");
-    let left = world.send(get(&second).token(&anna)).await;
+    let left = app.send(get(&second).token(&anna)).await;
     assert_eq!(left.body["status"], "active");
 }

@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use mesto_service::replica::Fault;
 use serde_json::{Value, json};
 
-use crate::api::fixture::{Answer, Call, OPERATOR, World, at, nevsky, post, put};
+use crate::api::fixture::{Call, Fixture, OPERATOR, Response, at, nevsky, post, put};
 
 const SUGGEST: &str = "/api/v1/bookings/suggest";
 
@@ -21,9 +21,9 @@ fn suggest(token: &str, body: &Value) -> Call {
 }
 
 /// The labels of each suggestion.
-fn labels(answer: &Answer) -> Vec<Vec<&str>> {
-    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
-    let items = answer.body["items"].as_array().expect("items").iter();
+fn labels(response: &Response) -> Vec<Vec<&str>> {
+    assert_eq!(response.status, StatusCode::OK, "{response:?}");
+    let items = response.body["items"].as_array().expect("items").iter();
     items
         .map(|item| {
             let desks = item["desks"].as_array().expect("desks").iter();
@@ -36,23 +36,22 @@ fn labels(answer: &Answer) -> Vec<Vec<&str>> {
 
 #[tokio::test]
 async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut document = nevsky();
     for (number, x) in [40, 60, 300, 310].into_iter().enumerate() {
         document["halls"][0]["desks"][number]["x"] = x.into();
     }
-    world
-        .send(
-            put("/api/v1/admin/spaces/nevsky")
-                .token(OPERATOR)
-                .json(&document),
-        )
-        .await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
-    let (state, digest) = (world.state(), world.replica.digest());
-    let two = world.send(suggest(&anna, &asking(2, &json!({})))).await;
+    app.send(
+        put("/api/v1/admin/spaces/nevsky")
+            .token(OPERATOR)
+            .json(&document),
+    )
+    .await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
+    let (state, digest) = (app.state(), app.replica.digest());
+    let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[..2], [["A-3", "A-4"], ["A-1", "A-2"]]);
     assert_eq!(
         (
@@ -72,26 +71,25 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
         (&json!(desks[2]), &json!(300))
     );
     assert_eq!(
-        (world.state(), world.replica.digest()),
+        (app.state(), app.replica.digest()),
         (state, digest),
         "it is a read"
     );
 
     // What is taken, blocked or switched off is not suggested; nor are more desks than a hall has.
-    world.book(&boris, &desks[3], "11:00", "12:00").await;
-    let two = world.send(suggest(&anna, &asking(2, &json!({})))).await;
+    app.book(&boris, &desks[3], "11:00", "12:00").await;
+    let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[0], ["A-1", "A-2"]);
-    let four = world.send(suggest(&anna, &asking(4, &json!({})))).await;
+    let four = app.send(suggest(&anna, &asking(4, &json!({})))).await;
     assert_eq!((labels(&four).len(), &four.body["free"]), (0, &json!(4)));
     let block = json!({"desks": [desks[0]], "starts_at": at("08:00"), "ends_at": at("22:00")});
-    world
-        .send(
-            post("/api/v1/admin/spaces/nevsky/blocks")
-                .token(OPERATOR)
-                .json(&block),
-        )
-        .await;
-    let two = world.send(suggest(&anna, &asking(2, &json!({})))).await;
+    app.send(
+        post("/api/v1/admin/spaces/nevsky/blocks")
+            .token(OPERATOR)
+            .json(&block),
+    )
+    .await;
+    let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[0], ["A-2", "A-3"]);
 
     // Filters, and what they leave.
@@ -109,7 +107,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
             vec![],
         ),
     ] {
-        let one = world.send(suggest(&anna, &asking(1, &more))).await;
+        let one = app.send(suggest(&anna, &asking(1, &more))).await;
         assert_eq!(labels(&one), expected, "{more}");
     }
     // What is suggested can be booked.
@@ -121,7 +119,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
         .map(|(desk, email)| json!({"desk": desk["desk"], "email": email}))
         .collect();
     let group = json!({"starts_at": at("12:00"), "seats": seats});
-    let made = world
+    let made = app
         .send(post("/api/v1/bookings/group").token(&anna).json(&group))
         .await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
@@ -129,8 +127,8 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
 
 #[tokio::test]
 async fn suggesting_is_a_read_and_names_invalid_fields() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
     for (body, pointer, code) in [
         (asking(0, &json!({})), "/seats", "out_of_range"),
         (asking(21, &json!({})), "/seats", "out_of_range"),
@@ -156,7 +154,7 @@ async fn suggesting_is_a_read_and_names_invalid_fields() {
         ),
         (asking(2, &json!({"why": 1})), "/why", "unknown_field"),
     ] {
-        let refused = world.send(suggest(&anna, &body)).await;
+        let refused = app.send(suggest(&anna, &body)).await;
         refused.is_problem(422, "invalid_fields");
         let error = &refused.body["errors"][0];
         assert_eq!(
@@ -166,21 +164,19 @@ async fn suggesting_is_a_read_and_names_invalid_fields() {
         );
     }
     let nowhere = asking(2, &json!({"space": "nowhere"}));
-    world
-        .send(suggest(&anna, &nowhere))
+    app.send(suggest(&anna, &nowhere))
         .await
         .is_problem(404, "not_found");
     let body = asking(2, &json!({}));
-    world
-        .send(post(SUGGEST).json(&body))
+    app.send(post(SUGGEST).json(&body))
         .await
         .is_problem(401, "unauthenticated");
-    world.fail(Some(Fault::NoLeader));
-    let refused = world.send(suggest(&anna, &body)).await;
+    app.fail(Some(Fault::NoLeader));
+    let refused = app.send(suggest(&anna, &body)).await;
     refused.is_problem(503, "no_leader");
     assert_eq!(refused.body["outcome"], "not_applied");
     let local = post(&format!("{SUGGEST}?consistency=local"))
         .token(&anna)
         .json(&body);
-    assert_eq!(world.send(local).await.status, StatusCode::OK);
+    assert_eq!(app.send(local).await.status, StatusCode::OK);
 }

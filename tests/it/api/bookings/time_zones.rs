@@ -14,7 +14,7 @@ use mesto_booking::{
 use mesto_service::spaces::schedule::{Schedule, Slot};
 use serde_json::{Value, json};
 
-use crate::api::fixture::{OPERATOR, World, get, post, put};
+use crate::api::fixture::{Fixture, OPERATOR, get, post, put};
 
 fn space(zone: &str, (opens, closes): (u16, u16), slot_minutes: u16) -> Space {
     let opening = Opening::new(opens, closes).expect("in order");
@@ -194,7 +194,7 @@ fn a_booking_may_go_over_a_change_of_clocks_and_over_a_day_that_was_left_out() {
     assert_eq!(outside, Err(GridRefusal::OutsideOpeningHours));
 }
 
-async fn open_all_day(world: &World, slug: &str, zone: &str, slot_minutes: u16) -> Value {
+async fn open_all_day(app: &Fixture, slug: &str, zone: &str, slot_minutes: u16) -> Value {
     let day = json!([["00:00", "24:00"]]);
     let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
     let hours: serde_json::Map<String, Value> = days
@@ -207,7 +207,7 @@ async fn open_all_day(world: &World, slug: &str, zone: &str, slot_minutes: u16) 
         "halls": [{"name": "Main", "plan": {"width": 100, "height": 100}, "desks": [{"label": "A-1", "x": 10, "y": 10}]}]
     });
     let uri = format!("/api/v1/admin/spaces/{slug}");
-    let made = world.send(put(&uri).token(OPERATOR).json(&document)).await;
+    let made = app.send(put(&uri).token(OPERATOR).json(&document)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     made.body["halls"][0]["desks"][0]["id"].clone()
 }
@@ -215,7 +215,7 @@ async fn open_all_day(world: &World, slug: &str, zone: &str, slot_minutes: u16) 
 /// From what is free to what is booked to what is listed: the two slots of one name stay two.
 #[tokio::test]
 async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
-    let world = World::new();
+    let app = Fixture::new();
     for (slug, zone, slot_minutes, date, count, twins) in [
         (
             "berlin",
@@ -242,9 +242,9 @@ async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
             ["2026-04-05T01:30:00+11:00", "2026-04-05T01:30:00+10:30"],
         ),
     ] {
-        let desk = open_all_day(&world, slug, zone, slot_minutes).await;
+        let desk = open_all_day(&app, slug, zone, slot_minutes).await;
         let uri = format!("/api/v1/spaces/{slug}/availability?date={date}");
-        let free = world.send(get(&uri)).await.body;
+        let free = app.send(get(&uri)).await.body;
         let slots = free["slots"].as_array().expect("slots");
         assert_eq!(slots.len(), count, "{slug}");
         let local = &twins[0][11..16];
@@ -257,27 +257,27 @@ async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
 
         let mut tokens = Vec::new();
         for (name, slot) in ["anna", "boris"].iter().zip(&named) {
-            let token = world.member(&format!("{name}@{slug}.example.com")).await;
+            let token = app.member(&format!("{name}@{slug}.example.com")).await;
             let body = json!({"desk": desk, "starts_at": slot["starts_at"]});
             let call = |token: &str| post("/api/v1/bookings").token(token).json(&body);
-            let booked = world.send(call(&token)).await;
+            let booked = app.send(call(&token)).await;
             assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
             assert_eq!(booked.body["starts_at"], slot["starts_at"]);
             assert_eq!(booked.body["ends_at"], slot["ends_at"]);
-            let other = world
+            let other = app
                 .member(&format!("other-{name}@{slug}.example.com"))
                 .await;
-            world.send(call(&other)).await.is_problem(409, "slot_taken");
+            app.send(call(&other)).await.is_problem(409, "slot_taken");
             tokens.push(token);
         }
         for (token, twin) in tokens.iter().zip(twins) {
-            let mine = world.send(get("/api/v1/bookings").token(token)).await.body;
+            let mine = app.send(get("/api/v1/bookings").token(token)).await.body;
             assert_eq!(mine["items"].as_array().map(Vec::len), Some(1));
             assert_eq!(mine["items"][0]["starts_at"], twin);
             assert_eq!(mine["items"][0]["time_zone"], zone);
         }
         let listed = format!("/api/v1/admin/bookings?order=start&space={slug}");
-        let listed = world.send(get(&listed).token(OPERATOR)).await.body;
+        let listed = app.send(get(&listed).token(OPERATOR)).await.body;
         let starts: Vec<&Value> = listed["items"]
             .as_array()
             .expect("items")
@@ -288,7 +288,7 @@ async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
             starts,
             twins.map(|twin| json!(twin)).iter().collect::<Vec<_>>()
         );
-        let free = world.send(get(&uri)).await.body;
+        let free = app.send(get(&uri)).await.body;
         assert_eq!(
             free["desks"][0]["free"].as_array().map(Vec::len),
             Some(count - 2)
@@ -298,47 +298,47 @@ async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
 
 #[tokio::test]
 async fn one_local_date_is_another_time_in_each_space_and_one_person_cannot_be_in_two() {
-    let world = World::new();
-    let moscow = open_all_day(&world, "moscow", "Europe/Moscow", 60).await;
-    let york = open_all_day(&world, "york", "America/New_York", 60).await;
+    let app = Fixture::new();
+    let moscow = open_all_day(&app, "moscow", "Europe/Moscow", 60).await;
+    let york = open_all_day(&app, "york", "America/New_York", 60).await;
     for (slug, first) in [
         ("moscow", "2026-06-01T00:00:00+03:00"),
         ("york", "2026-06-01T00:00:00-04:00"),
     ] {
         let uri = format!("/api/v1/spaces/{slug}/availability?date=2026-06-01");
-        let free = world.send(get(&uri)).await.body;
+        let free = app.send(get(&uri)).await.body;
         assert_eq!(free["slots"][0]["starts_at"], first);
     }
-    let anna = world.member("anna@example.com").await;
+    let anna = app.member("anna@example.com").await;
     let book = |desk: &Value, starts_at: &str| {
         let body = json!({"desk": desk, "starts_at": starts_at});
         post("/api/v1/bookings").token(&anna).json(&body)
     };
     // Noon in Moscow is five in the morning in New York: the same hour, so she cannot be in both.
-    let noon = world.send(book(&moscow, "2026-06-01T12:00:00+03:00")).await;
+    let noon = app.send(book(&moscow, "2026-06-01T12:00:00+03:00")).await;
     assert_eq!(noon.status, StatusCode::CREATED, "{noon:?}");
-    let same = world.send(book(&york, "2026-06-01T05:00:00-04:00")).await;
+    let same = app.send(book(&york, "2026-06-01T05:00:00-04:00")).await;
     same.is_problem(409, "user_already_booked");
-    let noon_too = world.send(book(&york, "2026-06-01T12:00:00-04:00")).await;
+    let noon_too = app.send(book(&york, "2026-06-01T12:00:00-04:00")).await;
     assert_eq!(noon_too.status, StatusCode::CREATED, "{noon_too:?}");
     assert_eq!(noon_too.body["starts_at"], "2026-06-01T12:00:00-04:00");
 }
 
 #[tokio::test]
 async fn a_past_booking_over_a_skipped_day_is_imported() {
-    let world = World::new();
-    let desk = open_all_day(&world, "apia", "Pacific/Apia", 60).await;
-    world.register("anna@example.com").await;
+    let app = Fixture::new();
+    let desk = open_all_day(&app, "apia", "Pacific/Apia", 60).await;
+    app.register("anna@example.com").await;
     let row = json!({"user": "anna@example.com", "desk": desk,
         "starts_at": "2011-12-29T23:00:00-10:00", "ends_at": "2011-12-31T01:00:00+14:00"});
     let import = json!({"space": "apia", "bookings": [row]});
     let import = post("/api/v1/admin/bookings/import")
         .token(OPERATOR)
         .json(&import);
-    let brought = world.send(import).await;
+    let brought = app.send(import).await;
     assert_eq!(brought.body["accepted"], 1, "{brought:?}");
     let uri = "/api/v1/admin/bookings?order=start&space=apia&from=2011-01-01T00:00:00Z";
-    let listed = world.send(get(uri).token(OPERATOR)).await.body;
+    let listed = app.send(get(uri).token(OPERATOR)).await.body;
     let booking = &listed["items"][0];
     assert_eq!(booking["starts_at"], "2011-12-29T23:00:00-10:00");
     assert_eq!(booking["ends_at"], "2011-12-31T01:00:00+14:00");

@@ -3,17 +3,17 @@
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
-use crate::api::fixture::{Answer, OPERATOR, World, delete, get, patch, post};
+use crate::api::fixture::{Fixture, OPERATOR, Response, delete, get, patch, post};
 
 const ANALYTICS: &str = "/api/v1/admin/spaces/nevsky/analytics";
 /// Of one desk in March 2026: 21 working days of 14 hours, for the 6th is closed, and 4 Saturdays of 10 hours.
 const OPEN_MINUTES: u64 = 21 * 840 + 4 * 600;
 
-async fn ask(world: &World, query: &str) -> Answer {
+async fn ask(app: &Fixture, query: &str) -> Response {
     let uri = format!("{ANALYTICS}?{query}");
-    let answer = world.send(get(&uri).token(OPERATOR)).await;
-    assert_eq!(answer.status, StatusCode::OK, "{answer:?}");
-    answer
+    let response = app.send(get(&uri).token(OPERATOR)).await;
+    assert_eq!(response.status, StatusCode::OK, "{response:?}");
+    response
 }
 
 fn row<'a>(body: &'a Value, table: &str, member: &str, value: &Value) -> &'a Value {
@@ -23,11 +23,11 @@ fn row<'a>(body: &'a Value, table: &str, member: &str, value: &Value) -> &'a Val
 }
 
 /// A space in which some was booked, moved and cancelled. It is Monday half past nine; all that is booked is on Tuesday.
-async fn used() -> (World, Vec<String>, String) {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let boris = world.member("boris@example.com").await;
-    let desks = world.desks().await;
+async fn used() -> (Fixture, Vec<String>, String) {
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
     let mut ids = Vec::new();
     for (token, desk, from, to) in [
         (&anna, 0, "10:00", "12:00"),
@@ -35,22 +35,22 @@ async fn used() -> (World, Vec<String>, String) {
         (&boris, 2, "20:00", "22:00"),
         (&anna, 3, "15:00", "16:00"),
     ] {
-        let booked = world.book(token, &desks[desk], from, to).await;
+        let booked = app.book(token, &desks[desk], from, to).await;
         assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
         ids.push(booked.body["id"].as_str().expect("an id").to_owned());
     }
     let moved = patch(&format!("/api/v1/bookings/{}", ids[1])).token(&boris);
     let moved = moved.json(&json!({"desk": desks[0], "starts_at": "2026-03-03T13:00:00+03:00"}));
-    assert_eq!(world.send(moved).await.status, StatusCode::OK);
+    assert_eq!(app.send(moved).await.status, StatusCode::OK);
     let cancel = post(&format!("/api/v1/bookings/{}/cancel", ids[3])).token(&anna);
-    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
-    (world, desks, anna)
+    assert_eq!(app.send(cancel).await.status, StatusCode::OK);
+    (app, desks, anna)
 }
 
 #[tokio::test]
 async fn occupancy_is_booked_time_over_open_time() {
-    let (world, desks, _) = used().await;
-    let body = ask(&world, "from=2026-03&to=2026-03").await.body;
+    let (app, desks, _) = used().await;
+    let body = ask(&app, "from=2026-03&to=2026-03").await.body;
     let total = &body["total"];
     let expected = json!({
         "bookings": 3, "cancelled": 1, "no_shows": 0, "minutes": 300, "open_minutes": 5 * OPEN_MINUTES,
@@ -139,21 +139,19 @@ async fn occupancy_is_booked_time_over_open_time() {
 
 #[tokio::test]
 async fn a_hall_a_zone_and_other_months_are_looked_at_alone() {
-    let (world, desks, _) = used().await;
-    let part = ask(&world, "from=2026-03&to=2026-03&zone=window")
-        .await
-        .body;
+    let (app, desks, _) = used().await;
+    let part = ask(&app, "from=2026-03&to=2026-03&zone=window").await.body;
     assert_eq!(
         (&part["total"]["minutes"], &part["total"]["open_minutes"]),
         (&json!(120), &json!(2 * OPEN_MINUTES))
     );
     assert_eq!(part["desks"].as_array().map(Vec::len), Some(2));
-    let attic = ask(&world, "from=2026-03&to=2026-03&hall=Attic").await.body;
+    let attic = ask(&app, "from=2026-03&to=2026-03&hall=Attic").await.body;
     assert_eq!(
         (&attic["total"]["minutes"], &attic["total"]["open_minutes"]),
         (&json!(0), &json!(OPEN_MINUTES))
     );
-    let none = ask(&world, "from=2026-03&to=2026-03&hall=Attic&zone=Quiet")
+    let none = ask(&app, "from=2026-03&to=2026-03&hall=Attic&zone=Quiet")
         .await
         .body;
     assert_eq!(
@@ -164,7 +162,7 @@ async fn a_hall_a_zone_and_other_months_are_looked_at_alone() {
         (&json!(0), &Value::Null)
     );
 
-    let year = ask(&world, "from=2026-01&to=2026-12").await.body;
+    let year = ask(&app, "from=2026-01&to=2026-12").await.body;
     assert_eq!(year["months"].as_array().map(Vec::len), Some(12));
     assert_eq!(
         (
@@ -178,28 +176,28 @@ async fn a_hall_a_zone_and_other_months_are_looked_at_alone() {
     // A desk that is out of service is listed as long as it was booked in these months.
     let off = patch(&format!("/api/v1/admin/desks/{}", desks[0])).token(OPERATOR);
     assert_eq!(
-        world.send(off.json(&json!({"active": false}))).await.status,
+        app.send(off.json(&json!({"active": false}))).await.status,
         StatusCode::OK
     );
-    let march = ask(&world, "from=2026-03&to=2026-03").await.body;
+    let march = ask(&app, "from=2026-03&to=2026-03").await.body;
     assert_eq!(march["desks"].as_array().map(Vec::len), Some(5));
     assert_eq!(march["desks"][0]["active"], false);
-    let april = ask(&world, "from=2026-04&to=2026-04").await.body;
+    let april = ask(&app, "from=2026-04&to=2026-04").await.body;
     assert_eq!(april["desks"].as_array().map(Vec::len), Some(4));
 }
 
 #[tokio::test]
 async fn a_zone_with_hours_of_its_own_has_a_measure_of_its_own() {
-    let world = World::new();
+    let app = Fixture::new();
     let mut document = crate::api::fixture::nevsky();
     let hours = json!({"mon": [["09:30", "11:30"]]});
     document["halls"][0]["zones"][0]["rules"] = json!({"opening_hours": hours});
     let put = crate::api::fixture::put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
     assert_eq!(
-        world.send(put.json(&document)).await.status,
+        app.send(put.json(&document)).await.status,
         StatusCode::CREATED
     );
-    let body = ask(&world, "from=2026-03&to=2026-03&zone=Quiet").await.body;
+    let body = ask(&app, "from=2026-03&to=2026-03&zone=Quiet").await.body;
     // Five Mondays of two hours, at two desks.
     assert_eq!(body["total"]["open_minutes"], 2 * 5 * 120);
     for (hour, minutes) in [(9, 30), (10, 60), (11, 30), (12, 0)] {
@@ -208,14 +206,14 @@ async fn a_zone_with_hours_of_its_own_has_a_measure_of_its_own() {
             2 * 5 * minutes
         );
     }
-    let all = ask(&world, "from=2026-03&to=2026-03").await.body;
+    let all = ask(&app, "from=2026-03&to=2026-03").await.body;
     assert_eq!(all["total"]["open_minutes"], 2 * 5 * 120 + 3 * OPEN_MINUTES);
 }
 
 #[tokio::test]
 async fn tables_come_as_csv() {
-    let (world, desks, _) = used().await;
-    let csv = ask(&world, "from=2026-03&to=2026-03&format=csv").await;
+    let (app, desks, _) = used().await;
+    let csv = ask(&app, "from=2026-03&to=2026-03&format=csv").await;
     assert_eq!(csv.header("content-type"), "text/csv; charset=utf-8");
     assert_eq!(
         csv.header("content-disposition"),
@@ -244,16 +242,14 @@ async fn tables_come_as_csv() {
         ),
     ] {
         let call = get(&format!("{ANALYTICS}?from=2026-03&to=2026-03")).token(OPERATOR);
-        let answer = world.send(call.header("accept", accept)).await;
-        assert_eq!(answer.header("content-type"), kind, "{accept}");
+        let response = app.send(call.header("accept", accept)).await;
+        assert_eq!(response.header("content-type"), kind, "{accept}");
     }
     let call = get(&format!(
         "{ANALYTICS}?from=2026-03&to=2026-03&table=weekdays"
     ))
     .token(OPERATOR);
-    let by_accept = world
-        .send(call.header("accept", "text/csv, */*;q=0.1"))
-        .await;
+    let by_accept = app.send(call.header("accept", "text/csv, */*;q=0.1")).await;
     assert!(
         by_accept.text.contains("\r\ntue,300,"),
         "{}",
@@ -267,7 +263,7 @@ async fn tables_come_as_csv() {
         ("lead_times", 10),
     ] {
         let csv = ask(
-            &world,
+            &app,
             &format!("from=2026-03&to=2026-03&format=csv&table={table}"),
         )
         .await;
@@ -284,29 +280,28 @@ async fn tables_come_as_csv() {
 
 #[tokio::test]
 async fn erasing_an_account_keeps_the_numbers() {
-    let (world, _, anna) = used().await;
+    let (app, _, anna) = used().await;
     // Her two hours are past, and she has another one to come.
-    world.clock.advance_ms(2 * 86_400_000);
-    let fresh = world.sign_in("anna@example.com").await["access_token"]
+    app.clock.advance_ms(2 * 86_400_000);
+    let fresh = app.sign_in("anna@example.com").await["access_token"]
         .as_str()
         .expect("a token")
         .to_owned();
     assert_ne!(fresh, anna);
-    let desks = world.desks().await;
+    let desks = app.desks().await;
     let body = json!({"desk": desks[1], "starts_at": "2026-03-05T10:00:00+03:00"});
     assert_eq!(
-        world
-            .send(post("/api/v1/bookings").token(&fresh).json(&body))
+        app.send(post("/api/v1/bookings").token(&fresh).json(&body))
             .await
             .status,
         StatusCode::CREATED
     );
-    let before = ask(&world, "from=2026-03&to=2026-03").await.body;
+    let before = ask(&app, "from=2026-03&to=2026-03").await.body;
     assert_eq!(before["total"]["bookings"], 4);
     let erase = delete("/api/v1/me").token(&fresh);
-    let erased = world.send(erase).await;
+    let erased = app.send(erase).await;
     assert!(erased.status.is_success(), "{erased:?}");
-    let after = ask(&world, "from=2026-03&to=2026-03").await.body;
+    let after = ask(&app, "from=2026-03&to=2026-03").await.body;
     assert_eq!(
         (&after["total"]["bookings"], &after["total"]["cancelled"]),
         (&json!(3), &json!(2))
@@ -316,7 +311,7 @@ async fn erasing_an_account_keeps_the_numbers() {
 
 #[tokio::test]
 async fn invalid_queries_name_their_errors() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     for query in [
         "",
         "from=2026-03",
@@ -329,14 +324,13 @@ async fn invalid_queries_name_their_errors() {
         "from=2026-03&to=2026-03&hall=",
         "from=2026-03&to=2026-03&desk=A-1",
     ] {
-        let bad = world
+        let bad = app
             .send(get(&format!("{ANALYTICS}?{query}")).token(OPERATOR))
             .await;
         bad.is_problem(400, "invalid_query");
     }
     let nowhere = get("/api/v1/admin/spaces/arbat/analytics?from=2026-03&to=2026-03");
-    world
-        .send(nowhere.token(OPERATOR))
+    app.send(nowhere.token(OPERATOR))
         .await
         .is_problem(404, "not_found");
 }

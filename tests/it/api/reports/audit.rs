@@ -3,21 +3,21 @@
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
-use crate::api::fixture::{OPERATOR, World, get, patch, post};
+use crate::api::fixture::{Fixture, OPERATOR, get, patch, post};
 
 const AUDIT: &str = "/api/v1/admin/audit";
 
-async fn ask(world: &World, uri: &str) -> Value {
-    let answer = world.send(get(uri).token(OPERATOR)).await;
-    assert_eq!(answer.status, StatusCode::OK, "{uri}: {answer:?}");
-    answer.body
+async fn ask(app: &Fixture, uri: &str) -> Value {
+    let response = app.send(get(uri).token(OPERATOR)).await;
+    assert_eq!(response.status, StatusCode::OK, "{uri}: {response:?}");
+    response.body
 }
 
 /// Every record that a query lets through, page by page.
-async fn all(world: &World, query: &str) -> Vec<Value> {
+async fn all(app: &Fixture, query: &str) -> Vec<Value> {
     let (mut found, mut cursor) = (Vec::new(), String::new());
     loop {
-        let body = ask(world, &format!("{AUDIT}?limit=3{query}{cursor}")).await;
+        let body = ask(app, &format!("{AUDIT}?limit=3{query}{cursor}")).await;
         found.extend(body["items"].as_array().expect("items").clone());
         match body["next_cursor"].as_str() {
             Some(next) => cursor = format!("&cursor={next}"),
@@ -32,32 +32,32 @@ fn kinds(records: &[Value]) -> Vec<&str> {
 }
 
 /// Anna books, moves and gives up; an administrator books for Boris.
-async fn story() -> (World, String) {
-    let world = World::furnished().await;
-    let root = world.admin("root@example.com").await;
-    let anna = world.member("anna@example.com").await;
-    world.register("boris@example.com").await;
-    let desks = world.desks().await;
-    let booked = world.book(&anna, &desks[0], "10:00", "11:00").await;
+async fn story() -> (Fixture, String) {
+    let app = Fixture::with_space().await;
+    let root = app.admin("root@example.com").await;
+    let anna = app.member("anna@example.com").await;
+    app.register("boris@example.com").await;
+    let desks = app.desks().await;
+    let booked = app.book(&anna, &desks[0], "10:00", "11:00").await;
     let id = booked.body["id"].as_str().expect("an id").to_owned();
     let moved = patch(&format!("/api/v1/bookings/{id}")).token(&anna);
-    let moved = world.send(moved.json(&json!({"desk": desks[1]}))).await;
+    let moved = app.send(moved.json(&json!({"desk": desks[1]}))).await;
     assert_eq!(moved.status, StatusCode::OK);
     let cancel = post(&format!("/api/v1/bookings/{id}/cancel")).token(&anna);
-    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
-    let boris = ask(&world, "/api/v1/admin/users/boris@example.com").await["id"].clone();
+    assert_eq!(app.send(cancel).await.status, StatusCode::OK);
+    let boris = ask(&app, "/api/v1/admin/users/boris@example.com").await["id"].clone();
     let body = json!({"user": boris, "desk": desks[2], "starts_at": "2026-03-03T12:00:00+03:00"});
-    let booked = world
+    let booked = app
         .send(post("/api/v1/bookings").token(&root).json(&body))
         .await;
     assert_eq!(booked.status, StatusCode::CREATED);
-    (world, id)
+    (app, id)
 }
 
 #[tokio::test]
 async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
-    let (world, id) = story().await;
-    let of_booking = all(&world, &format!("&booking={id}")).await;
+    let (app, id) = story().await;
+    let of_booking = all(&app, &format!("&booking={id}")).await;
     assert_eq!(kinds(&of_booking), ["cancelled", "moved", "booked"]);
     let newest = &of_booking[0];
     assert_eq!(
@@ -67,22 +67,22 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
     assert_eq!(newest["at"], "2026-03-02T06:30:00Z");
     assert_eq!(newest["what"]["booking"], id);
     assert_eq!(newest["what"]["starts_at"], "2026-03-03T10:00:00+03:00");
-    let listed = ask(&world, "/api/v1/admin/bookings?status=cancelled").await;
+    let listed = ask(&app, "/api/v1/admin/bookings?status=cancelled").await;
     let listed = &listed["items"][0];
     assert_eq!(
         (&listed["id"], &listed["index"]),
         (&json!(id), &newest["index"])
     );
 
-    let by_root = all(&world, "&actor=root@example.com").await;
+    let by_root = all(&app, "&actor=root@example.com").await;
     assert!(kinds(&by_root).contains(&"booked"), "{by_root:?}");
-    let of_root = all(&world, "&account=root@example.com").await;
+    let of_root = all(&app, "&account=root@example.com").await;
     assert_eq!(
         kinds(&of_root),
         ["session_opened", "role_set", "registered"]
     );
     assert_eq!(of_root[1]["actor"], "operator");
-    let by_operator = all(&world, "&actor=operator&space=nevsky").await;
+    let by_operator = all(&app, "&actor=operator&space=nevsky").await;
     assert!(
         by_operator
             .iter()
@@ -92,16 +92,16 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
         kinds(&by_operator).contains(&"space_changed")
             && kinds(&by_operator).contains(&"desk_changed")
     );
-    assert_eq!(kinds(&all(&world, "&kind=moved").await), ["moved"]);
-    assert!(all(&world, "&kind=webhook_made").await.is_empty());
-    let everything = all(&world, "").await;
+    assert_eq!(kinds(&all(&app, "&kind=moved").await), ["moved"]);
+    assert!(all(&app, "&kind=webhook_made").await.is_empty());
+    let everything = all(&app, "").await;
     let indexes: Vec<u64> = everything
         .iter()
         .map(|r| r["index"].as_u64().expect("an index"))
         .collect();
     assert!(indexes.is_sorted_by(|a, b| a >= b));
     let (from, to) = (indexes[3], indexes[1]);
-    let between = all(&world, &format!("&from={from}&to={to}")).await;
+    let between = all(&app, &format!("&from={from}&to={to}")).await;
     assert_eq!(between, everything[1..4]);
 
     for (query, status, code) in [
@@ -113,7 +113,7 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
         ("?space=arbat", 404, "not_found"),
         ("?actor=nobody@example.com", 404, "not_found"),
     ] {
-        let bad = world
+        let bad = app
             .send(get(&format!("{AUDIT}{query}")).token(OPERATOR))
             .await;
         bad.is_problem(status, code);
@@ -123,8 +123,8 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
 /// A client needs nothing but BLAKE3 to check it: no trust in the node that shows the records.
 #[tokio::test]
 async fn the_chain_is_proven_by_the_node_and_by_whoever_asks() {
-    let (world, _) = story().await;
-    let proof = ask(&world, &format!("{AUDIT}/proof")).await;
+    let (app, _) = story().await;
+    let proof = ask(&app, &format!("{AUDIT}/proof")).await;
     assert_eq!(
         (&proof["intact"], &proof["complete"]),
         (&json!(true), &json!(true))
@@ -135,7 +135,7 @@ async fn the_chain_is_proven_by_the_node_and_by_whoever_asks() {
     );
     assert!(proof["broken"].is_null() && proof["next_cursor"].is_null());
 
-    let mut records = all(&world, "").await;
+    let mut records = all(&app, "").await;
     records.reverse();
     assert_eq!(json!(records.len()), proof["records"]);
     let unhex = |text: &Value| -> Vec<u8> {
@@ -161,7 +161,7 @@ async fn the_chain_is_proven_by_the_node_and_by_whoever_asks() {
         first["ordinal"],
         "ab".repeat(32)
     );
-    let broken = ask(&world, &format!("{AUDIT}/proof?cursor={forged}")).await;
+    let broken = ask(&app, &format!("{AUDIT}/proof?cursor={forged}")).await;
     assert_eq!(
         (&broken["intact"], &broken["complete"]),
         (&json!(false), &json!(false))
@@ -173,11 +173,11 @@ async fn the_chain_is_proven_by_the_node_and_by_whoever_asks() {
         first["ordinal"],
         first["chain"].as_str().expect("a hash")
     );
-    let rest = ask(&world, &format!("{AUDIT}/proof?cursor={good}")).await;
+    let rest = ask(&app, &format!("{AUDIT}/proof?cursor={good}")).await;
     assert_eq!(
         (&rest["complete"], &rest["records"]),
         (&json!(true), &proof["records"])
     );
     let bad = get(&format!("{AUDIT}/proof?cursor=1.0.x")).token(OPERATOR);
-    world.send(bad).await.is_problem(400, "invalid_cursor");
+    app.send(bad).await.is_problem(400, "invalid_cursor");
 }

@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
-use crate::api::fixture::{OPERATOR, START_MS, TOMORROW, World, get, nevsky, patch, post, put};
+use crate::api::fixture::{Fixture, OPERATOR, START_MS, TOMORROW, get, nevsky, patch, post, put};
 
 const MINUTE_MS: u64 = 60_000;
 
@@ -12,10 +12,10 @@ fn tomorrow() -> String {
 }
 
 /// How many slots of tomorrow are free at all desks together.
-async fn free(world: &World) -> usize {
-    let answer = world.send(get(&tomorrow())).await;
-    assert_eq!(answer.status, StatusCode::OK, "{}", answer.text);
-    let desks = answer.body["desks"].as_array().expect("desks").iter();
+async fn free(app: &Fixture) -> usize {
+    let response = app.send(get(&tomorrow())).await;
+    assert_eq!(response.status, StatusCode::OK, "{}", response.text);
+    let desks = response.body["desks"].as_array().expect("desks").iter();
     desks
         .map(|desk| desk["free"].as_array().map_or(0, Vec::len))
         .sum()
@@ -23,73 +23,73 @@ async fn free(world: &World) -> usize {
 
 #[tokio::test]
 async fn each_change_is_seen_at_once() {
-    let world = World::furnished().await;
-    let member = world.member("anna@example.com").await;
-    let admin = world.admin("boris@example.com").await;
-    let desks = world.desks().await;
-    let all = free(&world).await;
-    assert_eq!(free(&world).await, all, "nothing has changed");
+    let app = Fixture::with_space().await;
+    let member = app.member("anna@example.com").await;
+    let admin = app.admin("boris@example.com").await;
+    let desks = app.desks().await;
+    let all = free(&app).await;
+    assert_eq!(free(&app).await, all, "nothing has changed");
 
-    let booked = world.book(&member, &desks[0], "09:00", "11:00").await;
-    assert_eq!(free(&world).await, all - 2);
+    let booked = app.book(&member, &desks[0], "09:00", "11:00").await;
+    assert_eq!(free(&app).await, all - 2);
     let id = booked.body["id"].as_str().expect("an id");
     let cancel = post(&format!("/api/v1/bookings/{id}/cancel")).token(&member);
-    assert_eq!(world.send(cancel).await.status, StatusCode::OK);
-    assert_eq!(free(&world).await, all);
+    assert_eq!(app.send(cancel).await.status, StatusCode::OK);
+    assert_eq!(free(&app).await, all);
 
     let switch = async |active: bool| {
         let call = patch(&format!("/api/v1/admin/desks/{}", desks[1])).token(&admin);
-        let answer = world.send(call.json(&json!({"active": active}))).await;
-        assert_eq!(answer.status, StatusCode::OK, "{}", answer.text);
+        let response = app.send(call.json(&json!({"active": active}))).await;
+        assert_eq!(response.status, StatusCode::OK, "{}", response.text);
     };
     switch(false).await;
-    assert_eq!(free(&world).await, all - 14);
+    assert_eq!(free(&app).await, all - 14);
     switch(true).await;
     let block = json!({
         "desks": [desks[2]], "starts_at": crate::api::fixture::at("08:00"), "ends_at": crate::api::fixture::at("10:00"),
     });
     let call = post("/api/v1/admin/spaces/nevsky/blocks").token(&admin);
-    let answer = world.send(call.json(&block)).await;
-    assert_eq!(answer.status, StatusCode::CREATED, "{}", answer.text);
-    assert_eq!(free(&world).await, all - 2);
+    let response = app.send(call.json(&block)).await;
+    assert_eq!(response.status, StatusCode::CREATED, "{}", response.text);
+    assert_eq!(free(&app).await, all - 2);
 
     let mut closed: Value = nevsky();
     closed["open"] = json!(false);
     let call = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-    let answer = world.send(call.json(&closed)).await;
-    assert!(answer.status.is_success(), "{}", answer.text);
-    assert_eq!(free(&world).await, 0);
+    let response = app.send(call.json(&closed)).await;
+    assert!(response.status.is_success(), "{}", response.text);
+    assert_eq!(free(&app).await, 0);
 }
 
 #[tokio::test]
 async fn a_slot_that_starts_is_no_longer_offered_though_nothing_was_written() {
-    let world = World::furnished().await;
+    let app = Fixture::with_space().await;
     let today = "/api/v1/spaces/nevsky/availability?date=2026-03-02";
-    let first = async || world.send(get(today)).await.body["slots"][0]["local"].clone();
+    let first = async || app.send(get(today)).await.body["slots"][0]["local"].clone();
     assert_eq!(first().await, "10:00");
-    world.clock.set_ms(START_MS + 30 * MINUTE_MS - 1);
+    app.clock.set_ms(START_MS + 30 * MINUTE_MS - 1);
     assert_eq!(first().await, "10:00");
-    world.clock.set_ms(START_MS + 30 * MINUTE_MS);
+    app.clock.set_ms(START_MS + 30 * MINUTE_MS);
     assert_eq!(first().await, "11:00");
     // A clock that is set back: that slot has not started after all.
-    world.clock.set_ms(START_MS + 30 * MINUTE_MS - 1);
+    app.clock.set_ms(START_MS + 30 * MINUTE_MS - 1);
     assert_eq!(first().await, "10:00");
 }
 
 #[tokio::test]
 async fn availability_is_sent_again_only_when_its_etag_changes() {
-    let world = World::furnished().await;
-    let member = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let tag = world.send(get(&tomorrow())).await.header("etag").to_owned();
+    let app = Fixture::with_space().await;
+    let member = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let tag = app.send(get(&tomorrow())).await.header("etag").to_owned();
     let again = async || {
-        let answer = world
+        let response = app
             .send(get(&tomorrow()).header("if-none-match", &tag))
             .await;
-        assert!(answer.index() > 0, "it tells the index all the same");
-        (answer.status, answer.text.is_empty())
+        assert!(response.index() > 0, "it tells the index all the same");
+        (response.status, response.text.is_empty())
     };
     assert_eq!(again().await, (StatusCode::NOT_MODIFIED, true));
-    world.book(&member, &desks[0], "09:00", "10:00").await;
+    app.book(&member, &desks[0], "09:00", "10:00").await;
     assert_eq!(again().await, (StatusCode::OK, false));
 }

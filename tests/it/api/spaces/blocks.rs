@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
-use crate::api::fixture::{Call, OPERATOR, TOMORROW, World, at, delete, get, post};
+use crate::api::fixture::{Call, Fixture, OPERATOR, TOMORROW, at, delete, get, post};
 
 const BLOCKS: &str = "/api/v1/admin/spaces/nevsky/blocks";
 
@@ -17,24 +17,24 @@ fn create(body: &Value) -> Call {
 
 #[tokio::test]
 async fn a_blocked_desk_is_neither_offered_nor_booked() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let body = block(&[&desks[1], &desks[0]], "11:30", "20:00");
-    let made = world.send(create(&body)).await;
+    let made = app.send(create(&body)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     assert_eq!(made.body["desks"], json!([desks[0], desks[1]]));
     assert_eq!(made.body["starts_at"], at("11:30"));
     assert_eq!(made.body["reason"], "new floor");
     assert_eq!(made.body["bookings_cancelled"], 0);
 
-    let refused = world.book(&anna, &desks[0], "11:00", "12:00").await;
+    let refused = app.book(&anna, &desks[0], "11:00", "12:00").await;
     refused.is_problem(409, "desk_blocked");
     assert_eq!(refused.body["reason"], "new floor");
     assert_eq!(refused.body["blocked"]["starts_at"], "2026-03-03T08:30:00Z");
     assert_eq!(refused.body["alternatives"][0]["label"], "A-3");
     let uri = format!("/api/v1/spaces/nevsky/availability?date={TOMORROW}");
-    let free = world.send(get(&uri)).await.body;
+    let free = app.send(get(&uri)).await.body;
     let rows = free["desks"].as_array().expect("desks");
     let row = |desk: &String| {
         rows.iter()
@@ -45,24 +45,24 @@ async fn a_blocked_desk_is_neither_offered_nor_booked() {
     assert_eq!(row(&desks[2])["free"].as_array().map(Vec::len), Some(14));
 
     let id = made.body["id"].as_str().expect("an id");
-    let gone = world
+    let gone = app
         .send(delete(&format!("{BLOCKS}/{id}")).token(OPERATOR))
         .await;
     assert_eq!(gone.status, StatusCode::NO_CONTENT, "{gone:?}");
-    let booked = world.book(&anna, &desks[0], "11:00", "12:00").await;
+    let booked = app.book(&anna, &desks[0], "11:00", "12:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     let again = delete(&format!("{BLOCKS}/{id}")).token(OPERATOR);
-    world.send(again).await.is_problem(404, "not_found");
+    app.send(again).await.is_problem(404, "not_found");
 }
 
 #[tokio::test]
 async fn bookings_in_the_way_are_listed_or_cancelled_with_the_block() {
-    let world = World::furnished().await;
-    let anna = world.member("anna@example.com").await;
-    let desks = world.desks().await;
-    let booked = world.book(&anna, &desks[0], "12:00", "13:00").await;
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
+    let booked = app.book(&anna, &desks[0], "12:00", "13:00").await;
     let mut body = block(&[&desks[0], &desks[1]], "10:00", "18:00");
-    let refused = world.send(create(&body)).await;
+    let refused = app.send(create(&body)).await;
     refused.is_problem(409, "bookings_in_the_way");
     assert_eq!(refused.body["more"], false);
     assert_eq!(
@@ -71,39 +71,39 @@ async fn bookings_in_the_way_are_listed_or_cancelled_with_the_block() {
                 "starts_at": "2026-03-03T09:00:00Z", "ends_at": "2026-03-03T10:00:00Z"}])
     );
     assert_eq!(
-        world.send(get(BLOCKS).token(OPERATOR)).await.body["items"],
+        app.send(get(BLOCKS).token(OPERATOR)).await.body["items"],
         json!([])
     );
 
     body["cancel_bookings"] = true.into();
-    let made = world.send(create(&body).key("once")).await;
+    let made = app.send(create(&body).key("once")).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     assert_eq!(made.body["bookings_cancelled"], 1);
-    let retried = world.send(create(&body).key("once")).await;
+    let retried = app.send(create(&body).key("once")).await;
     assert_eq!((retried.status, &retried.body), (made.status, &made.body));
     assert_eq!(retried.index(), made.index());
     body["reason"] = "another".into();
-    let other = world.send(create(&body).key("once")).await;
+    let other = app.send(create(&body).key("once")).await;
     other.is_problem(422, "idempotency_key_reused");
     let uri = format!(
         "/api/v1/bookings/{}",
         booked.body["id"].as_str().expect("an id")
     );
-    let shown = world.send(get(&uri).token(&anna)).await;
+    let shown = app.send(get(&uri).token(&anna)).await;
     assert_eq!(shown.body["status"], "cancelled");
 }
 
 #[tokio::test]
 async fn blocks_are_listed_page_by_page() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
     let mut made = Vec::new();
     for hour in ["10:00", "12:00", "14:00"] {
         let to = format!("{}:00", hour[..2].parse::<u8>().expect("an hour") + 1);
-        let answer = world.send(create(&block(&[&desks[0]], hour, &to))).await;
-        made.push(answer.body["id"].clone());
+        let response = app.send(create(&block(&[&desks[0]], hour, &to))).await;
+        made.push(response.body["id"].clone());
     }
-    let first = world
+    let first = app
         .send(get(&format!("{BLOCKS}?limit=2")).token(OPERATOR))
         .await;
     let ids = |page: &Value| {
@@ -116,18 +116,18 @@ async fn blocks_are_listed_page_by_page() {
     assert_eq!(ids(&first.body), made[..2]);
     let cursor = first.body["next_cursor"].as_str().expect("there is more");
     let rest = format!("{BLOCKS}?limit=2&cursor={cursor}&consistency=local");
-    let rest = world.send(get(&rest).token(OPERATOR)).await;
+    let rest = app.send(get(&rest).token(OPERATOR)).await;
     assert_eq!(ids(&rest.body), made[2..]);
     assert!(rest.body["next_cursor"].is_null());
 }
 
 #[tokio::test]
 async fn only_administrators_and_operators_have_to_do_with_blocks() {
-    let world = World::furnished().await;
-    let member = world.member("anna@example.com").await;
-    let admin = world.admin("root@example.com").await;
-    let desks = world.desks().await;
-    let made = world
+    let app = Fixture::with_space().await;
+    let member = app.member("anna@example.com").await;
+    let admin = app.admin("root@example.com").await;
+    let desks = app.desks().await;
+    let made = app
         .send(create(&block(&[&desks[0]], "10:00", "11:00")))
         .await;
     let one = format!("{BLOCKS}/{}", made.body["id"].as_str().expect("an id"));
@@ -140,19 +140,19 @@ async fn only_administrators_and_operators_have_to_do_with_blocks() {
         (delete(&one), 204),
     ];
     for (call, good) in calls {
-        let stranger = world.send(call.clone()).await;
+        let stranger = app.send(call.clone()).await;
         stranger.is_problem(401, "unauthenticated");
-        let refused = world.send(call.clone().token(&member)).await;
+        let refused = app.send(call.clone().token(&member)).await;
         refused.is_problem(403, "forbidden");
-        let done = world.send(call.token(&admin)).await;
+        let done = app.send(call.token(&admin)).await;
         assert_eq!(done.status.as_u16(), good, "{done:?}");
     }
 }
 
 #[tokio::test]
 async fn a_bad_block_is_told_what_is_wrong_with_it() {
-    let world = World::furnished().await;
-    let desks = world.desks().await;
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
     let good = || block(&[&desks[0]], "10:00", "11:00");
     for (name, value, pointer, code) in [
         ("desks", json!([]), "/desks", "out_of_range"),
@@ -182,7 +182,7 @@ async fn a_bad_block_is_told_what_is_wrong_with_it() {
     ] {
         let mut body = good();
         body[name] = value;
-        let refused = world.send(create(&body)).await;
+        let refused = app.send(create(&body)).await;
         refused.is_problem(422, "invalid_fields");
         let error = &refused.body["errors"][0];
         assert_eq!(
@@ -194,17 +194,13 @@ async fn a_bad_block_is_told_what_is_wrong_with_it() {
     let mut past = good();
     (past["starts_at"], past["ends_at"]) =
         (json!("2026-03-01T10:00:00Z"), json!("2026-03-02T06:00:00Z"));
-    world
-        .send(create(&past))
-        .await
-        .is_problem(422, "in_the_past");
+    app.send(create(&past)).await.is_problem(422, "in_the_past");
     let mut stranger = good();
     stranger["desks"] = json!(["dsk_0000000000000"]);
-    world
-        .send(create(&stranger))
+    app.send(create(&stranger))
         .await
         .is_problem(404, "not_found");
     let elsewhere = post("/api/v1/admin/spaces/arbat/blocks").token(OPERATOR);
-    let elsewhere = world.send(elsewhere.json(&good())).await;
+    let elsewhere = app.send(elsewhere.json(&good())).await;
     elsewhere.is_problem(404, "not_found");
 }

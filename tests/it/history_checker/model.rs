@@ -1,4 +1,4 @@
-//! Bookings on one machine, one operation after another: what the checker's histories are generated from, and what brute
+//! A sequential model of bookings, one operation after another: what the checker's histories are generated from, and what brute
 //! force compares with. Written without a look at the checker's own objects: one map of bookings.
 
 use std::collections::BTreeMap;
@@ -17,11 +17,11 @@ pub(super) struct Booked {
 
 /// All bookings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct World {
+pub(super) struct Model {
     pub(super) bookings: BTreeMap<Id, Booked>,
 }
 
-impl World {
+impl Model {
     fn view(&self, booking: &Id) -> BookingView {
         let Booked {
             desk,
@@ -137,7 +137,7 @@ impl World {
     }
 
     /// Whether the answer is the one of a correct system, given what the checker takes refusals of several slots to say;
-    /// and the world after it.
+    /// and the model after it.
     pub(super) fn explains(&self, action: &Action, outcome: &Outcome) -> Option<Self> {
         let mut after = self.clone();
         let fresh = match (action, outcome) {
