@@ -18,7 +18,7 @@ use crate::{
         WaitId,
     },
     instant::{Instant, Interval},
-    mail::MessagesCommand,
+    mail::MailCommand,
     secret::{KeySecret, PasswordHash, Seed, TokenHash},
     spaces::{
         block::BlockDraft,
@@ -98,7 +98,7 @@ impl DedupKey {
     /// The key of an `Idempotency-Key` sent without signing in. `scope` is what the request is
     /// about (the email address of a registration), so that anonymous callers' keys stay apart.
     #[must_use]
-    pub fn for_stranger(scope: &str, client_key: &str) -> DedupKey {
+    pub fn for_anonymous(scope: &str, client_key: &str) -> DedupKey {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 idempotency key of a stranger");
         hasher.update(&(scope.len() as u64).to_be_bytes());
         hasher.update(scope.as_bytes());
@@ -387,7 +387,7 @@ pub enum Command {
     },
     /// Cancels bookings that haven't started, at most
     /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS). Operator and admins.
-    ClearBookings {
+    BulkCancel {
         space: SpaceId,
         bulk_cancel: BulkCancel,
     },
@@ -449,7 +449,7 @@ pub enum Command {
         from: Option<Instant>,
     },
     /// The mail outbox and notification preferences.
-    Messages(MessagesCommand),
+    Mail(MailCommand),
     /// Webhooks and their deliveries.
     Webhook(WebhookCommand),
 }

@@ -121,8 +121,8 @@ pub enum Subject {
 
 /// An email that an event calls for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Demand {
-    pub letter: EmailId,
+pub struct Notification {
+    pub email: EmailId,
     pub topic: Topic,
     pub user: UserId,
     pub subject: Subject,
@@ -144,7 +144,7 @@ pub struct MailOutbox {
 /// An email that could not be handed over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FailedEmail {
-    pub letter: EmailId,
+    pub email: EmailId,
     pub attempts: u16,
     pub tried_at: Instant,
     /// When it is tried again; `None` if it was given up.
@@ -179,8 +179,8 @@ impl Trouble {
 
 /// The result of an attempt to send an email.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Tried {
-    pub letter: EmailId,
+pub struct SendAttempt {
+    pub email: EmailId,
     /// `None` if the email was handed over, or is no longer needed.
     pub trouble: Option<Trouble>,
     /// After how long to try again, in milliseconds.
@@ -188,23 +188,23 @@ pub struct Tried {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum MessagesCommand {
+pub enum MailCommand {
     /// Advances the mail cursor. If it is not at `from`, nothing happens and the reply says where it is. System only.
     AdvanceMail {
         from: u64,
         to: u64,
         /// The emails between the two that could not be handed over, at most [`MAX_REPORTED`].
-        stuck: Vec<Tried>,
+        failed: Vec<SendAttempt>,
     },
     /// Says what became of failed emails that were tried again. System only.
     SettleEmails {
         /// At most [`MAX_REPORTED`]; emails that are no longer failed are passed over.
-        letters: Vec<Tried>,
+        emails: Vec<SendAttempt>,
     },
     /// Has a failed email tried at once, as if for the first time. Operator and admins.
-    RetryEmail { letter: EmailId },
+    RetryEmail { email: EmailId },
     /// Gives a failed email up for good. Operator and admins.
-    DropEmail { letter: EmailId },
+    DropEmail { email: EmailId },
     /// Sets a user's notification preferences. The user or an admin.
     SetPreferences {
         user: UserId,
@@ -212,24 +212,28 @@ pub enum MessagesCommand {
     },
 }
 
-impl From<MessagesCommand> for Command {
-    fn from(command: MessagesCommand) -> Command {
-        Command::Messages(command)
+impl From<MailCommand> for Command {
+    fn from(command: MailCommand) -> Command {
+        Command::Mail(command)
     }
 }
 
 /// The email that an event calls for, if any: its user is active and wants it, and the event is recent.
 #[must_use]
-pub fn demand(store: &dyn Store, event: &Event, now: Instant) -> Option<Demand> {
+pub fn notification(store: &dyn Store, event: &Event, now: Instant) -> Option<Notification> {
     if event.at.plus_ms(MAX_AGE_MS) < now {
         return None;
     }
-    demand_of_any_age(store, event, now)
+    notification_of_any_age(store, event, now)
 }
 
 /// As [`notification`], without the age limit, for an email that is retried.
 #[must_use]
-pub fn demand_of_any_age(store: &dyn Store, event: &Event, now: Instant) -> Option<Demand> {
+pub fn notification_of_any_age(
+    store: &dyn Store,
+    event: &Event,
+    now: Instant,
+) -> Option<Notification> {
     let (topic, subject) = subject(&event.kind)?;
     let (user, others) = match subject {
         Subject::Booking(booking) => of_booking(store, event, topic, booking, now)?,
@@ -242,8 +246,8 @@ pub fn demand_of_any_age(store: &dyn Store, event: &Event, now: Instant) -> Opti
         .filter(User::is_active)?
         .email?;
     let preferences = keys::preferences::get(store, user);
-    (!preferences.silent.contains(&topic)).then_some(Demand {
-        letter: EmailId::assigned(event.index, event.ordinal),
+    (!preferences.silent.contains(&topic)).then_some(Notification {
+        email: EmailId::assigned(event.index, event.ordinal),
         topic,
         user,
         subject,

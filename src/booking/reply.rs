@@ -383,7 +383,7 @@ pub enum Refusal {
 impl Refusal {
     /// Whether the command was not decided: its proposer sends it again, and the refusal is not stored.
     #[must_use]
-    pub fn is_passing(&self) -> bool {
+    pub fn is_transient(&self) -> bool {
         matches!(self, Refusal::StaleSchedule { .. } | Refusal::CatchingUp)
     }
 
@@ -479,7 +479,7 @@ pub enum Kind {
     SecondFactor,
     Group,
     Series,
-    Letter,
+    Email,
     Webhook,
     Message,
 }
@@ -501,7 +501,7 @@ impl std::fmt::Display for Kind {
             Kind::SecondFactor => "second factor",
             Kind::Group => "group",
             Kind::Series => "series",
-            Kind::Letter => "letter",
+            Kind::Email => "letter",
             Kind::Webhook => "webhook",
             Kind::Message => "message",
         })

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use anyhow::Context as _;
 use clap::Args;
-use mesto_booking::ledger::PairWalk;
+use mesto_booking::ledger::StateWalk;
 use mesto_storage::VerifyReport;
 
 use super::{backup, say};
@@ -35,7 +35,7 @@ pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
 /// Checks the stored data and, in the same pass, the ledger's hash chain. The chain reveals a ledger that was altered by somebody
 /// who could also write valid checksums.
 fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
-    let mut walk = PairWalk::default();
+    let mut walk = StateWalk::default();
     let report = mesto_storage::verify_with(directory, &mut |key, value| walk.pair(key, value));
     let mut report = report.with_context(|| format!("cannot check {}", directory.display()))?;
     match walk.finish() {

@@ -91,8 +91,8 @@ impl Write {
         match (&self.key, actor) {
             (None, _) => service.node_key(),
             (Some(key), Actor::Member(user)) => DedupKey::for_user(user, key.as_str()),
-            (Some(key), Actor::Operator) => DedupKey::for_stranger("operator", key.as_str()),
-            (Some(key), Actor::System) => DedupKey::for_stranger("system", key.as_str()),
+            (Some(key), Actor::Operator) => DedupKey::for_anonymous("operator", key.as_str()),
+            (Some(key), Actor::System) => DedupKey::for_anonymous("system", key.as_str()),
         }
     }
 }
@@ -161,7 +161,7 @@ impl Service {
             match reply.result {
                 // Each try has done a part of what is due, so there is no reason to wait before the next.
                 Err(Refusal::CatchingUp) if tries < CATCH_UP_TRIES && Instant::now() < end => {}
-                Err(refusal) if refusal.is_passing() => {
+                Err(refusal) if refusal.is_transient() => {
                     return Err(Failure::refused(refusal, decided.index));
                 }
                 _ => return Ok(reply),

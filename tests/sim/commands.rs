@@ -1,8 +1,7 @@
 //! The kinds of commands, each of which the workload must bring about. The simulator does not compile while one is not named here.
 
 use mesto_booking::{
-    accounts::access::AccessCommand, command::Command, mail::MessagesCommand,
-    webhooks::WebhookCommand,
+    accounts::access::AccessCommand, command::Command, mail::MailCommand, webhooks::WebhookCommand,
 };
 
 macro_rules! kinds {
@@ -32,7 +31,7 @@ kinds! {
         RegisterUser UpdateUser ChangePassword DeleteUser SetRole SetRoleOf ChangeUser
         OpenSession RotateRefreshToken CloseSession CloseAllSessions OpenFeed CloseFeed
         PutSpace PutHall PutDesks PutFloor SetDeskActive CreateBlock DeleteBlock
-        CreateBooking MoveBooking CancelBooking ImportBookings ClearBookings CheckIn CheckInAtDesk
+        CreateBooking MoveBooking CancelBooking ImportBookings BulkCancel CheckIn CheckInAtDesk
         JoinWaitlist LeaveWaitlist ConfirmHold ResolveWaitlist
         CreateGroup CancelGroup CreateSeries CancelSeries
     ]
@@ -41,6 +40,6 @@ kinds! {
         SetUpSecondFactor ConfirmSecondFactor RemoveSecondFactor
         RequestPasswordReset ResetPassword RequestEmailVerification VerifyEmail
     ]
-    Messages(MessagesCommand) [AdvanceMail SettleEmails RetryEmail DropEmail SetPreferences]
+    Mail(MailCommand) [AdvanceMail SettleEmails RetryEmail DropEmail SetPreferences]
     Webhook(WebhookCommand) [Create Change Delete RotateSecret Ping ReplayFrom ReplayOne Advance]
 }

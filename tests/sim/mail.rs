@@ -89,20 +89,25 @@ pub(crate) fn check(
     let cursor = query::mail_outbox(&store).cursor;
     let mut stuck = 0;
     for record in query::ledger(&store, (0, 0), usize::MAX) {
-        let Some(demand) = mail::demand(&store, &record.event, now) else {
+        let Some(notification) = mail::notification(&store, &record.event, now) else {
             continue;
         };
         let taken = emails
-            .get(&demand.letter.to_string())
+            .get(&notification.email.to_string())
             .is_some_and(|(_, taken)| *taken > 0);
-        let is_stuck = query::failed_email(&store, demand.letter).is_some();
+        let is_stuck = query::failed_email(&store, notification.email).is_some();
         stuck += usize::from(is_stuck);
-        if demand.letter.number() >= cursor {
-            return Err(Wrong::NotYet(format!("{demand:?} is ahead of the cursor")));
+        if notification.email.number() >= cursor {
+            return Err(Wrong::NotYet(format!(
+                "{notification:?} is ahead of the cursor"
+            )));
         }
-        let is_given_up = server.given_up.lock().contains(&demand.letter.to_string());
+        let is_given_up = server
+            .given_up
+            .lock()
+            .contains(&notification.email.to_string());
         if !taken && !is_stuck && !is_given_up {
-            let what = format!("{demand:?} was passed over by the cursor at {cursor}");
+            let what = format!("{notification:?} was passed over by the cursor at {cursor}");
             return Err(Wrong::Never(what));
         }
     }

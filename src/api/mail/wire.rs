@@ -180,7 +180,7 @@ impl FailedEmailBody {
             Trouble::Malformed => ("malformed", None),
         };
         Self {
-            id: failed.letter.to_string(),
+            id: failed.email.to_string(),
             topic: subject.map(|(topic, _)| topic.name()),
             booking: subject.and_then(|(_, about)| match about {
                 Subject::Booking(booking) => Some(booking.to_string()),

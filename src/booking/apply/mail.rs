@@ -6,30 +6,35 @@ use crate::{
     keys,
     mail::{
         FailedEmail, MAX_ATTEMPTS, MAX_DEAD_EMAILS, MAX_REPORTED, MAX_RETRY_MS,
-        MAX_RETRYING_EMAILS, MailOutbox, MessagesCommand, Preferences, Tried,
+        MAX_RETRYING_EMAILS, MailCommand, MailOutbox, Preferences, SendAttempt,
     },
     reply::{Invalid, Kind, Outcome, Refusal},
 };
 
 impl Entry<'_> {
-    pub(super) fn messages(&mut self, command: MessagesCommand) -> Result<Outcome, Refusal> {
+    pub(super) fn decide_mail(&mut self, command: MailCommand) -> Result<Outcome, Refusal> {
         match command {
-            MessagesCommand::AdvanceMail { from, to, stuck } => self.advance_mail(from, to, &stuck),
-            MessagesCommand::SettleEmails { letters } => self.settle_emails(&letters),
-            MessagesCommand::RetryEmail { letter } => self.retry_email(letter),
-            MessagesCommand::DropEmail { letter } => self.drop_email(letter),
-            MessagesCommand::SetPreferences { user, preferences } => {
+            MailCommand::AdvanceMail { from, to, failed } => self.advance_mail(from, to, &failed),
+            MailCommand::SettleEmails { emails } => self.settle_emails(&emails),
+            MailCommand::RetryEmail { email } => self.retry_email(email),
+            MailCommand::DropEmail { email } => self.drop_email(email),
+            MailCommand::SetPreferences { user, preferences } => {
                 self.set_preferences(user, &preferences)
             }
         }
     }
 
-    fn advance_mail(&mut self, from: u64, to: u64, stuck: &[Tried]) -> Result<Outcome, Refusal> {
+    fn advance_mail(
+        &mut self,
+        from: u64,
+        to: u64,
+        failed: &[SendAttempt],
+    ) -> Result<Outcome, Refusal> {
         self.require_system()?;
-        let within = |tried: &Tried| (from..to).contains(&tried.letter.number());
+        let within = |attempt: &SendAttempt| (from..to).contains(&attempt.email.number());
         // The cursor may not pass this entry, or later records would be skipped.
         let bound = EmailId::assigned(self.stamp.index, 0).number();
-        if to < from || to > bound || stuck.len() > MAX_REPORTED || !stuck.iter().all(within) {
+        if to < from || to > bound || failed.len() > MAX_REPORTED || !failed.iter().all(within) {
             return Err(Refusal::BadCommand);
         }
         let mut outbox = keys::mail_outbox::get(self.store);
@@ -37,9 +42,9 @@ impl Entry<'_> {
             return Ok(Outcome::Cursor(outbox.cursor));
         }
         outbox.cursor = to;
-        for tried in stuck {
-            if keys::failed_email::get(self.store, tried.letter).is_none() {
-                self.record_attempt(&mut outbox, tried, 0);
+        for attempt in failed {
+            if keys::failed_email::get(self.store, attempt.email).is_none() {
+                self.record_attempt(&mut outbox, attempt, 0);
             }
         }
         self.prune_dead_emails(&mut outbox);
@@ -47,16 +52,16 @@ impl Entry<'_> {
         Ok(Outcome::Cursor(to))
     }
 
-    fn settle_emails(&mut self, letters: &[Tried]) -> Result<Outcome, Refusal> {
+    fn settle_emails(&mut self, emails: &[SendAttempt]) -> Result<Outcome, Refusal> {
         self.require_system()?;
-        if letters.len() > MAX_REPORTED {
+        if emails.len() > MAX_REPORTED {
             return Err(Refusal::BadCommand);
         }
         let mut outbox = keys::mail_outbox::get(self.store);
-        for tried in letters {
-            if let Some(letter) = keys::failed_email::get(self.store, tried.letter) {
-                self.forget_failed(&mut outbox, &letter);
-                self.record_attempt(&mut outbox, tried, letter.attempts);
+        for attempt in emails {
+            if let Some(email) = keys::failed_email::get(self.store, attempt.email) {
+                self.forget_failed(&mut outbox, &email);
+                self.record_attempt(&mut outbox, attempt, email.attempts);
             }
         }
         self.prune_dead_emails(&mut outbox);
@@ -64,31 +69,31 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    fn retry_email(&mut self, letter: EmailId) -> Result<Outcome, Refusal> {
+    fn retry_email(&mut self, email: EmailId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let mut stuck = self.failed_email(letter)?;
+        let mut failed = self.failed_email(email)?;
         let mut outbox = keys::mail_outbox::get(self.store);
-        self.forget_failed(&mut outbox, &stuck);
-        stuck.attempts = 0;
-        stuck.retry_at = Some(self.now());
+        self.forget_failed(&mut outbox, &failed);
+        failed.attempts = 0;
+        failed.retry_at = Some(self.now());
         outbox.waiting += 1;
-        keys::failed_email::put(self.store, &stuck);
+        keys::failed_email::put(self.store, &failed);
         keys::mail_outbox::put(self.store, &outbox);
         Ok(Outcome::Done)
     }
 
-    fn drop_email(&mut self, letter: EmailId) -> Result<Outcome, Refusal> {
+    fn drop_email(&mut self, email: EmailId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let stuck = self.failed_email(letter)?;
+        let failed = self.failed_email(email)?;
         let mut outbox = keys::mail_outbox::get(self.store);
-        self.forget_failed(&mut outbox, &stuck);
+        self.forget_failed(&mut outbox, &failed);
         keys::mail_outbox::put(self.store, &outbox);
         Ok(Outcome::Done)
     }
 
-    fn failed_email(&self, letter: EmailId) -> Result<FailedEmail, Refusal> {
-        let stuck = keys::failed_email::get(self.store, letter);
-        stuck.ok_or(Refusal::NotFound(Kind::Letter))
+    fn failed_email(&self, email: EmailId) -> Result<FailedEmail, Refusal> {
+        let failed = keys::failed_email::get(self.store, email);
+        failed.ok_or(Refusal::NotFound(Kind::Email))
     }
 
     fn set_preferences(
@@ -107,28 +112,28 @@ impl Entry<'_> {
     }
 
     /// Records a failed attempt that follows `before` earlier ones.
-    fn record_attempt(&mut self, outbox: &mut MailOutbox, tried: &Tried, before: u16) {
-        let Some(trouble) = tried.trouble else {
+    fn record_attempt(&mut self, outbox: &mut MailOutbox, attempt: &SendAttempt, before: u16) {
+        let Some(trouble) = attempt.trouble else {
             return;
         };
         let attempts = before.saturating_add(1);
         let again =
             !trouble.is_final() && attempts < MAX_ATTEMPTS && outbox.waiting < MAX_RETRYING_EMAILS;
-        let retry_in_ms = tried.retry_in_ms.min(MAX_RETRY_MS);
-        let letter = FailedEmail {
-            letter: tried.letter,
+        let retry_in_ms = attempt.retry_in_ms.min(MAX_RETRY_MS);
+        let email = FailedEmail {
+            email: attempt.email,
             attempts,
             tried_at: self.now(),
             retry_at: again.then(|| self.now().plus_ms(retry_in_ms)),
             trouble,
         };
-        keys::failed_email::put(self.store, &letter);
-        *count(outbox, &letter) += 1;
+        keys::failed_email::put(self.store, &email);
+        *count(outbox, &email) += 1;
     }
 
-    fn forget_failed(&mut self, outbox: &mut MailOutbox, letter: &FailedEmail) {
-        keys::failed_email::delete(self.store, letter.letter);
-        *count(outbox, letter) -= 1;
+    fn forget_failed(&mut self, outbox: &mut MailOutbox, email: &FailedEmail) {
+        keys::failed_email::delete(self.store, email.email);
+        *count(outbox, email) -= 1;
     }
 
     /// Removes the oldest dead emails beyond the limit.
@@ -137,16 +142,16 @@ impl Entry<'_> {
             return;
         }
         let all = keys::failed_email::list(self.store, None, usize::MAX);
-        let dead = all.iter().filter(|letter| letter.retry_at.is_none());
+        let dead = all.iter().filter(|email| email.retry_at.is_none());
         let too_many = usize::from(outbox.dead - MAX_DEAD_EMAILS);
-        for letter in dead.take(too_many) {
-            self.forget_failed(outbox, letter);
+        for email in dead.take(too_many) {
+            self.forget_failed(outbox, email);
         }
     }
 }
 
-fn count<'a>(outbox: &'a mut MailOutbox, letter: &FailedEmail) -> &'a mut u16 {
-    match letter.retry_at {
+fn count<'a>(outbox: &'a mut MailOutbox, email: &FailedEmail) -> &'a mut u16 {
+    match email.retry_at {
         Some(_) => &mut outbox.waiting,
         None => &mut outbox.dead,
     }

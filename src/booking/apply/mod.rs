@@ -137,8 +137,8 @@ impl Entry<'_> {
         self.promote_waitlist();
         // A refusal carries no secrets.
         let draw = draw.filter(|_| result.is_ok());
-        let is_passing = result.as_ref().is_err_and(Refusal::is_passing);
-        if !is_empty && !is_passing {
+        let is_transient = result.as_ref().is_err_and(Refusal::is_transient);
+        if !is_empty && !is_transient {
             let answer = Answer {
                 fingerprint,
                 index,
@@ -283,7 +283,7 @@ impl Entry<'_> {
                 floor,
                 expected_version,
             } => self.put_floor(space, hall, floor, expected_version),
-            Command::ClearBookings { space, bulk_cancel } => self.bulk_cancel(space, &bulk_cancel),
+            Command::BulkCancel { space, bulk_cancel } => self.bulk_cancel(space, &bulk_cancel),
             Command::OpenFeed { token_hash } => self.open_feed(token_hash),
             Command::CloseFeed { user } => self.close_feed(user),
             Command::Access(command) => self.decide_access(command),
@@ -307,7 +307,7 @@ impl Entry<'_> {
                 occurrences,
             } => self.create_series(for_user, desk, rule, &occurrences),
             Command::CancelSeries { series, from } => self.cancel_series(series, from),
-            Command::Messages(command) => self.messages(command),
+            Command::Mail(command) => self.decide_mail(command),
             Command::Webhook(command) => self.webhook(command),
         }
     }

@@ -88,7 +88,7 @@ impl Occupant {
 }
 
 /// Tells for many desks whether they could be booked. The data that they share is read once.
-pub struct Sieve<'a> {
+pub struct DeskFilter<'a> {
     store: &'a dyn Store,
     now: Instant,
     occupant: Occupant,
@@ -97,11 +97,11 @@ pub struct Sieve<'a> {
     contexts: BTreeMap<(SpaceId, Option<ZoneId>), ZoneContext>,
 }
 
-impl<'a> Sieve<'a> {
+impl<'a> DeskFilter<'a> {
     /// For a user without other bookings: skips the rules about the person.
     #[must_use]
     pub fn for_anybody(store: &'a dyn Store, now: Instant) -> Self {
-        Sieve {
+        DeskFilter {
             store,
             now,
             occupant: Occupant::NOBODY,
@@ -120,10 +120,10 @@ impl<'a> Sieve<'a> {
         question: &Question,
         interval: Interval,
     ) -> Result<Self, Refusal> {
-        Ok(Sieve {
+        Ok(DeskFilter {
             occupant: Occupant::of(store, question, interval)?,
             waived: &[],
-            ..Sieve::for_anybody(store, now)
+            ..DeskFilter::for_anybody(store, now)
         })
     }
 

@@ -10,20 +10,20 @@ use crate::{
 
 pub(crate) const KIND: u8 = 0x64;
 
-fn key(letter: EmailId) -> Vec<u8> {
-    super::key(KIND, &[&letter.number().to_be_bytes()])
+fn key(email: EmailId) -> Vec<u8> {
+    super::key(KIND, &[&email.number().to_be_bytes()])
 }
 
-pub(crate) fn put(store: &mut dyn StoreMut, letter: &FailedEmail) {
-    super::put(store, &key(letter.letter), letter);
+pub(crate) fn put(store: &mut dyn StoreMut, email: &FailedEmail) {
+    super::put(store, &key(email.email), email);
 }
 
-pub(crate) fn delete(store: &mut dyn StoreMut, letter: EmailId) {
-    store.delete(&key(letter));
+pub(crate) fn delete(store: &mut dyn StoreMut, email: EmailId) {
+    store.delete(&key(email));
 }
 
-pub(crate) fn get(store: &dyn Store, letter: EmailId) -> Option<FailedEmail> {
-    super::get(store, &key(letter))
+pub(crate) fn get(store: &dyn Store, email: EmailId) -> Option<FailedEmail> {
+    super::get(store, &key(email))
 }
 
 /// At most `limit` emails, oldest first, those after `after`.

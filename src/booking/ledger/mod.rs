@@ -1,4 +1,4 @@
-//! The ledger: the hash-chained audit log, which is also the event stream and the outbox.
+//! Audit log: the hash-chained ledger, which is also the event stream and the outbox.
 //!
 //! It lists every change in log order, for three readers. Clients follow the events of a space; admins read who did what when;
 //! emails and webhooks are sent from it by a cursor, so that none is lost and none made up. Nothing is ever removed, and records
@@ -22,7 +22,7 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-pub use walk::{Break, PairWalk, Walked};
+pub use walk::{Break, StateWalk, Walked};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {

@@ -103,13 +103,13 @@ impl Walked {
 
 /// A walk over the stored pairs of a whole state, in order of key.
 #[derive(Debug, Default)]
-pub struct PairWalk {
+pub struct StateWalk {
     walked: Walked,
     head: Head,
     broken: Option<Break>,
 }
 
-impl PairWalk {
+impl StateWalk {
     /// Takes the next pair; those that have nothing to do with the ledger are passed over.
     pub fn pair(&mut self, key: &[u8], value: &[u8]) {
         let kind = key.first().copied();

@@ -75,8 +75,8 @@ const MAX_BESIDE_JOINING: usize = 2_048;
 
 /// The event that caused an email.
 #[must_use]
-pub fn event_of_email(store: &dyn Store, letter: EmailId) -> Option<Event> {
-    event_at(store, letter.origin())
+pub fn event_of_email(store: &dyn Store, email: EmailId) -> Option<Event> {
+    event_at(store, email.origin())
 }
 
 /// The event that a message tells of.

@@ -28,11 +28,11 @@ pub fn failed_emails(
     page(
         limit,
         |limit| keys::failed_email::list(store, after, limit),
-        |letter| letter.letter,
+        |email| email.email,
     )
 }
 
 #[must_use]
-pub fn failed_email(store: &dyn Store, letter: EmailId) -> Option<FailedEmail> {
-    keys::failed_email::get(store, letter)
+pub fn failed_email(store: &dyn Store, email: EmailId) -> Option<FailedEmail> {
+    keys::failed_email::get(store, email)
 }

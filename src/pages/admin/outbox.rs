@@ -68,7 +68,7 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let about = shown.event.as_ref().and_then(|event| subject(&event.kind));
     let topic = about.map_or_else(
-        || stuck.letter.to_string(),
+        || stuck.email.to_string(),
         |(topic, _)| locale.t(&word(topic)),
     );
     let reason = match stuck.trouble {
@@ -83,7 +83,7 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     let button = |action: &str| {
         let word = locale.t(&format!("outbox-{action}"));
         html! {
-            form method="post" action={ "/admin/letters/" (stuck.letter) "/" (action) } data-send {
+            form method="post" action={ "/admin/letters/" (stuck.email) "/" (action) } data-send {
                 (ctx.hidden_fields())
                 button.small.danger[action == "drop"] aria-label={ (word) ": " (topic) } { (word) }
             }

@@ -88,7 +88,7 @@ impl Service {
         let made = self.make_account(context, key, account).await;
         // Who makes an account is not counted: a whole office may do so at once.
         if let Err(Failure::Refused(refused)) = &made
-            && !refused.refusal.is_passing()
+            && !refused.refusal.is_transient()
         {
             self.failures_by_address.failed(&address, self.now_ms());
         }
@@ -115,7 +115,7 @@ impl Service {
         });
         let dedup = key.map_or_else(
             || self.node_key(),
-            |key| DedupKey::for_stranger(email.as_str(), key.as_str()),
+            |key| DedupKey::for_anonymous(email.as_str(), key.as_str()),
         );
         self.check_registration(dedup, &email, invite).await?;
         let hash = self

@@ -42,7 +42,7 @@ impl Service {
         self.count_email(&format!("account {email}"), Some(address))?;
         let dedup = key.map_or_else(
             || self.node_key(),
-            |key| DedupKey::for_stranger(email.as_str(), key.as_str()),
+            |key| DedupKey::for_anonymous(email.as_str(), key.as_str()),
         );
         let request = SecretRequest {
             context,
@@ -87,7 +87,7 @@ impl Service {
         ]);
         let dedup = key.map_or_else(
             || self.node_key(),
-            |key| DedupKey::for_stranger(&scope, key.as_str()),
+            |key| DedupKey::for_anonymous(&scope, key.as_str()),
         );
         let command = AccessCommand::ResetPassword {
             token,
@@ -140,7 +140,7 @@ impl Service {
         let token = parsed(token);
         let dedup = write.key.as_ref().map_or_else(
             || self.node_key(),
-            |key| DedupKey::for_stranger(&format!("verify {}", hex(&token)), key.as_str()),
+            |key| DedupKey::for_anonymous(&format!("verify {}", hex(&token)), key.as_str()),
         );
         let command = AccessCommand::VerifyEmail { token };
         let proposed = self

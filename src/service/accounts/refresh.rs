@@ -42,7 +42,7 @@ impl Service {
             });
         let dedup = key.map_or_else(
             || self.node_key(),
-            |key| DedupKey::for_stranger(&scope, key.as_str()),
+            |key| DedupKey::for_anonymous(&scope, key.as_str()),
         );
         let ttl_ms = self.limits.refresh_token_s.saturating_mul(1_000);
         let command = Command::RotateRefreshToken {

@@ -66,7 +66,7 @@ impl SignInRequest {
         let email = &self.email;
         let dedup = key.map_or_else(
             || service.node_key(),
-            |key| DedupKey::for_stranger(&format!("sign-in {email}"), key.as_str()),
+            |key| DedupKey::for_anonymous(&format!("sign-in {email}"), key.as_str()),
         );
         let parts: [&[u8]; 3] = [
             b"POST /sessions",

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Interval,
-    bookings::dry_run::{Question, Sieve},
+    bookings::dry_run::{DeskFilter, Question},
     ids::DeskId,
     query::{self, Surroundings},
     spaces::layout::Desk,
@@ -39,16 +39,16 @@ impl Service {
             zone_rules: &whole.zone_rules,
             desks,
         };
-        let mut sieve = match question {
-            Some(question) => Sieve::for_question(store, now, &question, interval).ok()?,
-            None => Sieve::for_anybody(store, now),
+        let mut desk_filter = match question {
+            Some(question) => DeskFilter::for_question(store, now, &question, interval).ok()?,
+            None => DeskFilter::for_anybody(store, now),
         };
         let mut placements = BTreeMap::new();
         let could_be_had = |other: &&Desk| {
             let span = |_: &Schedule<'_>| (interval.starts(), interval.ends());
             let placed = placements.entry(other.zone);
             let placed = placed.or_insert_with(|| place_on(view, other.id, span).ok());
-            placed.is_some_and(|placement| sieve.passes(other, &placement))
+            placed.is_some_and(|placement| desk_filter.passes(other, &placement))
         };
         let found = query::alternatives(store, &desk, surroundings, interval)
             .filter(|other| !but.contains(&other.id))

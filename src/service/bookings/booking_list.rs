@@ -125,7 +125,7 @@ impl Service {
     ) -> Result<Indexed<BulkCancelled>, Failure> {
         let (proposed, time_zone) = match self.space_of(staff, &wanted.space).await {
             Ok(space) => {
-                let command = Command::ClearBookings {
+                let command = Command::BulkCancel {
                     space: space.id,
                     bulk_cancel: BulkCancel {
                         interval: wanted.interval,

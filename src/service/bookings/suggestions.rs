@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant, Interval, Placement,
-    bookings::{dry_run::Sieve, nearby::clusters},
+    bookings::{dry_run::DeskFilter, nearby::clusters},
     ids::ZoneId,
     query,
     spaces::layout::{Desk, Hall, Space},
@@ -121,10 +121,10 @@ fn free(view: &ReadView<'_>, wanted: &SuggestionQuery) -> Result<Free, Failure> 
         ..AvailabilityQuery::day(as_space.local.date)
     };
     desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));
-    let mut sieve = Sieve::for_anybody(view.store, view.now);
+    let mut desk_filter = DeskFilter::for_anybody(view.store, view.now);
     desks.retain(|desk| {
         let in_zone = desk.zone.and_then(|zone| in_zones.get(&zone));
-        sieve.passes(desk, in_zone.unwrap_or(&as_space))
+        desk_filter.passes(desk, in_zone.unwrap_or(&as_space))
     });
     Ok(Free {
         space,

@@ -17,7 +17,7 @@ use std::{sync::Arc, time::Duration};
 
 use mesto_booking::{
     ids::index_of,
-    mail::{Tried, Trouble},
+    mail::{SendAttempt, Trouble},
 };
 use tokio::{sync::watch, time::Instant};
 
@@ -228,10 +228,10 @@ impl Mailer {
         email: mesto_booking::ids::EmailId,
         trouble: Option<Trouble>,
         attempts: u16,
-    ) -> Tried {
+    ) -> SendAttempt {
         let [chance] = random::<1>(self.service.entropy());
-        Tried {
-            letter: email,
+        SendAttempt {
+            email,
             trouble,
             retry_in_ms: retry_in_ms(attempts, chance),
         }

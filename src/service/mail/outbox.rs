@@ -7,8 +7,8 @@ use mesto_booking::{
     ids::{BookingId, EmailId, SpaceId, UserId, WaitId},
     ledger::{EndOfWait, Event, EventKind},
     mail::{
-        Demand, FailedEmail, MailOutbox, MessagesCommand, Preferences, Subject, Topic, Tried,
-        demand, demand_of_any_age,
+        FailedEmail, MailCommand, MailOutbox, Notification, Preferences, SendAttempt, Subject,
+        Topic, notification, notification_of_any_age,
     },
     query::{self, Page},
     webhooks::Webhook,
@@ -88,12 +88,12 @@ impl Service {
             let mut more = found.len() == records;
             for record in found {
                 let event = record.event;
-                if let Some(demand) = demand(view.store, &event, view.now) {
+                if let Some(notification) = notification(view.store, &event, view.now) {
                     if new.len() == emails {
                         more = true;
                         break;
                     }
-                    new.extend(due_email(view, &event, demand, sender, &cluster));
+                    new.extend(due_email(view, &event, notification, sender, &cluster));
                 }
                 to = EmailId::assigned(event.index, event.ordinal).number() + 1;
             }
@@ -126,13 +126,9 @@ impl Service {
         context: &Context,
         from: u64,
         to: u64,
-        failed: Vec<Tried>,
+        failed: Vec<SendAttempt>,
     ) -> Result<Indexed<u64>, Failure> {
-        let command = MessagesCommand::AdvanceMail {
-            from,
-            to,
-            stuck: failed,
-        };
+        let command = MailCommand::AdvanceMail { from, to, failed };
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
             .await?;
@@ -147,9 +143,9 @@ impl Service {
     pub(crate) async fn settle_emails(
         &self,
         context: &Context,
-        emails: Vec<Tried>,
+        emails: Vec<SendAttempt>,
     ) -> Result<u64, Failure> {
-        let command = MessagesCommand::SettleEmails { letters: emails };
+        let command = MailCommand::SettleEmails { emails };
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
             .await?;
@@ -167,7 +163,7 @@ impl Service {
         self.read_as_admin_at(admin, consistency, |view| {
             let page = query::failed_emails(view.store, after, limit);
             let show = |failed: FailedEmail| ShownEmail {
-                event: query::event_of_email(view.store, failed.letter),
+                event: query::event_of_email(view.store, failed.email),
                 failed,
             };
             MailState {
@@ -197,9 +193,9 @@ impl Service {
         retry: bool,
     ) -> Result<u64, Failure> {
         let command = if retry {
-            MessagesCommand::RetryEmail { letter: email }
+            MailCommand::RetryEmail { email }
         } else {
-            MessagesCommand::DropEmail { letter: email }
+            MailCommand::DropEmail { email }
         };
         let command: Command = command.into();
         let proposed = self.propose(admin.actor(), write, command).await?;
@@ -226,7 +222,7 @@ impl Service {
         preferences: Preferences,
     ) -> Result<u64, Failure> {
         let user = caller.user;
-        let command = MessagesCommand::SetPreferences { user, preferences };
+        let command = MailCommand::SetPreferences { user, preferences };
         let proposed = self
             .propose(Actor::Member(user), write, command.into())
             .await?;
@@ -245,13 +241,13 @@ fn due(view: &ReadView<'_>, limit: usize, sender: &str, cluster: &str) -> Vec<Re
             if found.len() == limit {
                 return found;
             }
-            let event = query::event_of_email(view.store, failed.letter);
+            let event = query::event_of_email(view.store, failed.email);
             let demanded = event.and_then(|event| {
-                let demand = demand_of_any_age(view.store, &event, view.now)?;
-                due_email(view, &event, demand, sender, cluster)
+                let notification = notification_of_any_age(view.store, &event, view.now)?;
+                due_email(view, &event, notification, sender, cluster)
             });
             found.push(Retry {
-                id: failed.letter,
+                id: failed.email,
                 attempts: failed.attempts,
                 email: demanded,
             });
@@ -267,24 +263,27 @@ fn due(view: &ReadView<'_>, limit: usize, sender: &str, cluster: &str) -> Vec<Re
 fn due_email(
     view: &ReadView<'_>,
     event: &Event,
-    demand: Demand,
+    notification: Notification,
     sender: &str,
     cluster: &str,
 ) -> Option<DueEmail> {
-    let user = query::user(view.store, demand.user)?;
-    let about = match demand.subject {
-        Subject::Booking(booking) => about_booking(view, event, booking, demand.topic)?,
+    let user = query::user(view.store, notification.user)?;
+    let about = match notification.subject {
+        Subject::Booking(booking) => about_booking(view, event, booking, notification.topic)?,
         Subject::Wait(wait) => about_wait(view, wait)?,
     };
     let space = query::space(view.store, about.space)?;
-    let preferences = query::preferences(view.store, demand.user);
+    let preferences = query::preferences(view.store, notification.user);
     let is_verified = user.email_verified_at.is_some();
     Some(DueEmail {
-        id: demand.letter,
-        user: demand.user,
+        id: notification.email,
+        user: notification.user,
         is_verified,
         content: BookingEmail {
-            id: format!("{}.{}@{cluster}.mesto", demand.letter, demand.user),
+            id: format!(
+                "{}.{}@{cluster}.mesto",
+                notification.email, notification.user
+            ),
             to: user.email?.to_string(),
             // Whoever registers somebody else's address does not get to write to them.
             name: user
@@ -294,8 +293,8 @@ fn due_email(
             language: preferences
                 .language
                 .unwrap_or_else(|| query::settings(view.store).language),
-            topic: demand.topic,
-            by_another: event.actor != Actor::Member(demand.user),
+            topic: notification.topic,
+            by_another: event.actor != Actor::Member(notification.user),
             at: event.at,
             desk: about.place,
             space: space.details.name.to_string(),
@@ -313,7 +312,7 @@ fn due_email(
                 }
             ),
             notice: about.notice,
-            others: demand.others,
+            others: notification.others,
             event: about.event,
             from: sender.to_owned(),
         },

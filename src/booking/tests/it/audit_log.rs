@@ -5,7 +5,7 @@ use mesto_booking::{
     bookings::waitlist::{HOLD_MS, Wanted, ZonePlacements},
     codec,
     command::Command,
-    ledger::{Break, ChainHash, PairWalk, Record, Walked},
+    ledger::{Break, ChainHash, Record, StateWalk, Walked},
     query::{self, AuditFilter, MAX_WALKED},
 };
 
@@ -51,7 +51,7 @@ fn verdict(store: &MemoryStore) -> Result<Walked, Break> {
         assert!(complete);
         walked
     });
-    let mut pairs = PairWalk::default();
+    let mut pairs = StateWalk::default();
     for (key, value) in store.iter() {
         pairs.pair(key, value);
     }

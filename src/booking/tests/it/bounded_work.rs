@@ -15,7 +15,7 @@ use mesto_booking::{
     ids::{DeskId, EmailId, HallId, SpaceId, UserId},
     instant::DAY_MS,
     mail::{
-        MAX_ATTEMPTS, MAX_DEAD_EMAILS, MAX_REPORTED, MAX_RETRYING_EMAILS, MessagesCommand, Tried,
+        MAX_ATTEMPTS, MAX_DEAD_EMAILS, MAX_REPORTED, MAX_RETRYING_EMAILS, MailCommand, SendAttempt,
         Trouble,
     },
     query::{self, AuditFilter, BookingFilter, UserFilter},
@@ -91,10 +91,7 @@ fn bulk_cancel_empty_hall(world: &mut World, space: SpaceId, hall: HallId, sheet
         desks: BTreeSet::new(),
         notice: None,
     };
-    let cleared = world.must(
-        Actor::Operator,
-        Command::ClearBookings { space, bulk_cancel },
-    );
+    let cleared = world.must(Actor::Operator, Command::BulkCancel { space, bulk_cancel });
     let days = MAX_SHEETS_READ.div_ceil(sheets_a_day) as u64;
     let expected = Outcome::BulkCancelled {
         cancelled: 0,
@@ -138,15 +135,15 @@ fn of_emails_that_were_given_up_the_newest_are_kept() {
     let mut report = |number: usize| {
         // The cursor is where the report before has put it; the emails are those of the entry before.
         let (from, index) = (query::mail_outbox(&world.store).cursor, world.index);
-        let letters = (0..number).map(|n| EmailId::assigned(index, u16::try_from(n).unwrap()));
-        let stuck = letters.map(|letter| Tried {
-            letter,
+        let emails = (0..number).map(|n| EmailId::assigned(index, u16::try_from(n).unwrap()));
+        let failed = emails.map(|email| SendAttempt {
+            email,
             trouble: Some(Trouble::Malformed),
             retry_in_ms: 0,
         });
         let to = EmailId::assigned(index + 1, 0).number();
-        let stuck = stuck.collect();
-        let advance = MessagesCommand::AdvanceMail { from, to, stuck };
+        let failed = failed.collect();
+        let advance = MailCommand::AdvanceMail { from, to, failed };
         world.submit(Actor::System, advance.into()).result
     };
     assert_eq!(report(MAX_REPORTED + 1), Err(Refusal::BadCommand));
@@ -155,10 +152,10 @@ fn of_emails_that_were_given_up_the_newest_are_kept() {
         assert!(matches!(report(MAX_REPORTED), Ok(Outcome::Cursor(_))));
     }
     assert_eq!(query::mail_outbox(&world.store).dead, MAX_DEAD_EMAILS);
-    let oldest = query::failed_emails(&world.store, None, 1).items[0].letter;
+    let oldest = query::failed_emails(&world.store, None, 1).items[0].email;
     assert_eq!(oldest, EmailId::assigned(2, 0));
     let found = query::failed_email(&world.store, oldest);
-    assert_eq!(found.map(|it| it.letter), Some(oldest));
+    assert_eq!(found.map(|it| it.email), Some(oldest));
     let gone = query::failed_email(&world.store, EmailId::assigned(1, 0));
     assert_eq!(gone, None);
 }
@@ -166,8 +163,8 @@ fn of_emails_that_were_given_up_the_newest_are_kept() {
 #[test]
 fn an_email_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
     let mut world = World::new();
-    let tried = |index, n: usize| Tried {
-        letter: EmailId::assigned(index, u16::try_from(n).unwrap()),
+    let attempt = |index, n: usize| SendAttempt {
+        email: EmailId::assigned(index, u16::try_from(n).unwrap()),
         trouble: Some(Trouble::Postponed { code: 451 }),
         retry_in_ms: 0,
     };
@@ -179,18 +176,18 @@ fn an_email_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
         let (from, index) = (query::mail_outbox(&world.store).cursor, world.index);
         let one_more = round * MAX_REPORTED == usize::from(MAX_RETRYING_EMAILS);
         let number = if one_more { 1 } else { MAX_REPORTED };
-        let advance = MessagesCommand::AdvanceMail {
+        let advance = MailCommand::AdvanceMail {
             from,
             to: EmailId::assigned(index + 1, 0).number(),
-            stuck: (0..number).map(|n| tried(index, n)).collect(),
+            failed: (0..number).map(|n| attempt(index, n)).collect(),
         };
         world.must(Actor::System, advance.into());
     }
     assert_eq!(numbers(&world), (MAX_RETRYING_EMAILS, 1));
 
     let mut settle = |number| {
-        let letters = (0..number).map(|n| tried(0, n)).collect();
-        let settle = MessagesCommand::SettleEmails { letters };
+        let emails = (0..number).map(|n| attempt(0, n)).collect();
+        let settle = MailCommand::SettleEmails { emails };
         world.submit(Actor::System, settle.into()).result
     };
     assert_eq!(settle(MAX_REPORTED + 1), Err(Refusal::BadCommand));
@@ -199,8 +196,8 @@ fn an_email_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
         assert_eq!(settle(MAX_REPORTED), Ok(Outcome::Done));
     }
     assert_eq!(numbers(&world), (MAX_RETRYING_EMAILS, 1));
-    let settle = MessagesCommand::SettleEmails {
-        letters: vec![tried(0, 0)],
+    let settle = MailCommand::SettleEmails {
+        emails: vec![attempt(0, 0)],
     };
     world.must(Actor::System, settle.into());
     assert_eq!(numbers(&world), (MAX_RETRYING_EMAILS - 1, 2));

@@ -58,7 +58,7 @@ fn a_large_bulk_cancel_goes_on_where_it_stopped() {
             desks: BTreeSet::new(),
             notice: None,
         };
-        let clear = Command::ClearBookings { space, bulk_cancel };
+        let clear = Command::BulkCancel { space, bulk_cancel };
         let Outcome::BulkCancelled {
             cancelled,
             resume_at,

@@ -12,7 +12,7 @@ use mesto_booking::{
     command::Command,
     ids::UserId,
     instant::{DAY_MS, HOUR_MS, MINUTE_MS},
-    mail::{MessagesCommand, Preferences},
+    mail::{MailCommand, Preferences},
     query,
     secret::{KeySecret, TokenHash, TotpSecret},
     spaces::rules::CheckIn,
@@ -39,7 +39,7 @@ fn records_with(world: &World, needle: &[u8]) -> usize {
 fn hold_all_of_identity(world: &mut World, user: UserId, hashes: [TokenHash; 3]) {
     let member = Actor::Member(user);
     let email: Email = "anna@example.com".parse().unwrap();
-    let [token, recovery, letter] = hashes;
+    let [token, recovery, emailed_token] = hashes;
     let create_token = AccessCommand::CreateApiToken {
         user,
         name: "nightly build".parse().unwrap(),
@@ -65,7 +65,7 @@ fn hold_all_of_identity(world: &mut World, user: UserId, hashes: [TokenHash; 3])
     world.must(member, confirm.into());
     let forgot = AccessCommand::RequestPasswordReset {
         email: email.clone(),
-        hash: letter,
+        hash: emailed_token,
     };
     world.must(Actor::System, forgot.into());
     let invite = AccessCommand::CreateInvite {
@@ -170,7 +170,7 @@ fn nothing_is_to_happen_any_more_to_an_erased_user() {
         reminder_minutes: Some(60),
         ..Preferences::default()
     };
-    let wants = MessagesCommand::SetPreferences { user, preferences };
+    let wants = MailCommand::SetPreferences { user, preferences };
     world.must(Actor::Member(user), wants.into());
     // More than one entry cancels.
     let hour = |number: u64| {

@@ -7,7 +7,7 @@ use mesto_booking::{
     ids::SpaceId,
     instant::{DAY_MS, HOUR_MS, MINUTE_MS},
     ledger::{ChainHash, Head},
-    mail::{MessagesCommand, Preferences},
+    mail::{MailCommand, Preferences},
     query::{self, MAX_PAGE_ITEMS},
     secret::{KeySecret, PasswordHash, TokenHash},
     spaces::layout::Point,
@@ -306,7 +306,7 @@ fn who_follows_a_space_is_not_told_of_what_is_one_person_s_business() {
         reminder_minutes: Some(60),
         ..Preferences::default()
     };
-    let wants = MessagesCommand::SetPreferences { user, preferences };
+    let wants = MailCommand::SetPreferences { user, preferences };
     world.must(Actor::Member(user), wants.into());
     let interval = Interval::new(moment(1, 600), moment(1, 660)).unwrap();
     let placement = world.place(desk, interval);

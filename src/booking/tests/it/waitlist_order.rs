@@ -125,7 +125,7 @@ fn who_came_first_is_served_first_though_it_takes_several_entries() {
         desks: BTreeSet::new(),
         notice: None,
     };
-    let clear = Command::ClearBookings {
+    let clear = Command::BulkCancel {
         space: all.space,
         bulk_cancel,
     };

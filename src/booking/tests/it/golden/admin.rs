@@ -67,7 +67,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
         (
             "clear_bookings",
             Actor::Operator,
-            Command::ClearBookings {
+            Command::BulkCancel {
                 space,
                 bulk_cancel: BulkCancel {
                     interval,

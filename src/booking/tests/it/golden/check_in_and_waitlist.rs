@@ -65,7 +65,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     .collect()
 }
 
-/// Somebody waits and is served, somebody goes on waiting, and somebody leaves.
+/// Somebody waits and is promoted, somebody goes on waiting, and somebody leaves.
 fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
     let space = SpaceId::from_number(0x3_0000);

@@ -24,7 +24,7 @@ use mesto_booking::{
         BlockId, BookingId, DeskId, EmailId, GroupId, HallId, KeyId, SeriesId, SessionId, SpaceId,
         UserId, WaitId, ZoneId,
     },
-    mail::{MessagesCommand, Preferences, Topic, Tried, Trouble},
+    mail::{MailCommand, Preferences, SendAttempt, Topic, Trouble},
     query,
     reply::{Invalid, Kind, Quota},
     secret::{KeySecret, PasswordHash, Seed, TokenHash},
@@ -296,7 +296,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
         (
             "set_preferences",
             member,
-            MessagesCommand::SetPreferences {
+            MailCommand::SetPreferences {
                 user,
                 preferences: Preferences {
                     language: Some(mesto_booking::settings::Language::Russian),
@@ -369,15 +369,15 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
 }
 
 fn advance_mail() -> Command {
-    let letter = EmailId::from_number(0x6_0000);
+    let email = EmailId::from_number(0x6_0000);
     let (trouble, retry_in_ms) = (Some(Trouble::Postponed { code: 451 }), 60_000);
-    let stuck = vec![Tried {
-        letter,
+    let failed = vec![SendAttempt {
+        email,
         trouble,
         retry_in_ms,
     }];
     let (from, to) = (0, 0x7_0000);
-    MessagesCommand::AdvanceMail { from, to, stuck }.into()
+    MailCommand::AdvanceMail { from, to, failed }.into()
 }
 
 fn account_commands(user: UserId) -> Vec<(&'static str, Actor, Command)> {

@@ -18,7 +18,7 @@ use mesto_booking::{
     apply,
     bookings::{
         booking::{Booking, BookingStatus},
-        dry_run::{Finding, Question, Sieve, check},
+        dry_run::{DeskFilter, Finding, Question, check},
         judge::{Rule, Verdict},
     },
     command::{Command, Grid},
@@ -245,7 +245,7 @@ impl Pair {
             .filter(|it| it.verdict != Verdict::Satisfied)
             .collect();
         let desk = query::desk(store, desk).unwrap();
-        let offered = Sieve::for_anybody(store, now).passes(&desk, placement);
+        let offered = DeskFilter::for_anybody(store, now).passes(&desk, placement);
         assert!(broken.is_empty() || !offered, "{broken:?}");
         // One's own bookings may be nearer than a buffer.
         let space = query::space(store, desk.space).unwrap();
@@ -257,10 +257,10 @@ impl Pair {
     /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.
     fn compare_with_filter(&self, question: &Question, placement: &Placement, is_had: bool) {
         let (store, now) = (&self.world.store, self.world.now);
-        let sieve = Sieve::for_question(store, now, question, placement.interval);
-        let passes = sieve.is_ok_and(|mut sieve| {
+        let desk_filter = DeskFilter::for_question(store, now, question, placement.interval);
+        let passes = desk_filter.is_ok_and(|mut desk_filter| {
             let desks = self.halls.keys().filter_map(|id| query::desk(store, *id));
-            let mut passed = desks.filter(|desk| sieve.passes(desk, placement));
+            let mut passed = desks.filter(|desk| desk_filter.passes(desk, placement));
             passed.any(|desk| desk.id == question.desk)
         });
         assert_eq!(passes, is_had, "{question:?} {placement:?}");

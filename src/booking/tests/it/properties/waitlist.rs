@@ -89,7 +89,7 @@ struct Model {
     desks: Vec<DeskId>,
     bookings: Vec<Sits>,
     waits: Vec<Waits>,
-    /// How many were served.
+    /// How many were promoted.
     promoted: usize,
 }
 
@@ -208,7 +208,7 @@ impl Model {
         true
     }
 
-    /// What is due happens in order of when it was due; then those who wait are served, all at once.
+    /// What is due happens in order of when it was due; then those who wait are promoted, all at once.
     fn pass(&mut self, minutes: u64) {
         self.now = self.now.plus_ms(minutes * MINUTE_MS);
         let expiry = |wait: &Waits| wait.held.map(|until| (until, 0, wait.id));

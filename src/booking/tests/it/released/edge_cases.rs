@@ -135,7 +135,7 @@ fn texts() -> World {
         },
         cancel_bookings: false,
     });
-    try_texts(&mut world, Notice::MAX_CHARS, |n| Command::ClearBookings {
+    try_texts(&mut world, Notice::MAX_CHARS, |n| Command::BulkCancel {
         space,
         bulk_cancel: BulkCancel {
             interval: hour(n.into()),

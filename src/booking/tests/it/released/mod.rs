@@ -57,7 +57,7 @@ fn the_trace_of_format_6_was_not_recorded_again() {
 #[test]
 fn the_trace_of_format_6_has_every_command_and_every_refusal() {
     const ACCESS: u8 = 28;
-    const MESSAGES: u8 = 39;
+    const MAIL: u8 = 39;
     const WEBHOOK: u8 = 40;
     let (mut accepted, mut refusals) = (BTreeSet::new(), BTreeSet::new());
     for entry in trace::read(FORMAT_6).iter().flat_map(|it| &it.entries) {
@@ -65,7 +65,7 @@ fn the_trace_of_format_6_has_every_command_and_every_refusal() {
             Ok(_) => {
                 // Variant tags, unlike names, survive a renaming. They follow the codec's version byte.
                 let bytes = codec::encode(&Envelope::decode(&entry.command).unwrap().command);
-                let is_nested = [ACCESS, MESSAGES, WEBHOOK].contains(&bytes[1]);
+                let is_nested = [ACCESS, MAIL, WEBHOOK].contains(&bytes[1]);
                 accepted.insert((bytes[1], if is_nested { bytes[2] } else { 0 }));
             }
             Err(refusal) => {
@@ -78,7 +78,7 @@ fn the_trace_of_format_6_has_every_command_and_every_refusal() {
     }
     let variants = |tag| match tag {
         ACCESS => 12,
-        MESSAGES => 5,
+        MAIL => 5,
         WEBHOOK => 8,
         _ => 1,
     };

@@ -48,7 +48,7 @@ impl Story {
             ),
             [who, "clears", space, interval, ref notice @ ..] => (
                 self.actor(who),
-                Command::ClearBookings {
+                Command::BulkCancel {
                     space: self.space(space),
                     bulk_cancel: BulkCancel {
                         interval: self.interval(interval),

@@ -4,7 +4,9 @@ use mesto_booking::{
     Actor, Command,
     ids::EmailId,
     ledger::EventKind,
-    mail::{Demand, MessagesCommand, Preferences, Subject, Topic, Tried, Trouble, demand},
+    mail::{
+        MailCommand, Notification, Preferences, SendAttempt, Subject, Topic, Trouble, notification,
+    },
     query,
 };
 
@@ -22,32 +24,34 @@ impl Story {
             ["work", "off"] => {
                 let from = line.number("from").unwrap_or_else(|| self.cursor());
                 let trouble = trouble(line);
-                let tried = self
-                    .demanded()
+                let attempt = self
+                    .pending_emails()
                     .into_iter()
-                    .map(|demand| self::tried(demand.letter, trouble));
-                let stuck = tried.filter(|tried| tried.trouble.is_some()).collect();
+                    .map(|notification| self::attempt(notification.email, trouble));
+                let failed = attempt
+                    .filter(|attempt| attempt.trouble.is_some())
+                    .collect();
                 let ahead = line.number("ahead").unwrap_or(0);
                 let to = EmailId::assigned(self.world.index + 1 + ahead, 0).number();
-                (system, MessagesCommand::AdvanceMail { from, to, stuck })
+                (system, MailCommand::AdvanceMail { from, to, failed })
             }
             ["try", "again"] => {
                 let due = self
-                    .stuck()
+                    .failed()
                     .into_iter()
-                    .filter(|letter| letter.retry_at.is_some_and(|at| at <= self.world.now));
-                let letters = due
-                    .map(|letter| self::tried(letter.letter, trouble(line)))
+                    .filter(|email| email.retry_at.is_some_and(|at| at <= self.world.now));
+                let emails = due
+                    .map(|email| self::attempt(email.email, trouble(line)))
                     .collect();
-                (system, MessagesCommand::SettleEmails { letters })
+                (system, MailCommand::SettleEmails { emails })
             }
             [who, "retries", number] => {
-                let letter = self.nth(number);
-                (self.actor(who), MessagesCommand::RetryEmail { letter })
+                let email = self.nth(number);
+                (self.actor(who), MailCommand::RetryEmail { email })
             }
             [who, "drops", number] => {
-                let letter = self.nth(number);
-                (self.actor(who), MessagesCommand::DropEmail { letter })
+                let email = self.nth(number);
+                (self.actor(who), MailCommand::DropEmail { email })
             }
             [who, "silences", topics, "of", user] => {
                 let wanted = |topic: &Topic| topics.split(',').any(|name| name == topic.name());
@@ -57,7 +61,7 @@ impl Story {
                     reminder_minutes: line.small("reminder"),
                 };
                 let user = self.user(user);
-                let command = MessagesCommand::SetPreferences { user, preferences };
+                let command = MailCommand::SetPreferences { user, preferences };
                 (self.actor(who), command)
             }
             _ => return None,
@@ -69,54 +73,54 @@ impl Story {
         query::mail_outbox(&self.world.store).cursor
     }
 
-    fn demanded(&self) -> Vec<Demand> {
+    fn pending_emails(&self) -> Vec<Notification> {
         let from = EmailId::from_number(self.cursor()).origin();
         let records = query::ledger(&self.world.store, from, 1_000).into_iter();
         records
-            .filter_map(|record| demand(&self.world.store, &record.event, self.world.now))
+            .filter_map(|record| notification(&self.world.store, &record.event, self.world.now))
             .collect()
     }
 
-    fn stuck(&self) -> Vec<mesto_booking::mail::FailedEmail> {
+    fn failed(&self) -> Vec<mesto_booking::mail::FailedEmail> {
         query::failed_emails(&self.world.store, None, 100).items
     }
 
     fn nth(&self, number: &str) -> EmailId {
         let number: usize = number.parse().unwrap();
-        let letter = self.stuck().get(number - 1).copied();
-        letter.map_or(EmailId::from_number(0), |letter| letter.letter)
+        let email = self.failed().get(number - 1).copied();
+        email.map_or(EmailId::from_number(0), |email| email.email)
     }
 
     /// The pending and the failed emails, as text.
-    pub(crate) fn letters(&self) -> String {
+    pub(crate) fn emails(&self) -> String {
         let mut text = String::new();
-        for demand in self.demanded() {
-            let others = match demand.others {
+        for notification in self.pending_emails() {
+            let others = match notification.others {
                 0 => String::new(),
                 others => format!(" and {others} more"),
             };
-            writeln!(text, "{}{others}", self.about(demand.letter)).unwrap();
+            writeln!(text, "{}{others}", self.about(notification.email)).unwrap();
         }
-        for stuck in self.stuck() {
-            let (about, tries) = (self.about(stuck.letter), stuck.attempts);
-            let next = stuck.retry_at.map_or("given up".to_owned(), |at| {
+        for failed in self.failed() {
+            let (about, tries) = (self.about(failed.email), failed.attempts);
+            let next = failed.retry_at.map_or("given up".to_owned(), |at| {
                 format!("next at {}", show_time(at))
             });
             writeln!(text, "failed: {about}, {tries} tries, {next}").unwrap();
         }
         let outbox = query::mail_outbox(&self.world.store);
         let waiting = self
-            .stuck()
+            .failed()
             .iter()
             .filter(|it| it.retry_at.is_some())
             .count();
         let counted = (usize::from(outbox.waiting), usize::from(outbox.dead));
-        assert_eq!(counted, (waiting, self.stuck().len() - waiting));
+        assert_eq!(counted, (waiting, self.failed().len() - waiting));
         text
     }
 
-    fn about(&self, letter: EmailId) -> String {
-        let event = query::event_of_email(&self.world.store, letter).unwrap();
+    fn about(&self, email: EmailId) -> String {
+        let event = query::event_of_email(&self.world.store, email).unwrap();
         let (topic, subject) = mesto_booking::mail::subject(&event.kind).unwrap();
         let (user, about) = match subject {
             Subject::Booking(booking) => {
@@ -144,9 +148,9 @@ fn trouble(line: &Line<'_>) -> Option<Trouble> {
     })
 }
 
-fn tried(letter: EmailId, trouble: Option<Trouble>) -> Tried {
-    Tried {
-        letter,
+fn attempt(email: EmailId, trouble: Option<Trouble>) -> SendAttempt {
+    SendAttempt {
+        email,
         trouble,
         retry_in_ms: 60_000,
     }

@@ -131,7 +131,7 @@ impl Story {
             ["invites"] => self.list_invites(),
             ["noted"] => self.noted(line.number("after").unwrap_or(0)),
             ["codes", user] => self.second_factor(user),
-            ["emails"] => self.letters(),
+            ["emails"] => self.emails(),
             ["hooks"] => self.hooks(),
             ["secrets", hook] => self.secrets(hook),
             ["totals"] => self.totals(),
@@ -159,7 +159,7 @@ impl Story {
                 let body = line.options.get("body").unwrap_or(&"");
                 self.world.submit_as(
                     actor,
-                    DedupKey::for_stranger("", key),
+                    DedupKey::for_anonymous("", key),
                     body.as_bytes(),
                     command,
                 )
