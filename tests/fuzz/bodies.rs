@@ -1,4 +1,4 @@
-//! The bodies of requests: each that has checks beyond those of its JSON, with an example that it takes.
+//! The fuzz target for request bodies: every body with checks beyond its JSON shape, and a valid example of each.
 
 use mesto_api::{
     accounts::wire::{account, admin as user_admin, credentials, settings},

@@ -1,4 +1,4 @@
-//! Every decoder, and examples of what it decodes. Those of the two packages below stand in their own `fuzzing.rs`.
+//! The fuzz targets and their example inputs. Those of storage and raft are in each package's `fuzzing.rs`.
 
 use std::path::Path;
 use std::sync::OnceLock;
@@ -29,7 +29,10 @@ use mesto_service::{
     network::Network,
 };
 
-use crate::{Target, bodies};
+use crate::bodies;
+
+/// `Err` says which property the input broke.
+pub(crate) type Target = fn(&[u8]) -> Result<(), String>;
 
 const GOLDEN: &str = include_str!("../../src/booking/tests/golden/booking.txt");
 const CONFIGURATION: &str = include_str!("../../cluster.toml");
@@ -58,14 +61,13 @@ const OWN: [(&str, Target); 8] = [
     ("configuration", configuration),
 ];
 
-/// Every target, by name.
 pub(crate) fn all() -> Vec<(&'static str, Target)> {
     let storage = mesto_storage::fuzzing::TARGETS;
     let raft = mesto_raft::fuzzing::TARGETS;
     storage.into_iter().chain(raft).chain(OWN).collect()
 }
 
-/// What a target is begun with.
+/// Valid inputs, from which the fuzzer starts.
 pub(crate) fn examples(name: &str) -> anyhow::Result<Vec<Vec<u8>>> {
     let texts = |texts: &[&str]| texts.iter().map(|text| text.as_bytes().to_vec()).collect();
     Ok(match name {
