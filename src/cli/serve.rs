@@ -169,8 +169,25 @@ fn ids(config: &Config) -> String {
     ids.join(", ")
 }
 
+/// The log targets of release 0.1, and the modules that have their lines now. `log.level` may name either.
+const RELEASED_LOG_TARGETS: &[(&str, &str)] = &[
+    ("mesto::http", "mesto_api"),
+    ("mesto::pages", "mesto_pages"),
+    ("mesto::service", "mesto_service"),
+    ("mesto::mail", "mesto_service::mail"),
+    ("mesto::webhooks", "mesto_service::webhooks"),
+];
+
 fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
-    let mut directives = format!("{level},{RELOAD_LOG_TARGET}=info");
+    let mut directives = String::new();
+    for directive in level.split(',') {
+        let (target, wanted) = directive.split_once('=').unwrap_or((directive, "trace"));
+        let renamed = RELEASED_LOG_TARGETS.iter().find(|(old, _)| *old == target);
+        if let Some((_, new)) = renamed {
+            directives += &format!("{new}={wanted},");
+        }
+    }
+    directives += &format!("{level},{RELOAD_LOG_TARGET}=info");
     // Consensus reports each failed heartbeat to a dead peer; the node itself says once that the peer is down.
     if !level.contains("openraft") {
         directives += ",openraft=error";
@@ -198,6 +215,18 @@ fn start_log(settings: &LogSettings) -> anyhow::Result<SetLogLevel> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_released_log_target_still_selects_its_lines() {
+        let enabled = |level| {
+            let filter = log_filter(level).expect("directives");
+            tracing::subscriber::with_default(tracing_subscriber::registry().with(filter), || {
+                tracing::enabled!(target: "mesto_api::server", tracing::Level::DEBUG)
+            })
+        };
+        assert!(enabled("info,mesto::http=debug"));
+        assert!(!enabled("info,mesto::pages=debug"));
+    }
 
     #[test]
     fn clients_leave_a_node_its_files() {
