@@ -1,166 +1,81 @@
-//! What must not be there: the shape of the house, read off its sources.
+//! Architecture rules that can be read off the sources and manifests: which way packages and modules depend, which
+//! file may use what, and how large a folder may be.
 //!
-//! Comments and documentation may name anything; only code counts. Each rule is checked against a planted line too, so
-//! that a rule which no longer looks at anything is noticed.
+//! Comments may name anything; only code counts. Each kind of rule is also checked against a planted violation.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A word that may stand nowhere in a folder but in some files.
-struct Rule {
-    folders: &'static [&'static str],
-    word: &'static str,
-    except: &'static [&'static str],
-}
-
-const RULES: &[Rule] = &[
-    // Root → raft → storage, never back; and neither knows the domain.
-    Rule {
-        folders: &["storage/src"],
-        word: "openraft",
-        except: &[],
-    },
-    Rule {
-        folders: &["storage/src"],
-        word: "mesto_raft",
-        except: &[],
-    },
-    Rule {
-        folders: &["storage/src", "raft/src"],
-        word: "mesto::",
-        except: &[],
-    },
-    Rule {
-        folders: &["storage/src", "raft/src"],
-        word: "booking::",
-        except: &[],
-    },
-    Rule {
-        folders: &["storage/src", "raft/src"],
-        word: "mesto_booking",
-        except: &[],
-    },
-    Rule {
-        folders: &["storage/src"],
-        word: "axum",
-        except: &[],
-    },
-    Rule {
-        folders: &["storage/src"],
-        word: "reqwest",
-        except: &[],
-    },
-    // Each library behind one door.
-    Rule {
-        folders: &["src", "raft/src", "storage/src"],
-        word: "sled::",
-        except: &["storage/src/sled_engine.rs"],
-    },
-    Rule {
-        folders: &["src", "storage/src"],
-        word: "openraft",
-        except: &["src/cli/serve.rs"],
-    },
-    Rule {
-        folders: &["src", "raft/src", "storage/src"],
-        word: "lettre::",
-        except: &[
-            "src/service/mail/mod.rs",
-            "src/service/mail/mime.rs",
-            "src/service/mail/smtp.rs",
-        ],
-    },
-    Rule {
-        folders: &["src", "raft/src", "storage/src"],
-        word: "SystemTime::now",
-        except: &["src/service/clock.rs"],
-    },
-    Rule {
-        folders: &["src", "raft/src", "storage/src"],
-        word: "unsafe {",
-        except: &["storage/src/sync_repair.rs"],
-    },
-    Rule {
-        folders: &["src", "raft/src", "storage/src"],
-        word: "unsafe(",
-        except: &["storage/src/sync_repair.rs"],
-    },
-    Rule {
-        folders: &["src", "raft/src", "storage/src"],
-        word: "unsafe impl",
-        except: &[],
-    },
-    Rule {
-        folders: &["src", "raft/src", "storage/src"],
-        word: "unsafe fn",
-        except: &[],
-    },
-    // The domain is pure: what its package may not depend on it cannot name, and of the standard library it leaves this.
-    Rule {
-        folders: &["src/booking"],
-        word: "std::time",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking"],
-        word: "std::env",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking"],
-        word: "std::fs",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking"],
-        word: "std::thread",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking"],
-        word: "std::process",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking"],
-        word: "std::net",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking", "raft/src"],
-        word: "HashMap",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking", "raft/src"],
-        word: "HashSet",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking"],
-        word: "f64",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/booking"],
-        word: "f32",
-        except: &[],
-    },
-    // HTTP decides nothing about bookings, and consensus is not its business.
-    Rule {
-        folders: &["src/http", "src/service"],
-        word: "booking::apply",
-        except: &[],
-    },
-    Rule {
-        folders: &["src/http", "src/service"],
-        word: "mesto_raft",
-        except: &[],
-    },
+/// Each package's folder, and the packages of ours that it depends on. The binary may use all of them.
+const PACKAGES: &[(&str, &[&str])] = &[
+    ("storage", &[]),
+    ("raft", &["mesto-storage"]),
+    ("src/booking", &[]),
+    ("src/service", &["mesto-booking"]),
+    ("src/api", &["mesto-booking", "mesto-service"]),
+    (
+        "src/pages",
+        &["mesto-api", "mesto-booking", "mesto-service"],
+    ),
 ];
 
-/// All that deciding can reach, beside the standard library: neither a clock nor random numbers, threads, files or network.
+/// All that `apply` can reach beside the standard library: no clock, randomness, threads, files or network.
 const DOMAIN_DEPENDENCIES: &[&str] = &["bincode", "blake3", "serde", "thiserror"];
+
+/// Source folders whose top-level modules import each other in one direction only.
+const LAYERED: &[&str] = &["src", "raft/src", "storage/src"];
+
+const FILES_PER_FOLDER_MAX: usize = 25;
+/// One file for each kind of stored key, in one alphabetical list.
+const FLAT_FOLDER: &str = "src/booking/keys";
+
+const EVERYWHERE: &[&str] = &["src", "raft/src", "storage/src"];
+
+/// In these folders, these words may appear only below these paths.
+type Rule = (Names, Names, Names);
+type Names = &'static [&'static str];
+
+const RULES: &[Rule] = &[
+    // Each library is used in one place.
+    (EVERYWHERE, &["sled::"], &["storage/src/sled_engine.rs"]),
+    (
+        &["src", "storage/src"],
+        &["openraft"],
+        &["src/cli/serve.rs"],
+    ),
+    (EVERYWHERE, &["lettre::"], &["src/service/mail"]),
+    (EVERYWHERE, &["SystemTime::now"], &["src/service/clock.rs"]),
+    (
+        EVERYWHERE,
+        &["unsafe {", "unsafe("],
+        &["storage/src/sync_repair.rs"],
+    ),
+    (EVERYWHERE, &["unsafe impl", "unsafe fn"], &[]),
+    (&["storage/src"], &["axum", "reqwest"], &[]),
+    // The domain is deterministic.
+    (
+        &["src/booking"],
+        &[
+            "std::time",
+            "std::env",
+            "std::fs",
+            "std::thread",
+            "std::process",
+            "std::net",
+            "f64",
+            "f32",
+        ],
+        &[],
+    ),
+    (&["src/booking", "raft/src"], &["HashMap", "HashSet"], &[]),
+    // Only a replica applies commands.
+    (
+        &["src/service", "src/api", "src/pages"],
+        &["mesto_booking::apply"],
+        &["src/service/replica/local.rs"],
+    ),
+];
 
 /// The code of a line: what stands before a comment. A string with slashes only makes the check stricter or blind for
 /// that line's rest, which no rule's word needs.
@@ -178,95 +93,193 @@ fn names(line: &str, word: &str) -> bool {
     })
 }
 
-fn sources(folder: &Path) -> Vec<PathBuf> {
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+fn read(path: impl AsRef<Path>) -> String {
+    fs::read_to_string(root().join(path)).expect("a file of the project")
+}
+
+/// The Rust files below a folder, relative to the root. `enter` decides about each subfolder.
+fn files(folder: &Path, enter: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
     let mut found = Vec::new();
-    for entry in fs::read_dir(folder).expect("a folder of the project") {
-        let path = entry.expect("it can be read").path();
-        if path.is_dir() {
-            // The tests of a package that lies inside another may do what it may not.
-            if path.ends_with("tests") && folder.join("Cargo.toml").exists() {
-                continue;
+    for entry in fs::read_dir(root().join(folder)).expect("a folder of the project") {
+        let path = folder.join(entry.expect("it can be read").file_name());
+        if root().join(&path).is_dir() {
+            if !path.ends_with("target") && !path.ends_with("node_modules") && enter(&path) {
+                found.extend(files(&path, enter));
             }
-            found.extend(sources(&path));
         } else if path.extension().is_some_and(|ending| ending == "rs") {
             found.push(path);
         }
     }
-    found.sort();
     found
 }
 
-fn breaches(rule: &Rule) -> Vec<String> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut found = Vec::new();
-    for path in rule
-        .folders
-        .iter()
-        .flat_map(|folder| sources(&root.join(folder)))
-    {
-        let name = path
-            .strip_prefix(root)
-            .expect("it is below the root")
-            .display()
-            .to_string();
-        if rule.except.contains(&name.as_str()) {
-            continue;
-        }
-        let text = fs::read_to_string(&path).expect("a source file");
-        for (number, line) in text.lines().enumerate() {
-            if names(line, rule.word) {
-                found.push(format!("{name}:{}: {}", number + 1, line.trim()));
+fn is_package(folder: &Path) -> bool {
+    root().join(folder).join("Cargo.toml").exists()
+}
+
+fn manifest(package: &str) -> toml::Table {
+    let text = read(Path::new(package).join("Cargo.toml"));
+    text.parse().expect("a manifest is TOML")
+}
+
+fn dependencies(manifest: &toml::Table) -> Vec<&str> {
+    let table = manifest["dependencies"].as_table().expect("a table");
+    table.keys().map(String::as_str).collect()
+}
+
+/// The first segment of every path that begins with `prefix`, also inside `prefix{a::b, c}`.
+fn imported(source: &str, prefix: &str) -> BTreeSet<String> {
+    let source = source.lines().map(code).collect::<Vec<_>>().join(" ");
+    let first_name = |path: &str| -> String {
+        let letters = path.trim_start().chars();
+        letters
+            .take_while(|c| c.is_alphanumeric() || *c == '_')
+            .collect()
+    };
+    let mut found = BTreeSet::new();
+    for path in source.split(prefix).skip(1) {
+        found.insert(first_name(path));
+        let mut depth = 0;
+        for (at, c) in path.char_indices() {
+            depth += i32::from(c == '{') - i32::from(c == '}');
+            if depth == 0 {
+                break;
+            }
+            if depth == 1 && matches!(c, '{' | ',') {
+                found.insert(first_name(&path[at + 1..]));
             }
         }
     }
     found
 }
 
-#[test]
-fn the_house_keeps_its_shape() {
-    for rule in RULES {
-        let found = breaches(rule);
-        assert!(
-            found.is_empty(),
-            "`{}` must not stand here:\n{}",
-            rule.word,
-            found.join("\n")
-        );
+type Imports = BTreeMap<String, BTreeSet<String>>;
+
+/// The modules that are part of an import cycle or lead to one.
+fn in_cycles(mut imports: Imports) -> Imports {
+    loop {
+        let left: BTreeSet<String> = imports.keys().cloned().collect();
+        imports.retain(|module, used| {
+            used.retain(|other| other != module && left.contains(other));
+            !used.is_empty()
+        });
+        if imports.len() == left.len() {
+            return imports;
+        }
     }
 }
 
 #[test]
+fn packages_depend_one_way() {
+    for (package, allowed) in PACKAGES {
+        let manifest = manifest(package);
+        let mut ours = dependencies(&manifest);
+        ours.retain(|name| name.starts_with("mesto"));
+        assert_eq!(&ours, allowed, "{package}");
+    }
+    assert!(!dependencies(&manifest("src/service")).contains(&"axum"));
+}
+
+#[test]
 fn the_domain_depends_on_nothing_that_is_not_pure() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/booking/Cargo.toml");
-    let text = fs::read_to_string(path).expect("the domain's manifest");
-    let manifest: toml::Table = text.parse().expect("a manifest is TOML");
-    let dependencies = manifest["dependencies"].as_table().expect("a table");
-    assert!(
-        dependencies.keys().eq(DOMAIN_DEPENDENCIES),
-        "{dependencies:?}"
-    );
+    let manifest = manifest("src/booking");
+    assert_eq!(dependencies(&manifest), DOMAIN_DEPENDENCIES);
     for key in ["build-dependencies", "target", "features"] {
         assert!(!manifest.contains_key(key), "the domain has {key}");
     }
 }
 
 #[test]
-fn the_exceptions_are_needed() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    for rule in RULES {
-        for except in rule.except {
-            let text = fs::read_to_string(root.join(except)).expect("an excepted file exists");
-            assert!(
-                text.lines().any(|line| names(line, rule.word)),
-                "{except} needs no exception for {}",
-                rule.word
-            );
+fn top_level_modules_have_no_import_cycle() {
+    for folder in LAYERED {
+        let mut imports = Imports::new();
+        for path in files(Path::new(folder), &|inner| !is_package(inner)) {
+            let inner = path
+                .strip_prefix(folder)
+                .expect("it is inside")
+                .with_extension("");
+            if inner.iter().any(|part| part == "tests") {
+                continue;
+            }
+            let module = inner.iter().next().expect("a name").to_string_lossy();
+            let source = read(&path);
+            let source = source
+                .split("#[cfg(test)]\nmod tests {")
+                .next()
+                .unwrap_or_default();
+            let used = imports.entry(module.into_owned()).or_default();
+            used.extend(imported(source, "crate::"));
+        }
+        assert_eq!(in_cycles(imports), Imports::new(), "in {folder}");
+    }
+}
+
+#[test]
+fn no_folder_has_too_many_files() {
+    let mut counts = BTreeMap::<PathBuf, usize>::new();
+    for folder in ["src", "raft", "storage", "tests", "benches"] {
+        for mut path in files(Path::new(folder), &|inner| inner != Path::new(FLAT_FOLDER)) {
+            path.pop();
+            *counts.entry(path).or_default() += 1;
+        }
+    }
+    assert!(counts.contains_key(Path::new("src/booking/apply")));
+    counts.retain(|_, count| *count > FILES_PER_FOLDER_MAX);
+    assert!(counts.is_empty(), "group these by feature: {counts:?}");
+}
+
+#[test]
+fn restricted_words_appear_exactly_where_they_are_allowed() {
+    // The integration tests of a package may do what the package may not.
+    let is_product =
+        |inner: &Path| !(inner.ends_with("tests") && inner.parent().is_some_and(is_package));
+    for (folders, words, allowed) in RULES {
+        let paths = folders
+            .iter()
+            .flat_map(|folder| files(Path::new(folder), &is_product));
+        let sources: Vec<(String, PathBuf)> = paths.map(|path| (read(&path), path)).collect();
+        for word in *words {
+            let mut users = Vec::new();
+            for (source, path) in &sources {
+                if source.lines().any(|line| names(line, word)) {
+                    let is_allowed = allowed.iter().any(|place| path.starts_with(place));
+                    assert!(is_allowed, "`{word}` must not appear in {}", path.display());
+                    users.push(path);
+                }
+            }
+            for place in *allowed {
+                let is_needed = users.iter().any(|path| path.starts_with(place));
+                assert!(is_needed, "{place} needs no exception for `{word}`");
+            }
         }
     }
 }
 
 #[test]
-fn a_planted_breach_is_seen() {
+fn a_planted_cycle_is_found() {
+    let imports = |back: &str| {
+        let modules = [
+            ("cli", "use crate::{config::{node, Config}, node::serve};"),
+            ("node", "let a = crate::config::load(); // crate::cli"),
+            ("config", back),
+        ];
+        modules
+            .map(|(name, source)| (name.to_owned(), imported(source, "crate::")))
+            .into()
+    };
+    assert!(in_cycles(imports("use crate::{other::{cli, node}};")).is_empty());
+    assert_eq!(
+        in_cycles(imports("use crate::{\n    a::b,\n    cli::say,\n};")).len(),
+        3
+    );
+}
+
+#[test]
+fn a_planted_word_is_found() {
     assert!(names("use tokio::time;", "tokio"));
     assert!(names(
         "    let now = std::time::Instant::now();",
