@@ -220,9 +220,10 @@ mod tests {
     fn a_released_log_target_still_selects_its_lines() {
         let enabled = |level| {
             let filter = log_filter(level).expect("directives");
-            tracing::subscriber::with_default(tracing_subscriber::registry().with(filter), || {
-                tracing::enabled!(target: "mesto_api::server", tracing::Level::DEBUG)
-            })
+            tracing::subscriber::with_default(
+                tracing_subscriber::registry().with(filter),
+                || tracing::enabled!(target: "mesto_api::server", tracing::Level::DEBUG),
+            )
         };
         assert!(enabled("info,mesto::http=debug"));
         assert!(!enabled("info,mesto::pages=debug"));

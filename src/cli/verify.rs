@@ -151,12 +151,12 @@ mod tests {
     }
 
     fn records(transaction: &Transaction) -> Vec<(Vec<u8>, Record)> {
-        let pairs = transaction.scan(&[LEDGER], &[LEDGER + 1], Order::Ascending, 100);
+        let entries = transaction.scan(&[LEDGER], &[LEDGER + 1], Order::Ascending, 100);
         let read = |(key, value): (Vec<u8>, Vec<u8>)| {
             let record = codec::decode(&value).expect("a record");
             (key, record)
         };
-        pairs.into_iter().map(read).collect()
+        entries.into_iter().map(read).collect()
     }
 
     #[test]

@@ -77,13 +77,13 @@ fn answer(questions: Vec<Question>, processes: &BTreeMap<u64, u32>) {
     let sockets = sockets();
     for question in questions {
         let socket = sockets.get(&question.ends);
-        let asker = match socket.map(|socket| owners.get(socket)) {
+        let caller = match socket.map(|socket| owners.get(socket)) {
             None => Origin::Gone,
             Some(Some(node)) => Origin::Node(*node),
             Some(None) => Origin::Stranger,
         };
         // Whoever asked may be gone as well.
-        let _ = question.answer.send(asker);
+        let _ = question.answer.send(caller);
     }
 }
 

@@ -179,15 +179,15 @@ impl Net {
         let Ok(proxy) = stream.local_addr() else {
             return;
         };
-        let asker = match self.inner.origins.asks(from, proxy).await {
-            Origin::Node(asker) => asker,
+        let caller = match self.inner.origins.asks(from, proxy).await {
+            Origin::Node(caller) => caller,
             Origin::Gone => return,
             Origin::Stranger => {
                 self.inner.strangers.fetch_add(1, Ordering::Relaxed);
                 return;
             }
         };
-        let link = self.link((asker, to));
+        let link = self.link((caller, to));
         let mut rule = link.subscribe();
         let connect_ms = rule.borrow().connect_ms;
         if connect_ms > 0 {

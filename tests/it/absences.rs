@@ -52,6 +52,16 @@ const RULES: &[Rule] = &[
         &["storage/src/sync_repair.rs"],
     ),
     (EVERYWHERE, &["unsafe impl", "unsafe fn"], &[]),
+    // See `http_client_builder`: a client with reqwest's defaults panics.
+    (
+        EVERYWHERE,
+        &["Client::builder"],
+        &[
+            "raft/src/peer/transport.rs",
+            "src/service/webhooks/client.rs",
+        ],
+    ),
+    (EVERYWHERE, &["Client::new()"], &[]),
     (&["storage/src"], &["axum", "reqwest"], &[]),
     // The domain is deterministic.
     (
@@ -135,8 +145,8 @@ fn dependencies(manifest: &toml::Table) -> Vec<&str> {
 fn imported(source: &str, prefix: &str) -> BTreeSet<String> {
     let source = source.lines().map(code).collect::<Vec<_>>().join(" ");
     let first_name = |path: &str| -> String {
-        let letters = path.trim_start().chars();
-        letters
+        let chars = path.trim_start().chars();
+        chars
             .take_while(|c| c.is_alphanumeric() || *c == '_')
             .collect()
     };

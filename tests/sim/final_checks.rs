@@ -342,7 +342,7 @@ impl World {
                     for _ in 0..counts.doubled {
                         self.shared.count(Event::EmailTwice);
                     }
-                    for _ in 0..counts.stuck {
+                    for _ in 0..counts.failed {
                         self.shared.count(Event::EmailFailed);
                     }
                     return;

@@ -2,7 +2,7 @@
 //!
 //! One transport serves all nodes, as one mail server would. It is down at times, and at times will not take an email, as its
 //! emails' names and the count of its tries decide. At the end every record that demands an email must have had one, or be
-//! written down as stuck, and there must be no email that no record speaks of.
+//! recorded as failed, and there must be no email that no record speaks of.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -71,7 +71,7 @@ pub(crate) enum Wrong {
 pub(crate) struct MailCounts {
     pub(crate) emails: usize,
     pub(crate) doubled: usize,
-    pub(crate) stuck: usize,
+    pub(crate) failed: usize,
 }
 
 /// Holds what was carried against the ledger of a node's state.
@@ -87,7 +87,7 @@ pub(crate) fn check(
     let now = Instant::from_ms(now_ms);
     let emails = server.emails.lock();
     let cursor = query::mail_outbox(&store).cursor;
-    let mut stuck = 0;
+    let mut failed = 0;
     for record in query::ledger(&store, (0, 0), usize::MAX) {
         let Some(notification) = mail::notification(&store, &record.event, now) else {
             continue;
@@ -95,8 +95,8 @@ pub(crate) fn check(
         let taken = emails
             .get(&notification.email.to_string())
             .is_some_and(|(_, taken)| *taken > 0);
-        let is_stuck = query::failed_email(&store, notification.email).is_some();
-        stuck += usize::from(is_stuck);
+        let is_failed = query::failed_email(&store, notification.email).is_some();
+        failed += usize::from(is_failed);
         if notification.email.number() >= cursor {
             return Err(Wrong::NotYet(format!(
                 "{notification:?} is ahead of the cursor"
@@ -106,7 +106,7 @@ pub(crate) fn check(
             .given_up
             .lock()
             .contains(&notification.email.to_string());
-        if !taken && !is_stuck && !is_given_up {
+        if !taken && !is_failed && !is_given_up {
             let what = format!("{notification:?} was passed over by the cursor at {cursor}");
             return Err(Wrong::Never(what));
         }
@@ -123,6 +123,6 @@ pub(crate) fn check(
     Ok(MailCounts {
         emails: count(1),
         doubled: count(2),
-        stuck,
+        failed,
     })
 }

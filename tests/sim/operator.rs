@@ -161,7 +161,7 @@ impl Operator {
         let node = *self.rng.pick(&self.clients.nodes.lock());
         match self.clients.ask(node, register, PATIENCE_MS).await {
             Received::Answer(response) if response.is_success() => {
-                self.clients.count(Event::NewCommand)
+                self.clients.count(Event::NewCommand);
             }
             Received::Answer(response)
                 if response.code() == "upgrade_pending" && !self.is_raised =>

@@ -56,9 +56,9 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
         say
     };
     let (name, bytes) = (destination.name.clone(), destination.bytes);
-    let (info, pairs) = destination.finish()?;
+    let (info, entries) = destination.finish()?;
     print(&format!(
-        "{name}: {pairs} entries, {bytes} bytes, from {node}"
+        "{name}: {entries} entries, {bytes} bytes, from {node}"
     ));
     print_summary(&info, print);
     print("it holds password hashes and the keys that sign access tokens: store it securely");
@@ -67,8 +67,11 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
 
 /// Reads a whole backup and reports whether it is valid.
 pub(super) fn verify(file: &Path) -> anyhow::Result<ExitCode> {
-    let (info, pairs) = check(file)?;
-    say(&format!("{}: a backup of {pairs} entries", file.display()));
+    let (info, entries) = check(file)?;
+    say(&format!(
+        "{}: a backup of {entries} entries",
+        file.display()
+    ));
     print_summary(&info, say);
     say("sound");
     Ok(ExitCode::SUCCESS)

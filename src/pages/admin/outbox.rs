@@ -64,14 +64,14 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 
 fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     let locale = &ctx.locale;
-    let stuck = &shown.failed;
+    let failed = &shown.failed;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let about = shown.event.as_ref().and_then(|event| subject(&event.kind));
     let topic = about.map_or_else(
-        || stuck.email.to_string(),
+        || failed.email.to_string(),
         |(topic, _)| locale.t(&word(topic)),
     );
-    let reason = match stuck.trouble {
+    let reason = match failed.trouble {
         Trouble::Postponed { code } => {
             locale.t_with("trouble-postponed", &[("code", code.to_string().into())])
         }
@@ -83,7 +83,7 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     let button = |action: &str| {
         let word = locale.t(&format!("outbox-{action}"));
         html! {
-            form method="post" action={ "/admin/letters/" (stuck.email) "/" (action) } data-send {
+            form method="post" action={ "/admin/letters/" (failed.email) "/" (action) } data-send {
                 (ctx.hidden_fields())
                 button.small.danger[action == "drop"] aria-label={ (word) ": " (topic) } { (word) }
             }
@@ -93,8 +93,8 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
         tr {
             th scope="row" { (topic) @if let Some((_, Subject::Booking(booking))) = about { " " a.fine href={ "/bookings/" (booking) } { (booking) } } }
             td { (reason) }
-            td { (locale.t_with("outbox-times", &[("count", stuck.attempts.into())])) ", " (moment(ctx, stuck.tried_at, &utc)) " UTC" }
-            td { @match stuck.retry_at {
+            td { (locale.t_with("outbox-times", &[("count", failed.attempts.into())])) ", " (moment(ctx, failed.tried_at, &utc)) " UTC" }
+            td { @match failed.retry_at {
                 Some(at) => { (moment(ctx, at, &utc)) " UTC" },
                 None => span.tag { (locale.t("outbox-given-up")) },
             } }

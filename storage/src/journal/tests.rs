@@ -191,7 +191,7 @@ fn damage_to_what_was_synced_is_not_taken_for_a_torn_end() {
     let first = usize::try_from(HEADER_BYTES).expect("it is short") + 2;
     flip(&path, first);
     assert!(damage(root.path()).contains("at byte 32"));
-    fs::write(&path, &bytes).expect("it is mended");
+    fs::write(&path, &bytes).expect("it is restored");
     assert_eq!(all(&open(root.path()), Tree::Log).len(), 3);
 }
 
@@ -213,7 +213,7 @@ fn a_segment_that_is_damaged_cut_off_or_missing_is_noticed() {
             if at != 30 {
                 flip(path, at);
                 damage(root.path());
-                fs::write(path, &bytes).expect("it is mended");
+                fs::write(path, &bytes).expect("it is restored");
             }
         }
         // In the middle of a record, and of the header.
@@ -224,7 +224,7 @@ fn a_segment_that_is_damaged_cut_off_or_missing_is_noticed() {
         fs::remove_file(path).expect("it is removed");
         let said = damage(root.path());
         assert!(said.contains("lacks"), "segment {number}: {said}");
-        fs::write(path, bytes).expect("it is mended");
+        fs::write(path, bytes).expect("it is restored");
     }
     assert_eq!(all(&open(root.path()), Tree::Log).len(), 200);
 }
