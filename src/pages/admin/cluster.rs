@@ -254,7 +254,7 @@ fn charts(ctx: &PageContext) -> Markup {
 fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
     let locale = &ctx.locale;
     html! {
-        section.card.actions {
+        section.card.deeds {
             h2 { (locale.t("cluster-do")) }
             form.actions method="post" action="/admin/cluster/transfer" {
                 (ctx.hidden_fields())
