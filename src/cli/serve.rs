@@ -192,6 +192,12 @@ fn log_filter(level: &str) -> anyhow::Result<EnvFilter> {
     if !level.contains("openraft") {
         directives += ",openraft=error";
     }
+    // The HTTP client's debug lines name the hosts of webhooks, which can be secret.
+    for library in ["hyper_util", "reqwest"] {
+        if !level.contains(library) {
+            directives += &format!(",{library}=warn");
+        }
+    }
     EnvFilter::try_new(directives).context("log.level is invalid")
 }
 
@@ -227,6 +233,15 @@ mod tests {
         };
         assert!(enabled("info,mesto::http=debug"));
         assert!(!enabled("info,mesto::pages=debug"));
+    }
+
+    #[test]
+    fn debug_level_leaves_out_the_hosts_that_the_http_client_calls() {
+        let filter = log_filter("debug").expect("a level");
+        tracing::subscriber::with_default(tracing_subscriber::registry().with(filter), || {
+            assert!(tracing::enabled!(target: "mesto_service", tracing::Level::DEBUG));
+            assert!(!tracing::enabled!(target: "hyper_util::client", tracing::Level::DEBUG));
+        });
     }
 
     #[test]

@@ -159,7 +159,10 @@ impl HttpWebhookClient {
         let status = response.status();
         // The status decides, however long the body takes. The body is read only so that the connection can be reused.
         let limit = Duration::from_millis(WEBHOOK_REST_MS);
-        if timeout(limit, drain(response)).await == Ok(true) {
+        let connection = response.headers().get(reqwest::header::CONNECTION);
+        let closes =
+            connection.is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"close"));
+        if !closes && timeout(limit, drain(response)).await == Ok(true) {
             self.pooled.lock().insert(url.origin(), Instant::now());
         }
         if status.is_success() {
