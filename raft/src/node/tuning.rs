@@ -1,4 +1,4 @@
-//! Timeouts and limits of consensus.
+//! Timeouts and limits of leader election and replication, which openraft carries out.
 
 use openraft::{Config, SnapshotPolicy};
 

@@ -12,7 +12,7 @@
 //! Invariants:
 //! - It reads the store, the stamp and the command, nothing else: no clock, no randomness, no
 //!   time-zone data, no configuration. Equal stores and equal entries give equal bytes.
-//! - A refused command changes nothing but the memory of its answer, the timers before it apart; the one exception is a
+//! - A refused command stores only its reply, though timers that are due still fire; the one exception is a
 //!   refresh token shown twice, which closes its session. So handlers check first and write after.
 //! - The work of one entry is bounded, housekeeping included.
 //! - It never panics on a command, whatever bytes it has. It does panic on a state that can't be

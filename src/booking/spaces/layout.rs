@@ -322,12 +322,22 @@ impl Desk {
     /// Whether putting the draft would change nothing.
     #[must_use]
     pub fn is_as_drafted(&self, draft: &DeskDraft) -> bool {
-        self.zone == draft.zone
-            && self.label == draft.label
-            && self.at == draft.at
-            && self.rotation_degrees == draft.rotation_degrees
-            && self.features.iter().eq(draft.features.iter())
-            && self.active == draft.active
+        // No `..`, so that a new field must be compared too: otherwise a change of it alone would be dropped.
+        let DeskDraft {
+            id: _,
+            zone,
+            label,
+            at,
+            rotation_degrees,
+            features,
+            active,
+        } = draft;
+        self.zone == *zone
+            && self.label == *label
+            && self.at == *at
+            && self.rotation_degrees == *rotation_degrees
+            && self.features.iter().eq(features.iter())
+            && self.active == *active
     }
 }
 

@@ -1,4 +1,4 @@
-//! Form parsing, and the idempotency key that makes each submission count once. [`super::csrf`] checks the form's origin.
+//! Form parsing, and the idempotency key that makes each submission count once. `csrf.rs` checks the form's origin.
 //!
 //! Each form carries a key that was drawn when it was rendered. What is proposed goes under that key and the values
 //! together: the same form sent twice, or again after a failure, is one and the same request; a form whose values were

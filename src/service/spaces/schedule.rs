@@ -1,4 +1,4 @@
-//! A space's schedule: time zones, opening hours and slots. Local time becomes UTC here, and nowhere else.
+//! A space's schedule: time zones, daylight saving, opening hours and slots. Local time becomes UTC here, and nowhere else.
 //!
 //! A space's grid is a list of slots: from each opening of a local day onwards, one slot after another, each exactly as
 //! long as the space says, up to the closing. The walk is made in real time, between the instants that the two local

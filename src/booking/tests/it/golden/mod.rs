@@ -1,9 +1,8 @@
 //! Golden bytes of commands, replies and stored values.
 //!
 //! `tests/golden/booking.txt` pins them, one `name hex` line each: a program that writes other
-//! bytes, or can't read these any more, would fall out with its own log. After a deliberate change
-//! of format (with a new version byte) run the tests with `MESTO_WRITE_GOLDEN=1` and look at the
-//! difference.
+//! bytes, or can't read these any more, would fall out with its own log. After adding values, run the tests
+//! with `MESTO_WRITE_GOLDEN=1`: the file must only gain lines.
 
 mod access;
 mod admin;
