@@ -18,24 +18,18 @@
 //! - It never panics on a command, whatever bytes it has. It does panic on a state that can't be
 //!   (an unreadable value, a desk booked twice): such a replica must stop.
 
-mod access;
 mod accounts;
-mod api_tokens;
 mod blocks;
 mod bookings;
 mod bulk_cancel;
 mod check_in;
-mod email_tokens;
 mod feeds;
 mod floors;
 mod group_and_series;
-mod invites;
 mod layout;
 mod ledger;
 mod mail;
 mod reminders;
-mod second_factor;
-mod sessions;
 mod settings;
 mod statistics;
 mod timers;
@@ -57,8 +51,8 @@ use crate::{
     reply::{Outcome, Refusal, Reply},
     store::StoreMut,
 };
+use accounts::Opening;
 use keys::answer::Answer;
-use sessions::Opening;
 use waitlist_promotion::Promotion;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.

@@ -1,11 +1,11 @@
 //! Password reset and email verification. Their tokens are single-use and expire, and a new one replaces the previous one.
 
-use super::{Entry, check_unknown};
 use crate::{
     accounts::{
         identity::Identity,
         token::{OneTimeToken, Purpose},
     },
+    apply::{Entry, check_unknown},
     command::Actor,
     ids::UserId,
     instant::Instant,
@@ -18,7 +18,7 @@ use crate::{
 impl Entry<'_> {
     /// Does nothing if no active account has the address. Only the reply shows that, and it goes no further than the node that would
     /// send the email.
-    pub(super) fn request_password_reset(
+    pub(in crate::apply) fn request_password_reset(
         &mut self,
         email: &Email,
         hash: TokenHash,
@@ -33,7 +33,7 @@ impl Entry<'_> {
         }
     }
 
-    pub(super) fn request_email_verification(
+    pub(in crate::apply) fn request_email_verification(
         &mut self,
         user: UserId,
         hash: TokenHash,
@@ -45,7 +45,7 @@ impl Entry<'_> {
         self.note_email(user, Purpose::EmailVerification, hash)
     }
 
-    pub(super) fn reset_password(
+    pub(in crate::apply) fn reset_password(
         &mut self,
         token: TokenHash,
         password_hash: PasswordHash,
@@ -76,7 +76,7 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn verify_email(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {
+    pub(in crate::apply) fn verify_email(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {
         self.require_system()?;
         let user = self.owner(token, Purpose::EmailVerification)?;
         self.mark_verified(user);
@@ -119,7 +119,7 @@ impl Entry<'_> {
     }
 
     /// Forgets all tokens that went out to a user.
-    pub(super) fn forget_emails_to(&mut self, user: UserId) {
+    pub(in crate::apply) fn forget_emails_to(&mut self, user: UserId) {
         for purpose in Purpose::ALL {
             self.forget_email(user, purpose);
         }
@@ -136,7 +136,7 @@ impl Entry<'_> {
     }
 
     /// Only the cluster itself, on behalf of an anonymous request that the service layer accepted.
-    pub(super) fn require_system(&self) -> Result<(), Refusal> {
+    pub(in crate::apply) fn require_system(&self) -> Result<(), Refusal> {
         if self.actor == Actor::System {
             Ok(())
         } else {

@@ -1,11 +1,11 @@
 //! Account changes: registration, passwords, roles, suspension and erasure.
 
-use super::{Entry, check_version};
 use crate::{
     accounts::{
         account::{Credential, Role, User, UserStatus},
         identity::Identity,
     },
+    apply::{Entry, check_version},
     ids::{SessionId, UserId},
     keys,
     mail::Preferences,
@@ -18,7 +18,7 @@ use crate::{
 const MAX_CANCELLED_BY_ERASURE: usize = 500;
 
 impl Entry<'_> {
-    pub(super) fn register_user(
+    pub(in crate::apply) fn register_user(
         &mut self,
         email: Email,
         display_name: Option<DisplayName>,
@@ -66,7 +66,7 @@ impl Entry<'_> {
         Ok(Outcome::User(user))
     }
 
-    pub(super) fn update_user(
+    pub(in crate::apply) fn update_user(
         &mut self,
         id: UserId,
         display_name: Option<DisplayName>,
@@ -82,7 +82,7 @@ impl Entry<'_> {
         Ok(Outcome::User(user))
     }
 
-    pub(super) fn change_password(
+    pub(in crate::apply) fn change_password(
         &mut self,
         id: UserId,
         password_hash: PasswordHash,
@@ -101,7 +101,7 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn set_password(&mut self, id: UserId, password_hash: PasswordHash) {
+    pub(in crate::apply) fn set_password(&mut self, id: UserId, password_hash: PasswordHash) {
         let old = keys::credential::get(self.store, id);
         let old = old.expect("an account that isn't erased has a credential");
         let credential = Credential {
@@ -111,7 +111,7 @@ impl Entry<'_> {
         keys::credential::put(self.store, id, &credential);
     }
 
-    pub(super) fn set_role_by_email(
+    pub(in crate::apply) fn set_role_by_email(
         &mut self,
         email: &Email,
         role: Role,
@@ -121,12 +121,16 @@ impl Entry<'_> {
         self.set_role(id.ok_or(Refusal::NotFound(Kind::User))?, role)
     }
 
-    pub(super) fn set_role(&mut self, id: UserId, role: Role) -> Result<Outcome, Refusal> {
+    pub(in crate::apply) fn set_role(
+        &mut self,
+        id: UserId,
+        role: Role,
+    ) -> Result<Outcome, Refusal> {
         self.change_user(id, Some(role), None, None)
     }
 
     /// The space of a front desk must exist.
-    pub(super) fn check_role(&self, role: Role) -> Result<(), Refusal> {
+    pub(in crate::apply) fn check_role(&self, role: Role) -> Result<(), Refusal> {
         match role {
             Role::FrontDesk(space) if keys::space::get(self.store, space).is_none() => {
                 Err(Refusal::NotFound(Kind::Space))
@@ -135,7 +139,7 @@ impl Entry<'_> {
         }
     }
 
-    pub(super) fn set_user_disabled(
+    pub(in crate::apply) fn set_user_disabled(
         &mut self,
         id: UserId,
         disabled: bool,
@@ -143,7 +147,7 @@ impl Entry<'_> {
         self.change_user(id, None, Some(disabled), None)
     }
 
-    pub(super) fn change_user(
+    pub(in crate::apply) fn change_user(
         &mut self,
         id: UserId,
         role: Option<Role>,
@@ -186,7 +190,7 @@ impl Entry<'_> {
         Ok(Outcome::User(user))
     }
 
-    pub(super) fn delete_user(&mut self, id: UserId) -> Result<Outcome, Refusal> {
+    pub(in crate::apply) fn delete_user(&mut self, id: UserId) -> Result<Outcome, Refusal> {
         if !self.authority()?.covers(id) {
             return Err(Refusal::Forbidden);
         }
@@ -239,7 +243,7 @@ impl Entry<'_> {
         self.totals().users -= 1;
     }
 
-    pub(super) fn save_user(&mut self, user: &mut User) {
+    pub(in crate::apply) fn save_user(&mut self, user: &mut User) {
         user.version += 1;
         keys::user::put(self.store, user);
     }

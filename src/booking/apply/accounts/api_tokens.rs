@@ -1,11 +1,11 @@
 //! Creating and revoking API tokens.
 
-use super::{Entry, full};
 use crate::{
     accounts::{
         identity::Identity,
         token::{ApiToken, LastFour, MAX_API_TOKEN_TTL_MS, MAX_API_TOKENS, Scopes},
     },
+    apply::{Entry, full},
     ids::{ApiTokenId, UserId},
     keys,
     reply::{Invalid, Kind, Outcome, Refusal},
@@ -13,16 +13,16 @@ use crate::{
     text::Name,
 };
 
-pub(super) struct NewToken {
-    pub(super) name: Name,
-    pub(super) scopes: Scopes,
-    pub(super) hash: TokenHash,
-    pub(super) last_four: LastFour,
-    pub(super) ttl_ms: u64,
+pub(in crate::apply) struct NewToken {
+    pub(in crate::apply) name: Name,
+    pub(in crate::apply) scopes: Scopes,
+    pub(in crate::apply) hash: TokenHash,
+    pub(in crate::apply) last_four: LastFour,
+    pub(in crate::apply) ttl_ms: u64,
 }
 
 impl Entry<'_> {
-    pub(super) fn create_api_token(
+    pub(in crate::apply) fn create_api_token(
         &mut self,
         user: UserId,
         made: NewToken,
@@ -65,7 +65,7 @@ impl Entry<'_> {
         Ok(Outcome::ApiToken(token))
     }
 
-    pub(super) fn delete_api_token(
+    pub(in crate::apply) fn delete_api_token(
         &mut self,
         user: UserId,
         id: ApiTokenId,
@@ -76,20 +76,20 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn drop_api_tokens_of(&mut self, user: UserId) {
+    pub(in crate::apply) fn drop_api_tokens_of(&mut self, user: UserId) {
         for token in self.api_tokens(user) {
             self.drop_api_token(&token);
         }
     }
 
-    pub(super) fn api_tokens(&self, user: UserId) -> Vec<ApiToken> {
+    pub(in crate::apply) fn api_tokens(&self, user: UserId) -> Vec<ApiToken> {
         let ids = keys::api_token_of_user::all(self.store, user).into_iter();
         let read = |id| keys::api_token::get(self.store, id);
         ids.map(|id| read(id).expect("the index of a user's tokens names them"))
             .collect()
     }
 
-    pub(super) fn drop_api_token(&mut self, token: &ApiToken) {
+    pub(in crate::apply) fn drop_api_token(&mut self, token: &ApiToken) {
         keys::api_token_of_user::delete(self.store, token.user, token.id);
         keys::api_token::delete(self.store, token.id);
         self.note(Identity::TokenRevoked {

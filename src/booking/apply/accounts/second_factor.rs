@@ -1,12 +1,12 @@
 //! Two-factor authentication changes: set-up, confirmation, use of codes, and removal.
 
-use super::Entry;
 use crate::{
     accounts::{
         account::Session,
         identity::Identity,
         second_factor::{FRESH_SIGN_IN_MS, FactorProof, MAX_RECOVERY_CODES, SecondFactor},
     },
+    apply::Entry,
     command::Actor,
     ids::{SessionId, UserId},
     keys,
@@ -15,7 +15,7 @@ use crate::{
 };
 
 impl Entry<'_> {
-    pub(super) fn set_up_second_factor(
+    pub(in crate::apply) fn set_up_second_factor(
         &mut self,
         user: UserId,
         secret: TotpSecret,
@@ -36,7 +36,7 @@ impl Entry<'_> {
         Ok(Outcome::SecondFactor { made: factor.made })
     }
 
-    pub(super) fn confirm_second_factor(
+    pub(in crate::apply) fn confirm_second_factor(
         &mut self,
         user: UserId,
         proof: FactorProof,
@@ -63,7 +63,7 @@ impl Entry<'_> {
         Ok(Outcome::SecondFactor { made })
     }
 
-    pub(super) fn remove_second_factor(
+    pub(in crate::apply) fn remove_second_factor(
         &mut self,
         user: UserId,
         session: Option<SessionId>,
@@ -88,7 +88,7 @@ impl Entry<'_> {
     }
 
     /// The user's second factor as it is once this proof was used; `None` where there is none to ask for.
-    pub(super) fn check_second_factor(
+    pub(in crate::apply) fn check_second_factor(
         &self,
         user: UserId,
         proof: Option<FactorProof>,
@@ -103,7 +103,7 @@ impl Entry<'_> {
     }
 
     /// Only the user can set up or prove their own second factor.
-    pub(super) fn require_oneself(&self, user: UserId) -> Result<(), Refusal> {
+    pub(in crate::apply) fn require_oneself(&self, user: UserId) -> Result<(), Refusal> {
         let is_oneself = self.actor == Actor::Member(user);
         if is_oneself && self.account(user)?.is_active() {
             Ok(())

@@ -1,13 +1,17 @@
 //! Dispatch of the access commands: settings, invitations, tokens and second factors.
 
-use super::{Entry, api_tokens::NewToken};
+use super::api_tokens::NewToken;
 use crate::{
     accounts::access::AccessCommand,
+    apply::Entry,
     reply::{Outcome, Refusal},
 };
 
 impl Entry<'_> {
-    pub(super) fn decide_access(&mut self, command: AccessCommand) -> Result<Outcome, Refusal> {
+    pub(in crate::apply) fn decide_access(
+        &mut self,
+        command: AccessCommand,
+    ) -> Result<Outcome, Refusal> {
         match command {
             AccessCommand::ChangeSettings {
                 registration,

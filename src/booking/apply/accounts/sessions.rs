@@ -1,6 +1,5 @@
 //! Opening, refreshing and closing sessions, and rotating the keys that sign access tokens.
 
-use super::{Entry, check_unknown, check_version};
 use crate::{
     MAX_SESSION_TTL_MS,
     accounts::{
@@ -8,6 +7,7 @@ use crate::{
         identity::Identity,
         second_factor::FactorProof,
     },
+    apply::{Entry, check_unknown, check_version},
     bookings::desk_code,
     command::Actor,
     ids::{KeyId, SessionId, UserId},
@@ -24,16 +24,16 @@ const SWEPT_SESSIONS: usize = 4;
 /// The most signing keys; installing one more drops the oldest.
 const MAX_SIGNING_KEYS: usize = 8;
 
-pub(super) struct Opening {
-    pub(super) credential_version: u32,
-    pub(super) refresh_token_hash: TokenHash,
-    pub(super) ttl_ms: u64,
-    pub(super) label: Option<ClientLabel>,
-    pub(super) factor: Option<FactorProof>,
+pub(in crate::apply) struct Opening {
+    pub(in crate::apply) credential_version: u32,
+    pub(in crate::apply) refresh_token_hash: TokenHash,
+    pub(in crate::apply) ttl_ms: u64,
+    pub(in crate::apply) label: Option<ClientLabel>,
+    pub(in crate::apply) factor: Option<FactorProof>,
 }
 
 impl Entry<'_> {
-    pub(super) fn install_signing_key(
+    pub(in crate::apply) fn install_signing_key(
         &mut self,
         secret: KeySecret,
         replaces: Option<KeyId>,
@@ -68,7 +68,7 @@ impl Entry<'_> {
         Ok(Outcome::SigningKey(id))
     }
 
-    pub(super) fn open_session(
+    pub(in crate::apply) fn open_session(
         &mut self,
         user: UserId,
         opening: Opening,
@@ -113,7 +113,7 @@ impl Entry<'_> {
         Ok(self.save_session(&session))
     }
 
-    pub(super) fn rotate_refresh_token(
+    pub(in crate::apply) fn rotate_refresh_token(
         &mut self,
         old: TokenHash,
         new: TokenHash,
@@ -138,7 +138,7 @@ impl Entry<'_> {
         Ok(self.save_session(&session))
     }
 
-    pub(super) fn close_session(&mut self, id: SessionId) -> Result<Outcome, Refusal> {
+    pub(in crate::apply) fn close_session(&mut self, id: SessionId) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
         if let Some(session) = keys::session::get(self.store, id) {
             if !authority.covers(session.user) {
@@ -149,14 +149,17 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn close_all_sessions(&mut self, user: UserId) -> Result<Outcome, Refusal> {
+    pub(in crate::apply) fn close_all_sessions(
+        &mut self,
+        user: UserId,
+    ) -> Result<Outcome, Refusal> {
         self.account(user)?;
         self.drop_sessions_of(user, None);
         Ok(Outcome::Done)
     }
 
     /// Closes a user's sessions, except one.
-    pub(super) fn drop_sessions_of(&mut self, user: UserId, keep: Option<SessionId>) {
+    pub(in crate::apply) fn drop_sessions_of(&mut self, user: UserId, keep: Option<SessionId>) {
         for id in keys::session_of_user::all(self.store, user) {
             if Some(id) != keep {
                 self.drop_session_by_id(id);

@@ -1,12 +1,12 @@
 //! Creating, revoking and redeeming invitations.
 
-use super::{Entry, check_unknown, full};
 use crate::{
     accounts::{
         account::Role,
         identity::Identity,
         invite::{Invite, MAX_INVITE_TTL_MS, MAX_INVITES, Use},
     },
+    apply::{Entry, check_unknown, full},
     authorization::admission,
     command::Actor,
     ids::{InviteId, UserId},
@@ -21,7 +21,7 @@ use crate::{
 const INVITE_RETENTION_MS: u64 = 30 * DAY_MS;
 
 impl Entry<'_> {
-    pub(super) fn create_invite(
+    pub(in crate::apply) fn create_invite(
         &mut self,
         email: Option<Email>,
         role: Role,
@@ -69,7 +69,7 @@ impl Entry<'_> {
         Ok(Outcome::Invite(invite))
     }
 
-    pub(super) fn delete_invite(&mut self, id: InviteId) -> Result<Outcome, Refusal> {
+    pub(in crate::apply) fn delete_invite(&mut self, id: InviteId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let invite = keys::invite::get(self.store, id).ok_or(Refusal::NotFound(Kind::Invite))?;
         self.forget_invite(&invite);
@@ -84,7 +84,7 @@ impl Entry<'_> {
 
     /// Self-registration needs either the settings' permission or an invitation token. A caller who may create accounts for others
     /// needs neither. Returns the invitation that is used.
-    pub(super) fn check_admission(
+    pub(in crate::apply) fn check_admission(
         &self,
         email: &Email,
         token: Option<TokenHash>,
@@ -95,14 +95,14 @@ impl Entry<'_> {
         admission(self.store, self.now(), email, token)
     }
 
-    pub(super) fn use_up(&mut self, mut invite: Invite, by: UserId) {
+    pub(in crate::apply) fn use_up(&mut self, mut invite: Invite, by: UserId) {
         invite.used = Some(Use { by, at: self.now() });
         keys::invite::put(self.store, &invite);
     }
 
     /// Removes the invitations of somebody who may not invite any more, and must not come back by their own. Used ones stay, as a
     /// record.
-    pub(super) fn withdraw_invitations_by(&mut self, user: UserId) {
+    pub(in crate::apply) fn withdraw_invitations_by(&mut self, user: UserId) {
         for invite in keys::invite::list(self.store, None, MAX_INVITES) {
             if invite.created_by == Some(user) && invite.used.is_none() {
                 self.forget_invite(&invite);
@@ -111,7 +111,7 @@ impl Entry<'_> {
     }
 
     /// Erases an address from all invitations.
-    pub(super) fn forget_invitations_of(&mut self, email: &Email) {
+    pub(in crate::apply) fn forget_invitations_of(&mut self, email: &Email) {
         for invite in keys::invite::list(self.store, None, MAX_INVITES) {
             if invite.email.as_ref() == Some(email) {
                 self.forget_invite(&invite);
