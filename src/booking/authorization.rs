@@ -135,7 +135,7 @@ fn existing(store: &dyn Store, id: UserId) -> Result<User, Refusal> {
 
 /// The user who is to sit at a desk: the caller, unless another is named. The caller may act for that user there, who may
 /// book.
-pub(crate) fn guest(
+pub(crate) fn user_booked_for(
     store: &dyn Store,
     actor: Actor,
     for_user: Option<UserId>,

@@ -2,7 +2,7 @@
 
 use super::{Entry, check_version};
 use crate::{
-    authorization::{guest, may_move_to, own_booking},
+    authorization::{may_move_to, own_booking, user_booked_for},
     bookings::{
         booking::{Booking, Hold},
         judge::{
@@ -34,7 +34,7 @@ impl Entry<'_> {
         placement: &Placement,
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
-        let user = guest(self.store, self.actor, for_user, desk)?;
+        let user = user_booked_for(self.store, self.actor, for_user, desk)?;
         let candidate = Candidate {
             user,
             desk,
@@ -320,7 +320,7 @@ impl Entry<'_> {
         schedule_revision: u32,
         row: &ImportRow,
     ) -> Result<Booking, Refusal> {
-        guest(self.store, self.actor, Some(row.user), row.desk)?;
+        user_booked_for(self.store, self.actor, Some(row.user), row.desk)?;
         let (interval, slots) = (row.interval, row.slots);
         let placement = Placement {
             space,

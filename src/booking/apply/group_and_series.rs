@@ -6,7 +6,7 @@
 use super::{Entry, bookings::Links};
 use crate::{
     accounts::account::User,
-    authorization::{Authority, guest},
+    authorization::{Authority, user_booked_for},
     bookings::{
         booking::Booking,
         group_and_series::{Conflict, Group, MAX_OCCURRENCES, MAX_SEATS, Seat, Series},
@@ -41,7 +41,7 @@ impl Entry<'_> {
     pub(super) fn create_group(&mut self, seats: &[Seat]) -> Result<Outcome, Refusal> {
         let first = seats.first().filter(|_| seats.len() <= MAX_SEATS);
         let first = first.ok_or(Refusal::Invalid(Invalid::Seats))?;
-        let organiser = guest(self.store, self.actor, None, first.desk)?;
+        let organiser = user_booked_for(self.store, self.actor, None, first.desk)?;
         let (space, interval) = (first.placement.space, first.placement.interval);
         if seats.iter().any(|seat| seat.placement.interval != interval) {
             return Err(Refusal::BadCommand);
@@ -99,7 +99,7 @@ impl Entry<'_> {
         rule: Recurrence,
         occurrences: &[Placement],
     ) -> Result<Outcome, Refusal> {
-        let user = guest(self.store, self.actor, for_user, desk)?;
+        let user = user_booked_for(self.store, self.actor, for_user, desk)?;
         let first = occurrences
             .first()
             .filter(|_| occurrences.len() <= MAX_OCCURRENCES && in_order(occurrences));

@@ -8,7 +8,7 @@ use super::{
     waitlist_promotion::{LayoutCache, Search},
 };
 use crate::{
-    authorization::{authority, guest},
+    authorization::{authority, user_booked_for},
     bookings::{
         booking::{Booking, Hold},
         judge::check_coherent,
@@ -45,7 +45,7 @@ impl Entry<'_> {
         let desks = self.desks_of(&hall, &wanted);
         let one = desks.first().ok_or(Refusal::NotFound(Kind::Desk))?;
         // All of them are of one space, which is what counts for who may act for whom.
-        let user = guest(self.store, self.actor, for_user, one.id)?;
+        let user = user_booked_for(self.store, self.actor, for_user, one.id)?;
         let Search {
             free,
             may_wait,

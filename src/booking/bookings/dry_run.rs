@@ -8,7 +8,7 @@ use super::{
     judge::{Candidate, Case, Moving, Rule, Verdict, ZoneContext, check_coherent, may_change},
 };
 use crate::{
-    authorization::{admission, authority, guest, may_move_to, own_booking},
+    authorization::{admission, authority, may_move_to, own_booking, user_booked_for},
     command::{Actor, Placement},
     ids::{BookingId, DeskId, SpaceId, UserId, ZoneId},
     instant::{Instant, Interval},
@@ -58,7 +58,7 @@ impl Occupant {
     fn of(store: &dyn Store, question: &Question, interval: Interval) -> Result<Occupant, Refusal> {
         let Question { actor, desk, .. } = *question;
         let Some(moving) = question.moving else {
-            let user = guest(store, actor, question.for_user, desk)?;
+            let user = user_booked_for(store, actor, question.for_user, desk)?;
             return Ok(Occupant {
                 user,
                 ..Occupant::NOBODY
