@@ -109,6 +109,7 @@ impl Year {
             label: format!("A-{number}").parse().expect("a good label"),
             at: Point { x: 1, y: 1 },
             rotation_degrees: 0,
+            spec: Default::default(),
             features: BTreeSet::new(),
             active: true,
         };

@@ -211,6 +211,7 @@ fn desk(number: u64) -> DeskDraft {
             y: at(number / 20),
         },
         rotation_degrees: 0,
+        spec: Default::default(),
         features: BTreeSet::new(),
         active: true,
     }

@@ -12,7 +12,7 @@
 //! data out.
 //!
 //! Invariants:
-//! - At most one booking that isn't cancelled holds a desk at a time, and at most one holds a
+//! - At most one booking that isn't cancelled holds a desk at a time, and at most one of each kind of desk holds a
 //!   user. The sheets under [`query::Taken`] and [`query::Stay`] assert it with every entry.
 //! - Between the bookings of two users a desk is empty for as long as the buffer was when the later of the two was made.
 //! - No booking that isn't cancelled stands inside a block of its desk.

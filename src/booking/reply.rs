@@ -638,6 +638,12 @@ pub enum Invalid {
     /// More than 6,000 bytes. From format 7, like [`Self::HallText`].
     #[error("the reasons for closures take at most 6000 bytes together; shorten some")]
     ClosureReasons,
+    /// Not 1 to 1,000. From format 7, like the field.
+    #[error("a capacity is 1 to 1000 people")]
+    DeskCapacity,
+    /// A side is not 10 to 10,000. From format 7, like the field.
+    #[error("the width and the height of a desk are 10 to 10000")]
+    DeskSize,
 }
 
 impl Invalid {
@@ -658,6 +664,8 @@ impl Invalid {
             Invalid::DeskPosition => "at",
             Invalid::DeskRotation => "rotation_degrees",
             Invalid::DeskFeatures => "features",
+            Invalid::DeskCapacity => "capacity",
+            Invalid::DeskSize => "size",
             Invalid::SessionTtl => "ttl_ms",
             Invalid::ImportRows => "rows",
             Invalid::ShortestSlots => "shortest_slots",

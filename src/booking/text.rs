@@ -32,6 +32,10 @@ pub enum TextError {
 
 macro_rules! text {
     ($(#[$doc:meta])* $name:ident, $max_chars:literal, $parse:expr) => {
+        text!($(#[$doc])* $name, $max_chars, $parse, is_wide);
+    };
+    // `$is_new` tells the texts that format 6 does not have.
+    ($(#[$doc:meta])* $name:ident, $max_chars:literal, $parse:expr, $is_new:ident) => {
         $(#[$doc])*
         #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub struct $name(String);
@@ -58,7 +62,7 @@ macro_rules! text {
 
         impl Serialize for $name {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                if is_wide(&self.0, $max_chars) {
+                if $is_new(&self.0, $max_chars) {
                     format::require(WIDE_TEXT_FORMAT);
                 }
                 serializer.serialize_str(&self.0)
@@ -69,7 +73,7 @@ macro_rules! text {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
                 let text = String::deserialize(deserializer)?;
                 let text: Self = text.parse().map_err(D::Error::custom)?;
-                if is_wide(&text.0, $max_chars) && !format::has(WIDE_TEXT_FORMAT) {
+                if $is_new(&text.0, $max_chars) && !format::has(WIDE_TEXT_FORMAT) {
                     return Err(D::Error::custom(TextError::TooLong { max_chars: $max_chars }));
                 }
                 Ok(text)
@@ -152,12 +156,27 @@ text!(
     slug
 );
 text!(
+    /// What a desk has (`standing-desk`, `Большой экран`). In format 6 it is a [`Slug`].
+    Amenity,
+    40,
+    line,
+    is_no_slug
+);
+text!(
     /// The name of an IANA time zone (`Europe/Moscow`). Only its form is checked: whether the
     /// zone exists is known to the proposer, which holds the time-zone data.
     TimeZoneName,
     60,
     time_zone
 );
+
+impl Amenity {
+    /// Whether it has the form of a [`Slug`].
+    #[must_use]
+    pub fn is_slug(&self) -> bool {
+        is_slug(&self.0)
+    }
+}
 
 impl Email {
     /// Whether it is an address of this domain itself, not of one below it.
@@ -181,6 +200,10 @@ fn bounded(text: &str, max_chars: usize) -> Result<&str, TextError> {
 
 fn is_wide(text: &str, max_chars: usize) -> bool {
     text.len() > max_chars * 2
+}
+
+fn is_no_slug(text: &str, _max_chars: usize) -> bool {
+    !is_slug(text)
 }
 
 fn line(text: &str) -> Option<String> {
@@ -207,13 +230,16 @@ fn line(text: &str) -> Option<String> {
 }
 
 fn slug(text: &str) -> Option<String> {
+    is_slug(text).then(|| text.to_owned())
+}
+
+fn is_slug(text: &str) -> bool {
     let group = |g: &str| {
         !g.is_empty()
             && g.bytes()
                 .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit())
     };
-    let good = text.starts_with(|c: char| c.is_ascii_lowercase()) && text.split('-').all(group);
-    good.then(|| text.to_owned())
+    text.starts_with(|c: char| c.is_ascii_lowercase()) && text.split('-').all(group)
 }
 
 fn time_zone(text: &str) -> Option<String> {

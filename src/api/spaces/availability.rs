@@ -8,8 +8,11 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use mesto_booking::{
-    spaces::calendar::{DAY_MINUTES, LocalDate},
-    text::Slug,
+    spaces::{
+        calendar::{DAY_MINUTES, LocalDate},
+        desk_kind::MAX_CAPACITY,
+    },
+    text::Amenity,
 };
 use mesto_service::{
     limits::FILTER_FEATURES_MAX,
@@ -36,6 +39,8 @@ use crate::{
         ("hall" = Option<String>, Query, description = "Only this hall, by id or name", min_length = 1),
         ("zone" = Option<String>, Query, description = "Only this zone, by id, name or kind", min_length = 1),
         ("feature" = Option<Vec<String>>, Query, description = "Only desks with this feature; may be repeated"),
+        ("kind" = Option<String>, Query, description = "Only this kind: `desk`, `room` or `parking`", pattern = "^(desk|room|parking)$"),
+        ("capacity" = Option<u16>, Query, description = "Only those for at least so many people", minimum = 1, maximum = 1000),
         ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the response that you already have"),
     ),
     responses(
@@ -84,6 +89,8 @@ impl Parameters for AvailabilityQuery {
         ("hall", false),
         ("zone", false),
         ("feature", true),
+        ("kind", false),
+        ("capacity", false),
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
@@ -114,12 +121,18 @@ impl Parameters for AvailabilityQuery {
         if features.len() > FILTER_FEATURES_MAX {
             return Err(bad_query("feature", "there are too many of them"));
         }
-        let features: Result<BTreeSet<Slug>, _> = features
+        let features: Result<BTreeSet<Amenity>, _> = features
             .iter()
-            .map(|feature| mesto_service::text::parse_tag(feature))
+            .map(|feature| mesto_service::text::parse_amenity(feature))
             .collect();
         let features =
             features.map_err(|error| bad_query("feature", &format!("it {}", error.detail)))?;
+        let kind = query.one("kind").map(|kind| kind.parse()).transpose();
+        let kind = kind.map_err(|error| bad_query("kind", &format!("it {error}")))?;
+        let people = |text: String| mesto_service::text::parse_number(&text, 1..=MAX_CAPACITY);
+        let capacity = query.one("capacity").map(people).transpose();
+        let capacity =
+            capacity.map_err(|error| bad_query("capacity", &format!("it {}", error.detail)))?;
         Ok(Self {
             date,
             from_minute,
@@ -127,6 +140,8 @@ impl Parameters for AvailabilityQuery {
             hall,
             zone,
             features,
+            kind,
+            capacity,
         })
     }
 }

@@ -9,7 +9,10 @@ mod cursor;
 use std::{fmt::Display, str::FromStr};
 
 use jiff::Timestamp;
-use mesto_booking::{Instant, text::Slug};
+use mesto_booking::{
+    Instant,
+    text::{Amenity, Slug},
+};
 pub use mesto_service::json::{show_instant, show_utc};
 use mesto_service::{
     Failure, FieldError,
@@ -60,7 +63,11 @@ impl Fields {
         self.checked(pointer, text::parse_name(typed))
     }
 
-    /// A desk's feature or a zone's kind.
+    pub fn amenity(&mut self, pointer: &str, typed: &str) -> Option<Amenity> {
+        self.checked(pointer, text::parse_amenity(typed))
+    }
+
+    /// A zone's kind.
     pub fn tag(&mut self, pointer: &str, typed: &str) -> Option<Slug> {
         self.checked(pointer, text::parse_tag(typed))
     }

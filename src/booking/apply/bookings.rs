@@ -92,6 +92,7 @@ impl Entry<'_> {
             version: 1,
             index: self.stamp.index,
             zone: desk.zone,
+            kind: desk.kind,
             local: placement.local,
             group: links.group,
             series: links.series,
@@ -110,7 +111,7 @@ impl Entry<'_> {
 
     fn occupy(&mut self, booking: &Booking) {
         keys::desk_sheet::insert(self.store, booking.space, booking.desk, taken(booking));
-        keys::user_sheet::insert(self.store, booking.user, stay(booking));
+        keys::user_sheet::insert(self.store, booking.user, booking.kind(), stay(booking));
         self.await_check_in(booking);
         self.schedule_reminder(booking);
     }
@@ -118,7 +119,7 @@ impl Entry<'_> {
     /// Frees the desk. Every booking that loses its desk goes through here.
     pub(super) fn vacate(&mut self, booking: &Booking) {
         keys::desk_sheet::remove(self.store, booking.space, booking.desk, taken(booking));
-        keys::user_sheet::remove(self.store, booking.user, stay(booking));
+        keys::user_sheet::remove(self.store, booking.user, booking.kind(), stay(booking));
         self.stop_awaiting_check_in(booking);
         self.cancel_reminder(booking);
         let freed = (booking.space, booking.desk, booking.interval);
@@ -171,6 +172,7 @@ impl Entry<'_> {
             interval: placement.interval,
             slots,
             zone: desk.zone,
+            kind: desk.kind,
             local: placement.local,
             checked_in_at: None,
             check_in: check_in.map(|rule| rule.window(placement.interval)),

@@ -147,6 +147,7 @@ fn drafts(desks: Vec<FloorDesk>, zones: &[Zone]) -> Vec<DeskDraft> {
         at: desk.at,
         rotation_degrees: desk.rotation_degrees,
         features: desk.features,
+        spec: desk.spec,
         active: desk.active,
     };
     desks.into_iter().map(draft).collect()

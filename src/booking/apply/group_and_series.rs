@@ -206,7 +206,7 @@ impl Entry<'_> {
             space: desk.space,
             zone: desk.zone,
         };
-        keys::user_sheet::insert(scratch, passed.user, stay);
+        keys::user_sheet::insert(scratch, passed.user, desk.kind(), stay);
     }
 
     /// An id that no booking has yet: what was due before this command may have made some in this very entry.

@@ -314,6 +314,7 @@ impl Entry<'_> {
     pub(super) fn put_desk(&mut self, hall: &Hall, draft: DeskDraft) -> DeskId {
         let id = draft.id.unwrap_or_else(|| self.make_desk(hall));
         let old = keys::desk::get(self.store, id);
+        let (kind, capacity, size) = draft.spec.applied_to(old.as_ref());
         let desk = Desk {
             id,
             space: hall.space,
@@ -323,6 +324,9 @@ impl Entry<'_> {
             at: draft.at,
             rotation_degrees: draft.rotation_degrees,
             features: draft.features.into_iter().collect(),
+            kind: kind.stored(),
+            capacity: Added(capacity),
+            size: Added(size),
             active: draft.active,
             version: old.as_ref().map_or(0, |old| old.version) + 1,
         };
@@ -360,7 +364,7 @@ impl Entry<'_> {
     fn save_desk(&mut self, desk: &Desk, old: Option<&Desk>) {
         keys::desk::put(self.store, desk);
         // A desk's position and label do not matter to the waitlist.
-        let for_the_waiting = |desk: &Desk| (desk.zone, desk.features.clone());
+        let for_the_waiting = |desk: &Desk| (desk.zone, desk.kind, desk.features.clone());
         let news =
             old.is_none_or(|old| !old.active || for_the_waiting(old) != for_the_waiting(desk));
         if desk.active

@@ -1,9 +1,10 @@
 //! The booking record and its status.
 
 use crate::{
+    format::Added,
     ids::{BookingId, DeskId, GroupId, HallId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval},
-    spaces::calendar::LocalStart,
+    spaces::{calendar::LocalStart, layout::DeskKind},
 };
 use serde::{Deserialize, Serialize};
 
@@ -27,6 +28,8 @@ pub struct Booking {
     pub index: u64,
     /// The desk's zone when the booking was placed, if it had one.
     pub zone: Option<ZoneId>,
+    /// See [`Booking::kind()`].
+    pub kind: Added<7, DeskKind>,
     /// The local start time, as the proposer computed it.
     pub local: LocalStart,
     /// The group booking that it belongs to.
@@ -61,6 +64,12 @@ pub enum BookingStatus {
 }
 
 impl Booking {
+    /// The kind of its desk when the booking was made or last moved.
+    #[must_use]
+    pub fn kind(&self) -> DeskKind {
+        self.kind.0.unwrap_or_default()
+    }
+
     /// Whether it has its desk, or has had it until its end: it was neither cancelled nor released.
     #[must_use]
     pub fn is_active(&self) -> bool {

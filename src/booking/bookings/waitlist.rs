@@ -6,11 +6,12 @@
 
 use crate::{
     command::Placement,
+    format::Added,
     ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     reply::Refusal,
-    spaces::layout::{Desk, MAX_FEATURES, MAX_ZONES},
-    text::Slug,
+    spaces::layout::{Desk, DeskKind, MAX_FEATURES, MAX_ZONES},
+    text::Amenity,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -58,15 +59,25 @@ pub struct Wanted {
     /// Only this one.
     pub desk: Option<DeskId>,
     /// Only those that have all of these; at most [`MAX_FEATURES`].
-    pub features: BTreeSet<Slug>,
+    pub features: BTreeSet<Amenity>,
+    /// See [`Wanted::kind()`].
+    pub kind: Added<7, DeskKind>,
 }
 
 impl Wanted {
+    /// The kind that is wanted. An entry for one desk takes it even if its kind changes.
+    #[must_use]
+    pub fn kind(&self) -> DeskKind {
+        self.kind.0.unwrap_or_default()
+    }
+
     /// Whether a desk matches, active or not.
     #[must_use]
     pub fn takes(&self, desk: &Desk) -> bool {
         desk.hall == self.hall
-            && self.desk.is_none_or(|only| only == desk.id)
+            && self
+                .desk
+                .map_or(self.kind() == desk.kind(), |only| only == desk.id)
             && self.zone.is_none_or(|only| Some(only) == desk.zone)
             && self
                 .features
@@ -78,7 +89,9 @@ impl Wanted {
     #[must_use]
     pub fn is_for_the_same(&self, other: &Wanted) -> bool {
         match (self.desk, other.desk) {
-            (None, None) => (self.hall, self.zone) == (other.hall, other.zone),
+            (None, None) => {
+                (self.hall, self.zone, self.kind) == (other.hall, other.zone, other.kind)
+            }
             (one, another) => one == another,
         }
     }
@@ -91,6 +104,9 @@ impl Wanted {
         }
         if let (Some(one), Some(another)) = (self.desk, other.desk) {
             return one == another;
+        }
+        if self.kind != other.kind {
+            return false;
         }
         let zone = |wanted: &Wanted| wanted.zone.or_else(|| wanted.desk.and_then(&zone_of));
         match (zone(self), zone(other)) {

@@ -33,6 +33,7 @@
 //! | `0x21` | [`booking_of_user`] | user 8, booking 8 |
 //! | `0x22` | [`desk_sheet`] | space 8, UTC day 4, desk 8 |
 //! | `0x23` | [`user_sheet`] | user 8, UTC day 4 |
+//! | `0x74`, `0x75` | [`user_sheet`] of rooms, of parking | user 8, UTC day 4 |
 //! | `0x24` | [`block`] | space 8, block 8 |
 //! | `0x25` | [`block_sheet`] | space 8, desk 8 |
 //! | `0x26` | [`block_by_end`] | space 8, end 8, block 8 |

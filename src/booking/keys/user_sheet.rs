@@ -1,7 +1,7 @@
 //! User sheets: where a user is expected on one UTC day.
 //!
-//! Key: `0x23`, user 8, UTC day 4. Value: a [`Sheet`] of [`Stay`]: the user's
-//! bookings, not cancelled, that touch the day, each with its whole interval.
+//! Key: `0x23` for desks, `0x74` for rooms or `0x75` for parking; user 8, UTC day 4. Value: a [`Sheet`] of [`Stay`]: the user's
+//! bookings of that kind, not cancelled, that touch the day, each with its whole interval.
 //!
 //! So whether a user is somewhere else is one read for each day that the interval touches, and
 //! limits of open bookings and of hours a week are one short scan.
@@ -10,10 +10,17 @@ use crate::{
     bookings::sheet::{Line, Sheet},
     ids::{BookingId, SpaceId, UserId, ZoneId},
     instant::{Interval, UtcDay},
+    spaces::layout::DeskKind,
     store::{Order, Store, StoreMut},
 };
 
-const KIND: u8 = 0x23;
+const fn first_byte(kind: DeskKind) -> u8 {
+    match kind {
+        DeskKind::Desk => 0x23,
+        DeskKind::Room => 0x74,
+        DeskKind::Parking => 0x75,
+    }
+}
 
 /// A user is expected in a space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,28 +57,42 @@ impl Line for Stay {
     }
 }
 
-fn key(user: UserId, day: UtcDay) -> Vec<u8> {
+fn key(user: UserId, kind: DeskKind, day: UtcDay) -> Vec<u8> {
     super::key(
-        KIND,
+        first_byte(kind),
         &[&user.number().to_be_bytes(), &day.number().to_be_bytes()],
     )
 }
 
 /// The sheet of a day, in order of start.
-pub(crate) fn get(store: &dyn Store, user: UserId, day: UtcDay) -> Sheet<Stay> {
-    super::get_sheet(store, &key(user, day))
+pub(crate) fn get(store: &dyn Store, user: UserId, kind: DeskKind, day: UtcDay) -> Sheet<Stay> {
+    super::get_sheet(store, &key(user, kind, day))
 }
 
-/// The stays on at most `max_days` sheets from a day on, in order, each once.
+/// The stays of all kinds, on at most `max_days` sheets of each from a day on, in order of start.
 pub(crate) fn from_day(
     store: &dyn Store,
     user: UserId,
     first: UtcDay,
     max_days: usize,
 ) -> Vec<Stay> {
-    let prefix = super::key(KIND, &[&user.number().to_be_bytes()]);
+    let of_kind = |kind| of_kind_from_day(store, user, kind, first, max_days);
+    let mut stays: Vec<Stay> = DeskKind::ALL.into_iter().flat_map(of_kind).collect();
+    stays.sort_by_key(|stay| stay.interval.starts());
+    stays
+}
+
+/// The stays of one kind on at most `max_days` sheets from a day on, in order, each once.
+pub(crate) fn of_kind_from_day(
+    store: &dyn Store,
+    user: UserId,
+    kind: DeskKind,
+    first: UtcDay,
+    max_days: usize,
+) -> Vec<Stay> {
+    let prefix = super::key(first_byte(kind), &[&user.number().to_be_bytes()]);
     let pairs = store.scan(
-        &key(user, first),
+        &key(user, kind, first),
         &super::after(&prefix),
         Order::Ascending,
         max_days,
@@ -91,10 +112,10 @@ pub(crate) fn from_day(
 /// Enters a booking on every day it touches.
 ///
 /// # Panics
-/// Another booking of the user overlaps: rule 7 is broken.
-pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, stay: Stay) {
+/// Another booking of that user and kind overlaps: rule 7 is broken.
+pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, kind: DeskKind, stay: Stay) {
     for day in stay.interval.days() {
-        super::change_sheet(store, &key(user, day), |sheet| {
+        super::change_sheet(store, &key(user, kind, day), |sheet| {
             assert!(
                 sheet.insert(stay),
                 "{user} would be in two places at once, by {} and another, on UTC day {}",
@@ -109,9 +130,9 @@ pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, stay: Stay) {
 ///
 /// # Panics
 /// It isn't there: sheets and bookings have come apart.
-pub(crate) fn remove(store: &mut dyn StoreMut, user: UserId, stay: Stay) {
+pub(crate) fn remove(store: &mut dyn StoreMut, user: UserId, kind: DeskKind, stay: Stay) {
     for day in stay.interval.days() {
-        super::change_sheet(store, &key(user, day), |sheet| {
+        super::change_sheet(store, &key(user, kind, day), |sheet| {
             assert!(
                 sheet.remove(stay),
                 "a booking that isn't cancelled stands on its user's sheets"

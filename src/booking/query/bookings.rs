@@ -9,7 +9,7 @@ use crate::{
     ids::{BookingId, GroupId, SeriesId, UserId},
     instant::{Instant, Interval},
     keys,
-    spaces::layout::MAX_DAYS_AHEAD,
+    spaces::layout::{DeskKind, MAX_DAYS_AHEAD},
     store::Store,
     text::{Label, Notice, TimeZoneName},
 };
@@ -27,18 +27,21 @@ pub struct BookingDetails {
     pub notice: Option<Notice>,
 }
 
-/// Where a user is expected within a span of time, in order.
+/// Where a user is expected within a span of time, in order of start. Stays of different kinds may overlap.
 #[must_use]
 pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
     let mut row: Vec<Stay> = Vec::new();
-    for day in span.days() {
-        let sheet = keys::user_sheet::get(store, user, day);
-        for stay in sheet.overlapping(span) {
-            if row.last() != Some(&stay) {
-                row.push(stay);
+    for kind in DeskKind::ALL {
+        for day in span.days() {
+            let sheet = keys::user_sheet::get(store, user, kind, day);
+            for stay in sheet.overlapping(span) {
+                if row.last() != Some(&stay) {
+                    row.push(stay);
+                }
             }
         }
     }
+    row.sort_by_key(|stay| stay.interval.starts());
     row
 }
 

@@ -273,6 +273,7 @@ pub fn alternatives<'a>(
     };
     let mut near = Vec::from_iter(desks);
     near.retain(|other| other.active && other.id != desk.id && hours(other) == hours(desk));
+    near.retain(|other| other.kind == desk.kind);
     near.sort_by_cached_key(|other| (distance_squared(desk, other), other.id));
     near.into_iter().filter(is_free)
 }

@@ -4,6 +4,7 @@
 //! it placed an interval on the grid; a booking placed by an older one is refused and placed
 //! again. Desks are never deleted, only switched off, because bookings refer to them for ever.
 
+pub use super::desk_kind::{DeskKind, DeskSpec, Size};
 pub use super::rules::{
     CheckIn, DEFAULT_DAYS_AHEAD, MAX_BUFFER_MINUTES, MAX_CLOSURES, MAX_DAYS_AHEAD,
     MAX_NOTICE_MINUTES, Rules, ZoneRules,
@@ -12,8 +13,9 @@ use super::{
     calendar::{Closure, OpeningHours},
     rules::check_closures,
 };
-use crate::text::{Label, Name, Slug, TimeZoneName};
+use crate::text::{Amenity, Label, Name, Slug, TimeZoneName};
 use crate::{
+    format::Added,
     ids::{DeskId, HallId, SpaceId, ZoneId},
     instant::Instant,
     reply::Invalid,
@@ -25,7 +27,7 @@ use std::collections::BTreeSet;
 pub const DEFAULT_SLOT_MINUTES: u16 = 60;
 /// The shortest slot, in minutes.
 pub const MIN_SLOT_MINUTES: u16 = 15;
-/// The longest slot, in minutes.
+/// The longest slot, in minutes. Such a slot lasts from opening to closing, however long that is.
 pub const MAX_SLOT_MINUTES: u16 = 1440;
 /// The largest width or height of a floor plan, in plan units.
 pub const MAX_PLAN_SIDE: u16 = 10_000;
@@ -76,12 +78,13 @@ pub struct SpaceDetails {
 }
 
 impl Space {
-    /// The space as desks of a zone with these rules have it: other limits, other hours.
+    /// The space as desks of a zone with these rules have it: other limits, hours and slots.
     #[must_use]
     pub fn for_zone(mut self, zone: Option<&ZoneRules>) -> Space {
         if let Some(zone) = zone {
             let details = &mut self.details;
             details.rules = zone.limits(details.rules);
+            details.slot_minutes = zone.own_slot_minutes().unwrap_or(details.slot_minutes);
             if let Some(hours) = &zone.opening_hours {
                 details.opening_hours.clone_from(hours);
             }
@@ -232,7 +235,7 @@ impl Plan {
     }
 }
 
-/// A bookable place, as the state holds it.
+/// A desk, a room or a parking space, as the state holds it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Desk {
     pub id: DeskId,
@@ -247,7 +250,13 @@ pub struct Desk {
     /// Degrees clockwise, 0 to 359.
     pub rotation_degrees: u16,
     /// What it has (`monitor`, `standing`, `window`), in order, each once.
-    pub features: Vec<Slug>,
+    pub features: Vec<Amenity>,
+    /// See [`Desk::kind()`].
+    pub kind: Added<7, DeskKind>,
+    /// How many people it is for.
+    pub capacity: Added<7, u16>,
+    /// Its size on the plan, if that is not the usual one of its kind.
+    pub size: Added<7, Size>,
     /// Whether it can be booked.
     pub active: bool,
     /// Counts changes of this record, from 1.
@@ -268,7 +277,8 @@ pub struct DeskDraft {
     /// Degrees clockwise, 0 to 359.
     pub rotation_degrees: u16,
     /// What it has; at most [`MAX_FEATURES`].
-    pub features: BTreeSet<Slug>,
+    pub features: BTreeSet<Amenity>,
+    pub spec: DeskSpec,
     /// Whether it can be booked.
     pub active: bool,
 }
@@ -277,7 +287,8 @@ impl DeskDraft {
     pub fn validate(&self, plan: &Plan) -> Result<(), Invalid> {
         check(plan.holds(self.at), Invalid::DeskPosition)?;
         check(self.rotation_degrees < 360, Invalid::DeskRotation)?;
-        check(self.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)
+        check(self.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)?;
+        self.spec.validate()
     }
 }
 
@@ -303,7 +314,8 @@ pub struct FloorDesk {
     /// Degrees clockwise, 0 to 359.
     pub rotation_degrees: u16,
     /// What it has; at most [`MAX_FEATURES`].
-    pub features: BTreeSet<Slug>,
+    pub features: BTreeSet<Amenity>,
+    pub spec: DeskSpec,
     /// Whether it can be booked.
     pub active: bool,
 }
@@ -322,12 +334,18 @@ impl FloorDraft {
             check(self.hall.plan.holds(desk.at), Invalid::DeskPosition)?;
             check(desk.rotation_degrees < 360, Invalid::DeskRotation)?;
             check(desk.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)?;
+            desk.spec.validate()?;
         }
         Ok(())
     }
 }
 
 impl Desk {
+    #[must_use]
+    pub fn kind(&self) -> DeskKind {
+        self.kind.0.unwrap_or_default()
+    }
+
     /// Whether putting the draft would change nothing.
     #[must_use]
     pub fn is_as_drafted(&self, draft: &DeskDraft) -> bool {
@@ -339,6 +357,7 @@ impl Desk {
             at,
             rotation_degrees,
             features,
+            spec,
             active,
         } = draft;
         self.zone == *zone
@@ -346,6 +365,7 @@ impl Desk {
             && self.at == *at
             && self.rotation_degrees == *rotation_degrees
             && self.features.iter().eq(features.iter())
+            && spec.changes_to(Some(self)) == DeskSpec::default()
             && self.active == *active
     }
 }

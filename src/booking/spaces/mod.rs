@@ -2,5 +2,6 @@
 
 pub mod block;
 pub mod calendar;
+pub mod desk_kind;
 pub mod layout;
 pub mod rules;

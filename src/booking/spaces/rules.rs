@@ -1,7 +1,11 @@
 //! Booking limits that an admin sets for a space, and the overrides of zones.
 
-use super::calendar::{Closure, OpeningHours};
+use super::{
+    calendar::{Closure, OpeningHours},
+    layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES},
+};
 use crate::{
+    format::Added,
     instant::{Interval, MINUTE_MS},
     reply::Invalid,
 };
@@ -145,6 +149,8 @@ pub struct ZoneRules {
     pub cancel_notice_minutes: Option<u32>,
     /// See [`Rules::check_in`].
     pub check_in: Option<Option<CheckIn>>,
+    /// The length of the zone's slots; `Some(None)` is the space's. See [`Self::over`] for `None` in a request.
+    pub slot_minutes: Added<7, Option<u16>>,
     /// When the zone is open, in the space's local time.
     pub opening_hours: Option<OpeningHours>,
     /// Dates on which the zone doesn't open: these, not the space's.
@@ -174,6 +180,21 @@ impl ZoneRules {
         }
     }
 
+    /// The length of the zone's slots, if it sets one.
+    #[must_use]
+    pub fn own_slot_minutes(&self) -> Option<u16> {
+        self.slot_minutes.0.flatten()
+    }
+
+    /// The rules to store when a request replaces `old` with these. The slot length stays if the request does not name it, because
+    /// clients of the first release do not know it.
+    #[must_use]
+    pub fn over(mut self, old: Option<&ZoneRules>) -> ZoneRules {
+        let kept = || old.and_then(ZoneRules::own_slot_minutes);
+        self.slot_minutes = Added(self.slot_minutes.0.unwrap_or_else(kept).map(Some));
+        self
+    }
+
     /// Whether the zone opens at other times than its space may.
     #[must_use]
     pub fn has_hours(&self) -> bool {
@@ -182,6 +203,10 @@ impl ZoneRules {
 
     pub fn validate(&self) -> Result<(), Invalid> {
         self.limits(Rules::default()).validate()?;
+        let is_valid = |minutes| (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES).contains(&minutes);
+        if !self.own_slot_minutes().is_none_or(is_valid) {
+            return Err(Invalid::SlotMinutes);
+        }
         match &self.closures {
             Some(closures) => check_closures(closures),
             None => Ok(()),

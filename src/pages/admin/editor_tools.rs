@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_booking::text::Slug;
+use mesto_booking::text::Amenity;
 use mesto_service::spaces::floors::Floor;
 
 use crate::{
@@ -132,10 +132,10 @@ fn of_hall(locale: &Locale) -> Markup {
 
 fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup {
     let locale = &ctx.locale;
-    let known = known.iter().filter_map(|name| name.parse::<Slug>().ok());
+    let known = known.iter().filter_map(|name| name.parse::<Amenity>().ok());
     let present = floor.into_iter().flat_map(|floor| &floor.desks);
     let present = present.flat_map(|desk| desk.features.iter().cloned());
-    let features: BTreeSet<Slug> = known.chain(present).collect();
+    let features: BTreeSet<Amenity> = known.chain(present).collect();
     html! {
         div data-of="desk" hidden {
             h2 #desk-title {}

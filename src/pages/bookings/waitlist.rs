@@ -13,7 +13,7 @@ use mesto_booking::{
     Instant, Interval,
     ids::{DeskId, WaitId},
     spaces::layout::{Desk, Hall},
-    text::Slug,
+    text::{Amenity, Slug},
 };
 use mesto_service::{
     Failure,
@@ -119,7 +119,7 @@ fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall) -> Markup {
 /// What a desk must have; of one desk that is settled.
 fn with_features(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Markup {
     let desks = when.day.desks.iter().map(|(desk, _)| desk);
-    let all: BTreeSet<&Slug> = desks.flat_map(|desk| &desk.features).collect();
+    let all: BTreeSet<&Amenity> = desks.flat_map(|desk| &desk.features).collect();
     html! {
         @if desk.is_none() && !all.is_empty() {
             fieldset.chips { legend { (ctx.locale.t("features")) }
@@ -148,6 +148,7 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
         zone: of_kind("zone"),
         hall: of_kind("hall"),
         features: form.all("feature").to_vec(),
+        kind: None,
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
         hold: form.text("how") == "hold",
@@ -207,7 +208,7 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
     let zone = &placed.waiting.time_zone;
     let interval: Interval = wait.placements.interval();
     let date = dates::local_date(interval.starts(), zone);
-    let wanted: Vec<Slug> = wait.wanted.features.iter().cloned().collect();
+    let wanted: Vec<Amenity> = wait.wanted.features.iter().cloned().collect();
     html! {
         li.booking.now[placed.held.is_some()] {
             div.booking-date aria-hidden="true" {

@@ -272,6 +272,7 @@ fn wanted_form(locale: &Locale, expected: mesto_service::text::Expected) -> Stri
         Expected::Domain => locale.t("field-expected-domain"),
         Expected::Line => locale.t("field-expected-line"),
         Expected::Slug => locale.t("field-slug-malformed"),
+        Expected::Amenity => locale.t("field-expected-amenity"),
         Expected::Tag => locale.t("field-expected-tag"),
         Expected::TimeZone => locale.t("field-unknown-time-zone"),
         Expected::AtMost(max) => locale.t_with("field-expected-length", &[("max", max.into())]),

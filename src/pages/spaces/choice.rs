@@ -97,7 +97,7 @@ impl DayParams {
                 "hall" => params.hall = text(),
                 "zone" => params.zone = text(),
                 "feature" => {
-                    let tag = mesto_service::text::parse_tag(&value).ok();
+                    let tag = mesto_service::text::parse_amenity(&value).ok();
                     let tag = tag.filter(|_| params.features.len() < FEATURES_MAX);
                     params.features.extend(
                         params

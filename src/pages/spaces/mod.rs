@@ -27,7 +27,7 @@ use mesto_booking::{
     Interval,
     ids::{BookingId, ZoneId},
     spaces::layout::{Desk, Hall, Zone},
-    text::Slug,
+    text::Amenity,
 };
 use mesto_service::{
     Failure,
@@ -471,7 +471,8 @@ impl<'a> View<'a> {
             .hall()
             .map(|hall| sorted_by_name(&hall.zones, |zone| zone.name.as_str()))
             .unwrap_or_default();
-        let features: BTreeSet<&Slug> = self.desks().flat_map(|(desk, _)| &desk.features).collect();
+        let features: BTreeSet<&Amenity> =
+            self.desks().flat_map(|(desk, _)| &desk.features).collect();
         let features = sorted_by_name(features, |feature| feature.as_str());
         html! {
             form.filter #filter method="get" action=(self.path()) {
@@ -625,14 +626,14 @@ impl<'a> View<'a> {
 }
 
 /// What a feature is called; one that has no word of ours is called by its name.
-pub(super) fn feature_name(ctx: &PageContext, feature: &Slug) -> String {
+pub(super) fn feature_name(ctx: &PageContext, feature: &Amenity) -> String {
     let id = format!("feature-{feature}");
     i18n::translate_if_known(ctx.locale.language, &id)
         .unwrap_or_else(|| feature.as_str().replace('-', " "))
 }
 
-pub(super) fn features(ctx: &PageContext, features: &[Slug]) -> Vec<String> {
-    let name = |feature: &Slug| feature_name(ctx, feature);
+pub(super) fn features(ctx: &PageContext, features: &[Amenity]) -> Vec<String> {
+    let name = |feature: &Amenity| feature_name(ctx, feature);
     let sorted = sorted_by_name(features, |feature| feature.as_str());
     sorted.into_iter().map(name).collect()
 }

@@ -9,7 +9,7 @@
 use maud::{Markup, html};
 use mesto_booking::{
     spaces::layout::{Desk, Hall, Wall},
-    text::Slug,
+    text::Amenity,
 };
 
 use super::{DeskState, View};
@@ -302,7 +302,7 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     } else {
         format!("translate({} {}) scale({scale:.3})", desk.at.x, desk.at.y)
     };
-    let features: Vec<&str> = desk.features.iter().map(Slug::as_str).collect();
+    let features: Vec<&str> = desk.features.iter().map(Amenity::as_str).collect();
     let inner = html! {
         (furniture(&features, rotation))
         text.label { (desk.label) }
@@ -361,6 +361,9 @@ mod tests {
             at: Point { x, y },
             rotation_degrees,
             features: Vec::new(),
+            kind: Default::default(),
+            capacity: Default::default(),
+            size: Default::default(),
             active: true,
             version: 1,
         }

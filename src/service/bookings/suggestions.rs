@@ -1,4 +1,4 @@
-//! Suggestions of free desks near each other, for a group booking.
+//! Suggestions of free desks near each other, for a group booking. Rooms and parking spaces are not suggested.
 //!
 //! A desk is free here if every rule that is not about a person would let it be booked. That is said by the state machine's own
 //! rules, over the state that is looked at; nothing is promised. Quotas and other bookings of those who will sit there are
@@ -11,8 +11,8 @@ use mesto_booking::{
     bookings::{dry_run::DeskFilter, nearby::clusters},
     ids::ZoneId,
     query,
-    spaces::layout::{Desk, Hall, Space},
-    text::{Name, Slug},
+    spaces::layout::{Desk, DeskKind, Hall, Space},
+    text::{Amenity, Name},
 };
 
 use super::placement::{beyond_the_calendar, interval};
@@ -35,7 +35,7 @@ pub struct SuggestionQuery {
     /// Only in this zone, by id, name or kind.
     pub zone: Option<String>,
     /// Only desks with all of these.
-    pub features: BTreeSet<Slug>,
+    pub features: BTreeSet<Amenity>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -118,6 +118,7 @@ fn free(view: &ReadView<'_>, wanted: &SuggestionQuery) -> Result<Free, Failure> 
         hall: wanted.hall.clone(),
         zone: wanted.zone.clone(),
         features: wanted.features.clone(),
+        kind: Some(DeskKind::Desk),
         ..AvailabilityQuery::day(as_space.local.date)
     };
     desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));

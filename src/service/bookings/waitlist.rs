@@ -8,8 +8,8 @@ use mesto_booking::{
     bookings::waitlist::{Wait, Wanted, ZonePlacements},
     ids::{DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
     query::{self, Waiting},
-    spaces::layout::Space,
-    text::Slug,
+    spaces::layout::{Desk, DeskKind, Space},
+    text::Amenity,
 };
 
 use super::{
@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
-    failure::unexpected, limits::CATCH_UP_TRIES, spaces::schedule::Schedule,
+    failure::unexpected, limits::CATCH_UP_TRIES, spaces::schedule::Schedule, text::stored_amenity,
 };
 use std::collections::BTreeSet;
 
@@ -30,7 +30,9 @@ pub struct NewWait {
     /// Which desks would do.
     pub wanted: WaitTarget,
     /// Only those that have all of these.
-    pub features: BTreeSet<Slug>,
+    pub features: BTreeSet<Amenity>,
+    /// Which kind, in a zone or hall. Left out, it is the first kind there: desks, then rooms, then parking.
+    pub kind: Option<DeskKind>,
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
@@ -273,12 +275,27 @@ fn space_of(view: &ReadView<'_>, target: WaitTarget) -> Result<Option<Space>, Fa
 
 fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command, Failure> {
     let (hall, zone, desk) = find(view, space.id, new.wanted)?;
-    let own = match desk {
-        None => None,
-        Some(desk) => {
-            query::desk(view.store, desk).and_then(|desk| query::zone_rules(view.store, &desk))
-        }
+    let in_hall = query::hall(view.store, hall).ok_or(Failure::NotFound("hall"))?;
+    let desks = match desk {
+        Some(desk) => Vec::from_iter(query::desk(view.store, desk)),
+        None => query::desks_of_hall(view.store, &in_hall),
     };
+    let is_there = |desk: &&Desk| zone.is_none() || desk.zone == zone;
+    let there = || desks.iter().filter(is_there);
+    let first_kind = there().map(Desk::kind).min().unwrap_or_default();
+    let kind = new.kind.unwrap_or(first_kind);
+    if desk.is_some() && kind != first_kind {
+        let why = format!("that desk is of the kind {}", first_kind.name());
+        return Err(Failure::field("/kind", "out_of_range", why));
+    }
+    let spelling = |wanted: &Amenity| {
+        let stored = stored_amenity(there().flat_map(|desk| &desk.features), wanted);
+        stored.unwrap_or(wanted).clone()
+    };
+    // Without an end, the entry is for one slot of the first desk that would do.
+    let own = there().find(|desk| desk.kind() == kind);
+    let own = own.and_then(|desk| query::zone_rules(view.store, desk));
+    let own = own.filter(|own| desk.is_some() || own.own_slot_minutes().is_some());
     let shown = space.clone().for_zone(own.as_ref());
     let schedule = Schedule::of(&shown)?;
     let ends_at = new
@@ -291,7 +308,8 @@ fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command,
             hall,
             zone,
             desk,
-            features: new.features.clone(),
+            features: new.features.iter().map(spelling).collect(),
+            kind: kind.stored(),
         },
         placements: place(view, space, hall, interval)?,
         hold: new.hold,

@@ -341,15 +341,26 @@ struct Hours {
 }
 
 /// What a zone has of its own.
-type OwnHours<'a> = (Option<&'a OpeningHours>, Option<&'a Vec<Closure>>);
+type OwnHours<'a> = (
+    Option<&'a OpeningHours>,
+    Option<&'a Vec<Closure>>,
+    Option<u16>,
+);
 
 impl Hours {
     fn of(space: &Space, rules: &BTreeMap<ZoneId, ZoneRules>) -> Hours {
         let mut kinds = BTreeMap::new();
         let mut known: Vec<(OwnHours<'_>, ZoneId)> = Vec::new();
         let mut variants = BTreeMap::from([(None, space.clone())]);
-        for (zone, own) in rules.iter().filter(|(_, own)| own.has_hours()) {
-            let hours = (own.opening_hours.as_ref(), own.closures.as_ref());
+        for (zone, own) in rules {
+            let hours = (
+                own.opening_hours.as_ref(),
+                own.closures.as_ref(),
+                own.own_slot_minutes(),
+            );
+            if hours == (None, None, None) {
+                continue;
+            }
             let same = known.iter().find(|(known, _)| *known == hours);
             if let Some((_, kind)) = same {
                 kinds.insert(*zone, *kind);

@@ -16,9 +16,9 @@ use mesto_booking::{
     query::{self, Blocked, Taken},
     spaces::{
         calendar::{DAY_MINUTES, LocalDate},
-        layout::{Desk, Hall, Space},
+        layout::{Desk, DeskKind, Hall, Space},
     },
-    text::Slug,
+    text::Amenity,
 };
 use quick_cache::{Weighter, sync::Cache};
 
@@ -30,6 +30,7 @@ use super::{
 use crate::{
     Consistency, Failure, Indexed, ReadView, Service,
     cache::{Cached, CachedBody, Validity},
+    text::has_amenity,
 };
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -45,7 +46,11 @@ pub struct AvailabilityQuery {
     /// Only this zone, by id, name or kind.
     pub zone: Option<String>,
     /// Only desks with all of these.
-    pub features: BTreeSet<Slug>,
+    pub features: BTreeSet<Amenity>,
+    /// Only desks of this kind.
+    pub kind: Option<DeskKind>,
+    /// Only desks for at least so many people. A desk without a capacity is for one.
+    pub capacity: Option<u16>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -88,6 +93,8 @@ impl AvailabilityQuery {
             hall: None,
             zone: None,
             features: BTreeSet::new(),
+            kind: None,
+            capacity: None,
         }
     }
 
@@ -137,7 +144,9 @@ impl AvailabilityQuery {
                 && self
                     .features
                     .iter()
-                    .all(|feature| desk.features.contains(feature))
+                    .all(|feature| has_amenity(&desk.features, feature))
+                && self.kind.is_none_or(|kind| kind == desk.kind())
+                && self.capacity <= desk.capacity.0.or(Some(1))
         }
     }
 }
@@ -312,7 +321,12 @@ fn free(
         let zone = desk.zone.and_then(|zone| variants.get(&zone));
         zone.unwrap_or(&as_space)
     };
-    let all = variants.values().chain([&as_space]);
+    // A query for one kind lists the slots of that kind only.
+    let is_as_space = |desk: &Desk| desk.zone.is_none_or(|zone| !variants.contains_key(&zone));
+    let has_space_slots = wanted.kind.is_none() || desks.iter().any(|(_, desk)| is_as_space(desk));
+    let all = variants
+        .values()
+        .chain(has_space_slots.then_some(&as_space));
     let slots: BTreeSet<Slot> = all.flat_map(|variant| &variant.slots).copied().collect();
     let slots: Vec<Slot> = slots.into_iter().collect();
     let buffers = desks.iter().map(|(_, desk)| of_desk(desk).buffer_ms());

@@ -185,6 +185,8 @@ impl Service {
             fit_for_space(&draft, &space.details)?;
             let mut floor = draft.clone();
             resolve_floor(&mut floor, &halls, old, &desks)?;
+            let rules = query::zone_rules_of_space(view.store, space.id);
+            keep_left_out(&mut floor, &desks, &rules);
             let hall = old.map(|old| old.id);
             Ok(Command::PutFloor {
                 space: space.id,
@@ -275,6 +277,18 @@ impl Service {
                 .found_or(Failure::Internal("what was just put is not there"))
         };
         indexed.await.map_err(Failure::after)
+    }
+}
+
+/// Keeps the stored settings that a floor does not name, and drops those that it only repeats.
+fn keep_left_out(floor: &mut FloorDraft, desks: &[Desk], rules: &BTreeMap<ZoneId, ZoneRules>) {
+    for zone in &mut floor.hall.zones {
+        let old = zone.id.and_then(|id| rules.get(&id));
+        zone.rules = std::mem::take(&mut zone.rules).over(old);
+    }
+    for desk in &mut floor.desks {
+        let old = desks.iter().find(|old| Some(old.id) == desk.id);
+        desk.spec = desk.spec.changes_to(old);
     }
 }
 

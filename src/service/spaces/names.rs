@@ -82,9 +82,15 @@ pub(super) fn resolve_halls(
             }
         }
         let desks = found.into_iter().flat_map(|(_, desks)| desks);
-        Names::new(desks.map(|desk| &desk.label))
+        Names::new(desks.clone().map(|desk| &desk.label))
             .resolve(plan.desks.iter_mut().map(|desk| &mut desk.label))
             .map_err(|(at, error)| invalid(error, &format!("/halls/{number}/desks/{at}/label")))?;
+        let is_left_out = |old: &&Desk| plan.desks.iter().all(|desk| desk.label != old.label);
+        let left_out: Vec<&Desk> = desks.filter(is_left_out).collect();
+        text::unify_amenities(
+            left_out.iter().flat_map(|desk| &desk.features),
+            plan.desks.iter_mut().map(|desk| &mut desk.features),
+        );
     }
     Ok(halls)
 }
@@ -122,7 +128,12 @@ pub(super) fn resolve_floor(
     }
 
     let is_left_out = |old: &&Desk| floor.desks.iter().all(|desk| desk.id != Some(old.id));
-    let left_out = Names::new(old_desks.iter().filter(is_left_out).map(|it| &it.label));
+    let left_out: Vec<&Desk> = old_desks.iter().filter(is_left_out).collect();
+    text::unify_amenities(
+        left_out.iter().flat_map(|desk| &desk.features),
+        floor.desks.iter_mut().map(|desk| &mut desk.features),
+    );
+    let left_out = Names::new(left_out.iter().map(|it| &it.label));
     let desks = floor.desks.iter_mut().enumerate();
     let (same, new): (Vec<_>, Vec<_>) = desks.partition(|(_, desk)| {
         let is_same = |old: &Desk| Some(old.id) == desk.id && old.label == desk.label;

@@ -1,7 +1,7 @@
 //! A space's schedule: time zones, daylight saving, opening hours and slots. Local time becomes UTC here, and nowhere else.
 //!
 //! A space's grid is a list of slots: from each opening of a local day onwards, one slot after another, up to the closing.
-//! What is left of an opening after its last whole slot is not bookable. A time that the clock skips is the end of the gap,
+//! What is left of an opening after its last whole slot is not bookable, except that a slot of a day is the whole opening. A time that the clock skips is the end of the gap,
 //! and one that it shows twice is the first of the two.
 //!
 //! Slots follow the wall clock. If the clocks change by a whole number of slots, every slot keeps its length, and the day has
@@ -304,11 +304,14 @@ impl<'a> Schedule<'a> {
     /// Whether an interval on these dates that is no run of slots misses their edges, rather than the opening hours.
     fn is_off_grid(&self, interval: Interval, dates: &[LocalDate]) -> bool {
         let mut days = dates.iter().filter_map(|date| self.day(*date));
-        if days.any(|day| {
-            !day.length_ms()
-                .abs_diff(DAY_MS)
-                .is_multiple_of(self.slot_ms())
-        }) {
+        let mut openings = dates.iter().flat_map(|date| self.openings(*date));
+        if openings.any(|opening| self.is_one_slot(*opening))
+            || days.any(|day| {
+                !day.length_ms()
+                    .abs_diff(DAY_MS)
+                    .is_multiple_of(self.slot_ms())
+            })
+        {
             // Slots are of several lengths here, so they have no edges outside the hours.
             self.is_open_throughout(interval)
         } else {
@@ -377,7 +380,9 @@ impl<'a> Schedule<'a> {
             let by_clock_ms =
                 u64::from(closes_minute(opening) - opening.opens_minute()) * MINUTE_MS;
             let shift_ms = span.length_ms().abs_diff(by_clock_ms);
-            let (even, uneven) = if shift_ms.is_multiple_of(length_ms) {
+            let (even, uneven) = if self.is_one_slot(opening) {
+                (0, vec![span])
+            } else if shift_ms.is_multiple_of(length_ms) {
                 (span.length_ms() / length_ms, Vec::new())
             } else {
                 (0, self.uneven_cells(date, opening))
@@ -388,6 +393,12 @@ impl<'a> Schedule<'a> {
             });
             even.chain(uneven)
         })
+    }
+
+    /// Whether an opening is one slot because slots are days and it is shorter than a day.
+    fn is_one_slot(&self, opening: Opening) -> bool {
+        self.space.details.slot_minutes == DAY_MINUTES
+            && closes_minute(opening) - opening.opens_minute() < DAY_MINUTES
     }
 
     /// The slots of an opening in which the clocks change by a part of a slot. Their edges are at the usual local times, and

@@ -4,6 +4,7 @@
 //! tables change with a library's version, and two builds must decide the same log in the same way.
 
 mod address;
+mod amenities;
 mod encoding;
 mod names;
 pub(crate) mod password;
@@ -17,10 +18,12 @@ use mesto_booking::text::{
 
 pub(crate) use self::{
     address::AddressPrefix,
+    amenities::unify_amenities,
     names::{Names, ambiguous},
 };
 pub use self::{
     address::{ascii_host, ascii_mailbox, ascii_url},
+    amenities::{has_amenity, parse_amenity, stored_amenity},
     encoding::{EncodingError, decode_body, decode_file, line_and_column, syntax_hint},
     names::named,
 };
@@ -47,6 +50,8 @@ pub enum Expected {
         "must be Latin letters, digits, spaces and hyphens, starting with a letter, such as standing-desk"
     )]
     Tag,
+    #[error("must be the name of one amenity, on one line, without commas or semicolons")]
+    Amenity,
     #[error("must be the name of an IANA time zone, such as Europe/Berlin")]
     TimeZone,
     #[error("must be at most {0} characters")]
@@ -123,7 +128,7 @@ pub fn parse_name<T: Typed>(typed: &str) -> Result<T, FieldError> {
     typed.parse().or_else(|_| parse(typed))
 }
 
-/// Reads a desk's feature or a zone's kind: `Standing desk` is `standing-desk`.
+/// Reads a zone's kind: `Quiet room` is `quiet-room`.
 pub fn parse_tag(typed: &str) -> Result<Slug, FieldError> {
     let folded = names::fold(typed);
     let words = folded.split([' ', '_', '-']).filter(|it| !it.is_empty());

@@ -525,6 +525,7 @@ async fn made_in_between(hall: &str, label: &str) {
         at: Point { x: 5, y: 5 },
         rotation_degrees: 0,
         features: std::collections::BTreeSet::new(),
+        spec: Default::default(),
         active: true,
     };
     *behind.overtaking.lock() = vec![Command::PutDesks {

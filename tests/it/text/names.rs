@@ -38,6 +38,7 @@ async fn store_hall(app: &Fixture, name: &str, labels: &[&str]) {
         label: label.parse().expect("a label"),
         at: Point { x: 5, y: 5 },
         rotation_degrees: 0,
+        spec: Default::default(),
         features: [].into(),
         active: true,
     };
@@ -201,7 +202,7 @@ async fn features_and_time_zones_are_taken_as_written_or_name_their_form() {
 
     let feature = "/halls/0/desks/0/features/0";
     for (pointer, typed, code, form) in [
-        (feature, "монитор", "malformed", "Latin letters"),
+        (feature, "monitor, lamp", "malformed", "one amenity"),
         ("/slug", "My Space", "malformed", "my-space"),
         ("/name", "a\nb", "malformed", "one line"),
         ("/time_zone", "+03:00", "malformed", "Europe/Berlin"),

@@ -73,6 +73,9 @@ pub struct BookingBody {
     /// The desk's label.
     #[schema(example = "A-12")]
     pub desk_label: String,
+    /// `desk`, `room` or `parking`.
+    #[schema(example = "desk")]
+    pub kind: String,
     /// The user's id.
     pub user: String,
     /// From when, in the space's local time.
@@ -209,6 +212,7 @@ impl BookingBody {
             hall: booking.hall.to_string(),
             desk: booking.desk.to_string(),
             desk_label: shown.details.desk_label.to_string(),
+            kind: booking.kind().name().to_owned(),
             user: booking.user.to_string(),
             starts_at: show_instant(booking.interval.starts(), zone),
             ends_at: show_instant(booking.interval.ends(), zone),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::{bookings::group_and_series::MAX_SEATS, spaces::layout::Desk, text::Slug};
+use mesto_booking::{bookings::group_and_series::MAX_SEATS, spaces::layout::Desk, text::Amenity};
 use mesto_service::{
     Failure,
     bookings::suggestions::{Suggested, Suggestion, SuggestionQuery},
@@ -108,10 +108,10 @@ impl SuggestRequest {
             fields.refuse("/features", "out_of_range", why);
         }
         let named = self.features.iter().take(FILTER_FEATURES_MAX).enumerate();
-        let features: Vec<Option<Slug>> = named
-            .map(|(number, text)| fields.tag(&format!("/features/{number}"), text))
+        let features: Vec<Option<Amenity>> = named
+            .map(|(number, text)| fields.amenity(&format!("/features/{number}"), text))
             .collect();
-        let features: Option<BTreeSet<Slug>> = features.into_iter().collect();
+        let features: Option<BTreeSet<Amenity>> = features.into_iter().collect();
         let all = starts_at.zip(ends_at).zip(features);
         fields.finish(all.map(|((starts_at, ends_at), features)| SuggestionQuery {
             space: self.space.clone(),

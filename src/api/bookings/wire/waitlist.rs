@@ -36,6 +36,10 @@ pub struct WaitRequest {
     #[serde(default)]
     #[schema(max_items = 12)]
     pub features: Vec<String>,
+    /// Which kind of the zone or hall: `desk`, `room` or `parking`. If it is left out, the first of these that is there.
+    #[serde(default)]
+    #[schema(pattern = "^(desk|room|parking)$")]
+    pub kind: Option<String>,
     /// From when: the start of a slot.
     #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
     pub starts_at: String,
@@ -68,6 +72,9 @@ pub struct WaitBody {
     pub zone: Option<String>,
     /// The desk's id, if only one would do.
     pub desk: Option<String>,
+    /// `desk`, `room` or `parking`.
+    #[schema(example = "desk")]
+    pub kind: String,
     /// The amenities that a desk must have.
     pub features: Vec<String>,
     /// From when, in the space's local time.
@@ -101,12 +108,14 @@ impl WaitRequest {
         let wanted = self.wish(&mut fields);
         let mut features = BTreeSet::new();
         for (number, feature) in self.features.iter().enumerate() {
-            features.extend(fields.tag(&format!("/features/{number}"), feature));
+            features.extend(fields.amenity(&format!("/features/{number}"), feature));
         }
         if self.features.len() > MAX_FEATURES {
             let why = format!("a desk has at most {MAX_FEATURES} features");
             fields.refuse("/features", "out_of_range", why);
         }
+        let kind = self.kind.as_deref();
+        let kind = kind.and_then(|kind| fields.parse("/kind", kind));
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = match self.ends_at.as_deref() {
             None => Some(None),
@@ -121,6 +130,7 @@ impl WaitRequest {
             user,
             wanted,
             features,
+            kind,
             starts_at,
             ends_at,
             hold: self.hold,
@@ -162,6 +172,7 @@ impl WaitBody {
             hall: wait.wanted.hall.to_string(),
             zone: wait.wanted.zone.map(|zone| zone.to_string()),
             desk: wait.wanted.desk.map(|desk| desk.to_string()),
+            kind: wait.wanted.kind().name().to_owned(),
             features: wait
                 .wanted
                 .features

@@ -18,7 +18,7 @@ pub struct AvailabilityBody {
     pub date: String,
     /// In whose local time.
     pub time_zone: String,
-    /// The slots that have not started, in order of start. Those of zones that open at times of their own may overlap
+    /// The slots that have not started, in order of start. Those of zones with their own hours or slot length may overlap
     /// others.
     pub slots: Vec<SlotBody>,
     /// Desks with a free slot.
@@ -52,6 +52,11 @@ pub struct FreeDeskBody {
     pub zone: Option<String>,
     /// Its amenities.
     pub features: Vec<String>,
+    /// `desk`, `room` or `parking`.
+    #[schema(example = "desk")]
+    pub kind: String,
+    /// How many people it is for, if that is set.
+    pub capacity: Option<u16>,
     /// Which slots are free: indexes into `slots`, from 0.
     pub free: Vec<usize>,
 }
@@ -72,6 +77,8 @@ impl AvailabilityBody {
             hall: desk.hall.to_string(),
             zone: desk.zone.map(|zone| zone.to_string()),
             features: desk.features.iter().map(ToString::to_string).collect(),
+            kind: desk.kind().name().to_owned(),
+            capacity: desk.capacity.0,
             free: free.to_vec(),
         };
         Self {

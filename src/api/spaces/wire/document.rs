@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use mesto_booking::{
     spaces::layout::{DEFAULT_SLOT_MINUTES, Point, SpaceDetails},
-    text::{Label, Name, Slug},
+    text::{Amenity, Label, Name},
 };
 use mesto_service::{
     Failure,
@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
+    desk_kind::{SizeBody, parse_spec},
     hours::{HoursBody, parse_hours},
     plan::PlanBody,
     rules::{ClosureBody, RulesBody, ZoneRulesBody, given, parse_closures, parse_time_zone},
@@ -114,9 +115,33 @@ pub struct DeskDocument {
     /// The name of its zone, if it has one.
     #[serde(default)]
     pub zone: Option<String>,
-    /// Its amenities, in Latin letters and digits; `Standing desk` is stored as `standing-desk`.
+    /// Its amenities, in any script. A name of Latin letters and digits becomes a slug: `Standing desk` is `standing-desk`.
     #[serde(default)]
     pub features: Vec<String>,
+    /// `desk`, `room` or `parking`. If it is left out, the kind stays as it is, and a new desk is a `desk`.
+    #[serde(
+        default,
+        deserialize_with = "given",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[schema(value_type = String, required = false, pattern = "^(desk|room|parking)$")]
+    pub kind: Option<String>,
+    /// How many people it is for. If it is left out, it stays as it is; `null` removes it.
+    #[serde(
+        default,
+        deserialize_with = "given",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[schema(value_type = Option<u16>, minimum = 1, maximum = 1000)]
+    pub capacity: Option<Option<u16>>,
+    /// Its size on the plan. If it is left out, it stays as it is; `null` is the usual size of its kind.
+    #[serde(
+        default,
+        deserialize_with = "given",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[schema(value_type = Option<SizeBody>)]
+    pub size: Option<Option<SizeBody>>,
     /// Whether it can be booked.
     #[serde(default = "yes")]
     #[schema(default = true)]
@@ -287,11 +312,12 @@ impl DeskDocument {
                 zone.map(Some)
             }
         };
-        let features: Option<BTreeSet<Slug>> = self
+        let spec = parse_spec(fields, at, self.kind.as_deref(), self.capacity, self.size);
+        let features: Option<BTreeSet<Amenity>> = self
             .features
             .iter()
             .enumerate()
-            .map(|(number, feature)| fields.tag(&format!("{at}/features/{number}"), feature))
+            .map(|(number, feature)| fields.amenity(&format!("{at}/features/{number}"), feature))
             .collect();
         Some(DeskPlan {
             label: label?,
@@ -302,6 +328,7 @@ impl DeskDocument {
             rotation_degrees: self.rotation,
             zone: zone?,
             features: features?,
+            spec: spec?,
             active: self.active,
         })
     }

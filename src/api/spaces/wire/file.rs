@@ -12,8 +12,8 @@ use serde_json::Value;
 use toml::de::{DeTable, DeValue};
 
 use super::{
-    ClosureBody, DeskDocument, HallDocument, PlanBody, RulesBody, SpaceDocument, ZoneDocument,
-    ZoneRulesBody, hours::show_hours,
+    ClosureBody, DeskDocument, HallDocument, PlanBody, RulesBody, SizeBody, SpaceDocument,
+    ZoneDocument, ZoneRulesBody, hours::show_hours,
 };
 
 /// What stands in a zone's rules in TOML where JSON has `null`.
@@ -61,6 +61,9 @@ impl HallDocument {
                 .find(|zone| Some(zone.id) == desk.zone)
                 .map(|zone| zone.name.to_string()),
             features: desk.features.iter().map(ToString::to_string).collect(),
+            kind: desk.kind.0.map(|kind| kind.name().to_owned()),
+            capacity: desk.capacity.0.map(Some),
+            size: desk.size.0.map(SizeBody::show).map(Some),
             active: desk.active,
         };
         Self {

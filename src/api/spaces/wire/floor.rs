@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use mesto_booking::{
     spaces::layout::{FloorDesk, FloorDraft, HallDraft, MAX_ZONES, Point, ZoneDraft},
-    text::Slug,
+    text::Amenity,
 };
 use mesto_service::{Failure, text};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{PlanBody, ZoneRulesBody};
+use super::{PlanBody, SizeBody, ZoneRulesBody, desk_kind::parse_spec, rules::given};
 use crate::wire::Fields;
 
 /// A hall with its zones and desks.
@@ -69,9 +69,21 @@ pub struct FloorDeskDocument {
     /// Its zone, if it has one: the id of one of this document's zones, or the name, which a new zone has only.
     #[serde(default)]
     pub zone: Option<String>,
-    /// Its amenities, in Latin letters and digits; `Standing desk` is stored as `standing-desk`.
+    /// Its amenities, in any script. A name of Latin letters and digits becomes a slug: `Standing desk` is `standing-desk`.
     #[serde(default)]
     pub features: Vec<String>,
+    /// `desk`, `room` or `parking`. If it is left out, the kind stays as it is, and a new desk is a `desk`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = String, required = false, pattern = "^(desk|room|parking)$")]
+    pub kind: Option<String>,
+    /// How many people it is for. If it is left out, it stays as it is; `null` removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<u16>, minimum = 1, maximum = 1000)]
+    pub capacity: Option<Option<u16>>,
+    /// Its size on the plan. If it is left out, it stays as it is; `null` is the usual size of its kind.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<SizeBody>)]
+    pub size: Option<Option<SizeBody>>,
     /// Whether it can be booked.
     #[serde(default = "super::document::yes")]
     #[schema(default = true)]
@@ -186,11 +198,12 @@ impl FloorDeskDocument {
                 number.map(Some)
             }
         };
-        let features: Option<BTreeSet<Slug>> = self
+        let spec = parse_spec(fields, at, self.kind.as_deref(), self.capacity, self.size);
+        let features: Option<BTreeSet<Amenity>> = self
             .features
             .iter()
             .enumerate()
-            .map(|(number, feature)| fields.tag(&format!("{at}/features/{number}"), feature))
+            .map(|(number, feature)| fields.amenity(&format!("{at}/features/{number}"), feature))
             .collect();
         Some(FloorDesk {
             id: id?,
@@ -202,6 +215,7 @@ impl FloorDeskDocument {
             },
             rotation_degrees: self.rotation,
             features: features?,
+            spec: spec?,
             active: self.active,
         })
     }

@@ -1,6 +1,7 @@
 //! Booking rules and closures of spaces and zones, in requests and responses.
 
 use mesto_booking::{
+    format::Added,
     spaces::{
         calendar::{Closure, LocalDate},
         layout::{CheckIn, MAX_CLOSURES, Rules, ZoneRules},
@@ -237,6 +238,11 @@ pub struct ZoneRulesBody {
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     #[schema(value_type = Option<CheckInBody>)]
     pub check_in: Option<Option<CheckInBody>>,
+    /// The length of the zone's slots; 1440 is from opening to closing. Unlike the other rules, it stays as it is if it is left
+    /// out; `null` is the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<u16>, minimum = 15, maximum = 1440)]
+    pub slot_minutes: Option<Option<u16>>,
     /// When the zone is open, whenever the space is.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     #[schema(value_type = BTreeMap<String, Vec<Vec<String>>>, required = false)]
@@ -274,6 +280,7 @@ impl ZoneRulesBody {
             buffer_minutes: self.buffer_minutes,
             cancel_notice_minutes: self.cancel_notice_minutes,
             check_in: self.check_in.map(|rule| rule.map(CheckInBody::parse)),
+            slot_minutes: Added(self.slot_minutes),
             opening_hours,
             closures,
         };
@@ -299,6 +306,7 @@ impl ZoneRulesBody {
             buffer_minutes: rules.buffer_minutes,
             cancel_notice_minutes: rules.cancel_notice_minutes,
             check_in: rules.check_in.map(|rule| rule.map(CheckInBody::show)),
+            slot_minutes: rules.slot_minutes.0,
             opening_hours: rules.opening_hours.as_ref().map(show_hours),
             closures: closures.map(|closures| closures.iter().map(ClosureBody::show).collect()),
         }

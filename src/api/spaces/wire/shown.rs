@@ -11,6 +11,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{
+    desk_kind::SizeBody,
     hours::{HoursBody, show_hours},
     plan::PlanBody,
     rules::{ClosureBody, RulesBody, ZoneRulesBody},
@@ -103,6 +104,13 @@ pub struct DeskBody {
     pub zone: Option<String>,
     /// Its amenities.
     pub features: Vec<String>,
+    /// `desk`, `room` or `parking`.
+    #[schema(example = "desk")]
+    pub kind: String,
+    /// How many people it is for, if that is set.
+    pub capacity: Option<u16>,
+    /// Its size on the plan, if that is not the usual one of its kind.
+    pub size: Option<SizeBody>,
     /// Whether it can be booked.
     pub active: bool,
     /// Counts its changes.
@@ -184,6 +192,9 @@ impl DeskBody {
             rotation: desk.rotation_degrees,
             zone: desk.zone.map(|zone| zone.to_string()),
             features: desk.features.iter().map(ToString::to_string).collect(),
+            kind: desk.kind().name().to_owned(),
+            capacity: desk.capacity.0,
+            size: desk.size.0.map(SizeBody::show),
             active: desk.active,
             version: desk.version,
         }

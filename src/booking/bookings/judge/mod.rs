@@ -8,7 +8,7 @@
 //! 4 not started
 //! 5 notice, days ahead, longest, shortest, open bookings, hours a week
 //! 6 the desk is not blocked, is free, and the buffers around
-//! 7 the user is free
+//! 7 the user has no other booking of that kind
 //! ```
 //!
 //! A `Case` is one candidate booking with the data that the rules read; `Case::judge` gives one rule's verdict on it. Deciding a
@@ -103,7 +103,7 @@ rules! {
     DeskFree = "desk_free";
     /// 6: nor does anyone else too shortly before or after.
     Buffer = "buffer";
-    /// 7: the user is nowhere else.
+    /// 7: the user has no other booking of this kind at that time.
     UserFree = "user_free";
 }
 
@@ -561,14 +561,15 @@ impl<'a> Case<'a> {
 
     fn is_the_users(&self, taken: &Taken) -> bool {
         let day = taken.interval.starts().day();
-        let stays = keys::user_sheet::get(self.store, self.candidate.user, day);
+        let stays = keys::user_sheet::get(self.store, self.candidate.user, self.desk.kind(), day);
         stays.lines().any(|stay| stay.booking == taken.booking)
     }
 
     fn user_free(&self) -> Verdict {
         let interval = self.interval();
         for day in self.days_touched() {
-            let sheet = keys::user_sheet::get(self.store, self.candidate.user, day);
+            let sheet =
+                keys::user_sheet::get(self.store, self.candidate.user, self.desk.kind(), day);
             let in_the_way = sheet
                 .overlapping(interval)
                 .find(|stay| self.is_other(stay.booking));

@@ -1,9 +1,9 @@
-//! Booking quotas (rule 5): a user's open bookings, and hours in the local week.
+//! Booking quotas (rule 5): a user's open bookings, and hours in the local week. Each kind of desk is counted separately.
 
 use super::{Case, Verdict, WEEK_MS, kept};
 use crate::{
     ids::ZoneId,
-    instant::{HOUR_MS, Interval},
+    instant::{HOUR_MS, Interval, UtcDay},
     keys::{self, user_sheet::Stay},
     reply::{Quota, Refusal},
     spaces::layout::{MAX_DAYS_AHEAD, ZoneRules},
@@ -13,6 +13,11 @@ use crate::{
 const MAX_OPEN_SHEETS: usize = MAX_DAYS_AHEAD as usize + 31;
 
 impl Case<'_> {
+    fn stays(&self, first: UtcDay, sheets: usize) -> Vec<Stay> {
+        let (user, kind) = (self.candidate.user, self.desk.kind());
+        keys::user_sheet::of_kind_from_day(self.store, user, kind, first, sheets)
+    }
+
     /// Of these stays, those that count towards a quota of the user here; the booking that moves doesn't.
     ///
     /// A zone that sets the quota (`sets`) has an account of its own; all other zones, and desks without one, share the
@@ -57,8 +62,7 @@ impl Case<'_> {
             return Verdict::Satisfied;
         };
         let today = self.now.day();
-        let stays =
-            keys::user_sheet::from_day(self.store, self.candidate.user, today, MAX_OPEN_SHEETS);
+        let stays = self.stays(today, MAX_OPEN_SHEETS);
         let counted = self.counted(&stays, |zone| zone.open_bookings_per_user.is_some());
         let open = counted.filter(|stay| stay.interval.ends() > self.now);
         kept(open.count() < usize::from(max), || {
@@ -88,7 +92,7 @@ impl Case<'_> {
             _ => week.contains(interval.starts()).then_some(interval),
         };
         let (first, sheets) = (week.starts().day(), week.days().count());
-        let stays = keys::user_sheet::from_day(self.store, self.candidate.user, first, sheets);
+        let stays = self.stays(first, sheets);
         self.counted(&stays, |zone| zone.hours_per_week.is_some())
             .map(|stay| stay.interval)
             .chain([self.interval()])

@@ -244,6 +244,7 @@ fn the_account_filter_finds_everything_about_somebody() {
             hall,
             zone: None,
             desk: Some(desk),
+            kind: Default::default(),
             features: std::collections::BTreeSet::new(),
         },
         placements: ZonePlacements {

@@ -140,6 +140,7 @@ fn floor_desk(label: &str) -> FloorDesk {
         at: Point { x: 0, y: 0 },
         rotation_degrees: 0,
         features: BTreeSet::new(),
+        spec: Default::default(),
         active: true,
     }
 }
@@ -200,6 +201,7 @@ fn who_waits_names_few_features_and_one_time_in_one_space() {
         hall,
         zone: None,
         desk: None,
+        kind: Default::default(),
         features: (0..features)
             .map(|n| format!("f-{n}").parse().unwrap())
             .collect(),

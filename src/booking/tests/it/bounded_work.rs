@@ -246,6 +246,7 @@ fn one_waits_for_so_much_at_a_time() {
                 hall,
                 zone: None,
                 desk: Some(desk),
+                kind: Default::default(),
                 features: BTreeSet::new(),
             },
             placements: ZonePlacements {

@@ -153,6 +153,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
                 version,
                 index,
                 zone: (index % 3 == 0).then(|| ZoneId::from_number(ids[0] ^ ids[1])),
+                kind: Default::default(),
                 local: a_local_start(index),
                 group: (index % 5 == 0).then(|| GroupId::from_number(ids[1])),
                 series: (index % 7 == 0).then(|| SeriesId::from_number(ids[2])),

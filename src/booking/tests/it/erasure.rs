@@ -202,6 +202,7 @@ fn nothing_is_to_happen_any_more_to_an_erased_user() {
             hall,
             zone: None,
             desk: Some(desk),
+            kind: Default::default(),
             features: BTreeSet::new(),
         },
         placements: ZonePlacements {

@@ -373,6 +373,7 @@ fn largest_rules() -> ZoneRules {
             opens_minutes_before: 1440,
             release_minutes_after: 1440,
         })),
+        slot_minutes: mesto_booking::format::Added(Some(Some(1440))),
         opening_hours: Some(OpeningHours::daily(&openings).unwrap()),
         closures: Some((0u8..).take(MAX_CLOSURES).map(closure).collect()),
     }

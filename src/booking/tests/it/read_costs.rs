@@ -163,6 +163,7 @@ fn waiting_twenty_times() -> (World, UserId, SpaceId, DeskId) {
             hall,
             zone: None,
             desk: None,
+            kind: Default::default(),
             features: BTreeSet::new(),
         };
         let placements = ZonePlacements {
@@ -325,6 +326,7 @@ fn waiting_in_many_zones() -> (World, UserId, BookingId) {
             hall,
             zone: None,
             desk: None,
+            kind: Default::default(),
             features: BTreeSet::new(),
         },
         placements: ZonePlacements {

@@ -50,6 +50,7 @@ impl Space {
                 hall: self.hall,
                 zone: None,
                 desk,
+                kind: Default::default(),
                 features: BTreeSet::new(),
             },
             placements: ZonePlacements {

@@ -282,6 +282,7 @@ pub(crate) fn desk_draft(label: &str, zone: Option<ZoneId>, at: Point) -> DeskDr
         label: label.parse().unwrap(),
         at,
         rotation_degrees: 0,
+        spec: Default::default(),
         features: BTreeSet::new(),
         active: true,
     }

@@ -443,6 +443,7 @@ field-malformed = Enter a valid value.
 field-email-malformed = Enter a valid email address, such as anna@example.com, with Latin letters before the @.
 field-expected-domain = Enter domains such as example.com, without a name in front.
 field-expected-line = Enter one line of text, without control characters.
+field-expected-amenity = Enter one amenity, on one line, without commas or semicolons.
 field-expected-tag = Use Latin letters, digits, spaces and hyphens, starting with a letter, e.g. quiet room.
 field-expected-length = Use at most { $max } characters.
 field-expected-number = Enter a whole number from { $min } to { $max }.

@@ -469,6 +469,7 @@ field-malformed = Здесь ошибка.
 field-email-malformed = Укажите один адрес почты, например anna@example.com; до знака @ — латиницей.
 field-expected-domain = Укажите домены, например example.com, без имени в начале.
 field-expected-line = Нужна одна строка текста без управляющих символов.
+field-expected-amenity = Укажите одно удобство в одну строку, без запятых и точек с запятой.
 field-expected-tag = Только латинские буквы, цифры, пробелы и дефисы, в начале — буква, например quiet room.
 field-expected-length = Слишком длинно. Наибольшее число символов: { $max }.
 field-expected-number = Введите целое число от { $min } до { $max }.

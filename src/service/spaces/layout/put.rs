@@ -19,10 +19,10 @@ use mesto_booking::{
     query,
     reply::Invalid,
     spaces::layout::{
-        Desk, DeskDraft, Hall, HallDraft, Plan, Point, SpaceDetails, Zone, ZoneDraft, ZoneRules,
-        digest_of_names,
+        Desk, DeskDraft, DeskSpec, Hall, HallDraft, Plan, Point, SpaceDetails, Zone, ZoneDraft,
+        ZoneRules, digest_of_names,
     },
-    text::{Label, Name, Slug},
+    text::{Amenity, Label, Name, Slug},
 };
 
 use super::{WholeSpace, whole};
@@ -90,7 +90,8 @@ pub struct DeskPlan {
     pub rotation_degrees: u16,
     /// The name of its zone.
     pub zone: Option<Name>,
-    pub features: BTreeSet<Slug>,
+    pub features: BTreeSet<Amenity>,
+    pub spec: DeskSpec,
     /// Whether it can be booked.
     pub active: bool,
 }
@@ -139,7 +140,10 @@ impl HallPlan {
                 id: id_of(&zone.name),
                 name: zone.name.clone(),
                 kind: zone.kind.clone(),
-                rules: zone.rules.clone(),
+                rules: zone
+                    .rules
+                    .clone()
+                    .over(id_of(&zone.name).map(&rules_of).as_ref()),
             })
             .collect();
         let planned = |zone: &Zone| self.zones.iter().any(|planned| planned.name == zone.name);
@@ -171,6 +175,7 @@ impl DeskPlan {
             at: self.at,
             rotation_degrees: self.rotation_degrees,
             features: self.features.clone(),
+            spec: self.spec.changes_to(desk),
             active: self.active,
         }
     }

@@ -29,6 +29,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
         label: label.parse().unwrap(),
         at: Point { x, y: 40 },
         rotation_degrees: 270,
+        spec: Default::default(),
         features: ["window".parse().unwrap()].into(),
         active: true,
     };

@@ -89,6 +89,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             hall: HallId::from_number(0x4_0000),
             zone: None,
             desk: Some(desk),
+            kind: Default::default(),
             features: BTreeSet::new(),
         },
         placements: placements(hour),

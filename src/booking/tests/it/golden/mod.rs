@@ -189,6 +189,7 @@ fn layout_commands(
         label: "A-12".parse().unwrap(),
         at: Point { x: 300, y: 40 },
         rotation_degrees: 90,
+        spec: Default::default(),
         features: ["monitor", "standing"]
             .map(|feature| feature.parse().unwrap())
             .into(),

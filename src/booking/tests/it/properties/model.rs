@@ -207,6 +207,7 @@ impl Model {
             version: 1,
             index,
             zone: self.zone_of.get(&desk).copied(),
+            kind: Default::default(),
             local: placement.local,
             group: None,
             series: None,

@@ -187,6 +187,7 @@ fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
             buffer_minutes: own[6].then_some(rules.buffer_minutes),
             cancel_notice_minutes: own[7].then_some(rules.cancel_notice_minutes),
             check_in: own[8].then_some(rules.check_in),
+            slot_minutes: Default::default(),
             opening_hours: None,
             closures: None,
         })

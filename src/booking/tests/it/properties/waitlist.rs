@@ -447,6 +447,7 @@ impl Pair {
                 hall: self.hall,
                 zone: None,
                 desk,
+                kind: Default::default(),
                 features: BTreeSet::new(),
             },
             placements: ZonePlacements {

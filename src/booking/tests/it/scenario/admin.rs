@@ -126,6 +126,7 @@ impl Story {
                     y: 0,
                 },
                 rotation_degrees: 0,
+                spec: Default::default(),
                 features: BTreeSet::new(),
                 active,
             }

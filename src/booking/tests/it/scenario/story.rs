@@ -11,7 +11,7 @@ use mesto_booking::{
     instant::HOUR_MS,
     query,
     secret::{KeySecret, PasswordHash, TokenHash},
-    text::{Email, Slug},
+    text::{Amenity, Email},
 };
 
 use crate::world::{World, import_row, moment};
@@ -58,7 +58,7 @@ impl<'a> Line<'a> {
     }
 
     /// The names that an option lists, with commas between them.
-    pub(crate) fn names(&self, option: &str) -> impl Iterator<Item = Slug> {
+    pub(crate) fn names(&self, option: &str) -> impl Iterator<Item = Amenity> {
         let names = self.options.get(option).into_iter();
         names
             .flat_map(|names| names.split(','))

@@ -97,6 +97,7 @@ impl Story {
                 .unwrap_or(HallId::from_number(0)),
             zone,
             desk: hall.is_none().then_some(desk),
+            kind: Default::default(),
             features: line.names("features").collect(),
         }
     }
