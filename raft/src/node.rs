@@ -38,6 +38,7 @@ mod receiver;
 mod snapshots;
 mod start;
 mod status;
+mod steps;
 mod tasks;
 mod transfer;
 mod tuning;
@@ -128,6 +129,7 @@ pub(crate) struct Inner {
     highest_term: AtomicU64,
     /// One change of the membership at a time; see [`Inner::lock_membership`].
     changing: tokio::sync::Mutex<()>,
+    steps: steps::Steps,
 }
 
 /// Where a command goes.

@@ -136,6 +136,10 @@ impl Inner {
                     let _turn = inner.lock_membership().await?;
                     inner.upgrade().await
                 }
+                ControlRequest::RunOnMembers { steps } => {
+                    let _turn = inner.lock_membership().await?;
+                    inner.run_steps(steps).await
+                }
                 ControlRequest::UpdateNode { id, peer, http } => {
                     let _turn = inner.lock_membership().await?;
                     inner.change_address(id, peer, http).await

@@ -40,10 +40,11 @@ impl Node {
     ) -> BoxFuture<'_, Result<JoinToken, ControlError>> {
         Box::pin(async move {
             let inner = &self.inner;
-            let authority = Authority::derive(&inner.peers.key).and_then(|it| it.fingerprint());
+            let key = inner.peers.keys.own();
+            let authority = Authority::derive(&key).and_then(|it| it.fingerprint());
             let (authority, secret) = (authority.map_err(|error| broken(&error))?, random_u128());
             self.control(ControlRequest::AddToken {
-                hash: hash_secret(&inner.peers.key, secret),
+                hash: hash_secret(&key, secret),
                 role: if read_only {
                     Role::ReadOnly
                 } else {
@@ -106,7 +107,7 @@ impl JoinReceiver {
             storage: newcomer.storage,
         };
         let request = ControlRequest::Join {
-            hash: hash_secret(&self.node.inner.peers.key, secret),
+            hash: hash_secret(&self.node.inner.peers.keys.own(), secret),
             member: member.clone(),
             formats: newcomer.formats,
         };

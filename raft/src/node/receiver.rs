@@ -21,12 +21,12 @@ use crate::peer::messages::{
 };
 use crate::peer::report;
 use crate::peer::transport::Receive;
-use crate::peer::wire::{ClusterKey, FrameError, Kind, Refusal, Request, open_request};
+use crate::peer::wire::{FrameError, Keyring, Kind, Refusal, Request};
 use crate::state_machine::{Filled, Progress, SnapshotFile, snapshot_name};
 use crate::types::{LogId, NodeId, Party, SnapshotMeta, Types, Vote};
 
 pub(crate) struct Receiver {
-    pub(crate) key: ClusterKey,
+    pub(crate) keys: Arc<Keyring>,
     pub(crate) identity: Arc<Identity>,
     pub(crate) progress: Arc<Progress>,
     pub(crate) node: OnceLock<Arc<Inner>>,
@@ -47,8 +47,8 @@ pub(crate) struct Incoming {
 impl Receive for Receiver {
     fn receive(&self, frame: Bytes) -> BoxFuture<'_, Option<Bytes>> {
         Box::pin(async move {
-            let request = match open_request(&self.key, &frame) {
-                Ok(request) => request,
+            let (request, key) = match self.keys.open_request(&frame) {
+                Ok(opened) => opened,
                 Err(error) => {
                     if let Some(silenced) = self.log_throttle.due() {
                         tracing::warn!(%error, silenced, "a peer was refused");
@@ -72,7 +72,7 @@ impl Receive for Receiver {
                     Err(refusal)
                 }
             };
-            Some(request.seal_answer(&self.key, answer))
+            Some(request.seal_answer(&key, answer))
         })
     }
 }
@@ -186,6 +186,7 @@ impl Receiver {
                 let control: ControlRequest = read(body)?;
                 Ok(codec::encode(&node.control_as_leader(control).await))
             }
+            Kind::Step => Ok(codec::encode(&node.take_step(read(body)?).await)),
             Kind::Identify => {
                 let introduction = Introduction {
                     node: self.identity.node,

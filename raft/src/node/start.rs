@@ -55,7 +55,7 @@ impl Node {
         let identity = Arc::new(identity.map_err(|error| StartError::Identity(error.to_string()))?);
         let peers = Peers::new(
             Arc::clone(&identity),
-            parts.key.clone(),
+            &parts.key,
             Arc::clone(&parts.transport),
         );
 
@@ -126,11 +126,12 @@ impl Node {
             monitor: Monitor::new(parts.id, parts.clock, parts.configured, &parts.tuning),
             highest_term: AtomicU64::new(highest_term),
             changing: tokio::sync::Mutex::default(),
+            steps: super::steps::Steps::default(),
         });
         own.set(Arc::downgrade(&inner))
             .expect("it is set once, here");
         let receiver = Arc::new(Receiver {
-            key: parts.key,
+            keys: Arc::clone(&inner.peers.keys),
             identity,
             progress,
             node: OnceLock::from(Arc::clone(&inner)),

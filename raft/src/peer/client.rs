@@ -15,7 +15,7 @@ use crate::identity::Identity;
 use crate::peer::messages::{Introduction, PeerStatus};
 use crate::peer::report::{self, Report};
 use crate::peer::transport::{Lane, Transport, TransportError};
-use crate::peer::wire::{self, ClusterKey, Kind, Refusal};
+use crate::peer::wire::{self, ClusterKey, Keyring, Kind, Refusal};
 use crate::types::{ClusterId, FIRST_FORMAT, Member, NodeId, Party, StorageId};
 
 /// Why a call has no answer.
@@ -37,7 +37,7 @@ pub(crate) enum CallError {
 #[derive(Clone)]
 pub(crate) struct Peers {
     pub(crate) identity: Arc<Identity>,
-    pub(crate) key: ClusterKey,
+    pub(crate) keys: Arc<Keyring>,
     transport: Arc<dyn Transport>,
     pub(crate) divergence: Arc<Divergence>,
     said_removed: Arc<AtomicBool>,
@@ -50,12 +50,12 @@ impl Peers {
 
     pub(crate) fn new(
         identity: Arc<Identity>,
-        key: ClusterKey,
+        key: &ClusterKey,
         transport: Arc<dyn Transport>,
     ) -> Self {
         Self {
             identity,
-            key,
+            keys: Arc::new(Keyring::new(key)),
             transport,
             divergence: Arc::default(),
             said_removed: Arc::default(),
@@ -137,9 +137,8 @@ impl Peers {
         body: Vec<u8>,
         timeout: Duration,
     ) -> Result<Bytes, CallError> {
-        let sealed = wire::seal_request(
-            &self.key, kind, to.cluster, to.from, to.node, to.storage, body,
-        );
+        let key = self.keys.own();
+        let sealed = wire::seal_request(&key, kind, to.cluster, to.from, to.node, to.storage, body);
         let frame = self
             .transport
             .call(lane, to.address, sealed.frame.clone(), timeout)
@@ -148,7 +147,7 @@ impl Peers {
             TransportError::Unreachable(_) => CallError::Unreachable(error),
             TransportError::Lost(_) => CallError::Lost(error),
         })?;
-        let answer = sealed.open_answer(&self.key, &frame);
+        let answer = sealed.open_answer(&key, &frame);
         let answer = answer.map_err(|_| lost(to.address))?;
         if matches!(answer, Err(Refusal::Removed))
             && !self.said_removed.swap(true, Ordering::Relaxed)

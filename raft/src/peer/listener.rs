@@ -138,7 +138,7 @@ async fn accept_tls(stream: TcpStream, peers: &Peers) -> io::Result<()> {
         .client_hello()
         .alpn()
         .is_some_and(|mut protocols| protocols.any(|name| name == tls::JOIN_PROTOCOL));
-    let configs = &acceptor.transport.tls;
+    let configs = acceptor.transport.tls();
     if !wants_to_join {
         let frames = Frames::new(begun.into_stream(Arc::clone(&configs.server)).await?);
         peers.spawn(async move { answer(frames, acceptor.receiver.as_ref(), pending()).await });

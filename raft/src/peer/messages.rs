@@ -110,6 +110,28 @@ pub(crate) enum ControlRequest {
         member: Member,
         formats: RangeInclusive<u32>,
     },
+    RunOnMembers {
+        steps: Vec<Step>,
+    },
+}
+
+/// The application's bytes for one step of a change on every member. They may hold a secret, so `Debug` does not show them.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Step(pub(crate) Vec<u8>);
+
+impl std::fmt::Debug for Step {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Step(…)")
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct StepRequest {
+    /// The term of the leader that sends it.
+    pub(crate) term: u64,
+    /// Rises with each step that this leader sends.
+    pub(crate) number: u64,
+    pub(crate) step: Step,
 }
 
 pub(crate) type ControlAnswer = Result<(), ControlError>;

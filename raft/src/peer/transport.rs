@@ -19,7 +19,7 @@ use std::time::Duration;
 use axum::http::{HeaderName, HeaderValue, header};
 use bytes::{Buf, Bytes, BytesMut};
 use futures_util::future::BoxFuture;
-use parking_lot::Mutex;
+use parking_lot::{Mutex, RwLock};
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::sync::{oneshot, watch};
@@ -160,8 +160,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Frames<S> {
 #[derive(Clone)]
 pub struct HttpTransport {
     client: reqwest::Client,
+    /// For connections in clear. These have ended by the time that a secret can be rotated.
     pub(crate) key: ClusterKey,
-    pub(crate) tls: Arc<Tls>,
+    tls: Arc<RwLock<Arc<Tls>>>,
     /// Whether this node speaks nothing but TLS.
     pub(crate) tls_only: watch::Sender<bool>,
     lanes: Arc<[Mutex<BTreeMap<String, Pool>>; LANES]>,
@@ -207,10 +208,23 @@ impl HttpTransport {
         Ok(Self {
             client: client.build().map_err(SetupError::of)?,
             key,
-            tls: Arc::new(Tls::new(&authority, &[&authority])?),
+            tls: Arc::new(RwLock::new(Arc::new(Tls::new(&authority, &[&authority])?))),
             tls_only: watch::Sender::new(false),
             lanes: Arc::default(),
         })
+    }
+
+    /// Shows a certificate of `own` in new connections, and accepts those of the `others` too. Open connections stay; each of
+    /// their frames is checked against the node's keys.
+    pub fn set_keys(&self, own: &ClusterKey, others: &[ClusterKey]) -> Result<(), SetupError> {
+        let trusted = [own].into_iter().chain(others).map(Authority::derive);
+        let trusted = trusted.collect::<Result<Vec<_>, _>>()?;
+        *self.tls.write() = Arc::new(Tls::new(&trusted[0], &Vec::from_iter(&trusted))?);
+        Ok(())
+    }
+
+    pub(crate) fn tls(&self) -> Arc<Tls> {
+        Arc::clone(&self.tls.read())
     }
 
     /// An idle connection, or a new one.
@@ -250,7 +264,7 @@ impl HttpTransport {
         if !tls_only && let Some(connection) = Box::pin(self.connect_in_clear(address)).await? {
             return Ok(connection);
         }
-        match Box::pin(tls::connect(&self.tls.client, address)).await {
+        match Box::pin(tls::connect(&self.tls().client, address)).await {
             Ok(stream) => Ok(Connection {
                 frames: Frames::new(Box::new(stream)),
                 is_encrypted: true,

@@ -20,6 +20,7 @@ use std::fmt;
 
 use axum::http::HeaderValue;
 use bytes::Bytes;
+use parking_lot::RwLock;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -52,6 +53,34 @@ impl ClusterKey {
 impl fmt::Debug for ClusterKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("ClusterKey(…)")
+    }
+}
+
+/// The key of a node's own frames, followed by those that it also accepts while the secret is rotated.
+pub(crate) struct Keyring(RwLock<Vec<ClusterKey>>);
+
+impl Keyring {
+    pub(crate) fn new(own: &ClusterKey) -> Self {
+        Self(RwLock::new(vec![own.clone()]))
+    }
+
+    pub(crate) fn set(&self, own: &ClusterKey, others: &[ClusterKey]) {
+        *self.0.write() = [own].into_iter().chain(others).cloned().collect();
+    }
+
+    pub(crate) fn own(&self) -> ClusterKey {
+        self.0.read()[0].clone()
+    }
+
+    /// Opens a request, and gives the key that it was sealed with, for the answer.
+    pub(crate) fn open_request(&self, frame: &[u8]) -> Result<(Request, ClusterKey), FrameError> {
+        for key in self.0.read().iter() {
+            match open_request(key, frame) {
+                Err(FrameError::NotAuthentic) => {}
+                opened => return opened.map(|request| (request, key.clone())),
+            }
+        }
+        Err(FrameError::NotAuthentic)
     }
 }
 
@@ -109,6 +138,8 @@ pub(crate) enum Kind {
     Status,
     /// An operator's request, for the leader to carry out.
     Control,
+    /// One step of a change that the leader runs on every member.
+    Step,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

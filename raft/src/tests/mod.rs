@@ -9,5 +9,6 @@ mod join;
 mod read_only;
 mod restore;
 mod snapshots;
+mod steps;
 mod upgrade;
 mod write_behind;

@@ -1,0 +1,150 @@
+//! Runs an operator's change on every member, step by step. The application rotates its secrets this way.
+//!
+//! Steps are not in the log, because they carry what must not be on a data disk. The leader sends each step to all members, and
+//! begins the next only when every member has done it. It holds the membership lock meanwhile, so no member is left out. A member
+//! takes steps only in its current term and in order, so a deposed leader or a late frame cannot undo a later change.
+
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use futures_util::future::{BoxFuture, join_all};
+use openraft::async_runtime::watch::WatchReceiver as _;
+use parking_lot::Mutex;
+
+use super::{Inner, Node};
+use crate::peer::client::CallError;
+use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest, Step, StepRequest};
+use crate::peer::tls::TLS_FORMAT;
+use crate::peer::transport::Lane;
+use crate::peer::wire::{ClusterKey, Kind};
+use crate::types::{Member, NodeId};
+
+/// How long a member may take for one step, which may sync a few small files.
+const STEP_TIMEOUT: Duration = Duration::from_secs(3);
+
+type Handler = Box<dyn Fn(&[u8]) -> Result<(), String> + Send + Sync>;
+
+#[derive(Default)]
+pub(super) struct Steps {
+    handler: OnceLock<Handler>,
+    /// The number of the last step that this process sent.
+    sent: Mutex<u64>,
+    /// The term and number of the last step that this process took. Held while the handler runs.
+    taken: Mutex<(u64, u64)>,
+}
+
+impl Node {
+    /// Sets what this node does with each step of [`Node::run_on_members`]. The handler may block; its error is shown to the
+    /// operator after "node N: ". Only the first call has an effect.
+    pub fn handle_steps(
+        &self,
+        handler: impl Fn(&[u8]) -> Result<(), String> + Send + Sync + 'static,
+    ) {
+        self.inner.steps.handler.get_or_init(|| Box::new(handler));
+    }
+
+    /// Has every member do each step, in order. Works on any node, once peers speak TLS.
+    ///
+    /// Nothing is done if a member is down. After any other error some members may be one step ahead of the others, so all steps
+    /// must be safe to repeat from the first.
+    pub fn run_on_members(&self, steps: Vec<Vec<u8>>) -> BoxFuture<'_, ControlAnswer> {
+        Box::pin(async move {
+            if self.inner.peers.identity.cluster().is_some() && self.format() < TLS_FORMAT {
+                return Err(ControlError::Refused(format!(
+                    "this needs format {TLS_FORMAT}, in which peers speak TLS: run `mesto cluster upgrade`"
+                )));
+            }
+            let steps = steps.into_iter().map(Step).collect();
+            self.control(ControlRequest::RunOnMembers { steps }).await
+        })
+    }
+
+    /// Authenticates this node's frames with `own` from now on, and accepts those of the `others` too.
+    pub fn set_keys(&self, own: &ClusterKey, others: &[ClusterKey]) {
+        self.inner.peers.keys.set(own, others);
+    }
+}
+
+impl Inner {
+    fn term(&self) -> u64 {
+        self.raft.metrics().borrow_watched().current_term
+    }
+
+    pub(super) async fn run_steps(self: &Arc<Self>, steps: Vec<Step>) -> ControlAnswer {
+        let term = self.term();
+        // A leader that was deposed without knowing it has an old list of members.
+        let confirmed = self.read_index_as_leader().await;
+        confirmed.map_err(|_| ControlError::NoLeader)?;
+        let members = self.ask_members().await.into_iter();
+        let down = members.filter_map(|(id, answer)| Some((id, answer.err()?)));
+        let down = down.map(|(id, error)| format!("node {id} is down ({error})"));
+        let down: Vec<String> = down.collect();
+        if !down.is_empty() {
+            return Err(ControlError::Refused(format!(
+                "nothing was changed: {}. Every member must be up; remove one that is gone for good",
+                down.join("; ")
+            )));
+        }
+        let membership = self.membership();
+        for step in steps {
+            let number = {
+                let mut sent = self.steps.sent.lock();
+                *sent += 1;
+                *sent
+            };
+            let request = StepRequest { term, number, step };
+            let members = membership.nodes();
+            let sent = members.map(|(id, member)| self.send_step(*id, member, &request));
+            let failures = join_all(sent).await.into_iter().filter_map(Result::err);
+            let failures: Vec<String> = failures.collect();
+            if self.term() != term {
+                return Err(ControlError::Unknown);
+            }
+            if !failures.is_empty() {
+                return Err(ControlError::Refused(failures.join("; ")));
+            }
+        }
+        Ok(())
+    }
+
+    async fn send_step(
+        self: &Arc<Self>,
+        id: NodeId,
+        member: &Member,
+        request: &StepRequest,
+    ) -> Result<(), String> {
+        let answer = if id == self.id() {
+            self.take_step(request.clone()).await
+        } else {
+            let to = (id, member);
+            let call = self
+                .peers
+                .call(Lane::Forward, Kind::Step, to, request, STEP_TIMEOUT);
+            let answer: Result<_, CallError> = call.await;
+            answer.unwrap_or_else(|error| Err(error.to_string()))
+        };
+        answer.map_err(|error| format!("node {id}: {error}"))
+    }
+
+    pub(super) async fn take_step(self: &Arc<Self>, request: StepRequest) -> Result<(), String> {
+        let (inner, (done, result)) = (Arc::clone(self), tokio::sync::oneshot::channel());
+        self.blocking.detach(move || {
+            // Nobody waits if the leader has given up.
+            let _ = done.send(inner.handle_step(&request));
+        });
+        result
+            .await
+            .unwrap_or_else(|_| Err("the step was interrupted".to_owned()))
+    }
+
+    fn handle_step(&self, request: &StepRequest) -> Result<(), String> {
+        let handler = self.steps.handler.get().ok_or("it is still starting")?;
+        let mut taken = self.steps.taken.lock();
+        let position = (request.term, request.number);
+        if request.term != self.term() || position <= *taken {
+            return Err("the leader has changed".to_owned());
+        }
+        *taken = position;
+        handler(&request.step.0)
+    }
+}
