@@ -19,5 +19,5 @@ pub(crate) use catalog::{Archive, Base, Catalog, Segment};
 pub(crate) use encryption::{Identities, Recipient, is_encrypted};
 pub(crate) use health::BackupMetrics;
 pub(crate) use location::Location;
-pub(crate) use shipper::{ContinuousBackup, Settings};
+pub(crate) use shipper::{ContinuousBackup, SEEN_FILE, Settings};
 pub(crate) use store::Object;

@@ -37,7 +37,7 @@ const BARRIER_TIMEOUT: Duration = Duration::from_secs(3);
 const STOP_TIMEOUT: Duration = Duration::from_secs(3);
 const COPY_BYTES: usize = 256 << 10;
 /// The file in a node's data directory that names the folder in which it has found its cluster's archive.
-const SEEN_FILE: &str = "backup-folder";
+pub(crate) const SEEN_FILE: &str = "backup-folder";
 
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
@@ -372,7 +372,7 @@ impl Shipper {
             } else {
                 Ok(())
             };
-            written.and(archive.prune(now_ms.saturating_sub(settings.keep_ms)))
+            written.and(prune(&archive, &settings, now_ms))
         };
         let thread = thread::Builder::new().name("backup-base".to_owned());
         self.maintenance = Some(thread.spawn(maintain).context("cannot start a thread")?);
@@ -398,6 +398,27 @@ impl Shipper {
     }
 }
 
+/// A clock that has jumped ahead makes every chain look old, just when a restore may be needed. So the present counts as no later
+/// than one interval after the base before the newest, which leaves that interval to notice the jump.
+fn cutoff_ms(now_ms: u64, previous_base_ms: u64, full_every_ms: u64, keep_ms: u64) -> u64 {
+    let latest_ms = previous_base_ms.saturating_add(full_every_ms);
+    now_ms.min(latest_ms).saturating_sub(keep_ms)
+}
+
+fn prune(archive: &Archive, settings: &Settings, now_ms: u64) -> anyhow::Result<()> {
+    let previous_ms = archive
+        .bases()?
+        .iter()
+        .nth_back(1)
+        .map_or(0, |it| it.written_ms);
+    archive.prune(cutoff_ms(
+        now_ms,
+        previous_ms,
+        settings.full_every_ms,
+        settings.keep_ms,
+    ))
+}
+
 fn write_base(node: Node, archive: &Archive, recipient: Option<&Recipient>) -> anyhow::Result<()> {
     let backup = wait(async move { node.backup().await })?;
     let reader = backup.context("cannot build a base")?.into_reader();
@@ -417,4 +438,15 @@ fn copy(reader: &dyn SnapshotReader, file: &mut dyn Write) -> anyhow::Result<()>
         file.write_all(&piece)?;
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::cutoff_ms;
+
+    #[test]
+    fn a_clock_that_jumps_ahead_prunes_no_more_than_a_right_one() {
+        assert_eq!(cutoff_ms(100, 99, 1, 7), 93);
+        assert_eq!(cutoff_ms(5_000, 99, 1, 7), 93);
+    }
 }
