@@ -55,7 +55,11 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
     };
     let problems = replica.cluster().problems;
     let kinds: Vec<&str> = problems.iter().map(|problem| problem.kind).collect();
-    let messages: Vec<&str> = problems.iter().map(|problem| &*problem.message).collect();
+    // Anybody may ask. Problems that never make a node unready name paths and other hosts, so only `GET /cluster` describes them.
+    let causes = problems
+        .iter()
+        .filter(|problem| !matches!(problem.kind, "backup" | "certificate"));
+    let messages: Vec<&str> = causes.map(|problem| &*problem.message).collect();
     let causes = messages.join(". Also, ");
     let problem = match read {
         _ if problems.iter().any(|problem| problem.blocking) => {
