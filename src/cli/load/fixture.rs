@@ -5,6 +5,7 @@
 //! a cluster that others can reach does not get accounts that anybody knows.
 
 use std::collections::VecDeque;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
@@ -15,7 +16,7 @@ use serde_json::{Value, json};
 
 use super::LoadArgs;
 use crate::{
-    cli::{Client, Method, Transport, demo},
+    cli::{Client, ClientError, Method, Transport, demo},
     config::Address,
 };
 
@@ -235,6 +236,8 @@ async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::R
         Duration::from_secs(args.cluster.timeout_s.max(60)),
     )?;
     let spread = SLOTS / i64::try_from(args.users)?;
+    // Whether the passwords derive from an earlier operator token. The remaining users then skip a sign-in that would fail.
+    let is_rotated = &AtomicBool::new(false);
     let each = (0..args.users).map(|number| {
         let client = client.clone();
         let email = format!("load-{:04}@example.com", number + 1);
@@ -246,7 +249,19 @@ async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::R
                 if !demo::exists(operator, &email).await? {
                     register(&client, &email, &password).await?;
                 }
-                sign_in(&client, &email, &password, first_slot, start).await
+                let sign_in = || sign_in(&client, &email, &password, first_slot, start);
+                if !is_rotated.load(Ordering::Relaxed) {
+                    match sign_in().await {
+                        Err(error) if is_unauthorized(&error) => {
+                            is_rotated.store(true, Ordering::Relaxed);
+                        }
+                        user => return user,
+                    }
+                }
+                let path = format!("/api/v1/admin/users/{email}/password");
+                let body = json!({ "password": password });
+                operator.expect(Method::PUT, &path, Some(&body)).await?;
+                sign_in().await
             };
             prepared
                 .await
@@ -266,6 +281,13 @@ fn password_of(operator_token: &str, email: &str) -> String {
         operator_token.as_bytes(),
     );
     blake3::keyed_hash(&key, email.as_bytes()).to_hex()[..32].to_owned()
+}
+
+fn is_unauthorized(error: &anyhow::Error) -> bool {
+    matches!(
+        error.downcast_ref(),
+        Some(ClientError::Refused { status: 401, .. })
+    )
 }
 
 async fn register(client: &Client, email: &str, password: &str) -> anyhow::Result<()> {
