@@ -9,7 +9,7 @@ x-mesto: &mesto
   image: mesto:local
   pull_policy: never
 
-x-secrets: &secrets secrets:/var/lib/mesto-secrets:ro
+x-secrets: &secrets secrets:/var/lib/mesto-secrets
 x-config: &config ./cluster.toml:/etc/mesto/cluster.toml:ro
 x-environment: &environment
   MESTO_CONFIG: /etc/mesto/cluster.toml
@@ -32,7 +32,7 @@ services:
     build: { context: ../.., dockerfile: packaging/docker/Dockerfile }
     command: cluster secrets
     environment: *environment
-    volumes: [*config, "secrets:/var/lib/mesto-secrets"]
+    volumes: [*config, *secrets]
 
   node-1:
     <<: *node

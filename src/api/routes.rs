@@ -138,6 +138,8 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(cluster::backup::take))
         .routes(routes!(cluster::add_node))
         .routes(routes!(cluster::join_tokens::create))
+        .routes(routes!(cluster::secrets::rotate_secret))
+        .routes(routes!(cluster::secrets::rotate_operator_token))
         .routes(routes!(cluster::remove_node, cluster::update_node))
         .routes(routes!(cluster::upgrade))
         // Health.

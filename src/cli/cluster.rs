@@ -9,7 +9,7 @@ use mesto_api::cluster::join_tokens::{DEFAULT_TTL_S, MAX_TTL_S};
 use serde_json::{Value, json};
 
 use super::client::{ClientError, new_key, root_cause};
-use super::{Client, ClusterArgs, Method, say, status, upgrade};
+use super::{Client, ClusterArgs, Method, rotate, say, status, upgrade};
 use crate::config::{Address, create_secret_file};
 
 /// How often a waiting command looks again.
@@ -50,6 +50,9 @@ pub(super) enum ClusterCommand {
     /// Refused while a member is down or has an older build. Afterwards older builds no longer start
     /// on the members' disks. Running it twice is harmless.
     Upgrade(ClusterArgs),
+    /// Replace a secret or a key while the cluster serves
+    #[command(subcommand)]
+    Rotate(rotate::RotateCommand),
 }
 
 #[derive(Debug, Args)]
@@ -178,6 +181,7 @@ pub(super) async fn run(command: ClusterCommand) -> anyhow::Result<ExitCode> {
         ClusterCommand::RemoveNode(args) => remove_node(&args).await?,
         ClusterCommand::UpdateNode(args) => update_node(&args).await?,
         ClusterCommand::Upgrade(args) => upgrade::run(&args.client()?).await?,
+        ClusterCommand::Rotate(command) => rotate::run(command).await?,
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -22,6 +22,7 @@ pub mod load;
 mod manual;
 mod output;
 mod restore;
+mod rotate;
 mod serve;
 mod setup;
 mod status;
@@ -205,8 +206,20 @@ impl ClusterArgs {
 
     /// Plain HTTP or HTTPS, as the flags or the configuration say.
     pub fn transport(&self) -> anyhow::Result<Transport> {
-        // With --server, no configuration is needed.
-        let config = self.load_config().ok();
+        // With --server no configuration is needed. But the token must not go in clear because of a mistake in one with TLS.
+        let needs_scheme = self.server.iter().any(|server| server.is_https.is_none());
+        let has_tls = || {
+            std::fs::read_to_string(&self.config)
+                .is_ok_and(|it| it.lines().any(|line| line.trim() == "[tls]"))
+        };
+        let config = match self.load_config() {
+            Err(error) if needs_scheme && has_tls() => {
+                return Err(error.context(
+                    "cannot tell whether the nodes speak HTTPS; write https:// or http:// before --server",
+                ));
+            }
+            config => config.ok(),
+        };
         self.tls.transport(&self.server, config.as_ref())
     }
 

@@ -2,10 +2,10 @@
 //!
 //! `cluster.toml` is written last, so a directory that has one is complete, and a command that was interrupted can be run again.
 
-use std::fs::{self, DirBuilder, File, OpenOptions};
-use std::io::{self, Write as _};
+use std::fs::{self, DirBuilder};
+use std::io;
 use std::net::TcpListener;
-use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
+use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
@@ -17,8 +17,10 @@ use mesto_raft::{App as _, JoinToken, Newcomer, StorageId, Welcome};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use super::{DEFAULT_TIMEOUT_S, output::print_error, say};
+use crate::archive::SEEN_FILE;
 use crate::config::{
     Address, Config, NodeSettings, Setup, create_secret_file, expand_home, generate,
+    write_private_file, write_secret_files,
 };
 use crate::node::BookingApp;
 
@@ -134,8 +136,8 @@ pub(super) fn init(args: &MachineArgs) -> anyhow::Result<ExitCode> {
     args.create_dir()?;
     create_secret_file(&config.security.secret_file)?;
     create_secret_file(&config.security.operator_token_file)?;
-    write_file(&node.bootstrap_marker(), "")?;
-    write_file(&args.config_path(), &text)?;
+    write_private_file(&node.bootstrap_marker(), "")?;
+    write_private_file(&args.config_path(), &text)?;
     args.say_next(
         node.id,
         "`mesto cluster token` then lets another machine join",
@@ -181,7 +183,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
             bootstrap.display()
         );
         machine.create_dir()?;
-        write_file(&marker, "")?;
+        write_private_file(&marker, "")?;
     }
     let disk = DataDir::open(&data, &DataDirOptions::default());
     let storage = StorageId(
@@ -241,34 +243,24 @@ fn write_setup(machine: &MachineArgs, welcome: &Welcome) -> anyhow::Result<()> {
     let setup: Setup = serde_json::from_str(&welcome.setup)
         .map_err(|_| anyhow!("this build cannot read what the cluster sent"))?;
     let (text, config) = machine.config(welcome.node, Some(&setup))?;
-    write_file(&config.security.secret_file, &(setup.cluster_secret + "\n"))?;
-    write_file(
-        &config.security.operator_token_file,
-        &(setup.operator_token + "\n"),
-    )?;
-    if let Some((path, token)) = config.security.metrics_token_file.zip(setup.metrics_token) {
-        write_file(&path, &(token + "\n"))?;
+    if let Some(folder) = &setup.archive_folder {
+        write_private_file(&config.data_dir(&config.nodes[0]).join(SEEN_FILE), folder)?;
     }
-    write_file(&machine.config_path(), &text)
-}
-
-/// Writes a file that only its owner can read: whole and durably, or not at all.
-fn write_file(path: &Path, text: &str) -> anyhow::Result<()> {
-    let partial = path.with_added_extension("partial");
-    let write = || {
-        let mut options = OpenOptions::new();
-        let mut file = options
-            .write(true)
-            .create(true)
-            .truncate(true)
-            .mode(0o600)
-            .open(&partial)?;
-        file.write_all(text.as_bytes())?;
-        file.sync_all()?;
-        fs::rename(&partial, path)?;
-        File::open(path.parent().unwrap_or(Path::new(".")))?.sync_all()
-    };
-    write().with_context(|| format!("cannot write {}", path.display()))
+    let security = config.security;
+    write_secret_files(
+        &security.secret_file,
+        &setup.cluster_secret,
+        &setup.accepted_secrets,
+    )?;
+    write_secret_files(
+        &security.operator_token_file,
+        &setup.operator_token,
+        &setup.accepted_tokens,
+    )?;
+    if let Some((path, token)) = security.metrics_token_file.zip(setup.metrics_token) {
+        write_private_file(&path, &(token + "\n"))?;
+    }
+    write_private_file(&machine.config_path(), &text)
 }
 
 /// Keeps the directory itself, which may be a mount point.

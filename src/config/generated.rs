@@ -12,6 +12,13 @@ use super::NodeSettings;
 pub struct Setup {
     pub cluster_secret: String,
     pub operator_token: String,
+    /// What is valid besides, while a rotation is unfinished.
+    #[serde(default)]
+    pub accepted_secrets: Vec<String>,
+    #[serde(default)]
+    pub accepted_tokens: Vec<String>,
+    /// The folder in which the member has found the cluster's archive. The newcomer must find it too, and never create it.
+    pub archive_folder: Option<String>,
     pub metrics_token: Option<String>,
     /// The result of [`shared_settings`].
     pub settings: String,

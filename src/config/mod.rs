@@ -31,6 +31,7 @@ mod generated;
 mod members;
 mod paths;
 mod public_url;
+mod rotating;
 mod secret;
 mod tls;
 
@@ -47,7 +48,8 @@ pub use changes::changed_keys;
 pub use generated::{Setup, generate, shared_settings};
 pub use members::write_members;
 pub use paths::expand_home;
-pub use secret::{MIN_SECRET_CHARS, Secret, SecretError, create_secret_file};
+pub use rotating::{RotatingSecret, write_secret_files};
+pub use secret::{MIN_SECRET_CHARS, Secret, SecretError, create_secret_file, write_private_file};
 pub use tls::TlsSettings;
 
 use mesto_pages::SecureCookies;

@@ -7,10 +7,11 @@
 use std::env;
 use std::fmt;
 use std::fmt::Write as _;
-use std::fs::{self, OpenOptions};
+use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write as _};
 use std::path::Path;
 
+use anyhow::Context as _;
 use rand::Rng as _;
 use thiserror::Error;
 
@@ -75,6 +76,11 @@ impl Secret {
         }
     }
 
+    /// A new secret.
+    pub fn random() -> Self {
+        Self(random_text())
+    }
+
     /// The characters, for the one who must send or compare them.
     pub fn expose(&self) -> &str {
         &self.0
@@ -97,6 +103,24 @@ impl Secret {
     }
 
     fn read(variable: &'static str, path: &Path) -> Result<Self, SecretError> {
+        let text = Self::read_file(variable, path)?;
+        Self::new(text.trim(), &path.display().to_string())
+    }
+
+    /// Reads a file with one secret on each line. A missing file is an empty list.
+    pub(super) fn read_list(variable: &'static str, path: &Path) -> Result<Vec<Self>, SecretError> {
+        let text = match Self::read_file(variable, path) {
+            Err(SecretError::File { source, .. }) if source.kind() == io::ErrorKind::NotFound => {
+                return Ok(Vec::new());
+            }
+            text => text?,
+        };
+        let name = path.display().to_string();
+        let lines = text.split_whitespace();
+        lines.map(|line| Self::new(line, &name)).collect()
+    }
+
+    fn read_file(variable: &'static str, path: &Path) -> Result<String, SecretError> {
         let name = path.display().to_string();
         let failed = |source| SecretError::File {
             action: "read",
@@ -105,8 +129,7 @@ impl Secret {
             source,
         };
         refuse_exposed(path, &name).map_err(|refused| refused.unwrap_or_else(failed))?;
-        let text = super::read_text(path).map_err(failed)?;
-        Self::new(text.trim(), &name)
+        super::read_text(path).map_err(failed)
     }
 }
 
@@ -162,6 +185,34 @@ pub fn create_secret_file(path: &Path) -> Result<bool, SecretError> {
     }
     written.map_err(failed)?;
     Ok(true)
+}
+
+/// Writes a file that only its owner can read: whole and durably, or not at all. A symbolic link is followed, and several
+/// processes may write the same file at once.
+pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
+    let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+    let partial = target.with_added_extension("partial");
+    let write = || {
+        let folder = File::open(folder_of(&target))?;
+        // A file system without locks still serves a single writer.
+        let _ = folder.lock();
+        // What a crash left may have another mode or owner.
+        let _ = fs::remove_file(&partial);
+        let mut options = OpenOptions::new();
+        #[cfg(unix)]
+        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+        let mut file = options.write(true).create_new(true).open(&partial)?;
+        file.write_all(text.as_bytes())?;
+        file.sync_all()?;
+        fs::rename(&partial, &target)?;
+        folder.sync_all()
+    };
+    write().with_context(|| format!("cannot write {}", path.display()))
+}
+
+pub(super) fn folder_of(path: &Path) -> &Path {
+    let parent = path.parent().filter(|it| !it.as_os_str().is_empty());
+    parent.unwrap_or(Path::new("."))
 }
 
 fn random_text() -> String {

@@ -3,11 +3,14 @@
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
 use mesto_raft::{Address, ControlError, Node};
 
+use super::rotation::Secrets;
+use crate::archive::SEEN_FILE;
 use crate::config::{Config, NodeSettings, Secret, Setup, shared_settings, write_members};
 
 /// How often the membership is compared with the file.
@@ -39,16 +42,25 @@ pub(super) async fn bootstrap_once(
 pub(super) fn setup(
     config: &Config,
     text: &str,
-    secret: &Secret,
+    secrets: &Arc<Secrets>,
+    folder: &Path,
 ) -> anyhow::Result<impl Fn() -> Result<String, String> + use<>> {
-    let (config, settings, secret) = (config.clone(), shared_settings(text)?, secret.clone());
+    let (config, settings, secrets) = (config.clone(), shared_settings(text)?, Arc::clone(secrets));
+    let seen_file = folder.join(SEEN_FILE);
     Ok(move || {
-        let token = config.operator_token().map_err(|error| error.to_string())?;
+        let (secret, token) = (
+            secrets.cluster.lock().clone(),
+            secrets.operator.lock().clone(),
+        );
+        let texts = |values: &[Secret]| values.iter().map(|it| it.expose().to_owned()).collect();
         let metrics_token = config.metrics_token().map_err(|error| error.to_string())?;
         let setup = Setup {
-            cluster_secret: secret.expose().to_owned(),
-            operator_token: token.expose().to_owned(),
+            cluster_secret: secret.in_use.expose().to_owned(),
+            operator_token: token.in_use.expose().to_owned(),
+            accepted_secrets: texts(&secret.accepted),
+            accepted_tokens: texts(&token.accepted),
             metrics_token: metrics_token.map(|token| token.expose().to_owned()),
+            archive_folder: fs::read_to_string(&seen_file).ok(),
             settings: settings.clone(),
         };
         serde_json::to_string(&setup).map_err(|error| error.to_string())

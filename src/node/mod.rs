@@ -17,6 +17,7 @@ mod mail;
 mod metrics;
 mod reload;
 mod replica;
+mod rotation;
 mod serve;
 mod systemd;
 mod webhooks;

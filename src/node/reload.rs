@@ -4,13 +4,13 @@
 //! applies everything or nothing: if a file is bad, the node keeps its running configuration.
 
 use std::path::PathBuf;
-use std::sync::{Arc, Weak};
+use std::sync::Arc;
 
 use mesto_api::MetricsToken;
-use mesto_service::Service;
 use tokio::signal::unix::Signal;
 
 use super::https::Https;
+use super::rotation::{Secrets, Which};
 use super::systemd;
 use crate::config::{Config, ConfigError, Secret, changed_keys};
 
@@ -46,21 +46,16 @@ struct Changes {
 }
 
 impl Reloader {
-    /// Handles each SIGHUP while the service exists. `cluster_secret` is the one that the node started with.
+    /// Handles each SIGHUP.
     pub(super) async fn run(
         mut self,
-        service: Weak<Service>,
-        cluster_secret: Secret,
+        secrets: Arc<Secrets>,
         metrics_token: MetricsToken,
         https: Option<Arc<Https>>,
     ) {
         while self.hangups.recv().await.is_some() {
-            let Some(service) = service.upgrade() else {
-                return;
-            };
             systemd::reloading();
-            let reload =
-                || self.reload(&service, &cluster_secret, &metrics_token, https.as_deref());
+            let reload = || self.reload(&secrets, &metrics_token, https.as_deref());
             match tokio::task::block_in_place(reload) {
                 Ok(changes) => changes.log(),
                 Err(error) => tracing::error!(
@@ -74,31 +69,37 @@ impl Reloader {
 
     fn reload(
         &mut self,
-        service: &Service,
-        cluster_secret: &Secret,
+        secrets: &Secrets,
         metrics_token: &MetricsToken,
         https: Option<&Https>,
     ) -> anyhow::Result<Changes> {
         let (config, text) = Config::load_with_text(&self.path)?;
-        let token = config.operator_token()?;
+        config.operator_tokens()?;
         let new_metrics_token = config.metrics_token()?;
-        let secret_changed = config.cluster_secret()?.expose() != cluster_secret.expose();
-        let update = https
-            .map(|https| https.prepare(&config, &token))
-            .transpose()?;
+        let secret_changed = {
+            let running = secrets.cluster.lock();
+            let secret = config.cluster_secret()?;
+            !running.all().any(|valid| valid == secret.expose())
+        };
+        let update = https.map(|https| https.prepare(&config)).transpose()?;
         let reads_files = https.is_some_and(Https::reads_files) && config.tls.files().is_some();
 
         let mut applied = Vec::new();
         // The only step that can still fail comes first.
         if config.log.level != self.log_level {
             (self.set_log_level)(&config.log.level)?;
-            self.log_level = config.log.level;
+            self.log_level.clone_from(&config.log.level);
             applied.push(LOG_LEVEL);
         }
-        if !service.is_operator_token(token.expose()) {
-            service.set_operator_token(token.expose());
-            applied.push(OPERATOR_TOKEN);
-        }
+        secrets.change(Which::OperatorToken, |running| {
+            // Read again under the lock, because a rotation may have changed the files meanwhile.
+            let tokens = config.operator_tokens()?;
+            if !tokens.all().eq(running.all()) {
+                applied.push(OPERATOR_TOKEN);
+            }
+            *running = tokens;
+            Ok(())
+        })?;
         if metrics_token.set(new_metrics_token.as_ref().map(Secret::expose)) {
             applied.push(METRICS_TOKEN);
         }

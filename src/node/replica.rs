@@ -19,6 +19,8 @@ use tokio::sync::watch;
 
 use super::adapter::Reading;
 use super::https::Https;
+use super::rotation::{Which, rotate};
+use crate::config::Secret;
 
 // Whoever asks for a snapshot waits for as long as consensus does.
 const _: () = assert!(mesto_service::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_TIMEOUT.as_secs());
@@ -260,6 +262,23 @@ impl Control for ClusterReplica {
 
     fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>> {
         async move { self.node.upgrade().await.map_err(control_error) }.boxed()
+    }
+
+    fn rotate_secret(&self) -> BoxFuture<'_, Result<(), ControlError>> {
+        async move {
+            let new = Secret::random();
+            let rotated = rotate(&self.node, Which::ClusterSecret, new.expose());
+            rotated.await.map_err(control_error)
+        }
+        .boxed()
+    }
+
+    fn rotate_operator_token(&self, token: String) -> BoxFuture<'_, Result<(), ControlError>> {
+        async move {
+            let rotated = rotate(&self.node, Which::OperatorToken, &token);
+            rotated.await.map_err(control_error)
+        }
+        .boxed()
     }
 }
 

@@ -28,6 +28,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::watch;
 
 use super::https::{self, Acceptor, Acme, CertificateMetrics, Https};
+use super::rotation::Secrets;
 use super::{
     BookingApp, ClusterReplica, Reloader, disk, joining, listen::listen, metrics::NodeMetrics,
     systemd,
@@ -71,16 +72,14 @@ pub async fn serve(
     let data = DataDir::open(&folder, &options).context("cannot open the node's data")?;
     let data = Arc::new(data);
     let clock = Arc::new(SystemClock);
-    let secret = config.cluster_secret()?;
-    let key = ClusterKey::from_secret(secret.expose().as_bytes());
-    let transport =
-        HttpTransport::new(key.clone()).context("cannot set up connections to peers")?;
+    let secrets = Secrets::load(&config, https.clone())?;
+    let ((key, other_keys), transport) = (secrets.cluster_keys(), secrets.transport.clone());
     let starting = Node::start(parts(
         &config,
         id,
         &data,
         Arc::clone(&clock),
-        key,
+        key.clone(),
         transport.clone(),
     ));
     let node = consensus
@@ -88,6 +87,7 @@ pub async fn serve(
         .await
         .context("the task that starts consensus failed")?;
     let node = node.context("cannot start consensus")?;
+    node.set_keys(&key, &other_keys);
     let is_in_clear = node.format() < TLS_FORMAT && node.status().cluster.is_some();
     if is_in_clear && !settings.peer.is_loopback() {
         tracing::warn!(
@@ -113,7 +113,7 @@ pub async fn serve(
             "this node belongs to no cluster yet: bootstrap one, or add this node to one; after `mesto join` it only waits for the leader"
         );
     }
-    let setup = joining::setup(&config, &reloader.started_with, &secret)?;
+    let setup = joining::setup(&config, &reloader.started_with, &secrets, &folder)?;
     let (stop_peers, peers_stopped) = watch::channel(false);
     let mut peers = consensus.spawn(serve_peers(
         peer_listener,
@@ -134,17 +134,13 @@ pub async fn serve(
         entropy: Arc::new(SystemEntropy),
         limits: config.limits(),
         password_cost: PasswordCost::RECOMMENDED,
-        operator_token: Some(config.operator_token()?.expose().to_owned()),
+        operator_token: None,
         mail_queue: Arc::clone(&mail.queue),
         callable_networks: config.webhooks.allowed_networks.clone(),
     });
+    secrets.serve(&node, &service);
     let metrics_token = http_settings.metrics_token.clone();
-    let reloading = reloader.run(
-        Arc::downgrade(&service),
-        secret,
-        metrics_token,
-        https.clone(),
-    );
+    let reloading = reloader.run(Arc::clone(&secrets), metrics_token, https.clone());
     let inviting = is_first_start.then(|| {
         let site = config.public_url(&settings.http);
         super::first_admin::print_link(Arc::clone(&service), site)

@@ -93,7 +93,7 @@ pub struct Service {
     /// What this node's mailer sees, while the node leads.
     mail_outage: Mutex<Option<Outage>>,
     callable_networks: Vec<Network>,
-    operator_token: RwLock<Option<[u8; 32]>>,
+    operator_tokens: RwLock<Vec<[u8; 32]>>,
     token_cache: TokenCache,
     availability_cache: AvailabilityCache,
     layouts: LayoutCache,
@@ -168,7 +168,9 @@ impl Service {
             mail_queue,
             mail_outage: Mutex::default(),
             callable_networks,
-            operator_token: RwLock::new(operator_token.map(|token| token_digest(&token))),
+            operator_tokens: RwLock::new(Vec::from_iter(
+                operator_token.as_deref().map(token_digest),
+            )),
             token_cache: TokenCache::new(KNOWN_TOKENS),
             availability_cache: AvailabilityCache::new(AVAILABILITY_CACHE_BYTES),
             layouts: LayoutCache::default(),
@@ -210,13 +212,13 @@ impl Service {
     /// Whether this is the operator's token. Takes the same time whatever is wrong with it.
     #[must_use]
     pub fn is_operator_token(&self, token: &str) -> bool {
-        let ours = *self.operator_token.read();
-        ours.is_some_and(|ours| bool::from(ours.ct_eq(&token_digest(token))))
+        let (ours, shown) = (self.operator_tokens.read(), token_digest(token));
+        ours.iter().any(|ours| bool::from(ours.ct_eq(&shown)))
     }
 
-    /// Replaces the operator's token; the old one stops working at once.
-    pub fn set_operator_token(&self, token: &str) {
-        *self.operator_token.write() = Some(token_digest(token));
+    /// Replaces the operator's token; the old one stops working at once. During a rotation there are several.
+    pub fn set_operator_tokens<'a>(&self, tokens: impl IntoIterator<Item = &'a str>) {
+        *self.operator_tokens.write() = tokens.into_iter().map(token_digest).collect();
     }
 
     #[must_use]

@@ -21,7 +21,7 @@ pub(crate) const NO_TLS: &str =
 pub struct Server {
     pub address: Address,
     /// `None` without a scheme: then the configuration decides.
-    is_https: Option<bool>,
+    pub(crate) is_https: Option<bool>,
 }
 
 impl FromStr for Server {

@@ -52,7 +52,6 @@ struct Served {
 /// What a reload has read and checked, and not yet applied.
 pub(super) enum Update {
     Files(Certificate, Arc<ServerConfig>),
-    OperatorKey(Arc<ServerConfig>),
     Nothing,
 }
 
@@ -69,18 +68,25 @@ impl Https {
             acme_error: Mutex::default(),
             retry: Notify::new(),
         };
-        https.apply(https.prepare(config, &config.operator_token()?)?);
+        https.apply(https.prepare(config)?);
+        https.set_operator_token(&config.operator_token()?)?;
         Ok(Some(Arc::new(https)))
     }
 
-    /// Reads what a configuration changes without a restart.
-    pub(super) fn prepare(&self, config: &Config, token: &Secret) -> anyhow::Result<Update> {
+    /// With ACME, derives the key that commands know this node by.
+    pub(super) fn set_operator_token(&self, token: &Secret) -> anyhow::Result<()> {
         if self.settings.uses_acme() {
             let key = operator_key(token.expose())?;
             let params = rcgen::CertificateParams::default();
-            return Ok(Update::OperatorKey(handshake::self_signed(&params, &key)?));
+            *self.for_operators.write() = Some(handshake::self_signed(&params, &key)?);
         }
-        let Some((cert_file, key_file)) = config.tls.files() else {
+        Ok(())
+    }
+
+    /// Reads what a configuration changes without a restart.
+    pub(super) fn prepare(&self, config: &Config) -> anyhow::Result<Update> {
+        let Some((cert_file, key_file)) = config.tls.files().filter(|_| !self.settings.uses_acme())
+        else {
             return Ok(Update::Nothing);
         };
         let certificate = Certificate::load(cert_file, key_file)?;
@@ -100,11 +106,9 @@ impl Https {
     /// Returns whether the certificate has changed. Open connections keep the old one.
     pub(super) fn apply(&self, update: Update) -> bool {
         match update {
-            Update::Files(certificate, config) => return self.serve(certificate, config),
-            Update::OperatorKey(config) => *self.for_operators.write() = Some(config),
-            Update::Nothing => {}
+            Update::Files(certificate, config) => self.serve(certificate, config),
+            Update::Nothing => false,
         }
-        false
     }
 
     pub(super) fn reads_files(&self) -> bool {

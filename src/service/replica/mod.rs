@@ -119,6 +119,12 @@ pub trait Control: Send + Sync + 'static {
 
     /// Raises the format to the highest that every member can run.
     fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>>;
+
+    /// Replaces the cluster secret on every member with a random one.
+    fn rotate_secret(&self) -> BoxFuture<'_, Result<(), ControlError>>;
+
+    /// Replaces the operator token on every member.
+    fn rotate_operator_token(&self, token: String) -> BoxFuture<'_, Result<(), ControlError>>;
 }
 
 /// The bytes of a backup, in order.

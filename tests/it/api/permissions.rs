@@ -158,6 +158,8 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/cluster/snapshot", "----xx--x"),
     ("POST", "/api/v1/cluster/upgrade", "----xx--x"),
     ("POST", "/api/v1/cluster/join-tokens", "-----x---"),
+    ("POST", "/api/v1/cluster/rotate/secret", "-----x---"),
+    ("POST", "/api/v1/cluster/rotate/operator-token", "-----x---"),
     ("POST", "/api/v1/cluster/nodes", "----xx--x"),
     ("PATCH", "/api/v1/cluster/nodes/{id}", "----xx--x"),
     ("DELETE", "/api/v1/cluster/nodes/{id}", "----xx--x"),

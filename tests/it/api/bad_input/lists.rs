@@ -15,7 +15,9 @@ async fn no_call_takes_a_list_for_its_object() {
             if method == "get" {
                 continue;
             }
-            let is_operators = path.ends_with("{user}/password") || path.ends_with("/join-tokens");
+            let is_operators = path.ends_with("{user}/password")
+                || path.ends_with("/join-tokens")
+                || path.contains("/rotate/");
             with_bodies += usize::from(operation["requestBody"].is_object());
             for body in [
                 json!([]),

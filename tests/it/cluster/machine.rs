@@ -1,0 +1,160 @@
+//! A machine that is set up with `mesto init` or `mesto join`, in a directory of its own.
+
+use std::fs;
+use std::path::PathBuf;
+use std::process::{Child, Command};
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use super::processes::free_ports;
+
+pub(super) struct Machine {
+    folder: TempDir,
+    pub(super) http: String,
+    pub(super) peer: String,
+    node: Option<Child>,
+}
+
+impl Machine {
+    pub(super) fn new() -> Self {
+        let ports = free_ports(2);
+        Self {
+            folder: TempDir::new().expect("a temporary folder"),
+            http: format!("127.0.0.1:{}", ports[0]),
+            peer: format!("127.0.0.1:{}", ports[1]),
+            node: None,
+        }
+    }
+
+    pub(super) fn path(&self, name: &str) -> PathBuf {
+        self.folder.path().join("mesto").join(name)
+    }
+
+    pub(super) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path(name)).expect("the file exists")
+    }
+
+    pub(super) fn mesto(&self, line: &str) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_mesto"));
+        command
+            .args(line.split(' '))
+            .current_dir(self.folder.path());
+        command
+            .env_clear()
+            .env("MESTO_CONFIG", "mesto/cluster.toml");
+        command
+    }
+
+    /// Runs a command that must exit with `code`. Gives its output, or its errors if it fails.
+    #[track_caller]
+    pub(super) fn run(&self, line: &str, code: i32) -> String {
+        let output = self.mesto(line).output().expect("mesto runs");
+        assert_eq!(output.status.code(), Some(code), "{line}: {output:?}");
+        let text = if code == 0 {
+            output.stdout
+        } else {
+            output.stderr
+        };
+        String::from_utf8(text).expect("text")
+    }
+
+    /// `init` or `join`, with this machine's directory and addresses.
+    #[track_caller]
+    pub(super) fn set_up(&self, verb: &str, code: i32) -> String {
+        self.run(
+            &format!(
+                "{verb} --dir mesto --http {} --peer {}",
+                self.http, self.peer
+            ),
+            code,
+        )
+    }
+
+    #[track_caller]
+    pub(super) fn assert_refused(&self, token: &str, cause: &str) {
+        let said = self.set_up(&format!("join {token}"), 1);
+        assert!(said.contains(cause) && !said.contains(token), "{said}");
+    }
+
+    pub(super) fn token(&self, flags: &str) -> String {
+        let printed = self.run(format!("cluster token {flags}").trim_end(), 0);
+        let token = printed.strip_suffix('\n').expect("a line");
+        assert!(!token.contains(char::is_whitespace), "{printed}");
+        token.to_owned()
+    }
+
+    pub(super) fn serve(&mut self) {
+        let log = fs::File::options()
+            .create(true)
+            .append(true)
+            .open(self.path("log"));
+        let log = log.expect("the folder is writable");
+        let mut command = self.mesto("serve");
+        command
+            .stderr(log.try_clone().expect("a second handle"))
+            .stdout(log);
+        self.node = Some(command.spawn().expect("mesto starts"));
+    }
+
+    pub(super) fn kill(&mut self) {
+        if let Some(mut node) = self.node.take() {
+            node.kill().expect("our own child");
+            node.wait().expect("our own child");
+        }
+    }
+
+    /// Waits until `cluster status` here shows a healthy cluster of these voters and read-only members.
+    #[track_caller]
+    pub(super) fn await_members(&self, voters: &[u64], read_only: &[u64]) {
+        let deadline = Instant::now() + Duration::from_secs(40);
+        loop {
+            let status = self.run("cluster status --json", 0);
+            let status: Value = serde_json::from_str(&status).expect("JSON");
+            let nodes = status["nodes"].as_array().expect("nodes");
+            let ids = |role: &str| {
+                let nodes = nodes
+                    .iter()
+                    .filter(|node| node[role] == true && node["applied"].is_u64());
+                nodes.map(|node| node["id"].clone()).collect::<Value>()
+            };
+            if status["healthy"] == true
+                && json!([ids("voter"), ids("read_only")]) == json!([voters, read_only])
+            {
+                return;
+            }
+            assert!(Instant::now() < deadline, "{status}");
+            std::thread::sleep(Duration::from_millis(100));
+        }
+    }
+}
+
+impl Drop for Machine {
+    fn drop(&mut self) {
+        self.kill();
+        if std::thread::panicking() {
+            let log = fs::read_to_string(self.path("log")).unwrap_or_default();
+            let lines = log.lines().filter(|line| !line.contains("route="));
+            eprintln!(
+                "--- {}\n{}",
+                self.http,
+                lines.collect::<Vec<_>>().join("\n")
+            );
+        }
+    }
+}
+
+pub(super) fn first_machine() -> Machine {
+    let mut first = Machine::new();
+    first.set_up("init", 0);
+    first.serve();
+    first
+}
+
+pub(super) fn joined(token: &str) -> Machine {
+    let mut machine = Machine::new();
+    machine.set_up(&format!("join {token}"), 0);
+    machine.serve();
+    machine
+}
