@@ -65,6 +65,7 @@ impl Year {
             slot_minutes: 60,
             rules: Rules::default(),
             open: true,
+            visibility: mesto_booking::format::Added(None),
         };
         let put = Command::PutSpace {
             space: None,

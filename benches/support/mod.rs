@@ -73,6 +73,7 @@ impl Space {
                 ..Rules::default()
             },
             open: true,
+            visibility: mesto_booking::format::Added(None),
         };
         let put = Command::PutSpace {
             space: None,

@@ -7,7 +7,7 @@ use axum::{
     http::{HeaderMap, HeaderValue, Method, header, request::Parts},
 };
 use mesto_booking::{accounts::token::Scope, ids::UserId};
-use mesto_service::{Admin, Caller, Staff};
+use mesto_service::{Admin, Caller, Staff, Viewer};
 
 use crate::{
     App, READS_BY_POST,
@@ -28,9 +28,9 @@ pub enum SigningOut {
     SessionClosed(UserId),
 }
 
-/// Needs no token, but a token that is sent must be valid.
+/// Needs no token, but a token that is sent must be valid. An API token without the scope `read` sees what strangers see.
 #[derive(Debug, Clone, Copy)]
-pub struct Anyone;
+pub struct Anyone(pub Viewer);
 
 /// An administrator or the operator.
 #[derive(Debug, Clone, Copy)]
@@ -80,13 +80,20 @@ impl FromRequestParts<Arc<App>> for Anyone {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        if let Some(token) = bearer(&parts.headers)?
-            && !app.service.is_operator_token(token)
-        {
-            let caller = app.service.authenticate(token).await?;
-            note(parts, &caller.user);
+        let Some(token) = bearer(&parts.headers)? else {
+            return Ok(Self(Viewer::Stranger));
+        };
+        if app.service.is_operator_token(token) {
+            return Ok(Self(Viewer::System));
         }
-        Ok(Self)
+        let caller = app.service.authenticate(token).await?;
+        note(parts, &caller.user);
+        Ok(Self(
+            caller
+                .is_good_for(Some(Scope::Read))
+                .then_some(&caller)
+                .into(),
+        ))
     }
 }
 

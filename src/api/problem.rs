@@ -144,6 +144,8 @@ codes! {
     LabelTaken = "label_taken", CONFLICT, false, "Another desk of the hall has this label";
     ZoneInUse = "zone_in_use", CONFLICT, false, "The zone still has desks";
     BookingsInTheWay = "bookings_in_the_way", CONFLICT, false, "Existing bookings overlap the block";
+    BookingsAhead = "bookings_ahead", CONFLICT, false, "It has bookings that have not ended";
+    Archived = "archived", CONFLICT, false, "The space, hall or desk is archived";
     Full = "full", CONFLICT, false, "The limit for this kind of resource is reached";
     IdempotencyKeyReused = "idempotency_key_reused", UNPROCESSABLE_ENTITY, false, "This Idempotency-Key was used for another request";
     BadCommand = "bad_command", UNPROCESSABLE_ENTITY, false, "The request contradicts itself";

@@ -83,7 +83,8 @@ pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
             let reason = reason.as_ref().map(ToString::to_string);
             json!({"blocked": span_json(*blocked), "reason": reason})
         }
-        Refusal::BookingsInTheWay { bookings, more } => {
+        Refusal::BookingsInTheWay { bookings, more }
+        | Refusal::BookingsAhead { bookings, more } => {
             json!({"bookings": in_the_way_json(bookings), "more": more})
         }
         Refusal::SlotFree { desk } => json!({"desk": desk.to_string()}),
@@ -138,6 +139,8 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::TooLateToCancel { .. } => Code::TooLateToCancel,
         Refusal::DeskBlocked { .. } => Code::DeskBlocked,
         Refusal::BookingsInTheWay { .. } => Code::BookingsInTheWay,
+        Refusal::BookingsAhead { .. } => Code::BookingsAhead,
+        Refusal::Archived(_) => Code::Archived,
         Refusal::EmailUnverified => Code::EmailUnverified,
         Refusal::InvitationNeeded => Code::InvitationNeeded,
         Refusal::EmailDomainRefused => Code::EmailDomainRefused,

@@ -4,7 +4,11 @@
 //! hashes of passwords and tokens, instants computed from local time.
 
 use crate::{
-    accounts::{access::AccessCommand, account::Role, second_factor::FactorProof},
+    accounts::{
+        access::AccessCommand,
+        account::{ProfileChange, Role},
+        second_factor::FactorProof,
+    },
     acme::AcmeRecord,
     bookings::{
         bulk_cancel::BulkCancel,
@@ -26,6 +30,7 @@ use crate::{
         block::BlockDraft,
         calendar::LocalStart,
         layout::{DeskDraft, FloorDraft, HallDraft, SpaceDetails},
+        removal::{Removal, Target},
     },
     text::{ClientLabel, DisplayName, Email},
     webhooks::WebhookCommand,
@@ -462,6 +467,18 @@ pub enum Command {
     Webhook(WebhookCommand),
     /// Replaces the ACME record of its kind. System only.
     PutAcmeRecord { since: Since<7>, record: AcmeRecord },
+    /// Changes a user's name and privacy in one step. The user.
+    ChangeProfile {
+        since: Since<7>,
+        user: UserId,
+        change: ProfileChange,
+        /// Refused if the account's version differs.
+        expected_version: Option<u32>,
+    },
+    /// Deletes or archives a space, hall or desk, as far as one entry may. Operator and admins.
+    Remove { since: Since<7>, removal: Removal },
+    /// Restores an archived space, hall or desk; any other stays as it is. Operator and admins.
+    Restore { since: Since<7>, target: Target },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

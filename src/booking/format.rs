@@ -16,6 +16,7 @@
 //! | 7 | the setting against common passwords; `names_seen` in the commands that add halls and desks |
 //! | 7 | a mail outage is stored, and more emails can wait |
 //! | 7 | rooms and parking spaces, with their user sheets; a slot length by zone; amenities that are not slugs |
+//! | 7 | private spaces; users' privacy; archiving and deleting spaces, halls and desks |
 //! | 7 | the ACME records |
 
 use std::cell::Cell;

@@ -18,7 +18,10 @@ use crate::{
     },
     instant::{Instant, Interval},
     settings::Settings,
-    spaces::block::{Block, InTheWay},
+    spaces::{
+        block::{Block, InTheWay},
+        removal::RemovalState,
+    },
     text::Reason,
     webhooks::Webhook,
 };
@@ -155,6 +158,12 @@ pub enum Outcome {
     Webhook(Webhook),
     /// What will be delivered.
     Message(MessageId),
+    /// One step of a removal is done.
+    Removed {
+        state: RemovalState,
+        /// How many bookings this step cancelled.
+        bookings_cancelled: u32,
+    },
 }
 
 /// Why nothing was done. In order of precedence: if several hold, the first is the answer. (What was added later stands
@@ -378,6 +387,19 @@ pub enum Refusal {
         /// By this entry.
         wait: WaitId,
     },
+    /// What is to be removed has bookings that have not ended.
+    #[error(
+        "it has bookings that have not ended; send cancel_bookings: true to cancel those that have not started"
+    )]
+    BookingsAhead {
+        /// The first of them, at most [`crate::spaces::block::MAX_IN_THE_WAY`].
+        bookings: Vec<InTheWay>,
+        /// Whether there may be more.
+        more: bool,
+    },
+    /// The command names an archived record, or takes the name of one.
+    #[error("this {0} is archived; restore it first")]
+    Archived(Kind),
 }
 
 impl Refusal {
@@ -434,6 +456,8 @@ impl Refusal {
             Refusal::TooLateToCancel { .. } => "too_late_to_cancel",
             Refusal::DeskBlocked { .. } => "desk_blocked",
             Refusal::BookingsInTheWay { .. } => "bookings_in_the_way",
+            Refusal::BookingsAhead { .. } => "bookings_ahead",
+            Refusal::Archived(_) => "archived",
             Refusal::EmailUnverified => "email_unverified",
             Refusal::InvitationNeeded => "invitation_needed",
             Refusal::EmailDomainRefused => "email_domain_refused",

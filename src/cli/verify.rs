@@ -165,6 +165,7 @@ mod tests {
             slot_minutes: 60,
             rules: mesto_booking::spaces::layout::Rules::default(),
             open: true,
+            visibility: mesto_booking::format::Added(None),
         }
     }
 

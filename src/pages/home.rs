@@ -28,7 +28,8 @@ const SPACES: usize = 4;
 
 pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let service = ctx.service();
-    let spaces = read(|consistency| service.spaces(consistency, None, SPACES)).await?;
+    let spaces =
+        read(|consistency| service.spaces(ctx.viewer(), consistency, None, SPACES)).await?;
     let mut days = Vec::new();
     for space in &spaces.indexed.value.items {
         let local = mesto_service::Consistency::LOCAL;

@@ -41,6 +41,9 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .route("/find", get(spaces::choose_space))
         .route("/spaces/{space}", get(spaces::show))
         .route("/spaces/{space}/day.json", get(spaces::day))
+        .route("/spaces/{space}/events", get(spaces::events::follow))
+        .route("/spaces/{space}/people", get(spaces::people::show))
+        .route("/spaces/{space}/near", get(spaces::people::near))
         .route("/spaces/{space}/book", get(bookings::confirm))
         // Group bookings, series and waitlists.
         .route("/spaces/{space}/together", get(bookings::groups::show))
@@ -87,6 +90,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             "/profile/sign-out-everywhere",
             post(accounts::profile::sign_out_everywhere),
         )
+        .route("/profile/privacy", post(accounts::privacy::save))
         .route("/profile/letters", post(accounts::notifications::save))
         .route("/profile/calendar", post(accounts::profile::open_calendar))
         .route(

@@ -41,6 +41,7 @@ pub(super) struct Cached {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Validity {
     pub(super) space: SpaceId,
+    pub(super) is_private: bool,
     /// The interval whose bookings were read.
     pub(super) around: Option<Interval>,
     /// The log index of the state.
@@ -54,7 +55,8 @@ pub(super) struct Validity {
 impl Validity {
     /// Whether the answer would be the same now.
     pub(super) fn is_valid(&self, view: &ReadView<'_>) -> bool {
-        view.now >= self.since
+        !(self.is_private && view.is_stranger)
+            && view.now >= self.since
             && self.until.is_none_or(|until| view.now < until)
             && query::free_desks_changed_at(view.store, self.space, self.around)
                 .is_some_and(|changed| changed <= self.index)

@@ -100,3 +100,34 @@ impl Admin {
         }
     }
 }
+
+/// Whom a read is for. It decides whether private spaces exist in that read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Viewer {
+    /// Nobody is signed in. `None` converts to this, so a read that names nobody sees no private space.
+    Stranger,
+    User(Caller),
+    /// The operator, or the node itself while it prepares a command.
+    System,
+}
+
+impl From<Option<&Caller>> for Viewer {
+    fn from(caller: Option<&Caller>) -> Self {
+        caller.map_or(Self::Stranger, |caller| Self::User(*caller))
+    }
+}
+
+impl From<&Staff> for Viewer {
+    fn from(staff: &Staff) -> Self {
+        match staff {
+            Staff::User(caller) => Self::User(*caller),
+            Staff::Operator => Self::System,
+        }
+    }
+}
+
+impl From<&Admin> for Viewer {
+    fn from(admin: &Admin) -> Self {
+        Self::from(&Staff::from(*admin))
+    }
+}

@@ -5,6 +5,7 @@ use mesto_booking::{
     Instant, Interval,
     ids::{BookingId, DeskId, WaitId},
     ledger::EventKind,
+    spaces::removal::Target,
     text::TimeZoneName,
 };
 use serde_json::{Value, json};
@@ -82,6 +83,13 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::Imported { bookings } => json!({"bookings": bookings}),
         EventKind::DeskChanged { desk } => json!({"desk": desk.to_string()}),
         EventKind::HallChanged { hall } => json!({"hall": hall.to_string()}),
+        EventKind::Archived(target) | EventKind::Restored(target) | EventKind::Deleted(target) => {
+            match target {
+                Target::Space(_) => json!({}),
+                Target::Hall(hall) => json!({"hall": hall.to_string()}),
+                Target::Desk(desk) => json!({"desk": desk.to_string()}),
+            }
+        }
         EventKind::Webhook(it) => json!({"webhook": it.webhook.to_string()}),
         // What is done to accounts belongs to no space, so nobody who follows one is told.
         EventKind::SpaceChanged

@@ -37,7 +37,7 @@ use parking_lot::{Mutex, RwLock};
 use subtle::ConstantTimeEq;
 
 pub use cache::CachedBody;
-pub use caller::{Admin, AuthMethod, Caller, Staff};
+pub use caller::{Admin, AuthMethod, Caller, Staff, Viewer};
 pub use failure::{Failure, FieldError, Refused, RefusedPart};
 pub use read::{Consistency, Indexed, ReadView};
 pub use write::{IdempotencyKey, Proposed, Write};

@@ -6,6 +6,9 @@
 //! nothing but that delay is between the two. A role that was taken away is no such case, since the state machine looks
 //! roles up itself, but for what administrators ask of the cluster, which does not go through the state machine.
 //!
+//! Private spaces are enforced here: a read for a [`Viewer::Stranger`] gets a store in which they do not exist. Only a cache can
+//! bypass that store, so each one asks [`ReadView::is_stranger`] before it returns an entry.
+//!
 //! Time, for what is shown, is the later of the replicated time and this node's clock: a slot that has started by
 //! either is not offered. What is decided goes by the replicated time only.
 
@@ -14,7 +17,7 @@ use std::time::Duration;
 use mesto_booking::{Instant, Stamp, Store, accounts::account::Role, query, spaces::layout::Space};
 
 use crate::{
-    Admin, Caller, Failure, Service, Staff,
+    Admin, Caller, Failure, Service, Staff, Viewer,
     replica::{ReadError, ViewPosition},
 };
 
@@ -81,6 +84,8 @@ pub struct ReadView<'a> {
     pub format: u32,
     /// The caller as this state has them; `None` in an anonymous read.
     pub caller: Option<Caller>,
+    /// Whether the store hides private spaces.
+    pub is_stranger: bool,
 }
 
 impl ReadView<'_> {
@@ -101,14 +106,20 @@ impl Service {
     /// Fails if the state is not available at that consistency, or the session is closed, or its user suspended, by now.
     pub async fn read<T>(
         &self,
-        caller: Option<&Caller>,
+        viewer: impl Into<Viewer>,
         consistency: Consistency,
         reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
+        let viewer = viewer.into();
         self.ensure_consistency(consistency).await?;
-        let indexed = self.read_local(|view| match caller {
-            None => Some(reader(view)),
-            Some(caller) => {
+        let indexed = self.read_local(|view| match viewer {
+            Viewer::Stranger => Some(reader(&ReadView {
+                store: &query::PublicStore::over(view.store),
+                is_stranger: true,
+                ..*view
+            })),
+            Viewer::System => Some(reader(view)),
+            Viewer::User(caller) => {
                 let caller = view.caller_for(caller.by)?;
                 Some(reader(&ReadView {
                     caller: Some(caller),
@@ -157,7 +168,7 @@ impl Service {
         consistency: Consistency,
         reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        let indexed = self.read(admin.caller(), consistency, |view| {
+        let indexed = self.read(admin, consistency, |view| {
             let may = view.caller.is_none_or(|caller| caller.role == Role::Admin);
             may.then(|| reader(view))
         });
@@ -172,7 +183,7 @@ impl Service {
         space: &str,
         reader: impl FnOnce(&ReadView<'_>, &Space) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        let indexed = self.read(staff.caller(), consistency, |view| {
+        let indexed = self.read(staff, consistency, |view| {
             let space = query::space_by_id_or_slug(view.store, space);
             let space = space.ok_or(Failure::NotFound("space"))?;
             let manages = view.caller.is_none_or(|caller| caller.manages(space.id));
@@ -183,7 +194,7 @@ impl Service {
         indexed.await?.transpose()
     }
 
-    /// Reads this node's state at once, without a read barrier.
+    /// Reads this node's state at once, without a read barrier. It hides nothing, so it must not serve strangers.
     pub fn read_local<T>(
         &self,
         reader: impl FnOnce(&ReadView<'_>) -> T,
@@ -203,6 +214,7 @@ impl Service {
                             index,
                             format,
                             caller: None,
+                            is_stranger: false,
                         }),
                         index,
                     });

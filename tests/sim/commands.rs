@@ -32,7 +32,7 @@ kinds! {
         Noop InstallSigningKey
         RegisterUser UpdateUser ChangePassword DeleteUser SetRole SetRoleOf ChangeUser
         OpenSession RotateRefreshToken CloseSession CloseAllSessions OpenFeed CloseFeed
-        PutSpace PutHall PutDesks PutFloor SetDeskActive CreateBlock DeleteBlock
+        PutSpace PutHall PutDesks PutFloor SetDeskActive Remove Restore ChangeProfile CreateBlock DeleteBlock
         CreateBooking MoveBooking CancelBooking ImportBookings BulkCancel CheckIn CheckInAtDesk
         JoinWaitlist LeaveWaitlist ConfirmHold ResolveWaitlist
         CreateGroup CancelGroup CreateSeries CancelSeries

@@ -40,18 +40,11 @@ pub(crate) async fn change(
     request: Json<Profile>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let expected_version = if_match(&headers)?;
-    let result = match request.value.parse()? {
-        Some(name) => {
-            app.service
-                .rename(&caller, &request.write, name, expected_version)
-                .await?
-        }
-        None => {
-            app.service
-                .me(&caller, mesto_service::Consistency::Linearizable)
-                .await?
-        }
-    };
+    let change = request.value.parse()?;
+    let result = app
+        .service
+        .change_profile(&caller, &request.write, change, expected_version)
+        .await?;
     Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
 }
 

@@ -143,7 +143,7 @@ pub(crate) async fn export(
     params(("slug" = String, Path, description = "The space's slug or id")),
     responses(
         (status = 201, description = "The hall", body = HallBody),
-        (status = 409, description = "`name_taken`, `label_taken`, `full`"),
+        (status = 409, description = "`name_taken`, `label_taken`, `full`, `archived`"),
 ))]
 pub(crate) async fn create_hall(
     State(app): State<Arc<App>>,
@@ -193,7 +193,7 @@ pub(crate) async fn show_hall(
 ///
 /// With its plan, zones and desks: all of it or nothing. Zones and desks are recognised by their ids, and can be renamed; those
 /// without an id are new. A zone that is left out is removed, which only one without desks can be; a desk that is left out stays
-/// as it is, because bookings refer to it: switch it off instead.
+/// as it is: remove it with `DELETE /admin/desks/{id}`.
 #[utoipa::path(put, path = "/api/v1/admin/spaces/{slug}/halls/{hall}", tag = "admin", request_body = FloorDocument,
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
@@ -202,7 +202,7 @@ pub(crate) async fn show_hall(
     ),
     responses(
         (status = 200, description = "The hall as it is now", body = HallBody),
-        (status = 409, description = "`name_taken`, `label_taken`, `zone_in_use`, `full`"),
+        (status = 409, description = "`name_taken`, `label_taken`, `zone_in_use`, `full`, `archived`"),
         (status = 412, description = "`version_mismatch`"),
 ))]
 pub(crate) async fn put_hall(
@@ -244,7 +244,7 @@ pub(crate) async fn show_desk(
 /// The bookings that it has stay. Where it stands and what it has is changed with its hall.
 #[utoipa::path(patch, path = "/api/v1/admin/desks/{id}", tag = "admin", operation_id = "change_desk", request_body = DeskSwitch,
     params(("id" = String, Path, description = "The desk's id")),
-    responses((status = 200, description = "The desk as it is now", body = DeskBody)))]
+    responses((status = 200, description = "The desk as it is now", body = DeskBody), (status = 409, description = "`archived`")))]
 pub(crate) async fn switch_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -270,7 +270,7 @@ pub(crate) async fn switch_desk(
         (status = 200, description = "The space as it is now", body = SpaceBody),
         (status = 201, description = "The space, which is new", body = SpaceBody),
         (status = 400, description = "`malformed_toml`"),
-        (status = 409, description = "`full`: the limit of halls or desks is reached"),
+        (status = 409, description = "`full`: the limit of halls or desks is reached; `archived`: it names an archived hall or desk"),
         (status = 412, description = "`version_mismatch`: someone else changed it meanwhile"),
 ))]
 pub(crate) async fn put_space(

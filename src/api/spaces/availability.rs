@@ -50,7 +50,7 @@ use crate::{
 ))]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
-    _: Anyone,
+    Anyone(viewer): Anyone,
     PathText(space): PathText,
     headers: HeaderMap,
     query: Query<AvailabilityQuery>,
@@ -62,7 +62,7 @@ pub(crate) async fn show(
     };
     let free = app
         .service
-        .availability(query.consistency, &space, wanted, show);
+        .availability(viewer, query.consistency, &space, wanted, show);
     let result = free.await?;
     let text = result.value;
     let tag = HeaderValue::try_from(format!("\"{}\"", text.hash)).expect("a hash is visible ASCII");
@@ -74,7 +74,13 @@ pub(crate) async fn show(
     };
     let headers = response.headers_mut();
     headers.insert(header::ETAG, tag);
-    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
+    // A shared cache must not keep a response that may be about a private space.
+    let caching = if viewer == mesto_service::Viewer::Stranger {
+        "no-cache"
+    } else {
+        "private, no-cache"
+    };
+    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(caching));
     response
         .extensions_mut()
         .insert(ResponseIndex(result.index));

@@ -13,6 +13,7 @@ use axum::{
 use futures_util::{Stream, StreamExt};
 use mesto_booking::text::TimeZoneName;
 use mesto_service::{
+    Viewer,
     json::show_kind,
     spaces::events::{Change, Item},
 };
@@ -29,7 +30,7 @@ use crate::{
 
 /// From which index an event stream goes on.
 #[derive(Debug)]
-pub(crate) struct EventsQuery {
+pub struct EventsQuery {
     after: Option<u64>,
 }
 
@@ -46,7 +47,8 @@ impl Parameters for EventsQuery {
 /// Live changes
 ///
 /// A stream of server-sent events. The first is `ready` (or `reset`: look at everything again); each `change` after it
-/// holds all that one log entry changed, and its `id` is the log index. `Last-Event-ID` resumes without a gap.
+/// holds all that one log entry changed, and its `id` is the log index. `Last-Event-ID` resumes without a gap. The stream ends when
+/// the caller may no longer see the space.
 #[utoipa::path(get, path = "/api/v1/spaces/{space}/events", tag = "spaces", operation_id = "follow_space", security((), ("bearer" = [])),
     params(
         ("space" = String, Path, description = "Its id or slug"),
@@ -56,9 +58,21 @@ impl Parameters for EventsQuery {
     responses((status = 200, description = "The stream", body = String, content_type = "text/event-stream")))]
 pub(crate) async fn follow(
     State(app): State<Arc<App>>,
-    _: Anyone,
+    Anyone(viewer): Anyone,
     PathText(space): PathText,
     headers: HeaderMap,
+    client: ClientAddress,
+    query: Query<EventsQuery>,
+) -> Result<Response, Problem> {
+    stream(&app, viewer, &space, &headers, client, query).await
+}
+
+/// The event stream of a space for a viewer. The pages serve it too, because a browser's `EventSource` cannot send a token.
+pub async fn stream(
+    app: &App,
+    viewer: Viewer,
+    space: &str,
+    headers: &HeaderMap,
     ClientAddress(client): ClientAddress,
     query: Query<EventsQuery>,
 ) -> Result<Response, Problem> {
@@ -68,8 +82,8 @@ pub(crate) async fn follow(
             "too many event streams are open from your address",
         )
     })?;
-    let after = log_index(&headers, "Last-Event-ID")?.or(query.value.after);
-    let subscription = app.service.follow(&space, after, query.consistency);
+    let after = log_index(headers, "Last-Event-ID")?.or(query.value.after);
+    let subscription = app.service.follow(viewer, space, after, query.consistency);
     let subscription = subscription.await?;
     let zone = subscription.time_zone.clone();
     let stream = subscription.items().map(move |item| {

@@ -3,6 +3,8 @@
 pub(crate) mod admin;
 pub(crate) mod availability;
 pub(crate) mod blocks;
-pub(crate) mod events;
+pub mod events;
+pub(crate) mod people;
+pub(crate) mod removal;
 pub(crate) mod space;
 pub mod wire;

@@ -16,7 +16,7 @@ use crate::{
 
 /// Spaces
 ///
-/// Oldest first.
+/// Oldest first. Without a token, private spaces are left out.
 #[utoipa::path(get, path = "/api/v1/spaces", tag = "spaces", operation_id = "list_spaces", security((), ("bearer" = [])),
     params(
         ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
@@ -25,12 +25,17 @@ use crate::{
     responses((status = 200, description = "A page of spaces", body = ListBody<SpaceSummary>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
-    _: Anyone,
+    Anyone(viewer): Anyone,
     query: Query<PageOf<SpaceId>>,
 ) -> Result<JsonResponse<ListBody<SpaceSummary>>, Problem> {
     let result = app
         .service
-        .spaces(query.consistency, query.value.cursor, query.value.limit)
+        .spaces(
+            viewer,
+            query.consistency,
+            query.value.cursor,
+            query.value.limit,
+        )
         .await?;
     Ok(JsonResponse::ok(result, |page| ListBody {
         items: page.items.iter().map(SpaceSummary::show).collect(),
@@ -46,10 +51,10 @@ pub(crate) async fn list(
     responses((status = 200, description = "The space", body = SpaceBody)))]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
-    _: Anyone,
+    Anyone(viewer): Anyone,
     PathText(space): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
-    let result = app.service.space(query.consistency, &space).await?;
+    let result = app.service.space(viewer, query.consistency, &space).await?;
     Ok(JsonResponse::ok(result, |space| SpaceBody::show(&space)))
 }

@@ -1,6 +1,7 @@
 //! Accounts: users, their credentials and sessions, and the keys that sign access tokens.
 
 use crate::{
+    format::Added,
     ids::{KeyId, SessionId, SpaceId, UserId},
     instant::Instant,
     secret::{KeySecret, PasswordHash, TokenHash},
@@ -62,9 +63,42 @@ pub struct User {
     pub version: u32,
     /// `None` if the address has not been verified.
     pub email_verified_at: Option<Instant>,
+    /// `None` for the defaults.
+    pub privacy: Added<7, Privacy>,
+}
+
+/// What other members may learn about a user. It does not restrict staff.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Privacy {
+    /// Whether members see the user's name at the desks that the user books.
+    pub show_on_plan: bool,
+    /// Whether members may book a seat of a group for the user. If not, the address is unknown to them.
+    pub bookable_by_others: bool,
+}
+
+impl Default for Privacy {
+    fn default() -> Privacy {
+        Privacy {
+            show_on_plan: false,
+            bookable_by_others: true,
+        }
+    }
+}
+
+/// A change of a user's profile; a `None` leaves its field unchanged.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProfileChange {
+    pub display_name: Option<Option<DisplayName>>,
+    pub show_on_plan: Option<bool>,
+    pub bookable_by_others: Option<bool>,
 }
 
 impl User {
+    #[must_use]
+    pub fn privacy(&self) -> Privacy {
+        self.privacy.0.unwrap_or_default()
+    }
+
     #[must_use]
     pub fn is_active(&self) -> bool {
         self.status == UserStatus::Active

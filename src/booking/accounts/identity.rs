@@ -91,11 +91,16 @@ pub enum Identity {
     SigningKeyInstalled {
         key: KeyId,
     },
+    /// A user changed what other members may learn about them.
+    PrivacyChanged {
+        user: UserId,
+    },
 }
 
 named! { Identity:
     Identity::Registered { .. } => "registered",
     Identity::Renamed { .. } => "renamed",
+    Identity::PrivacyChanged { .. } => "privacy_changed",
     Identity::RoleSet { .. } => "role_set",
     Identity::Suspended { .. } => "barred",
     Identity::Admitted { .. } => "admitted",
@@ -122,6 +127,7 @@ impl Identity {
         match *self {
             Identity::Registered { user, .. }
             | Identity::Renamed { user }
+            | Identity::PrivacyChanged { user }
             | Identity::RoleSet { user, .. }
             | Identity::Suspended { user }
             | Identity::Admitted { user }

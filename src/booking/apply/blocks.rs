@@ -141,7 +141,7 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    fn forget_block(&mut self, block: &Block) {
+    pub(super) fn forget_block(&mut self, block: &Block) {
         for desk in &block.desks {
             keys::block_sheet::remove(self.store, block.space, *desk, block.id);
         }

@@ -6,6 +6,7 @@
 
 use super::{Entry, check_version, full};
 use crate::{
+    format::Added,
     ids::{DeskId, HallId, SpaceId, ZoneId},
     keys,
     ledger::EventKind,
@@ -37,6 +38,9 @@ impl Entry<'_> {
         let old_version = old.as_ref().map_or(0, |old| old.version);
         check_version(expected_version, old_version)?;
         floor.validate().map_err(Refusal::Invalid)?;
+        if let Some(hall) = &old {
+            self.check_not_archived(hall, floor.desks.iter().map(|it| (it.id, &it.label)))?;
+        }
         self.check_floor(old.as_ref(), &floor)?;
         self.check_name(space, old.as_ref(), &floor.hall)?;
         if old.is_none() && keys::hall::of_space(self.store, space).len() >= MAX_HALLS_PER_SPACE {
@@ -53,6 +57,7 @@ impl Entry<'_> {
             plan,
             zones,
             version: old_version,
+            archived: Added(None),
         };
         let drafts = drafts(floor.desks, &hall.zones);
         let moved = self.put_floor_desks(&hall, drafts);
@@ -119,7 +124,7 @@ impl Entry<'_> {
             return Err(Refusal::NotFound(Kind::Desk));
         }
         let left_out = || present.values().filter(|desk| !drafted.contains(&desk.id));
-        for desk in left_out() {
+        for desk in left_out().filter(|desk| !desk.is_archived()) {
             if desk.zone.is_some_and(|zone| !kept.contains(&zone)) {
                 return Err(Refusal::ZoneInUse);
             }

@@ -70,7 +70,7 @@ impl Entry<'_> {
         Ok(Outcome::Group { group, bookings })
     }
 
-    /// The organiser of a group may give a seat to anyone who has an account. The booking then belongs to the guest, counts towards
+    /// The organiser of a group may give a seat to anyone who has an account and allows it. The booking then belongs to the guest, counts towards
     /// the guest's limits, and is the guest's to keep or cancel.
     fn guest_of_group(&self, organiser: UserId, seat: &Seat) -> Result<UserId, Refusal> {
         let Some(email) = &seat.guest else {
@@ -83,6 +83,9 @@ impl Entry<'_> {
         // A member vouches for nobody: where addresses must be verified, a guest's must be, too.
         let is_vouched_for =
             guest.id == organiser || self.authority()?.manages(seat.placement.space);
+        if !is_vouched_for && !guest.privacy().bookable_by_others {
+            return Err(Refusal::NotFound(Kind::User));
+        }
         if !is_vouched_for
             && guest.email_verified_at.is_none()
             && keys::settings::get(self.store).verify_email

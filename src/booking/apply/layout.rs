@@ -62,6 +62,7 @@ impl Entry<'_> {
             details,
             schedule_revision: 1,
             created_at: self.now(),
+            archived: Added(None),
         };
         Ok(self.save_space(&space))
     }
@@ -82,7 +83,7 @@ impl Entry<'_> {
         self.save_space(&space)
     }
 
-    fn save_space(&mut self, space: &Space) -> Outcome {
+    pub(super) fn save_space(&mut self, space: &Space) -> Outcome {
         keys::space::put(self.store, space);
         self.outdate_list(space.id);
         self.record(space.id, EventKind::SpaceChanged);
@@ -127,6 +128,7 @@ impl Entry<'_> {
             plan,
             zones,
             version: old_version + 1,
+            archived: Added(None),
         };
         keys::hall::put(self.store, &hall);
         self.record(space, EventKind::HallChanged { hall: id });
@@ -139,19 +141,23 @@ impl Entry<'_> {
     }
 
     /// Hall names are unique in a space. Otherwise two callers who both saw no such hall would create it twice, with the same desks
-    /// in each.
+    /// in each. An archived hall keeps its name, and cannot be changed.
     pub(super) fn check_name(
         &self,
         space: SpaceId,
         old: Option<&Hall>,
         draft: &HallDraft,
     ) -> Result<(), Refusal> {
+        if old.is_some_and(Hall::is_archived) {
+            return Err(Refusal::Archived(Kind::Hall));
+        }
         let is_kept = old.is_some_and(|old| old.name == draft.name);
         let mut halls = keys::hall::of_space(self.store, space).into_iter();
-        if !is_kept && halls.any(|hall| hall.name == draft.name) {
-            return Err(Refusal::NameTaken);
+        match halls.find(|hall| !is_kept && hall.name == draft.name) {
+            Some(hall) if hall.is_archived() => Err(Refusal::Archived(Kind::Hall)),
+            Some(_) => Err(Refusal::NameTaken),
+            None => Ok(()),
         }
-        Ok(())
     }
 
     /// Only the proposer knows which spellings are the same name. Its judgement holds as long as the names are those that it saw.
@@ -211,7 +217,7 @@ impl Entry<'_> {
 
     /// Raises the schedule revision, which makes earlier placements stale.
     pub(super) fn raise_schedule(&mut self, space: SpaceId) {
-        let mut space = keys::space::get(self.store, space).expect("spaces are never deleted");
+        let mut space = keys::space::get(self.store, space).expect("a hall's space exists");
         space.schedule_revision += 1;
         self.save_space(&space);
     }
@@ -232,7 +238,7 @@ impl Entry<'_> {
             return Err(Refusal::Invalid(Invalid::Zones));
         }
         let Some(hall) = old else { return Ok(()) };
-        for desk in self.desks(hall) {
+        for desk in self.desks(hall).filter(|desk| !desk.is_archived()) {
             if desk.zone.is_some_and(|zone| !kept.contains(&zone)) {
                 return Err(Refusal::ZoneInUse);
             }
@@ -258,6 +264,7 @@ impl Entry<'_> {
         let hall = keys::hall_by_id::get(self.store, hall)
             .and_then(|space| keys::hall::get(self.store, space, hall))
             .ok_or(Refusal::NotFound(Kind::Hall))?;
+        self.check_not_archived(&hall, drafts.iter().map(|it| (it.id, &it.label)))?;
         self.check_desks(&hall, &drafts)?;
         if drafts.iter().any(|draft| self.changes_rules(&hall, draft)) {
             self.raise_schedule(hall.space);
@@ -329,6 +336,7 @@ impl Entry<'_> {
             size: Added(size),
             active: draft.active,
             version: old.as_ref().map_or(0, |old| old.version) + 1,
+            archived: Added(None),
         };
         self.save_desk(&desk, old.as_ref());
         id
@@ -344,19 +352,22 @@ impl Entry<'_> {
     pub(super) fn set_desk_active(&mut self, id: DeskId, active: bool) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let mut desk = keys::desk::get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
+        if desk.is_archived() {
+            return Err(Refusal::Archived(Kind::Desk));
+        }
         if desk.active != active {
             let old = desk.clone();
             desk.active = active;
             desk.version += 1;
             self.save_desk(&desk, Some(&old));
             let hall = keys::hall::get(self.store, desk.space, desk.hall);
-            self.raise_hall(hall.expect("halls are never deleted"));
+            self.raise_hall(hall.expect("a desk's hall exists"));
         }
         Ok(Outcome::Desks(vec![id]))
     }
 
     /// Raises the hall's version after a change of a desk, so that an editor with the old version must reload.
-    fn raise_hall(&mut self, mut hall: Hall) {
+    pub(super) fn raise_hall(&mut self, mut hall: Hall) {
         hall.version += 1;
         keys::hall::put(self.store, &hall);
     }

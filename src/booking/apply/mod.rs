@@ -23,6 +23,7 @@ mod blocks;
 mod bookings;
 mod bulk_cancel;
 mod check_in;
+mod deletion;
 mod feeds;
 mod floors;
 mod group_and_series;
@@ -30,6 +31,7 @@ mod layout;
 mod ledger;
 mod mail;
 mod reminders;
+mod removal;
 mod settings;
 mod statistics;
 mod timers;
@@ -39,7 +41,7 @@ mod webhooks;
 
 use crate::{
     Stamp,
-    accounts::account::User,
+    accounts::account::{ProfileChange, User},
     acme,
     authorization::{self, Authority},
     codec,
@@ -193,7 +195,19 @@ impl Entry<'_> {
                 user,
                 display_name,
                 expected_version,
-            } => self.update_user(user, display_name, expected_version),
+            } => {
+                let change = ProfileChange {
+                    display_name: Some(display_name),
+                    ..ProfileChange::default()
+                };
+                self.change_profile(user, change, expected_version)
+            }
+            Command::ChangeProfile {
+                user,
+                change,
+                expected_version,
+                ..
+            } => self.change_profile(user, change, expected_version),
             Command::ChangePassword {
                 user,
                 password_hash,
@@ -250,6 +264,8 @@ impl Entry<'_> {
                 self.put_desks(hall, desks)
             }
             Command::SetDeskActive { desk, active } => self.set_desk_active(desk, active),
+            Command::Remove { removal, .. } => self.remove(&removal),
+            Command::Restore { target, .. } => self.restore(target),
             Command::CreateBooking {
                 for_user,
                 desk,

@@ -17,6 +17,9 @@ impl Entry<'_> {
 
     /// Counts a booking as it is now instead of as it was.
     pub(super) fn recount(&mut self, old: &Booking, new: &Booking) {
+        if old.desk != new.desk && self.stamp.format >= 7 {
+            keys::former_desk::put(self.store, old.space, old.desk);
+        }
         let (less, more) = (Counts::of(old), Counts::of(new));
         if less == more && place(old) == place(new) {
             return;

@@ -277,7 +277,7 @@ impl Entry<'_> {
         self.end(&wait, EndOfWait::Started);
     }
 
-    fn end(&mut self, wait: &Wait, why: EndOfWait) {
+    pub(super) fn end(&mut self, wait: &Wait, why: EndOfWait) {
         self.forget_wait(wait);
         self.record(
             wait.space,
@@ -328,7 +328,10 @@ impl Entry<'_> {
         match (wanted.desk, wanted.zone) {
             (Some(desk), _) => {
                 let desk = keys::desk::get(self.store, desk);
-                is_open(desk.expect("desks are never deleted").zone)
+                is_open(
+                    desk.expect("removing a desk ends its waitlist entries")
+                        .zone,
+                )
             }
             (None, Some(zone)) => self.hall_of(wanted).is_ok() && is_open(Some(zone)),
             (None, None) => placements.all().any(|placement| placement.grid.is_ok()),

@@ -374,12 +374,13 @@ impl Entry<'_> {
         layout: &mut LayoutCache,
     ) -> Vec<(Desk, Interval, Rc<ZoneContext>)> {
         let with_buffer = |(desk, interval): &(DeskId, Interval)| {
-            let desk = keys::desk::get(self.store, *desk).expect("desks are never deleted");
+            // A block that has ended may name a deleted desk.
+            let desk = keys::desk::get(self.store, *desk)?;
             let context = self.context(layout, &desk);
             let buffer_ms = u64::from(context.limits().buffer_minutes) * MINUTE_MS;
-            (desk, interval.widened(buffer_ms), context)
+            Some((desk, interval.widened(buffer_ms), context))
         };
-        freed.iter().map(with_buffer).collect()
+        freed.iter().filter_map(with_buffer).collect()
     }
 
     /// Tries all matching desks for an entry.

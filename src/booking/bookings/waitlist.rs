@@ -75,6 +75,7 @@ impl Wanted {
     #[must_use]
     pub fn takes(&self, desk: &Desk) -> bool {
         desk.hall == self.hall
+            && !desk.is_archived()
             && self
                 .desk
                 .map_or(self.kind() == desk.kind(), |only| only == desk.id)

@@ -8,7 +8,7 @@ use crate::{
     store::{Order, Store, StoreMut},
 };
 
-const KIND: u8 = 0x24;
+pub(super) const KIND: u8 = 0x24;
 
 fn key(space: SpaceId, block: BlockId) -> Vec<u8> {
     super::key(

@@ -79,3 +79,7 @@ pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, blo
         super::put(store, &key(space, desk), &sheet);
     }
 }
+
+pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId) {
+    store.delete(&key(space, desk));
+}

@@ -8,7 +8,7 @@ use crate::{
     store::{Order, Store, StoreMut},
 };
 
-const KIND: u8 = 0x20;
+pub(super) const KIND: u8 = 0x20;
 
 fn key(id: BookingId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])

@@ -8,7 +8,7 @@ use crate::{
     store::{Store, StoreMut},
 };
 
-const KIND: u8 = 0x14;
+pub(super) const KIND: u8 = 0x14;
 
 fn key(id: DeskId) -> Vec<u8> {
     super::key(KIND, &[&id.number().to_be_bytes()])
@@ -20,4 +20,8 @@ pub(crate) fn get(store: &dyn Store, id: DeskId) -> Option<Desk> {
 
 pub(crate) fn put(store: &mut dyn StoreMut, desk: &Desk) {
     super::put(store, &key(desk.id), desk);
+}
+
+pub(crate) fn delete(store: &mut dyn StoreMut, id: DeskId) {
+    store.delete(&key(id));
 }

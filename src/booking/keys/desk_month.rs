@@ -10,7 +10,7 @@ use crate::{
     store::{Order, Store, StoreMut},
 };
 
-const KIND: u8 = 0x51;
+pub(super) const KIND: u8 = 0x51;
 
 fn key((space, month, desk): (SpaceId, Month, DeskId)) -> Vec<u8> {
     let numbers = [space.number(), desk.number()].map(u64::to_be_bytes);

@@ -7,15 +7,20 @@ use crate::{
     store::{Order, Store, StoreMut},
 };
 
-const KIND: u8 = 0x15;
+pub(super) const KIND: u8 = 0x15;
 
-/// Adds a desk, which never leaves its hall.
-pub(crate) fn put(store: &mut dyn StoreMut, space: SpaceId, hall: HallId, desk: DeskId) {
+fn key(space: SpaceId, hall: HallId, desk: DeskId) -> Vec<u8> {
     let numbers = [space.number(), hall.number(), desk.number()].map(u64::to_be_bytes);
-    store.put(
-        &super::key(KIND, &[&numbers[0], &numbers[1], &numbers[2]]),
-        Vec::new(),
-    );
+    super::key(KIND, &[&numbers[0], &numbers[1], &numbers[2]])
+}
+
+/// Adds a desk, which never moves to another hall.
+pub(crate) fn put(store: &mut dyn StoreMut, space: SpaceId, hall: HallId, desk: DeskId) {
+    store.put(&key(space, hall, desk), Vec::new());
+}
+
+pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, hall: HallId, desk: DeskId) {
+    store.delete(&key(space, hall, desk));
 }
 
 pub(crate) fn of_space(store: &dyn Store, space: SpaceId) -> Vec<DeskId> {

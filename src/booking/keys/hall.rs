@@ -8,7 +8,7 @@ use crate::{
     store::{Order, Store, StoreMut},
 };
 
-const KIND: u8 = 0x12;
+pub(super) const KIND: u8 = 0x12;
 
 fn key(space: SpaceId, hall: HallId) -> Vec<u8> {
     super::key(
@@ -38,4 +38,8 @@ pub(crate) fn of_space(store: &dyn Store, space: SpaceId) -> Vec<Hall> {
         .iter()
         .map(|(key, value)| super::read(key, value))
         .collect()
+}
+
+pub(crate) fn delete(store: &mut dyn StoreMut, hall: &Hall) {
+    store.delete(&key(hall.space, hall.id));
 }

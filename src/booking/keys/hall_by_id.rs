@@ -7,7 +7,7 @@ use crate::{
     store::{Store, StoreMut},
 };
 
-const KIND: u8 = 0x13;
+pub(super) const KIND: u8 = 0x13;
 
 fn key(hall: HallId) -> Vec<u8> {
     super::key(KIND, &[&hall.number().to_be_bytes()])
@@ -20,4 +20,8 @@ pub(crate) fn get(store: &dyn Store, hall: HallId) -> Option<SpaceId> {
 /// Notes the hall's space, which never changes.
 pub(crate) fn put(store: &mut dyn StoreMut, hall: HallId, space: SpaceId) {
     super::put(store, &key(hall), &space);
+}
+
+pub(crate) fn delete(store: &mut dyn StoreMut, hall: HallId) {
+    store.delete(&key(hall));
 }

@@ -57,6 +57,7 @@
 //! | `0x66` | [`webhook_key`] | |
 //! | `0x67` | [`preferences`] | user 8 |
 //! | `0x70` | [`acme`] | part 1 |
+//! | `0x82` | [`former_desk`] | space 8, desk 8 |
 
 pub(crate) mod acme;
 pub(crate) mod answer;
@@ -72,10 +73,12 @@ pub(crate) mod credential;
 pub(crate) mod desk;
 pub(crate) mod desk_month;
 pub(crate) mod desk_of_space;
+pub(crate) mod desk_scan;
 pub(crate) mod desk_sheet;
 pub(crate) mod failed_email;
 pub(crate) mod feed;
 pub(crate) mod feed_by_token;
+pub(crate) mod former_desk;
 pub(crate) mod group;
 pub(crate) mod hall;
 pub(crate) mod hall_by_id;
@@ -130,6 +133,24 @@ pub fn mark(key: &[u8]) -> Option<&[u8]> {
     match *key.first()? {
         desk_sheet::KIND => key.get(..desk_sheet::DAY_PREFIX_BYTES),
         space::KIND..=zone_rules::KIND | block_sheet::KIND => Some(LAYOUT_MARK),
+        _ => None,
+    }
+}
+
+/// The space that a stored pair belongs to, if it belongs to one.
+pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<crate::ids::SpaceId> {
+    match *key.first()? {
+        space_by_slug::KIND | hall_by_id::KIND => Some(read(key, value)),
+        desk::KIND => Some(read::<crate::spaces::layout::Desk>(key, value).space),
+        booking::KIND => Some(read::<crate::bookings::booking::Booking>(key, value).space),
+        space::KIND
+        | hall::KIND
+        | desk_of_space::KIND
+        | zone_rules::KIND
+        | desk_sheet::KIND
+        | block::KIND
+        | block_sheet::KIND
+        | desk_month::KIND => Some(crate::ids::SpaceId::from_number(number_at(key, 1))),
         _ => None,
     }
 }

@@ -34,3 +34,7 @@ pub(crate) fn list(store: &dyn Store, after: Option<SpaceId>, limit: usize) -> V
         .map(|(key, value)| super::read(key, value))
         .collect()
 }
+
+pub(crate) fn delete(store: &mut dyn StoreMut, id: SpaceId) {
+    store.delete(&key(id));
+}

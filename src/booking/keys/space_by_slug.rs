@@ -8,7 +8,7 @@ use crate::{
     text::Slug,
 };
 
-const KIND: u8 = 0x11;
+pub(super) const KIND: u8 = 0x11;
 
 fn key(slug: &Slug) -> Vec<u8> {
     super::key(KIND, &[slug.as_str().as_bytes()])

@@ -17,6 +17,7 @@ use crate::{
     ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
     instant::{Instant, Interval},
     named::named,
+    spaces::removal::Target,
     webhooks::{WebhookAction, WebhookEvent},
 };
 use serde::{Deserialize, Serialize};
@@ -161,11 +162,17 @@ pub enum EventKind {
         interval: Interval,
     },
     /// Many bookings came at once; look at the whole availability again.
-    Imported { bookings: u32 },
+    Imported {
+        bookings: u32,
+    },
     /// A desk was made, changed, switched on or off.
-    DeskChanged { desk: DeskId },
+    DeskChanged {
+        desk: DeskId,
+    },
     /// A hall was made or changed.
-    HallChanged { hall: HallId },
+    HallChanged {
+        hall: HallId,
+    },
     /// The space itself was made or changed: name, hours, rules, open or not.
     SpaceChanged,
     /// Desks cannot be booked for a while.
@@ -183,9 +190,13 @@ pub enum EventKind {
         interval: Interval,
     },
     /// A user's calendar feed was opened to a new token.
-    FeedOpened { user: UserId },
+    FeedOpened {
+        user: UserId,
+    },
     /// A user's calendar feed was closed.
-    FeedClosed { user: UserId },
+    FeedClosed {
+        user: UserId,
+    },
     /// Something about accounts, settings or invitations. Belongs to no space.
     Identity(Identity),
     /// Somebody came.
@@ -208,7 +219,10 @@ pub enum EventKind {
         wanted: Wanted,
     },
     /// A waitlist entry was removed: its user left, can book no more, or gave back a hold.
-    WaitLeft { wait: WaitId, user: UserId },
+    WaitLeft {
+        wait: WaitId,
+        user: UserId,
+    },
     /// A waitlist entry ended without a desk.
     WaitEnded {
         wait: WaitId,
@@ -249,6 +263,10 @@ pub enum EventKind {
         desk: DeskId,
         interval: Interval,
     },
+    /// A space, hall or desk was archived. The event of its change comes just before, as for the next two.
+    Archived(Target),
+    Restored(Target),
+    Deleted(Target),
 }
 
 named! { EventKind:
@@ -259,6 +277,9 @@ named! { EventKind:
     EventKind::DeskChanged { .. } => "desk_changed",
     EventKind::HallChanged { .. } => "hall_changed",
     EventKind::SpaceChanged => "space_changed",
+    EventKind::Archived(_) => "archived",
+    EventKind::Restored(_) => "restored",
+    EventKind::Deleted(_) => "deleted",
     EventKind::Blocked { .. } => "blocked",
     EventKind::Unblocked { .. } => "unblocked",
     EventKind::FeedOpened { .. } => "feed_opened",
@@ -320,6 +341,9 @@ impl EventKind {
             | EventKind::DeskChanged { .. }
             | EventKind::HallChanged { .. }
             | EventKind::SpaceChanged
+            | EventKind::Archived(_)
+            | EventKind::Restored(_)
+            | EventKind::Deleted(_)
             | EventKind::Blocked { .. }
             | EventKind::Unblocked { .. }
             | EventKind::Webhook(_)
@@ -348,6 +372,9 @@ impl EventKind {
             | EventKind::DeskChanged { .. }
             | EventKind::HallChanged { .. }
             | EventKind::SpaceChanged
+            | EventKind::Archived(_)
+            | EventKind::Restored(_)
+            | EventKind::Deleted(_)
             | EventKind::Blocked { .. }
             | EventKind::Unblocked { .. }
             | EventKind::FeedOpened { .. }

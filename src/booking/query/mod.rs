@@ -10,6 +10,8 @@ mod events;
 mod feeds;
 mod listing;
 mod mail;
+mod people;
+mod public;
 mod spaces;
 mod waitlist;
 mod webhooks;
@@ -33,11 +35,13 @@ pub use listing::{
     users_filtered,
 };
 pub use mail::{failed_email, failed_emails, mail_outbox, preferences};
+pub use people::{Presence, people};
+pub use public::PublicStore;
 pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at, hall, halls,
     layouts_changed_at, names_digest, number_of_desks, occupied, occupied_among, space,
-    space_by_id_or_slug, space_id, spaces, zone_rules, zone_rules_of_space,
+    space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules, zone_rules_of_space,
 };
 pub use waitlist::{Waiting, outdated_lists, outdated_waits, wait, waiting, waits_of_user};
 pub use webhooks::{webhook, webhook_secret, webhook_secrets, webhooks, webhooks_page};

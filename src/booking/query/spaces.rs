@@ -55,6 +55,29 @@ pub fn spaces(store: &dyn Store, after: Option<SpaceId>, limit: usize) -> Page<S
     )
 }
 
+/// As [`spaces`], without the archived ones.
+#[must_use]
+pub fn spaces_in_use(
+    store: &dyn Store,
+    mut after: Option<SpaceId>,
+    limit: usize,
+) -> Page<Space, SpaceId> {
+    let list = |limit: usize| {
+        let mut found = Vec::new();
+        while found.len() < limit {
+            let more = keys::space::list(store, after, limit);
+            let is_last = more.len() < limit;
+            after = more.last().map(|space| space.id);
+            found.extend(more.into_iter().filter(|space| !space.is_archived()));
+            if is_last {
+                break;
+            }
+        }
+        found
+    };
+    page(limit, list, |space| space.id)
+}
+
 /// The own rules of a desk's zone, if it has some.
 #[must_use]
 pub fn zone_rules(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {

@@ -2,7 +2,7 @@
 //!
 //! A change of a space, or of a zone's rules, raises its `schedule_revision`. The proposer names the revision by which
 //! it placed an interval on the grid; a booking placed by an older one is refused and placed
-//! again. Desks are never deleted, only switched off, because bookings refer to them for ever.
+//! again. Nothing that has had a booking is ever deleted: see [`removal`](super::removal).
 
 pub use super::desk_kind::{DeskKind, DeskSpec, Size};
 pub use super::rules::{
@@ -11,6 +11,7 @@ pub use super::rules::{
 };
 use super::{
     calendar::{Closure, OpeningHours},
+    removal::Archived,
     rules::check_closures,
 };
 use crate::text::{Amenity, Label, Name, Slug, TimeZoneName};
@@ -56,6 +57,7 @@ pub struct Space {
     /// placement rests on.
     pub schedule_revision: u32,
     pub created_at: Instant,
+    pub archived: Added<7, Archived>,
 }
 
 /// What an admin sets about a space.
@@ -75,9 +77,38 @@ pub struct SpaceDetails {
     pub rules: Rules,
     /// Whether it takes bookings at all.
     pub open: bool,
+    /// `None` is public; see [`Visibility::stored`].
+    pub visibility: Added<7, Visibility>,
+}
+
+/// Who may know of a space.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Visibility {
+    Public,
+    /// Only signed-in users.
+    Members,
+}
+
+impl Visibility {
+    /// The value of [`SpaceDetails::visibility`]. A public space stores nothing, so it needs no new format.
+    #[must_use]
+    pub fn stored(self) -> Added<7, Visibility> {
+        Added((self != Visibility::Public).then_some(self))
+    }
 }
 
 impl Space {
+    #[must_use]
+    pub fn is_archived(&self) -> bool {
+        self.archived.0.is_some()
+    }
+
+    /// Whether only signed-in users may know of it.
+    #[must_use]
+    pub fn is_private(&self) -> bool {
+        self.details.visibility.0 == Some(Visibility::Members)
+    }
+
     /// The space as desks of a zone with these rules have it: other limits, hours and slots.
     #[must_use]
     pub fn for_zone(mut self, zone: Option<&ZoneRules>) -> Space {
@@ -126,6 +157,14 @@ pub struct Hall {
     pub zones: Vec<Zone>,
     /// Counts changes of this record and of its desks, from 1.
     pub version: u32,
+    pub archived: Added<7, Archived>,
+}
+
+impl Hall {
+    #[must_use]
+    pub fn is_archived(&self) -> bool {
+        self.archived.0.is_some()
+    }
 }
 
 /// A floor plan. Coordinates are plan units from the upper left corner.
@@ -261,6 +300,7 @@ pub struct Desk {
     pub active: bool,
     /// Counts changes of this record, from 1.
     pub version: u32,
+    pub archived: Added<7, Archived>,
 }
 
 /// What an admin sets about a desk.
@@ -367,6 +407,12 @@ impl Desk {
             && self.features.iter().eq(features.iter())
             && spec.changes_to(Some(self)) == DeskSpec::default()
             && self.active == *active
+            && !self.is_archived()
+    }
+
+    #[must_use]
+    pub fn is_archived(&self) -> bool {
+        self.archived.0.is_some()
     }
 }
 

@@ -4,4 +4,5 @@ pub mod block;
 pub mod calendar;
 pub mod desk_kind;
 pub mod layout;
+pub mod removal;
 pub mod rules;

@@ -2,6 +2,7 @@
 
 pub(crate) mod email_links;
 pub(crate) mod notifications;
+pub(crate) mod privacy;
 pub(crate) mod profile;
 pub(crate) mod security;
 pub(crate) mod sign_in;

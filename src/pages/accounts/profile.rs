@@ -14,7 +14,7 @@ use mesto_api::{
 use mesto_booking::{Refusal, accounts::account::User, text::TimeZoneName};
 use mesto_service::{Failure, accounts::sessions::Sessions, limits::PASSWORD_CHARS_MIN};
 
-use super::notifications;
+use super::{notifications, privacy};
 use crate::{
     PageError, PageResult,
     shared::{
@@ -67,6 +67,7 @@ async fn page(ctx: &PageContext, sent: Sent<'_>, done: Option<&str>) -> PageResu
             (sessions_card(ctx, &sessions.indexed.value))
             (calendar_card(ctx, sent.calendar))
             (notifications::card(ctx, &preferences.indexed.value))
+            (privacy::card(ctx, &user.indexed.value))
             (data_card(ctx, sent.erase))
         }
     };
@@ -210,9 +211,11 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let profile = Profile {
         display_name: Some(form.optional("display_name")),
+        show_on_plan: None,
+        bookable_by_others: None,
     };
-    let name = match profile.parse() {
-        Ok(name) => name.flatten(),
+    let change = match profile.parse() {
+        Ok(change) => change,
         Err(failure) => {
             let problem = Problem::from(failure);
             let typed = form.text("display_name");
@@ -226,7 +229,7 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
     let version = form.text("version").parse().ok();
     let keyed = form.write();
     let service = ctx.service();
-    let call = || service.rename(&caller, &keyed, name.clone(), version);
+    let call = || service.change_profile(&caller, &keyed, change.clone(), version);
     match write(call).await.0 {
         Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

@@ -9,6 +9,7 @@ use mesto_booking::{
     ids::{BookingId, HallId, UserId},
     ledger::{EventKind, Walked},
     query::Place,
+    spaces::removal::Target,
     text::TimeZoneName,
 };
 use mesto_service::{
@@ -214,11 +215,15 @@ fn about(ctx: &PageContext, shown: &ShownRecord) -> Vec<Markup> {
         let home = format!("/admin/spaces/{slug}");
         let hall = |id: HallId| format!("{home}/halls/{id}");
         match kind {
-            EventKind::DeskChanged { .. } => {
+            EventKind::DeskChanged { .. }
+            | EventKind::Archived(Target::Desk(_))
+            | EventKind::Restored(Target::Desk(_)) => {
                 let desk = shown.desk.as_ref();
                 parts.extend(desk.map(|desk| link(hall(desk.hall), &desk.label)));
             }
-            EventKind::HallChanged { hall: id } => {
+            EventKind::HallChanged { hall: id }
+            | EventKind::Archived(Target::Hall(id))
+            | EventKind::Restored(Target::Hall(id)) => {
                 parts.extend(shown.hall.as_ref().map(|name| link(hall(*id), name)));
             }
             _ => {}
@@ -233,6 +238,9 @@ fn about(ctx: &PageContext, shown: &ShownRecord) -> Vec<Markup> {
             let version = ctx.locale.t_with("audit-version", &with);
             parts.push(link("/admin/settings".to_owned(), &version));
         }
+        EventKind::Deleted(Target::Space(id)) => parts.push(html! { (id) }),
+        EventKind::Deleted(Target::Hall(id)) => parts.push(html! { (id) }),
+        EventKind::Deleted(Target::Desk(id)) => parts.push(html! { (id) }),
         EventKind::Webhook(event) => {
             let id = event.webhook;
             parts.push(link(format!("/admin/webhooks/{id}"), &id));

@@ -59,7 +59,7 @@ async fn listed(
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let service = ctx.service();
-    let whole = read(|consistency| service.space(consistency, space)).await?;
+    let whole = read(|consistency| service.managed_space(staff, consistency, space)).await?;
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     let after = pairs.find(|(name, _)| name == "after");
     let after: Option<Cursor<BlockCursor>> = after.and_then(|(_, place)| place.parse().ok());
@@ -247,7 +247,7 @@ pub(crate) async fn create(
     let made = async {
         let service = ctx.service();
         let consistency = mesto_service::Consistency::Linearizable;
-        let whole = service.space(consistency, &space).await?;
+        let whole = service.managed_space(staff, consistency, &space).await?;
         let zone = &whole.value.space.details.time_zone;
         let request = BlockRequest {
             desks: form.all("desks").to_vec(),

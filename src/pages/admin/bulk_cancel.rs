@@ -45,11 +45,10 @@ async fn bulk_cancel_page(
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
     let service = ctx.service();
-    let read = read(|consistency| service.space(consistency, space)).await?;
+    let read =
+        read(|consistency| service.managed_space(&staff_ctx.staff, consistency, space)).await?;
     let whole = &read.indexed.value.sorted_by_name();
-    if !staff_ctx.manages(&whole.space) {
-        return Err(Failure::Forbidden.into());
-    }
+
     let details = &whole.space.details;
     let locale = &ctx.locale;
     let title = locale.t("clear");
@@ -116,7 +115,9 @@ pub(crate) async fn submit(
             return Err(Failure::field("/sure", "missing_field", "it is needed"));
         }
         let service = ctx.service();
-        let whole = service.space(Consistency::Linearizable, &space).await?;
+        let whole = service
+            .managed_space(staff, Consistency::Linearizable, &space)
+            .await?;
         let zone = &whole.value.space.details.time_zone;
         let request = BulkCancelRequest {
             space: space.clone(),

@@ -106,14 +106,22 @@ pub(crate) async fn show(
     let floor = &found.indexed.value;
     let body = HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules);
     let name = floor.hall.name.to_string();
+    let path = hall_path(&space, &floor.hall.id.to_string());
     let main = html! {
         (success_banner(ctx, query.as_deref()))
         (head(ctx, &whole.indexed.value, Some(&name)))
-        (editor(ctx, &space, Some(floor), &json!(body)))
-        (table(ctx, &space, floor))
+        @if floor.hall.is_archived() { (super::removal::banner(ctx, &path, &name)) } @else {
+            (editor(ctx, &space, Some(floor), &json!(body)))
+            (table(ctx, &space, floor))
+            p.actions { a.button href={ (path) "/remove" } { (ctx.locale.t("remove-hall")) } }
+        }
     };
     Ok(page(ctx, Section::Spaces, name, &main)
-        .scripts(&["editor.js"])
+        .scripts(if floor.hall.is_archived() {
+            &[]
+        } else {
+            &["editor.js"]
+        })
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
 }
@@ -333,7 +341,7 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
                             input type="hidden" name="active" value=(if desk.active { "no" } else { "yes" });
                             button.small aria-label={ (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) } {
                                 (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) }
-                        } }
+                        } a href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/remove" } aria-label={ (locale.t("remove-desk")) " " (desk.label) } { (locale.t("remove-desk")) } }
                     } } }
                 }
             }

@@ -93,8 +93,11 @@ pub(super) fn page(
 
 /// The success banner that the `success_banner` query parameter names; nothing for an unknown value.
 pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
-    const DONE: [&str; 16] = [
+    const DONE: &[&str] = &[
         "saved",
+        "deleted",
+        "archived",
+        "restored",
         "cancelled",
         "removed",
         "blocked",

@@ -18,6 +18,7 @@ mod inputs;
 mod invites;
 mod layout;
 mod outbox;
+mod removal;
 pub(crate) mod routes;
 mod settings;
 mod spaces;

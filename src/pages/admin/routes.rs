@@ -12,7 +12,8 @@ use mesto_api::App;
 
 use super::{
     audit, blocks, book_for, bookings, bulk_cancel, cluster, context::StaffContext, desk_codes,
-    editor, invites, layout::Section, outbox, settings, spaces, statistics, users, webhooks,
+    editor, invites, layout::Section, outbox, removal, settings, spaces, statistics, users,
+    webhooks,
 };
 use crate::shared::layout::redirect;
 
@@ -44,6 +45,27 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .route(
             "/admin/spaces/{space}/blocks/{block}/remove",
             post(blocks::remove),
+        )
+        .route(
+            "/admin/spaces/{space}/remove",
+            get(removal::form).post(removal::remove),
+        )
+        .route("/admin/spaces/{space}/restore", post(removal::restore))
+        .route(
+            "/admin/spaces/{space}/halls/{hall}/remove",
+            get(removal::form).post(removal::remove),
+        )
+        .route(
+            "/admin/spaces/{space}/halls/{hall}/restore",
+            post(removal::restore),
+        )
+        .route(
+            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/remove",
+            get(removal::form).post(removal::remove),
+        )
+        .route(
+            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/restore",
+            post(removal::restore),
         )
         .route("/admin/spaces/{space}/codes", get(desk_codes::show))
         .route("/admin/spaces/{space}/statistics", get(statistics::show))

@@ -11,6 +11,7 @@ use mesto_api::{
     problem::Problem,
     spaces::wire::{
         CheckInBody, DayHours, HoursBody, Period, RulesBody, SpaceBody, SpaceChange, SpaceDocument,
+        VisibilityBody,
     },
 };
 use mesto_booking::{
@@ -34,6 +35,7 @@ use super::{
     form_problem,
     inputs::{DAYS, Draft, FormField, error_summary, first, number, require_valid},
     layout::{Section, page, success_banner},
+    removal,
 };
 use crate::{
     PageResult,
@@ -71,11 +73,12 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
     let after = pairs.find(|(name, _)| name == "after");
     let after = after.and_then(|(_, id)| id.parse().ok());
-    listed(&admin_ctx, after, None).await
+    listed(&admin_ctx, query.as_deref(), after, None).await
 }
 
 async fn listed(
     admin_ctx: &AdminContext,
+    query: Option<&str>,
     after: Option<SpaceId>,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
@@ -88,6 +91,7 @@ async fn listed(
     });
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
+        (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("admin-spaces")) } }
         div.cards.spaces { @for counts in &spaces { (card(ctx, counts)) } }
         @if let Some(next) = read.indexed.value.next {
@@ -118,7 +122,11 @@ fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
             h2 { (details.name) }
             p { (locale.t_with("space-counts", &with)) }
             p.fine { (details.time_zone) }
-            p { span.tag.free[details.open] { (locale.t(if details.open { "space-open" } else { "space-shut" })) } }
+            p {
+                @if counts.space.is_archived() { span.tag { (locale.t("space-archived")) } }
+                @else { span.tag.free[details.open] { (locale.t(if details.open { "space-open" } else { "space-shut" })) } }
+                @if counts.space.is_private() { " " span.tag { (locale.t("space-members-only")) } }
+            }
         }
     }
 }
@@ -176,6 +184,8 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
             closures: None,
             rules: None,
             open: None,
+            // A cluster that is not upgraded yet has no private spaces.
+            visibility: (ctx.service().replica().format() >= 7).then_some(VisibilityBody::Members),
             halls: Vec::new(),
         };
         let plan = document.parse()?;
@@ -194,7 +204,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            listed(&admin_ctx, None, Some((&form, &problem))).await
+            listed(&admin_ctx, None, None, Some((&form, &problem))).await
         }
     }
 }
@@ -222,6 +232,8 @@ async fn shown(
     let staff = Staff::User(*caller);
     let left = self::read(|consistency| service.outside_hours(&staff, consistency, space));
     let left = left.await?.indexed.value;
+    let archived = self::read(|consistency| service.archived_parts(admin, consistency, space));
+    let archived = archived.await?.indexed.value;
     let body = SpaceBody::show(whole);
     let name = whole.space.details.name.to_string();
     let problem = sent.map(|(_, problem)| problem);
@@ -240,6 +252,7 @@ async fn shown(
                 a href={ "/admin/spaces/" (slug) "/clear" } { (locale.t("clear")) }
             }
         }
+        @if whole.space.is_archived() { (removal::banner(ctx, &format!("/admin/spaces/{slug}"), &name)) }
         (outside_hours(ctx, slug, &left))
         (halls(ctx, whole))
         form.card.stack.settings method="post" action={ "/admin/spaces/" (slug) } data-send {
@@ -249,6 +262,7 @@ async fn shown(
             (settings(ctx, &body, sent))
             button.main { (locale.t("save")) }
         }
+        (removal::section(ctx, whole, &archived))
     };
     let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Spaces, name, &main)
@@ -330,6 +344,15 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
         html! { (line.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }
     };
     let open = draft.ticked("open", "yes", body.summary.open);
+    let visibility = match body.summary.visibility {
+        VisibilityBody::Public => "public",
+        VisibilityBody::Members => "members",
+    };
+    let audiences = [
+        ("members", "space-members-only"),
+        ("public", "space-public"),
+    ]
+    .map(|(value, id)| (value.to_owned(), locale.t(id)));
     let rules = serde_json::to_value(&body.rules).unwrap_or_default();
     let rule = |name: &str| match rules.pointer(&format!("/{name}")) {
         Some(serde_json::Value::Number(number)) => number.to_string(),
@@ -344,6 +367,7 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
             (line("slug", locale.t("space-slug"), "text", body.summary.slug.clone(), Some("space-slug-hint")))
             (line("time_zone", locale.t("space-time-zone"), "text", body.summary.time_zone.clone(), Some("space-time-zone-hint")))
             (line("slot_minutes", locale.t("space-slot"), "number", body.summary.slot_minutes.to_string(), Some("space-slot-hint")))
+            (draft.choice("visibility", &locale.t("space-visibility"), audiences, visibility))
         }
         fieldset { legend { h3 { (locale.t("space-hours")) } }
             p.hint { (locale.t("space-hours-hint")) }
@@ -425,6 +449,19 @@ fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
         &mut wrong,
     );
     let closures = closures::read(form, &mut wrong);
+    let visibility = match form.text("visibility").as_str() {
+        "" => None,
+        "public" => Some(VisibilityBody::Public),
+        "members" => Some(VisibilityBody::Members),
+        _ => {
+            wrong.push(FieldError::new(
+                "/visibility",
+                "unknown_value",
+                "it is public or members",
+            ));
+            None
+        }
+    };
     require_valid(wrong)?;
     Ok(SpaceChange {
         slug: Some(form.text("slug").trim().to_owned()),
@@ -435,6 +472,7 @@ fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
         closures: Some(closures),
         rules: Some(rules),
         open: Some(form.optional("open").is_some()),
+        visibility,
     })
 }
 

@@ -25,7 +25,6 @@ use crate::{
     PageResult,
     shared::{
         calls::read,
-        context::PageContext,
         dates, i18n,
         ignored_parameters::IgnoredParams,
         links,
@@ -80,9 +79,10 @@ fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
 }
 
 /// The month that it is in a space.
-async fn this_month(ctx: &PageContext, space: &str) -> Result<Month, Failure> {
-    let service = ctx.service();
-    let whole = read(|consistency| service.space(consistency, space)).await?;
+async fn this_month(admin_ctx: &AdminContext, space: &str) -> Result<Month, Failure> {
+    let service = admin_ctx.ctx.service();
+    let whole =
+        read(|consistency| service.exported_space(&admin_ctx.admin, consistency, space)).await?;
     let zone = &whole.indexed.value.space.details.time_zone;
     let now = Instant::from_ms(service.now_ms());
     Ok(Month::of(dates::local_date(now, zone)))
@@ -96,7 +96,7 @@ pub(crate) async fn show(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (wanted, _, ignored) = wanted(
         query.as_deref().unwrap_or(""),
-        this_month(ctx, &space).await?,
+        this_month(&admin_ctx, &space).await?,
     );
     let service = ctx.service();
     let mut read =
@@ -334,7 +334,7 @@ pub(crate) async fn file(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (wanted, table, _) = wanted(
         query.as_deref().unwrap_or(""),
-        this_month(ctx, &space).await?,
+        this_month(&admin_ctx, &space).await?,
     );
     let service = ctx.service();
     let mut indexed = service

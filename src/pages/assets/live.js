@@ -19,6 +19,8 @@ export function live(query, paint) {
   async function look() {
     const response = await fetch(`${find.dataset.path}/day.json?${query()}`, { cache: "no-store", signal: AbortSignal.timeout(20000) });
     if (response.ok) return response.json();
+    // The space is private or removed by now: the page says so.
+    if (response.status === 404) location.reload();
     if (response.status >= 500 || response.status === 429) throw new Error("later");
     return null;
   }
@@ -51,7 +53,7 @@ export function live(query, paint) {
 
   function follow() {
     if (!find.isConnected) return;
-    const own = new EventSource(`/api/v1/spaces/${find.dataset.space}/events?after=${index}`);
+    const own = new EventSource(`/spaces/${find.dataset.space}/events?after=${index}`);
     stream = own;
     let broken = false;
     const changed = () => {
@@ -78,7 +80,9 @@ export function live(query, paint) {
         setTimeout(() => stream === own && broken && say(words["not-live"], 4), 1500);
       }
       // A stream that the browser gives up on (any answer that is not a stream) is opened anew.
-      if (own.readyState === EventSource.CLOSED) setTimeout(() => stream === own && follow(), 1500);
+      if (own.readyState !== EventSource.CLOSED) return;
+      setTimeout(() => stream === own && follow(), 1500);
+      if (!failures) ask(true);
     });
   }
   addEventListener("pagehide", () => stream.close());

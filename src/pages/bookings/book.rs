@@ -141,7 +141,7 @@ pub(crate) async fn confirm(
         Err(bad) => return Ok(bad_choice(&ctx, &space, &query, &bad)),
     };
     let service = ctx.service();
-    let whole = read(|consistency| service.space(consistency, &space)).await?;
+    let whole = read(|consistency| service.space(ctx.viewer(), consistency, &space)).await?;
     let zone = whole.indexed.value.space.details.time_zone.clone();
     let date = dates::local_date(selection.from, &zone);
     let nights = DayParams::at(selection.time(), &zone).end_day;

@@ -1,8 +1,8 @@
 //! Calls to the service that survive a lost leader: reads fall back to local state, and writes are retried.
 
-use mesto_booking::{query::MAX_PAGE_ITEMS, spaces::layout::Space};
+use mesto_booking::{accounts::account::Role, query::MAX_PAGE_ITEMS, spaces::layout::Space};
 use mesto_service::{
-    Consistency, Failure, Indexed,
+    Admin, Consistency, Failure, Indexed,
     collation::sorted_by_name,
     replica::{ProposeError, ReadError},
 };
@@ -37,12 +37,30 @@ where
     }
 }
 
-/// All spaces in natural order of name, read a page of the service at a time.
+/// All spaces that the visitor may see, in natural order of name. An administrator sees the archived ones too.
 pub(crate) async fn all_spaces(ctx: &PageContext) -> Result<Read<Vec<Space>>, Failure> {
     let service = ctx.service();
     let (mut all, mut after) = (Vec::new(), None);
     loop {
-        let look = |consistency| service.spaces(consistency, after, MAX_PAGE_ITEMS);
+        let look = |consistency| async move {
+            match ctx.caller() {
+                Some(caller) if caller.role == Role::Admin => {
+                    service
+                        .spaces_with_archived(
+                            &Admin::User(*caller),
+                            consistency,
+                            after,
+                            MAX_PAGE_ITEMS,
+                        )
+                        .await
+                }
+                _ => {
+                    service
+                        .spaces(ctx.viewer(), consistency, after, MAX_PAGE_ITEMS)
+                        .await
+                }
+            }
+        };
         let Read { indexed, stale } = read(look).await?;
         all.extend(indexed.value.items);
         after = indexed.value.next;

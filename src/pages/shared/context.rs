@@ -10,7 +10,7 @@ use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use maud::{Markup, html};
 use mesto_api::{App, problem::Problem};
 use mesto_booking::{Instant, Interval, accounts::account::Role, text::TimeZoneName};
-use mesto_service::{Caller, Context, Failure, entropy::random};
+use mesto_service::{Caller, Context, Failure, Viewer, entropy::random};
 
 use super::{cookies, dates, links, locale::Locale};
 use crate::PageError;
@@ -95,13 +95,23 @@ impl PageContext {
         }
     }
 
+    /// Whom the page's reads are for.
+    #[must_use]
+    pub fn viewer(&self) -> Viewer {
+        self.caller().into()
+    }
+
     /// An interval by the clock of a place, which is named where not all places keep the same time: "Today, 16:00–20:00 (Moscow)".
     #[must_use]
     pub fn interval(&self, interval: Interval, zone: &TimeZoneName) -> String {
         let today = dates::local_date(Instant::from_ms(self.service().now_ms()), zone);
         let formatted = self.locale.interval(interval, zone, Some(today));
         // Where it cannot be told, times are those of the place as ever.
-        if self.service().has_time_zones().unwrap_or(false) {
+        if self
+            .service()
+            .has_time_zones(self.caller().is_none())
+            .unwrap_or(false)
+        {
             format!("{formatted} ({})", self.locale.city(zone))
         } else {
             formatted
@@ -111,6 +121,10 @@ impl PageContext {
     #[must_use]
     pub fn service(&self) -> &Arc<mesto_service::Service> {
         self.app.service()
+    }
+
+    pub(crate) fn app(&self) -> &App {
+        &self.app
     }
 
     /// The scheme and host that the browser requested.

@@ -121,6 +121,8 @@ fn page(
                 p.eyebrow { (code.status().as_u16()) }
                 h1 { (title) }
                 p.lead { (explanation(locale, problem)) }
+                // A private space looks like one that does not exist, so every such page offers to sign in.
+                @if let (Code::NotFound, Some(ctx)) = (code, ctx.filter(|ctx| ctx.caller().is_none())) { (sign_in_hint(ctx)) }
                 @if !is_read {
                     p { (locale.t(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
                 }
@@ -155,6 +157,14 @@ fn page(
         headers.append(header::SET_COOKIE, line.clone());
     }
     response
+}
+
+/// Tells a signed-out visitor that members may see more, with the link that signs in and comes back.
+pub(crate) fn sign_in_hint(ctx: &PageContext) -> Markup {
+    html! {
+        p { (ctx.locale.t("sign-in-to-see")) }
+        p { a.button.main #sign-in-to-see href=(ctx.sign_in()) { (ctx.locale.t("sign-in")) } }
+    }
 }
 
 /// A link from an expired form back to its page, or to sign-in for a visitor who is signed out.

@@ -5,6 +5,8 @@
 //! has changed; what a desk's state is, is decided here alone.
 
 mod choice;
+pub(crate) mod events;
+pub(crate) mod people;
 mod plan;
 mod table;
 mod timeline;
@@ -65,7 +67,8 @@ pub(super) struct View<'a> {
 /// The first space there is: with one space, which is usual, nobody should have to choose.
 pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
     let read = all_spaces(&ctx).await?;
-    let spaces = read.indexed.value;
+    let mut spaces = read.indexed.value;
+    spaces.retain(|space| !space.is_archived());
     if let [only] = spaces.as_slice() {
         return Ok(redirect(
             &format!("/spaces/{}", only.details.slug),
@@ -75,7 +78,9 @@ pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
     let locale = &ctx.locale;
     let main = html! {
         h1 { (locale.t("find-title")) }
-        @if spaces.is_empty() { p.lead { (locale.t("no-spaces")) } }
+        @if spaces.is_empty() {
+            @if ctx.caller().is_some() { p.lead { (locale.t("no-spaces")) } } @else { (crate::shared::errors::sign_in_hint(&ctx)) }
+        }
         ul.spaces {
             @for space in &spaces {
                 li { a.card.link href={ "/spaces/" (space.details.slug) } {
@@ -100,7 +105,7 @@ async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Page
     let params = DayParams::parse(query);
     let moving = moving(ctx, &params).await?;
     let which = params.date.map_or(WhichDay::Next, WhichDay::On);
-    let read = read(|consistency| {
+    let mut read = read(|consistency| {
         let service = ctx.service();
         service.days(
             ctx.caller(),
@@ -114,6 +119,15 @@ async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Page
     let day = &read.indexed.value;
     let hall = hall_of(day, &params, moving.as_ref());
     let params = params.fitted(day, hall);
+    let chosen =
+        TimeRange::of(&params, day).and_then(|time| Interval::new(time.from, time.to).ok());
+    if let (Some(caller), Some(hall), Some(chosen)) =
+        (ctx.caller(), hall.map(|hall| hall.id), chosen)
+    {
+        ctx.service()
+            .add_people(caller, &mut read.indexed.value, hall, chosen)
+            .await?;
+    }
     Ok(Found {
         read,
         params,
@@ -173,7 +187,7 @@ pub(super) async fn day(
             let description = json!({
                 "state": state.name(), "said": view.describe(desk, cells), "word": view.state_label(state),
                 "cells": view.cell_codes(cells), "link": view.book_link(desk, cells), "when": view.bookable_span(cells),
-                "times": view.free_times(cells), "why": view.why_blocked(desk, state),
+                "times": view.free_times(cells), "why": view.note(desk, state),
             });
             (desk.id.to_string(), description)
         })
@@ -295,10 +309,28 @@ impl<'a> View<'a> {
     }
 
     /// Why a desk is blocked at the chosen time, if it is and that is known.
-    pub(super) fn why_blocked(&self, desk: &Desk, state: DeskState) -> Option<&'a str> {
+    fn why_blocked(&self, desk: &Desk, state: DeskState) -> Option<&'a str> {
         let chosen = self.chosen.filter(|_| state == DeskState::Blocked)?;
         let span = Interval::new(chosen.from, chosen.to).ok()?;
         self.day.why_blocked(desk.id, span)
+    }
+
+    /// The names of those at a desk at the chosen time who have agreed to be shown.
+    pub(super) fn people_at(&self, desk: &Desk) -> Option<String> {
+        let people = &self.day.people;
+        let first = people.partition_point(|presence| presence.desk < desk.id);
+        let here = people[first..]
+            .iter()
+            .take_while(|presence| presence.desk == desk.id);
+        let mut names: Vec<&str> = here.map(|presence| presence.name.as_str()).collect();
+        names.dedup();
+        (!names.is_empty()).then(|| names.join(", "))
+    }
+
+    /// What follows a desk's state: why it is blocked, or who is there.
+    pub(super) fn note(&self, desk: &Desk, state: DeskState) -> Option<String> {
+        let why = self.why_blocked(desk, state).map(str::to_owned);
+        why.or_else(|| self.people_at(desk))
     }
 
     /// From when on a day can be booked that cannot be yet.
@@ -313,7 +345,7 @@ impl<'a> View<'a> {
     /// A desk in a sentence, for those who do not see the plan.
     pub(super) fn describe(&self, desk: &Desk, cells: &[Cell]) -> String {
         let state = self.state(desk, cells);
-        let why = self.why_blocked(desk, state);
+        let why = self.note(desk, state);
         let state = self.state_label(state);
         let zone = self.zone_name(desk.zone).map(|name| format!(" · {name}"));
         let features = features(self.ctx, &desk.features).join(", ");
@@ -546,6 +578,9 @@ impl<'a> View<'a> {
                 div.ways {
                     button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (locale.t("together")) }
                     button.small form="filter" formaction={ (path) "/wait" } { (icon("clock")) (locale.t("wait-title")) }
+                    @if self.ctx.caller().is_some() {
+                        button.small form="filter" formaction={ (path) "/people" } { (icon("people")) (locale.t("people")) }
+                    }
                 }
             }
         }

@@ -366,6 +366,7 @@ mod tests {
             size: Default::default(),
             active: true,
             version: 1,
+            archived: mesto_booking::format::Added(None),
         }
     }
 

@@ -32,7 +32,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
                         tr id=(desk.id) class={ "row " (state.name()) } {
                             th scope="row" { (desk.label) }
                             td { span class={ "tag " (state.name()) } data-state { (view.state_label(state)) }
-                                span.fine data-why { (view.why_blocked(desk, state).unwrap_or("")) } }
+                                span.fine data-why { (view.note(desk, state).unwrap_or_default()) } }
                             td { (view.zone_name(desk.zone).unwrap_or("")) }
                             td { (features(view.ctx, &desk.features).join(", ")) }
                             td data-times { (view.free_times(cells)) }

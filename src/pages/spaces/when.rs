@@ -35,7 +35,7 @@ pub(crate) async fn when(
     let mut params = DayParams::parse(query);
     let ends = both_ends(query);
     if let Some(ends) = ends {
-        let whole = read(|consistency| service.space(consistency, space)).await?;
+        let whole = read(|consistency| service.space(ctx.viewer(), consistency, space)).await?;
         let zone = &whole.indexed.value.space.details.time_zone;
         let at = DayParams::at(ends, zone);
         (params.date, params.end_day) = (at.date, at.end_day);

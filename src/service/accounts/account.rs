@@ -8,12 +8,13 @@ use std::net::IpAddr;
 use mesto_booking::{
     Actor, Command, DedupKey, Fingerprint, Instant, Outcome,
     accounts::{
-        account::{Session, User},
+        account::{ProfileChange, Session, User},
         invite::Invite,
         second_factor::SecondFactor,
         token::{ApiToken, OneTimeToken},
     },
     bookings::dry_run::check_registration,
+    format::Since,
     ids::UserId,
     mail::Preferences,
     query::{self, Waiting},
@@ -194,21 +195,40 @@ impl Service {
         })
     }
 
-    /// Changes what the caller is called.
+    /// Changes the caller's name and privacy.
     ///
     /// # Errors
     /// Fails if the account has another version by now.
-    pub async fn rename(
+    pub async fn change_profile(
         &self,
         caller: &Caller,
         write: &Write,
-        display_name: Option<DisplayName>,
+        change: ProfileChange,
         expected_version: Option<u32>,
     ) -> Result<Indexed<User>, Failure> {
-        let command = Command::UpdateUser {
-            user: caller.user,
-            display_name,
-            expected_version,
+        let user = caller.user;
+        let command = match change {
+            ProfileChange {
+                display_name: None,
+                show_on_plan: None,
+                bookable_by_others: None,
+            } => return self.me(caller, Consistency::Linearizable).await,
+            // A new name alone needs no new format.
+            ProfileChange {
+                display_name: Some(display_name),
+                show_on_plan: None,
+                bookable_by_others: None,
+            } => Command::UpdateUser {
+                user,
+                display_name,
+                expected_version,
+            },
+            change => Command::ChangeProfile {
+                since: Since,
+                user,
+                change,
+                expected_version,
+            },
         };
         let proposed = self.propose(caller.actor(), write, command).await?;
         let Outcome::User(user) = proposed.outcome else {

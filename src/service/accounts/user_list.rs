@@ -74,7 +74,7 @@ impl Service {
         space: &str,
         name: &str,
     ) -> Result<UserId, Failure> {
-        let indexed = self.read(staff.caller(), Consistency::Linearizable, |view| {
+        let indexed = self.read(staff, Consistency::Linearizable, |view| {
             let space = query::space_by_id_or_slug(view.store, space);
             let space = space.ok_or(Failure::NotFound("space"))?.id;
             if !view.caller.is_none_or(|caller| caller.manages(space)) {

@@ -222,7 +222,7 @@ impl Service {
     ) -> Result<T, Failure> {
         match self.read_local(&prepare)?.value {
             Err(Failure::NotFound(_)) => {
-                let newest = self.read(None, Consistency::Linearizable, &prepare);
+                let newest = self.read(crate::Viewer::System, Consistency::Linearizable, &prepare);
                 newest.await?.value
             }
             prepared => prepared,

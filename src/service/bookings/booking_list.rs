@@ -109,7 +109,7 @@ impl Service {
         consistency: Consistency,
         wanted: &BookingList,
     ) -> Result<Indexed<(Vec<Listed>, Option<Next>)>, Failure> {
-        let indexed = self.read(staff.caller(), consistency, |view| list(view, wanted));
+        let indexed = self.read(staff, consistency, |view| list(view, wanted));
         indexed.await?.transpose()
     }
 

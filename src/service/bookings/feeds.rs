@@ -108,7 +108,7 @@ impl Service {
         consistency: Consistency,
         token: &FeedToken,
     ) -> Result<Indexed<Calendar>, Failure> {
-        let indexed = self.read(None, consistency, |view| {
+        let indexed = self.read(crate::Viewer::System, consistency, |view| {
             let user = query::feed_by_token(view.store, token.hash())?;
             let user = query::user(view.store, user).filter(User::is_active)?;
             Some(feed_of(view, &user))

@@ -52,7 +52,8 @@ impl Service {
                 // This node may be too old to know a desk.
                 Err(Failure::NotFound(_)) => {
                     let reader = |view: &ReadView<'_>| build(view, true);
-                    let newest = self.read(None, Consistency::Linearizable, reader);
+                    let newest =
+                        self.read(crate::Viewer::System, Consistency::Linearizable, reader);
                     newest.await?.value
                 }
                 prepared => prepared,

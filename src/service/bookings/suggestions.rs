@@ -102,6 +102,7 @@ impl Free {
 
 fn free(view: &ReadView<'_>, wanted: &SuggestionQuery) -> Result<Free, Failure> {
     let space = query::space_by_id_or_slug(view.store, &wanted.space);
+    let space = space.filter(|space| !space.is_archived());
     let space = space.ok_or(Failure::NotFound("space"))?;
     let zones = query::zone_rules_of_space(view.store, space.id);
     let as_space = placed(&space, wanted.starts_at, wanted.ends_at)?;

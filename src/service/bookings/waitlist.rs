@@ -82,7 +82,7 @@ impl Service {
             (None, WaitTarget::Zone(zone)) => Some(self.space_with_zone(zone).await?),
             _ => None,
         };
-        let prepared = self.read(None, Consistency::Linearizable, |view| {
+        let prepared = self.read(crate::Viewer::System, Consistency::Linearizable, |view| {
             let space = match (space, found) {
                 (Some(name), _) => query::space_by_id_or_slug(view.store, name),
                 (None, Some(id)) => query::space(view.store, id),

@@ -209,7 +209,13 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
         let in_zone = in_zones
             .as_ref()
             .is_none_or(|zones| desk.zone.is_some_and(|zone| zones.contains(&zone)));
-        in_hall && in_zone && (desk.active || of_desk.contains_key(&desk.id))
+        // An archived desk counts in the periods that began before it was archived.
+        let archived = desk
+            .archived
+            .0
+            .map(|it| crate::spaces::local_time::LocalTime::of(it.at, &space.details.time_zone));
+        let was_in_use = desk.active && archived.is_none_or(|at| Month::of(at.date) >= wanted.from);
+        in_hall && in_zone && (was_in_use || of_desk.contains_key(&desk.id))
     };
     let desks: BTreeMap<DeskId, Desk> = desks
         .into_iter()

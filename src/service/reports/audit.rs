@@ -6,7 +6,7 @@ use mesto_booking::{
     ids::BookingId,
     ledger::{Break, EventKind, Head, Record, Walked},
     query::{self, AuditFilter, MAX_WALKED, Page, Place},
-    spaces::layout::Desk,
+    spaces::{layout::Desk, removal::Target},
     text::{Name, Slug, TimeZoneName},
 };
 
@@ -160,8 +160,12 @@ fn list(view: &ReadView<'_>, wanted: &AuditQuery) -> Result<Page<ShownRecord, Pl
         };
         let account = record.event.kind.account();
         let (hall, desk) = match record.event.kind {
-            EventKind::HallChanged { hall } => (query::hall(view.store, hall), None),
-            EventKind::DeskChanged { desk } => (None, query::desk(view.store, desk)),
+            EventKind::HallChanged { hall }
+            | EventKind::Archived(Target::Hall(hall))
+            | EventKind::Restored(Target::Hall(hall)) => (query::hall(view.store, hall), None),
+            EventKind::DeskChanged { desk }
+            | EventKind::Archived(Target::Desk(desk))
+            | EventKind::Restored(Target::Desk(desk)) => (None, query::desk(view.store, desk)),
             _ => (None, None),
         };
         ShownRecord {

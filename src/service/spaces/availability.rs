@@ -28,7 +28,7 @@ use super::{
     schedule::{Schedule, Slot},
 };
 use crate::{
-    Consistency, Failure, Indexed, ReadView, Service,
+    Consistency, Failure, Indexed, ReadView, Service, Viewer,
     cache::{Cached, CachedBody, Validity},
     text::has_amenity,
 };
@@ -159,13 +159,14 @@ impl Service {
     /// Fails if there is no such space, hall or zone.
     pub async fn availability(
         &self,
+        viewer: Viewer,
         consistency: Consistency,
         space: &str,
         wanted: &AvailabilityQuery,
         show: impl FnOnce(&Availability) -> Vec<u8>,
     ) -> Result<Indexed<CachedBody>, Failure> {
         let key = (space.to_owned(), wanted.clone());
-        let indexed = self.read(None, consistency, |view| {
+        let indexed = self.read(viewer, consistency, |view| {
             if let Some(cached) = self.availability_cache.0.get(&key)
                 && cached.validity.is_valid(view)
             {
@@ -334,6 +335,7 @@ fn free(
     let around = span(&slots).map(|span| span.widened(buffer_ms));
     let validity = Validity {
         space: space.id,
+        is_private: space.is_private(),
         around,
         index: view.index,
         since: view.now,

@@ -56,7 +56,7 @@ impl Service {
                 let proposed = self.propose(staff.actor(), write, command).await?;
                 (proposed, space.details.time_zone)
             }
-            // Spaces are never removed and a slug may be given away: a retry gets the first answer all the same.
+            // A slug may be given away: a retry gets the first answer all the same.
             Err(failure) => {
                 let proposed = self.replay_or(staff.actor(), write, failure).await?;
                 let zone = self.zone_of(&proposed)?;
@@ -154,6 +154,6 @@ impl Service {
         indexed
             .value
             .map(|space| space.details.time_zone)
-            .ok_or_else(unexpected)
+            .ok_or_else(|| Failure::NotFound("space").after())
     }
 }

@@ -82,6 +82,8 @@ pub struct Day {
     pub opens: Option<Instant>,
     /// Why desks are blocked that day, for those who are signed in.
     pub blocks: Vec<(DeskId, Interval, Reason)>,
+    /// Who has agreed to be shown, in order of desk. Empty until [`Service::add_people`] fills it.
+    pub people: Vec<query::Presence>,
     /// The slots in order of start: the space's, and those of zones that open at times of their own. If nights were
     /// asked for, the slots of the later days follow, as far as a booking can run into them.
     pub slots: Vec<Slot>,
@@ -203,6 +205,7 @@ fn day(
         closure,
         opens: opens.filter(|from| *from > view.now),
         blocks,
+        people: Vec::new(),
         slots,
         desks,
         space: space.clone(),

@@ -9,6 +9,8 @@
 //! the wanted index is so old that looking at everything again is less work than reading all that came since, or newer
 //! than anything that this cluster has decided, the stream begins with a reset: look at everything again, then go on
 //! from here.
+//!
+//! A stream ends when its viewer may no longer see the space.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -28,7 +30,7 @@ use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, broadcast, watch};
 
 use crate::{
-    Consistency, Failure, Service,
+    Consistency, Failure, Service, Viewer,
     limits::{EVENT_BACKLOG_ITEMS, EVENT_PAGE_ITEMS, EVENT_RESUME_ENTRIES},
 };
 
@@ -70,7 +72,10 @@ pub struct Events {
 /// A stream of a space's changes.
 pub struct Subscription {
     service: Arc<Service>,
+    viewer: Viewer,
     space: SpaceId,
+    /// As of the last check.
+    is_private: bool,
     /// In whose local time the space lives.
     pub time_zone: TimeZoneName,
     live: broadcast::Receiver<Arc<Change>>,
@@ -123,6 +128,7 @@ impl Service {
     /// Fails if there is no such space or too many streams are open.
     pub async fn follow(
         self: &Arc<Self>,
+        viewer: Viewer,
         space: &str,
         after: Option<u64>,
         consistency: Consistency,
@@ -130,12 +136,12 @@ impl Service {
         let place = Arc::clone(&self.events.places)
             .try_acquire_owned()
             .map_err(|_| Failure::Busy)?;
-        let seen = self.read(None, consistency, |view| {
+        let seen = self.read(viewer, consistency, |view| {
             let space = query::space_by_id_or_slug(view.store, space)?;
-            Some((space.id, space.details.time_zone))
+            (!space.is_archived()).then(|| (space.id, space.is_private(), space.details.time_zone))
         });
         let seen = seen.await?;
-        let (space, time_zone) = seen.value.ok_or(Failure::NotFound("space"))?;
+        let (space, is_private, time_zone) = seen.value.ok_or(Failure::NotFound("space"))?;
         let (first, from) = match after {
             None => (Item::Ready { index: seen.index }, seen.index),
             Some(after) if after > seen.index || seen.index - after > EVENT_RESUME_ENTRIES => {
@@ -147,7 +153,9 @@ impl Service {
             live: self.feeder(space, seen.index),
             stopping: self.events.stopping.subscribe(),
             service: Arc::clone(self),
+            viewer,
             space,
+            is_private,
             time_zone,
             first: Some(first),
             backlog: VecDeque::new(),
@@ -194,6 +202,26 @@ impl Subscription {
 
     /// The next item; `None` where the stream ends.
     pub async fn next(&mut self) -> Option<Item> {
+        let item = self.receive().await?;
+        // The change that hides a space comes before all that must stay hidden. In a private space, the session may end at any time.
+        if let Item::Change(change) = &item
+            && (self.is_private || change.kinds.contains(&EventKind::SpaceChanged))
+        {
+            let id = self.space;
+            let seen = self.service.read(self.viewer, Consistency::LOCAL, |view| {
+                query::space(view.store, id)
+            });
+            let space = seen
+                .await
+                .ok()?
+                .value
+                .filter(|space| !space.is_archived())?;
+            self.is_private = space.is_private();
+        }
+        Some(item)
+    }
+
+    async fn receive(&mut self) -> Option<Item> {
         if let Some(first) = self.first.take() {
             return Some(first);
         }

@@ -274,7 +274,7 @@ impl Service {
             let deadline = self.read_deadline();
             self.replica.wait_applied(proposed.index, deadline).await?;
             self.read_local(reader)?
-                .found_or(Failure::Internal("what was just put is not there"))
+                .found_or(Failure::NotFound("record any more"))
         };
         indexed.await.map_err(Failure::after)
     }
@@ -292,7 +292,7 @@ fn keep_left_out(floor: &mut FloorDraft, desks: &[Desk], rules: &BTreeMap<ZoneId
     }
 }
 
-fn hall_named<'a>(halls: &'a [Hall], name: &str) -> Result<&'a Hall, Failure> {
+pub(super) fn hall_named<'a>(halls: &'a [Hall], name: &str) -> Result<&'a Hall, Failure> {
     match halls_named(halls, name)[..] {
         [] => Err(Failure::NotFound("hall")),
         [hall] => Ok(hall),
@@ -304,8 +304,10 @@ fn hall_named<'a>(halls: &'a [Hall], name: &str) -> Result<&'a Hall, Failure> {
 }
 
 fn floor(view: &ReadView<'_>, hall: Hall) -> Floor {
+    let mut desks = query::desks_of_hall(view.store, &hall);
+    desks.retain(|desk| !desk.is_archived());
     Floor {
-        desks: query::desks_of_hall(view.store, &hall),
+        desks,
         zone_rules: query::zone_rules_of_space(view.store, hall.space),
         hall,
     }

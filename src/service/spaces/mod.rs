@@ -8,4 +8,6 @@ pub mod floors;
 pub mod layout;
 pub mod local_time;
 pub(crate) mod names;
+pub mod people;
+pub mod removal;
 pub mod schedule;

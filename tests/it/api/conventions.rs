@@ -28,7 +28,10 @@ async fn without_a_leader_writes_and_linearizable_reads_say_so_and_local_reads_g
         (&json!("not_applied"), &json!(true))
     );
     assert_eq!(refused.header("retry-after"), "1");
-    let follow = |consistency| app.service.follow("nevsky", None, consistency);
+    let follow = |consistency| {
+        app.service
+            .follow(mesto_service::Viewer::Stranger, "nevsky", None, consistency)
+    };
     let local = Consistency::Local {
         max_staleness_ms: None,
     };
@@ -135,7 +138,12 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     let desks = app.desks().await;
     let stream = app
         .service
-        .follow("nevsky", None, Consistency::Linearizable)
+        .follow(
+            mesto_service::Viewer::Stranger,
+            "nevsky",
+            None,
+            Consistency::Linearizable,
+        )
         .await
         .expect("the space is there")
         .items();
@@ -164,7 +172,12 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     // Someone who was cut off after the first goes on with the second.
     let resumed = app
         .service
-        .follow("nevsky", Some(booked[0]), Consistency::Linearizable)
+        .follow(
+            mesto_service::Viewer::Stranger,
+            "nevsky",
+            Some(booked[0]),
+            Consistency::Linearizable,
+        )
         .await
         .expect("the space is there")
         .items();
@@ -179,7 +192,12 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     // An index that nobody has reached yet cannot have been seen here.
     let future = app
         .service
-        .follow("nevsky", Some(1_000_000), Consistency::Linearizable)
+        .follow(
+            mesto_service::Viewer::Stranger,
+            "nevsky",
+            Some(1_000_000),
+            Consistency::Linearizable,
+        )
         .await
         .expect("the space is there")
         .items();
@@ -206,9 +224,12 @@ async fn a_stream_that_reads_the_past_gives_way_to_others() {
         assert_eq!(renamed.await.status, StatusCode::OK);
     }
     let booked = app.book(&token, &desks[0], "10:00", "11:00").await;
-    let follow = app
-        .service
-        .follow("nevsky", Some(before), Consistency::Linearizable);
+    let follow = app.service.follow(
+        mesto_service::Viewer::Stranger,
+        "nevsky",
+        Some(before),
+        Consistency::Linearizable,
+    );
     let mut stream = follow.await.expect("the space is there");
     assert_eq!(stream.next().await, Some(Item::Ready { index: before }));
     let first_page = stream.next().now_or_never();
@@ -253,7 +274,12 @@ async fn streams_are_bounded() {
     app.create_space().await;
     let _held = app
         .service
-        .follow("nevsky", None, Consistency::Linearizable)
+        .follow(
+            mesto_service::Viewer::Stranger,
+            "nevsky",
+            None,
+            Consistency::Linearizable,
+        )
         .await
         .expect("the first");
     app.send(get("/api/v1/spaces/nevsky/events"))

@@ -7,7 +7,7 @@ use super::browser::{Browser, Form, HOST};
 use crate::api::fixture::{Call, Fixture, OPERATOR, PASSWORD, Response, TOMORROW, get, post, put};
 
 /// Every page, in the example space. `{hall}` is its hall.
-const PAGES: [&str; 20] = [
+const PAGES: &[&str] = &[
     "/admin/spaces",
     "/admin/spaces/nevsky",
     "/admin/spaces/nevsky/new-hall",
@@ -15,6 +15,8 @@ const PAGES: [&str; 20] = [
     "/admin/spaces/nevsky/halls/{hall}/floor.json",
     "/admin/spaces/nevsky/blocks",
     "/admin/spaces/nevsky/codes",
+    "/admin/spaces/nevsky/remove",
+    "/admin/spaces/nevsky/halls/{hall}/remove",
     "/admin/spaces/nevsky/book",
     "/admin/spaces/nevsky/clear",
     "/admin/bookings",
@@ -31,10 +33,16 @@ const PAGES: [&str; 20] = [
 ];
 
 /// Everything that a form or a module sends.
-const ACTIONS: [&str; 21] = [
+const ACTIONS: &[&str] = &[
     "/admin/spaces",
     "/admin/spaces/nevsky",
     "/admin/spaces/nevsky/halls/{hall}/desks/dsk_0000000002000",
+    "/admin/spaces/nevsky/remove",
+    "/admin/spaces/nevsky/restore",
+    "/admin/spaces/nevsky/halls/{hall}/remove",
+    "/admin/spaces/nevsky/halls/{hall}/restore",
+    "/admin/spaces/nevsky/halls/{hall}/desks/dsk_0000000002000/remove",
+    "/admin/spaces/nevsky/halls/{hall}/desks/dsk_0000000002000/restore",
     "/admin/spaces/nevsky/blocks",
     "/admin/spaces/nevsky/blocks/blk_0000000002000/remove",
     "/admin/bookings/bkg_0000000002000/cancel",
@@ -248,7 +256,10 @@ async fn a_space_is_made_and_changed_and_mistakes_are_named() {
         .fill("open", "yes");
     let changed = root.submit(&change).await;
     assert!(root.follow(&changed).await.text.contains("Saved."));
-    let space = app.send(get("/api/v1/spaces/moika")).await.body;
+    let space = app
+        .send(get("/api/v1/spaces/moika").token(OPERATOR))
+        .await
+        .body;
     assert_eq!(
         space["opening_hours"]["sat"],
         json!([["10:00", "12:00"], ["13:00", "24:00"]])

@@ -1,7 +1,7 @@
 //! Request and response bodies of accounts and sign-in.
 
 use mesto_booking::{
-    accounts::account::{Role, User, UserStatus},
+    accounts::account::{ProfileChange, Role, User, UserStatus},
     text::{ClientLabel, DisplayName},
 };
 use mesto_service::{
@@ -79,6 +79,12 @@ pub struct Profile {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
     pub display_name: Option<Option<String>>,
+    /// Whether other members see the user's name at the desks that the user books. It takes a display name.
+    #[serde(default)]
+    pub show_on_plan: Option<bool>,
+    /// Whether other members may book for the user. If not, the address is unknown to them; staff still may.
+    #[serde(default)]
+    pub bookable_by_others: Option<bool>,
 }
 
 /// A change of password.
@@ -133,6 +139,10 @@ pub struct UserBody {
     pub space: Option<String>,
     /// Whether the address is verified.
     pub email_verified: bool,
+    /// Whether other members see the user's name on the plan; `false` at first.
+    pub show_on_plan: bool,
+    /// Whether other members may book for the user; `true` at first.
+    pub bookable_by_others: bool,
     /// `active`, `disabled` or `erased`.
     pub status: String,
     /// When it was made.
@@ -222,8 +232,7 @@ impl Credentials {
 }
 
 impl Profile {
-    /// The parsed change; nothing where nothing is to be changed.
-    pub fn parse(self) -> Result<Option<Option<DisplayName>>, Failure> {
+    pub fn parse(self) -> Result<ProfileChange, Failure> {
         let mut fields = Fields::new();
         let display_name = match self.display_name {
             None => Some(None),
@@ -232,7 +241,11 @@ impl Profile {
                 .text("/display_name", &name)
                 .map(|name| Some(Some(name))),
         };
-        fields.finish(display_name)
+        fields.finish(display_name.map(|display_name| ProfileChange {
+            display_name,
+            show_on_plan: self.show_on_plan,
+            bookable_by_others: self.bookable_by_others,
+        }))
     }
 }
 
@@ -326,6 +339,8 @@ impl UserBody {
             role,
             space,
             email_verified: user.email_verified_at.is_some(),
+            show_on_plan: user.privacy().show_on_plan,
+            bookable_by_others: user.privacy().bookable_by_others,
             status: status.to_owned(),
             created_at: show_utc(user.created_at),
             version: user.version,

@@ -18,9 +18,9 @@ pub struct AdminSpaceBody {
     /// When it was made.
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// How many halls it has.
+    /// How many halls it has, including archived ones.
     pub halls: usize,
-    /// How many desks it has, including inactive ones.
+    /// How many desks it has, including inactive and archived ones.
     pub desks: usize,
 }
 

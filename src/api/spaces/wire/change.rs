@@ -12,7 +12,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{
-    HoursBody, RulesBody,
+    HoursBody, RulesBody, VisibilityBody,
     hours::parse_hours,
     rules::{ClosureBody, parse_closures, parse_time_zone},
 };
@@ -51,6 +51,9 @@ pub struct SpaceChange {
     /// Whether it takes bookings at all.
     #[serde(default)]
     pub open: Option<bool>,
+    /// Who may know of it.
+    #[serde(default)]
+    pub visibility: Option<VisibilityBody>,
 }
 
 #[derive(Debug)]
@@ -63,6 +66,7 @@ pub struct Change {
     closures: Option<Vec<Closure>>,
     rules: Option<Rules>,
     open: Option<bool>,
+    visibility: Option<VisibilityBody>,
 }
 
 impl SpaceChange {
@@ -90,6 +94,7 @@ impl SpaceChange {
             closures: closures.flatten(),
             rules: self.rules.as_ref().map(RulesBody::parse),
             open: self.open,
+            visibility: self.visibility,
         };
         fields.finish(Some(change))
     }
@@ -103,6 +108,7 @@ impl SpaceChange {
             && self.closures.is_none()
             && self.rules.is_none()
             && self.open.is_none()
+            && self.visibility.is_none()
     }
 }
 
@@ -118,6 +124,9 @@ impl Change {
             closures: self.closures.clone().unwrap_or(details.closures),
             rules: self.rules.unwrap_or(details.rules),
             open: self.open.unwrap_or(details.open),
+            visibility: self
+                .visibility
+                .map_or(details.visibility, |it| it.parse().stored()),
         };
         match details.validate() {
             Ok(()) => Ok(details),

@@ -17,6 +17,7 @@ use utoipa::ToSchema;
 use super::{
     desk_kind::{SizeBody, parse_spec},
     hours::{HoursBody, parse_hours},
+    people::VisibilityBody,
     plan::PlanBody,
     rules::{ClosureBody, RulesBody, ZoneRulesBody, given, parse_closures, parse_time_zone},
 };
@@ -59,6 +60,14 @@ pub struct SpaceDocument {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = bool, required = false)]
     pub open: Option<bool>,
+    /// Who may know of it; a new space is public if this is left out.
+    #[serde(
+        default,
+        deserialize_with = "given",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[schema(value_type = VisibilityBody, required = false)]
+    pub visibility: Option<VisibilityBody>,
     /// Its halls. Halls are recognised by their names, desks by their labels: what exists is changed, what is new is
     /// made, and what is left out stays as it is.
     #[serde(default)]
@@ -184,6 +193,7 @@ impl SpaceDocument {
             (Setting::Closures, self.closures.is_some()),
             (Setting::Rules, self.rules.is_some()),
             (Setting::Open, self.open.is_some()),
+            (Setting::Visibility, self.visibility.is_some()),
         ];
         let left_out = given.into_iter().filter(|(_, is_given)| !is_given);
         left_out.map(|(setting, _)| setting).collect()
@@ -208,6 +218,11 @@ impl SpaceDocument {
                 .map(RulesBody::parse)
                 .unwrap_or_default(),
             open: self.open.unwrap_or(true),
+            visibility: self
+                .visibility
+                .unwrap_or(VisibilityBody::Public)
+                .parse()
+                .stored(),
         };
         match details.validate() {
             Ok(()) => Some(details),
@@ -377,7 +392,12 @@ mod tests {
         let plan = document.parse().expect("nothing is wrong");
         assert_eq!(plan.details.slot_minutes, 60);
         assert!(plan.details.open);
-        let left_out = [Setting::SlotMinutes, Setting::Rules, Setting::Open];
+        let left_out = [
+            Setting::SlotMinutes,
+            Setting::Rules,
+            Setting::Open,
+            Setting::Visibility,
+        ];
         assert_eq!(plan.left_out, BTreeSet::from(left_out));
         assert_eq!(plan.details.rules, Rules::default());
         assert_eq!(plan.details.closures[0].date.to_string(), "2026-01-01");

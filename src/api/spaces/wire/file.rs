@@ -33,6 +33,10 @@ impl SpaceDocument {
             closures: Some(details.closures.iter().map(ClosureBody::show).collect()),
             rules: Some(RulesBody::show(&details.rules)),
             open: Some(details.open),
+            visibility: whole
+                .space
+                .is_private()
+                .then_some(super::VisibilityBody::Members),
             halls: halls
                 .map(|(hall, desks)| HallDocument::show(whole, hall, desks))
                 .collect(),

@@ -13,6 +13,7 @@ use utoipa::ToSchema;
 use super::{
     desk_kind::SizeBody,
     hours::{HoursBody, show_hours},
+    people::VisibilityBody,
     plan::PlanBody,
     rules::{ClosureBody, RulesBody, ZoneRulesBody},
 };
@@ -34,6 +35,12 @@ pub struct SpaceSummary {
     pub slot_minutes: u16,
     /// Whether it takes bookings at all.
     pub open: bool,
+    /// Who may know of it.
+    pub visibility: VisibilityBody,
+    /// Present and `true` if it is archived; only administrators see such a space.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub archived: bool,
 }
 
 /// A whole space.
@@ -72,6 +79,10 @@ pub struct HallBody {
     pub desks: Vec<DeskBody>,
     /// Counts its changes, and those of its desks.
     pub version: u32,
+    /// Present and `true` if it is archived; only administrators see such a hall.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub archived: bool,
 }
 
 /// A zone.
@@ -113,6 +124,10 @@ pub struct DeskBody {
     pub size: Option<SizeBody>,
     /// Whether it can be booked.
     pub active: bool,
+    /// Present and `true` if it is archived; only administrators see such a desk.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub archived: bool,
     /// Counts its changes.
     pub version: u32,
 }
@@ -127,6 +142,8 @@ impl SpaceSummary {
             time_zone: space.details.time_zone.to_string(),
             slot_minutes: space.details.slot_minutes,
             open: space.details.open,
+            visibility: VisibilityBody::show(&space.details),
+            archived: space.is_archived(),
         }
     }
 }
@@ -177,6 +194,7 @@ impl HallBody {
             zones: hall.zones.iter().map(zone).collect(),
             desks: desks.iter().map(DeskBody::show).collect(),
             version: hall.version,
+            archived: hall.is_archived(),
         }
     }
 }
@@ -196,6 +214,7 @@ impl DeskBody {
             capacity: desk.capacity.0,
             size: desk.size.0.map(SizeBody::show),
             active: desk.active,
+            archived: desk.is_archived(),
             version: desk.version,
         }
     }

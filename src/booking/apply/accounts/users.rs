@@ -2,10 +2,11 @@
 
 use crate::{
     accounts::{
-        account::{Credential, Role, User, UserStatus},
+        account::{Credential, Privacy, ProfileChange, Role, User, UserStatus},
         identity::Identity,
     },
     apply::{Entry, check_version},
+    format::Added,
     ids::{SessionId, UserId},
     keys,
     mail::Preferences,
@@ -53,6 +54,7 @@ impl Entry<'_> {
             created_at: self.now(),
             version: 1,
             email_verified_at: None,
+            privacy: Added(None),
         };
         keys::user::put(self.store, &user);
         self.totals().users += 1;
@@ -66,19 +68,38 @@ impl Entry<'_> {
         Ok(Outcome::User(user))
     }
 
-    pub(in crate::apply) fn update_user(
+    pub(in crate::apply) fn change_profile(
         &mut self,
         id: UserId,
-        display_name: Option<DisplayName>,
+        change: ProfileChange,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         let mut user = self.account(id)?;
         check_version(expected_version, user.version)?;
-        if user.display_name != display_name {
-            user.display_name = display_name;
-            self.save_user(&mut user);
+        let old = user.privacy();
+        let privacy = Privacy {
+            show_on_plan: change.show_on_plan.unwrap_or(old.show_on_plan),
+            bookable_by_others: change.bookable_by_others.unwrap_or(old.bookable_by_others),
+        };
+        // Nobody consents for another user.
+        if privacy != old && self.actor != crate::Actor::Member(id) {
+            return Err(Refusal::Forbidden);
+        }
+        let name = change
+            .display_name
+            .filter(|name| *name != user.display_name);
+        if name.is_none() && privacy == old {
+            return Ok(Outcome::User(user));
+        }
+        if let Some(name) = name {
+            user.display_name = name;
             self.note(Identity::Renamed { user: id });
         }
+        if privacy != old {
+            user.privacy = Added((privacy != Privacy::default()).then_some(privacy));
+            self.note(Identity::PrivacyChanged { user: id });
+        }
+        self.save_user(&mut user);
         Ok(Outcome::User(user))
     }
 
@@ -129,14 +150,16 @@ impl Entry<'_> {
         self.change_user(id, Some(role), None, None)
     }
 
-    /// The space of a front desk must exist.
+    /// The space of a front desk must exist, and not be archived.
     pub(in crate::apply) fn check_role(&self, role: Role) -> Result<(), Refusal> {
-        match role {
-            Role::FrontDesk(space) if keys::space::get(self.store, space).is_none() => {
-                Err(Refusal::NotFound(Kind::Space))
-            }
-            _ => Ok(()),
+        let Role::FrontDesk(space) = role else {
+            return Ok(());
+        };
+        let space = keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        if space.is_archived() {
+            return Err(Refusal::Archived(Kind::Space));
         }
+        Ok(())
     }
 
     pub(in crate::apply) fn set_user_disabled(
@@ -163,7 +186,9 @@ impl Entry<'_> {
             Some(true) => UserStatus::Disabled,
             Some(false) => UserStatus::Active,
         };
-        self.check_role(role)?;
+        if role != user.role {
+            self.check_role(role)?;
+        }
         let (gets_role, gets_status) = (user.role != role, user.status != status);
         let could_invite = user.is_admin();
         if gets_role || gets_status {
@@ -235,6 +260,7 @@ impl Entry<'_> {
         };
         keys::preferences::put(self.store, user.id, &left);
         user.display_name = None;
+        user.privacy = Added(None);
         user.role = Role::Member;
         user.email_verified_at = None;
         user.status = UserStatus::Erased;

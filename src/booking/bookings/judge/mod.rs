@@ -195,7 +195,7 @@ pub(crate) struct ZoneContext {
 impl ZoneContext {
     pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> ZoneContext {
         ZoneContext {
-            space: keys::space::get(store, desk.space).expect("spaces are never deleted"),
+            space: keys::space::get(store, desk.space).expect("a desk's space exists"),
             zone: keys::zone_rules::of_desk(store, desk).unwrap_or_default(),
         }
     }
@@ -370,8 +370,15 @@ impl<'a> Case<'a> {
         }
         match rule {
             Rule::NotCancelled | Rule::NotBegun | Rule::CancelDeadline => self.leaving(rule),
-            Rule::SpaceOpen => kept(self.context.space.details.open, || Refusal::SpaceClosed),
-            Rule::DeskActive => kept(self.desk.active, || Refusal::DeskInactive),
+            Rule::SpaceOpen => {
+                let space = &self.context.space;
+                kept(space.details.open && !space.is_archived(), || {
+                    Refusal::SpaceClosed
+                })
+            }
+            Rule::DeskActive => kept(self.desk.active && !self.desk.is_archived(), || {
+                Refusal::DeskInactive
+            }),
             Rule::Schedule => self.schedule(),
             Rule::Grid | Rule::OpeningHours | Rule::Closures => self.grid(rule),
             Rule::NotStarted => kept(self.interval().starts() > self.now, || Refusal::InThePast),

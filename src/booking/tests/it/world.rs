@@ -191,6 +191,7 @@ fn nowhere() -> Space {
         details: space_details("nowhere"),
         schedule_revision: 0,
         created_at: Instant::EPOCH,
+        archived: mesto_booking::format::Added(None),
     }
 }
 
@@ -258,6 +259,7 @@ pub(crate) fn space_details(slug: &str) -> SpaceDetails {
         slot_minutes: 60,
         rules: Rules::default(),
         open: true,
+        visibility: mesto_booking::format::Added(None),
     }
 }
 

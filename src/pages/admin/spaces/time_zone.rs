@@ -25,7 +25,8 @@ pub(super) async fn warning(
     form: &Form,
 ) -> Result<Option<Markup>, Failure> {
     let (locale, service) = (&admin_ctx.ctx.locale, admin_ctx.ctx.service());
-    let whole = read(|consistency| service.space(consistency, space)).await?;
+    let whole =
+        read(|consistency| service.exported_space(&admin_ctx.admin, consistency, space)).await?;
     let old = &whole.indexed.value.space.details.time_zone;
     let new = mesto_service::text::parse(&form.text("time_zone")).ok();
     let new = new.as_ref().and_then(known_zone);

@@ -110,6 +110,12 @@ find-summary = { $free ->
    *[other] { $free } of { $all } available
 }
 no-spaces = No spaces yet. An administrator needs to create one.
+sign-in-to-see = Some spaces are visible only to members. Sign in to see them.
+people = Who's in
+people-name = Name or part of it
+people-none = Nobody is listed for this day and name.
+people-why = This list shows only members who have chosen to appear on the plan. You can choose this in your profile:
+sit-near = Sit nearby
 no-halls = This space has no halls yet.
 filter-unknown = Unknown filters were ignored:
 filter-unknown-value = { $name } “{ $value }”
@@ -365,6 +371,12 @@ password-change = Change password
 profile-done-name = Saved.
 profile-done-calendar = Your calendar link has been disabled.
 profile-done-password = Password changed. You've been signed out of all other sessions.
+privacy = Privacy
+privacy-shown = Show my name on the plan
+privacy-shown-hint = Signed-in members see your name, desk and time for each booking. They never see your email address.
+privacy-shown-needs-name = Enter your name above first. Signed-in members will see it with your desk and time, but never your email address.
+privacy-bookable = Let other members book for me
+privacy-bookable-hint = If this is off, members can't add you to a group booking. The front desk can still book for you.
 sessions = Sessions
 session-this = This browser
 session-other = Other session
@@ -607,6 +619,10 @@ problem-zone-in-use = This zone still has desks
 problem-zone-in-use-why = Move its desks to another zone first.
 problem-bookings-in-the-way = Conflicting bookings
 problem-bookings-in-the-way-why = This change conflicts with existing bookings.
+problem-bookings-ahead = There are bookings ahead
+problem-bookings-ahead-why = Nothing has been removed. If you continue, bookings that haven't started are cancelled. Those in progress run to their end.
+problem-archived = Archived
+problem-archived-why = This space, hall or desk is archived, or an archived one has this name. Restore it on the space's page first.
 problem-full = Limit reached
 problem-full-why = { $max ->
     [one] The maximum is 1.

@@ -16,11 +16,11 @@ use mesto_booking::{
 };
 
 use crate::{
-    Consistency, Failure, Indexed, ReadView, Service, collation::sort_by_name,
-    limits::LAYOUT_CACHE_BYTES,
+    Admin, Consistency, Failure, Indexed, ReadView, Service, Staff, Viewer,
+    collation::sort_by_name, limits::LAYOUT_CACHE_BYTES,
 };
 
-/// A space with its halls and their desks.
+/// A space with its halls and their desks, normally without the archived ones.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WholeSpace {
     pub space: Space,
@@ -34,15 +34,15 @@ pub struct WholeSpace {
 pub(crate) struct LayoutCache {
     /// Behind one lock: a cache in shards keeps nothing that is larger than a shard.
     spaces: Mutex<Cache<SpaceId, (Arc<WholeSpace>, u64), Cost>>,
-    /// Whether not all spaces keep the same time.
-    has_time_zones: Mutex<Option<(bool, u64)>>,
+    /// Whether not all spaces keep the same time: for members, and for strangers.
+    has_time_zones: [Mutex<Option<(bool, u64)>>; 2],
 }
 
 impl Default for LayoutCache {
     fn default() -> Self {
         Self {
             spaces: Mutex::new(Cache::with_weighter(LAYOUT_CACHE_BYTES, Cost)),
-            has_time_zones: Mutex::default(),
+            has_time_zones: Default::default(),
         }
     }
 }
@@ -91,14 +91,29 @@ impl WholeSpace {
 }
 
 impl Service {
-    /// Spaces, oldest first.
+    /// Spaces that are not archived, oldest first.
     pub async fn spaces(
         &self,
+        viewer: Viewer,
         consistency: Consistency,
         after: Option<SpaceId>,
         limit: usize,
     ) -> Result<Indexed<query::Page<Space, SpaceId>>, Failure> {
-        self.read(None, consistency, |view| {
+        self.read(viewer, consistency, |view| {
+            query::spaces_in_use(view.store, after, limit)
+        })
+        .await
+    }
+
+    /// As [`Self::spaces`], with the archived ones.
+    pub async fn spaces_with_archived(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        after: Option<SpaceId>,
+        limit: usize,
+    ) -> Result<Indexed<query::Page<Space, SpaceId>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
             query::spaces(view.store, after, limit)
         })
         .await
@@ -106,38 +121,51 @@ impl Service {
 
     /// Whether not all spaces keep the same time, as this node knows them. Pages ask that of each time that they show, so the
     /// answer is cached like a layout.
-    pub fn has_time_zones(&self) -> Result<bool, Failure> {
+    pub fn has_time_zones(&self, is_stranger: bool) -> Result<bool, Failure> {
         let indexed = self.read_local(|view| {
             let changed = query::layouts_changed_at(view.store);
-            let mut cached = self.layouts.has_time_zones.lock();
+            let mut cached = self.layouts.has_time_zones[usize::from(is_stranger)].lock();
             if let Some((has, index)) = *cached
                 && changed.is_some_and(|changed| changed <= index)
             {
                 return has;
             }
-            let has = has_time_zones(view.store);
+            let has = if is_stranger {
+                has_time_zones(&query::PublicStore::over(view.store))
+            } else {
+                has_time_zones(view.store)
+            };
             *cached = changed.map(|_| (has, view.index));
             has
         });
         Ok(indexed?.value)
     }
 
-    /// A space, by id or slug.
+    /// A space that is not archived, by id or slug.
     pub async fn space(
         &self,
+        viewer: Viewer,
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<WholeSpace>, Failure> {
-        let indexed = self
-            .read(None, consistency, |view| {
-                query::space_by_id_or_slug(view.store, name).map(|space| whole(view.store, space))
-            })
-            .await?;
-        let value = indexed.value.ok_or(Failure::NotFound("space"))?;
-        Ok(Indexed {
-            value,
-            index: indexed.index,
+        let indexed = self.read(viewer, consistency, |view| {
+            let space = query::space_by_id_or_slug(view.store, name)?;
+            (!space.is_archived()).then(|| whole(view.store, space))
+        });
+        indexed.await?.found_or(Failure::NotFound("space"))
+    }
+
+    /// A space that the caller manages, by id or slug. It may be archived.
+    pub async fn managed_space(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        name: &str,
+    ) -> Result<Indexed<WholeSpace>, Failure> {
+        self.read_as_staff(staff, consistency, name, |view, space| {
+            whole(view.store, space.clone())
         })
+        .await
     }
 
     /// A space with its halls and desks, from this view. It is cached, since a layout is read far more often than it changes.
@@ -146,9 +174,10 @@ impl Service {
         if let Some((cached, index)) = self.layouts.spaces.lock().get(&id)
             && changed.is_some_and(|changed| changed <= *index)
         {
-            return Some(Arc::clone(cached));
+            let is_hidden = view.is_stranger && cached.space.is_private();
+            return (!is_hidden).then(|| Arc::clone(cached));
         }
-        let space = query::space(view.store, id)?;
+        let space = query::space(view.store, id).filter(|space| !space.is_archived())?;
         let whole = Arc::new(whole(view.store, space));
         // Not every store tells when layouts changed, and then nobody could tell when to forget it.
         if changed.is_some() {
@@ -176,8 +205,18 @@ fn has_time_zones(store: &dyn mesto_booking::Store) -> bool {
     }
 }
 
-/// A space with all that is in it.
+/// A space with its halls and desks that are not archived.
 pub(crate) fn whole(store: &dyn mesto_booking::Store, space: Space) -> WholeSpace {
+    let mut whole = whole_with_archived(store, space);
+    whole.halls.retain(|(hall, _)| !hall.is_archived());
+    for (_, desks) in &mut whole.halls {
+        desks.retain(|desk| !desk.is_archived());
+    }
+    whole
+}
+
+/// A space with all that is in it.
+pub(crate) fn whole_with_archived(store: &dyn mesto_booking::Store, space: Space) -> WholeSpace {
     let mut by_hall: BTreeMap<HallId, Vec<Desk>> = BTreeMap::new();
     for desk in query::desks_of_space(store, space.id) {
         by_hall.entry(desk.hall).or_default().push(desk);

@@ -25,7 +25,7 @@ use mesto_booking::{
     text::{Amenity, Label, Name, Slug},
 };
 
-use super::{WholeSpace, whole};
+use super::{WholeSpace, whole, whole_with_archived};
 use crate::{
     Admin, Failure, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected,
@@ -54,6 +54,7 @@ pub enum Setting {
     Rules,
     /// Whether it takes bookings at all.
     Open,
+    Visibility,
 }
 
 /// A hall as it should be.
@@ -109,6 +110,7 @@ impl SpacePlan {
                 Setting::Closures => details.closures.clone_from(&present.closures),
                 Setting::Rules => details.rules = present.rules,
                 Setting::Open => details.open = present.open,
+                Setting::Visibility => details.visibility = present.visibility,
             }
         }
         details
@@ -197,7 +199,9 @@ impl Service {
         let put = async {
             let stored = self.read_as_admin(admin, |view| {
                 let space = query::space_by_id_or_slug(view.store, plan.details.slug.as_str());
-                space.map_or_else(Vec::new, |space| whole(view.store, space).halls)
+                space.map_or_else(Vec::new, |space| {
+                    whole_with_archived(view.store, space).halls
+                })
             });
             // A document with an unclear name changes nothing.
             resolve_halls(&plan.halls, &stored.await?.value)?;
@@ -326,9 +330,7 @@ impl<'a> Work<'a> {
         let indexed = self.service.read_local(|view| {
             query::space(view.store, space).map(|space| whole(view.store, space))
         })?;
-        let value = indexed
-            .value
-            .ok_or(Failure::Internal("a space that was just put is not there"))?;
+        let value = indexed.value.ok_or(Failure::NotFound("space"))?;
         Ok(Indexed {
             value,
             index: indexed.index,
@@ -337,12 +339,10 @@ impl<'a> Work<'a> {
 
     async fn present(&self, space: SpaceId) -> Result<WholeSpace, Failure> {
         let reader = |view: &ReadView<'_>| {
-            query::space(view.store, space).map(|space| whole(view.store, space))
+            query::space(view.store, space).map(|space| whole_with_archived(view.store, space))
         };
         let indexed = self.service.read_as_admin(self.admin, reader).await?;
-        indexed
-            .value
-            .ok_or(Failure::Internal("a space that was just put is not there"))
+        indexed.value.ok_or(Failure::NotFound("space"))
     }
 
     async fn put_hall(
@@ -511,5 +511,5 @@ fn is_as_drafted(hall: &Hall, whole: &WholeSpace, draft: &HallDraft) -> bool {
                     && whole.rules_of(zone.id) == wanted.rules
             })
         });
-    hall.name == draft.name && hall.plan == draft.plan && same_zones
+    hall.name == draft.name && hall.plan == draft.plan && same_zones && !hall.is_archived()
 }

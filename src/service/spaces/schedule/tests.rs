@@ -29,9 +29,11 @@ fn space(zone: &str, openings: &[(u16, u16)], slot_minutes: u16, closures: &[&st
             slot_minutes,
             rules: Rules::default(),
             open: true,
+            visibility: mesto_booking::format::Added(None),
         },
         schedule_revision: 3,
         created_at: Instant::EPOCH,
+        archived: mesto_booking::format::Added(None),
     }
 }
 

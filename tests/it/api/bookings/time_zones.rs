@@ -29,9 +29,11 @@ pub(super) fn space(zone: &str, (opens, closes): (u16, u16), slot_minutes: u16) 
             slot_minutes,
             rules: Rules::default(),
             open: true,
+            visibility: mesto_booking::format::Added(None),
         },
         schedule_revision: 1,
         created_at: Instant::EPOCH,
+        archived: mesto_booking::format::Added(None),
     }
 }
 

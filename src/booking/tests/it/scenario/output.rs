@@ -113,6 +113,9 @@ impl Story {
                 EventKind::DeskChanged { desk } => format!("desk {}", self.label(desk)),
                 EventKind::HallChanged { .. } => "hall".to_owned(),
                 EventKind::SpaceChanged => "space".to_owned(),
+                EventKind::Archived(_) | EventKind::Restored(_) | EventKind::Deleted(_) => {
+                    event.kind.name().to_owned()
+                }
                 EventKind::FeedOpened { .. } | EventKind::FeedClosed { .. } => {
                     unreachable!("feeds are in no space")
                 }
@@ -341,6 +344,10 @@ impl Story {
                 let more = resume_at.map(|at| format!(", more from {}", show_time(at)));
                 format!("cleared {cancelled}{}", more.unwrap_or_default())
             }
+            Outcome::Removed {
+                state,
+                bookings_cancelled,
+            } => format!("{state:?}, {bookings_cancelled} cancelled"),
             Outcome::Settings(settings) => show_settings(settings),
             Outcome::Invite(invite) => self.show_invite(invite),
             Outcome::ApiToken(token) => self.show_api_token(token),

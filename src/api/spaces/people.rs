@@ -1,0 +1,57 @@
+//! The endpoint that lists who sits where, for signed-in users.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use mesto_booking::{ids::DeskId, spaces::calendar::LocalDate};
+
+use super::wire::PeopleBody;
+use crate::{
+    App,
+    extract::{PageOf, Parameters, PathText, Query, RawQuery, SignedIn, bad_query},
+    problem::Problem,
+    response::JsonResponse,
+};
+
+#[derive(Debug)]
+pub(crate) struct PeopleQuery {
+    date: Option<LocalDate>,
+    cursor: Option<DeskId>,
+}
+
+impl Parameters for PeopleQuery {
+    const NAMES: &'static [(&'static str, bool)] = &[("date", false), ("cursor", false)];
+
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let date = query.one("date").map(|date| date.parse()).transpose();
+        let date = date
+            .map_err(|_| bad_query("date", "it must be a date from 1970-01-01 on, YYYY-MM-DD"))?;
+        let cursor = PageOf::take(query)?.cursor;
+        Ok(Self { date, cursor })
+    }
+}
+
+/// People
+///
+/// Names and desks of the users who have set `show_on_plan` and a display name. It never holds an email address or a user's id.
+#[utoipa::path(get, path = "/api/v1/spaces/{space}/people", tag = "spaces", operation_id = "list_people",
+    params(
+        ("space" = String, Path, description = "Its id or slug"),
+        ("date" = Option<String>, Query, description = "The local date, `YYYY-MM-DD`; today if left out", format = Date),
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+    ),
+    responses((status = 200, description = "A page of people", body = PeopleBody)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(space): PathText,
+    query: Query<PeopleQuery>,
+) -> Result<JsonResponse<PeopleBody>, Problem> {
+    let PeopleQuery { date, cursor } = query.value;
+    let people = app
+        .service
+        .people(&caller, query.consistency, &space, date, cursor);
+    Ok(JsonResponse::ok(people.await?, |people| {
+        PeopleBody::show(&people)
+    }))
+}

@@ -1,0 +1,125 @@
+//! Deleting spaces, halls and desks that never had a booking, with the records that refer to them.
+//!
+//! `removal.rs` has archived the target and ended its waitlist entries. Parts go before the whole, so the state is sound after
+//! every entry. The ledger, webhooks, invitations and blocks that have ended keep the ids; their readers expect that.
+
+use super::{Entry, removal::Record};
+use crate::{
+    accounts::{account::Role, identity::Identity},
+    keys,
+    ledger::EventKind,
+    spaces::{
+        layout::{Desk, Hall, Space, ZoneRules},
+        removal::{Progress, RemovalState},
+    },
+};
+
+/// After how many deleted or changed records an entry stops.
+const MAX_RECORDS: usize = 1_024;
+/// The most blocks that one entry deletes with their space.
+const MAX_BLOCKS: usize = 32;
+/// The most accounts that one entry looks through for the front desk of a space.
+const MAX_ACCOUNTS: usize = 2_048;
+
+impl Entry<'_> {
+    /// Deletes as much of a record as one entry may.
+    pub(super) fn delete(&mut self, record: Record, mut progress: Progress) -> RemovalState {
+        let mut records = 0;
+        let is_gone = match record {
+            Record::Space(space) => self.delete_space(&space, &mut records, &mut progress),
+            Record::Hall(hall) => {
+                self.record(hall.space, EventKind::HallChanged { hall: hall.id });
+                self.delete_hall(&hall, &mut records)
+            }
+            Record::Desk(desk) => {
+                self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
+                self.raise_hall(self.hall_of_desk(&desk));
+                self.delete_desk(&desk);
+                true
+            }
+        };
+        if is_gone {
+            RemovalState::Deleted
+        } else {
+            RemovalState::Unfinished(progress)
+        }
+    }
+
+    fn delete_space(
+        &mut self,
+        space: &Space,
+        records: &mut usize,
+        progress: &mut Progress,
+    ) -> bool {
+        let halls = keys::hall::of_space(self.store, space.id);
+        if !halls.iter().all(|hall| self.delete_hall(hall, records)) {
+            return false;
+        }
+        let blocks = keys::block::of_space(self.store, space.id, None, MAX_BLOCKS);
+        for block in &blocks {
+            self.forget_block(block);
+        }
+        if blocks.len() == MAX_BLOCKS || !self.dismiss_front_desk(space, progress) {
+            return false;
+        }
+        keys::pending_work::delete_stale(self.store, space.id);
+        keys::space_by_slug::delete(self.store, &space.details.slug);
+        keys::space::delete(self.store, space.id);
+        self.totals().spaces -= 1;
+        self.record(space.id, EventKind::SpaceChanged);
+        true
+    }
+
+    /// Makes the front desk of a space ordinary members. Returns whether all accounts have been looked through.
+    fn dismiss_front_desk(&mut self, space: &Space, progress: &mut Progress) -> bool {
+        let users = keys::user::list(self.store, progress.user, MAX_ACCOUNTS);
+        let is_last = users.len() < MAX_ACCOUNTS;
+        for mut user in users {
+            progress.user = Some(user.id);
+            if user.role == Role::FrontDesk(space.id) {
+                user.role = Role::Member;
+                self.save_user(&mut user);
+                self.note(Identity::RoleSet {
+                    user: user.id,
+                    role: user.role,
+                });
+            }
+        }
+        is_last
+    }
+
+    fn delete_hall(&mut self, hall: &Hall, records: &mut usize) -> bool {
+        for desk in self.desks(hall).collect::<Vec<_>>() {
+            if *records >= MAX_RECORDS {
+                return false;
+            }
+            *records += self.delete_desk(&desk);
+        }
+        for zone in &hall.zones {
+            keys::zone_rules::set(self.store, hall.space, zone.id, &ZoneRules::default());
+        }
+        keys::hall_by_id::delete(self.store, hall.id);
+        keys::hall::delete(self.store, hall);
+        self.totals().halls -= 1;
+        true
+    }
+
+    /// Deletes a desk and takes it out of its blocks. Returns how many records that took.
+    fn delete_desk(&mut self, desk: &Desk) -> usize {
+        let blocks = crate::query::blocks_of_desk(self.store, desk);
+        let records = 1 + blocks.len();
+        for mut block in blocks {
+            block.desks.retain(|other| *other != desk.id);
+            if block.desks.is_empty() {
+                self.forget_block(&block);
+            } else {
+                keys::block::put(self.store, &block);
+            }
+        }
+        keys::block_sheet::delete(self.store, desk.space, desk.id);
+        keys::desk_of_space::delete(self.store, desk.space, desk.hall, desk.id);
+        keys::desk::delete(self.store, desk.id);
+        self.totals().desks -= 1;
+        records
+    }
+}

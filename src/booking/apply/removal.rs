@@ -1,0 +1,346 @@
+//! Removing and restoring spaces, halls and desks.
+//!
+//! ```text
+//! bookings ahead? ─▶ archive ─▶ end waitlist entries ─▶ cancel bookings ─▶ ever booked? ── no ─▶ delete
+//! ```
+//!
+//! The work of an entry is bounded, so a removal may take several. The first one archives the target, so nobody can book it or wait
+//! for it in between, and an interrupted removal is finished by asking again. A booking that has started runs to its end.
+
+use super::Entry;
+use crate::{
+    bookings::{bulk_cancel::MAX_BULK_CANCEL_BOOKINGS, waitlist::MAX_WAITS_PER_SPACE},
+    format::Added,
+    ids::{DeskId, SpaceId},
+    instant::{Instant, Interval, UtcDay},
+    keys,
+    ledger::{EndOfWait, EventKind},
+    reply::{Kind, Outcome, Refusal},
+    spaces::{
+        block::{InTheWay, MAX_IN_THE_WAY},
+        layout::{Desk, Hall, Space},
+        removal::{Archived, Progress, Removal, RemovalState, Target},
+    },
+    text::Label,
+};
+use std::collections::BTreeSet;
+
+/// The most seeks of one search for bookings, ahead or in the statistics.
+const MAX_SEEKS: usize = 8_192;
+/// The most waitlist entries that one log entry ends.
+const MAX_ENDED_WAITS: usize = 100;
+
+/// The record of a [`Target`].
+pub(super) enum Record {
+    Space(Space),
+    Hall(Hall),
+    Desk(Desk),
+}
+
+impl Record {
+    fn space(&self) -> SpaceId {
+        match self {
+            Record::Space(space) => space.id,
+            Record::Hall(hall) => hall.space,
+            Record::Desk(desk) => desk.space,
+        }
+    }
+
+    fn archived(&self) -> Option<Archived> {
+        match self {
+            Record::Space(space) => space.archived.0,
+            Record::Hall(hall) => hall.archived.0,
+            Record::Desk(desk) => desk.archived.0,
+        }
+    }
+}
+
+/// The desks that a removal concerns.
+struct Scope {
+    space: SpaceId,
+    /// `None` for all desks of the space.
+    desks: Option<BTreeSet<DeskId>>,
+}
+
+impl Entry<'_> {
+    pub(super) fn remove(&mut self, removal: &Removal) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let target = removal.target;
+        let record = self.record_of(target)?;
+        let scope = self.scope(&record);
+        if !removal.cancel_bookings && record.archived().is_none() {
+            self.check_no_bookings_ahead(&scope)?;
+        }
+        // Progress holds only while the target stays archived.
+        let progress = record
+            .archived()
+            .map(|_| removal.progress)
+            .unwrap_or_default();
+        if record.archived().is_none_or(|archived| archived.with_hall) {
+            let at = self.now();
+            self.set_archived(
+                record,
+                Some(Archived {
+                    at,
+                    with_hall: false,
+                }),
+            );
+            self.record(scope.space, EventKind::Archived(target));
+        }
+        let active = self.head_so_far().totals.bookings;
+        let state = self.continue_removal(removal, &scope, progress);
+        let cancelled = active - self.head_so_far().totals.bookings;
+        Ok(Outcome::Removed {
+            state,
+            bookings_cancelled: u32::try_from(cancelled).expect("a bounded number"),
+        })
+    }
+
+    fn continue_removal(
+        &mut self,
+        removal: &Removal,
+        scope: &Scope,
+        progress: Progress,
+    ) -> RemovalState {
+        if !self.end_waits(scope.space, removal.target) {
+            return RemovalState::Unfinished(progress);
+        }
+        if let Some(day) = self.cancel_ahead(removal, scope, progress.day) {
+            return RemovalState::Unfinished(Progress {
+                day: Some(day),
+                ..progress
+            });
+        }
+        if self.was_ever_booked(scope) {
+            return RemovalState::Archived;
+        }
+        let record = self
+            .record_of(removal.target)
+            .expect("it was just archived");
+        let state = self.delete(record, progress);
+        if state == RemovalState::Deleted {
+            self.record(scope.space, EventKind::Deleted(removal.target));
+        }
+        state
+    }
+
+    pub(super) fn restore(&mut self, target: Target) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let record = self.record_of(target)?;
+        if let Record::Desk(desk) = &record
+            && self.hall_of_desk(desk).is_archived()
+        {
+            return Err(Refusal::Archived(Kind::Hall));
+        }
+        if record.archived().is_some() {
+            let space = record.space();
+            self.set_archived(record, None);
+            self.record(space, EventKind::Restored(target));
+        }
+        Ok(Outcome::Done)
+    }
+
+    /// Refuses to put desks, given by id and label, into an archived hall or in the place of an archived desk.
+    pub(super) fn check_not_archived<'l>(
+        &self,
+        hall: &Hall,
+        mut drafts: impl Iterator<Item = (Option<DeskId>, &'l Label)>,
+    ) -> Result<(), Refusal> {
+        if hall.is_archived() {
+            return Err(Refusal::Archived(Kind::Hall));
+        }
+        let archived = self.desks(hall).filter(Desk::is_archived);
+        let (ids, labels): (BTreeSet<_>, BTreeSet<_>) =
+            archived.map(|desk| (Some(desk.id), desk.label)).unzip();
+        if drafts.any(|(id, label)| ids.contains(&id) || labels.contains(label)) {
+            return Err(Refusal::Archived(Kind::Desk));
+        }
+        Ok(())
+    }
+
+    fn record_of(&self, target: Target) -> Result<Record, Refusal> {
+        let (record, kind) = match target {
+            Target::Space(id) => (
+                keys::space::get(self.store, id).map(Record::Space),
+                Kind::Space,
+            ),
+            Target::Hall(id) => (
+                crate::query::hall(self.store, id).map(Record::Hall),
+                Kind::Hall,
+            ),
+            Target::Desk(id) => (
+                keys::desk::get(self.store, id).map(Record::Desk),
+                Kind::Desk,
+            ),
+        };
+        record.ok_or(Refusal::NotFound(kind))
+    }
+
+    pub(super) fn hall_of_desk(&self, desk: &Desk) -> Hall {
+        keys::hall::get(self.store, desk.space, desk.hall).expect("a desk's hall exists")
+    }
+
+    fn scope(&self, record: &Record) -> Scope {
+        let desks = match record {
+            Record::Space(_) => None,
+            Record::Hall(hall) => Some(BTreeSet::from_iter(keys::desk_of_space::of_hall(
+                self.store, hall.space, hall.id,
+            ))),
+            Record::Desk(desk) => Some(BTreeSet::from([desk.id])),
+        };
+        Scope {
+            space: record.space(),
+            desks,
+        }
+    }
+
+    fn set_archived(&mut self, record: Record, archived: Option<Archived>) {
+        match record {
+            Record::Space(mut space) => {
+                space.archived = Added(archived);
+                space.schedule_revision += 1;
+                self.save_space(&space);
+            }
+            Record::Hall(mut hall) => {
+                // The booking rules read a desk but not its hall, so each desk carries the mark.
+                let follows_hall = |desk: &Desk| desk.archived.0.is_none_or(|it| it.with_hall);
+                let desks: Vec<Desk> = self.desks(&hall).filter(follows_hall).collect();
+                for desk in desks {
+                    let with_hall = archived.map(|it| Archived {
+                        with_hall: true,
+                        ..it
+                    });
+                    self.mark_desk(desk, with_hall);
+                }
+                hall.archived = Added(archived);
+                self.record(hall.space, EventKind::HallChanged { hall: hall.id });
+                self.raise_hall(hall);
+            }
+            Record::Desk(mut desk) => {
+                let hall = self.hall_of_desk(&desk);
+                if archived.is_none() {
+                    // An archived desk does not keep its hall from shrinking or from losing a zone.
+                    desk.zone
+                        .take_if(|id| hall.zones.iter().all(|zone| zone.id != *id));
+                    desk.at.x = desk.at.x.min(hall.plan.width);
+                    desk.at.y = desk.at.y.min(hall.plan.height);
+                    if let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX) {
+                        self.promotion
+                            .freed
+                            .push((desk.space, desk.id, from_now_on));
+                    }
+                }
+                self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
+                self.mark_desk(desk, archived);
+                self.raise_hall(hall);
+            }
+        }
+    }
+
+    fn mark_desk(&mut self, mut desk: Desk, archived: Option<Archived>) {
+        desk.archived = Added(archived);
+        desk.version += 1;
+        keys::desk::put(self.store, &desk);
+    }
+
+    fn check_no_bookings_ahead(&self, scope: &Scope) -> Result<(), Refusal> {
+        let has_not_ended = |interval: Interval| interval.ends() > self.now();
+        let (bookings, rest) =
+            self.find_bookings(scope, self.now().day(), MAX_IN_THE_WAY, has_not_ended);
+        if bookings.is_empty() && rest.is_none() {
+            return Ok(());
+        }
+        Err(Refusal::BookingsAhead {
+            bookings: Vec::from_iter(bookings),
+            more: rest.is_some(),
+        })
+    }
+
+    /// Cancels bookings that have not started. Returns the day to resume from, if there may be more.
+    fn cancel_ahead(
+        &mut self,
+        removal: &Removal,
+        scope: &Scope,
+        from: Option<UtcDay>,
+    ) -> Option<UtcDay> {
+        let today = self.now().day();
+        let from = from.map_or(today, |from| from.max(today));
+        let has_not_started = |interval: Interval| interval.starts() > self.now();
+        let (found, rest) =
+            self.find_bookings(scope, from, MAX_BULK_CANCEL_BOOKINGS, has_not_started);
+        let ids: Vec<_> = found.iter().map(|found| found.booking).collect();
+        for id in &ids {
+            let booking = keys::booking::get(self.store, *id);
+            self.cancel(booking.expect("a sheet names bookings that exist"));
+        }
+        if let Some(notice) = removal.notice.as_ref().filter(|_| !ids.is_empty()) {
+            keys::notice::put(self.store, self.stamp.index, notice, ids);
+        }
+        rest
+    }
+
+    /// At most `limit` wanted bookings from a day on, and the day at which the search stopped early, if it did.
+    fn find_bookings(
+        &self,
+        scope: &Scope,
+        from: UtcDay,
+        limit: usize,
+        is_wanted: impl Fn(Interval) -> bool,
+    ) -> (BTreeSet<InTheWay>, Option<UtcDay>) {
+        let mut found = BTreeSet::new();
+        let steps = keys::desk_scan::sheets(self.store, scope.space, scope.desks.as_ref(), from);
+        for (seeks, step) in steps.enumerate() {
+            let day = UtcDay::from_number(step.period);
+            // A search that resumes must get past its first day, whose sheets the number of desks bounds.
+            if seeks >= MAX_SEEKS && day > from {
+                return (found, Some(day));
+            }
+            let Some(desk) = step.desk else { continue };
+            let sheet = keys::desk_sheet::get(self.store, scope.space, day, desk);
+            for taken in sheet.lines().filter(|taken| is_wanted(taken.interval)) {
+                let booking = InTheWay {
+                    interval: taken.interval,
+                    desk,
+                    booking: taken.booking,
+                };
+                // A booking across midnight is on two sheets.
+                if found.len() == limit && !found.contains(&booking) {
+                    return (found, Some(day));
+                }
+                found.insert(booking);
+            }
+        }
+        (found, None)
+    }
+
+    /// Ends the waitlist entries that only the target can satisfy. Returns whether none is left.
+    fn end_waits(&mut self, space: SpaceId, target: Target) -> bool {
+        let mut list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
+        list.retain(|(_, listed)| match target {
+            Target::Space(_) => true,
+            Target::Hall(hall) => listed.wanted.hall == hall,
+            Target::Desk(desk) => listed.wanted.desk == Some(desk),
+        });
+        for (id, _) in list.iter().take(MAX_ENDED_WAITS) {
+            let wait = keys::wait::get(self.store, *id);
+            self.end(
+                &wait.expect("a list names entries that exist"),
+                EndOfWait::NoPlace,
+            );
+        }
+        list.len() <= MAX_ENDED_WAITS
+    }
+
+    /// Whether any desk has or had a booking, even a cancelled one. A search that gets too long says yes: archiving loses nothing.
+    fn was_ever_booked(&self, scope: &Scope) -> bool {
+        let Scope { space, desks } = scope;
+        let was_left = match desks {
+            None => keys::former_desk::any_of_space(self.store, *space),
+            Some(desks) => desks
+                .iter()
+                .any(|desk| keys::former_desk::contains(self.store, *space, *desk)),
+        };
+        let mut steps = keys::desk_scan::months(self.store, *space, desks.as_ref()).enumerate();
+        was_left || steps.any(|(seeks, step)| step.desk.is_some() || seeks >= MAX_SEEKS)
+    }
+}

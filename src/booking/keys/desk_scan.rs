@@ -1,0 +1,72 @@
+//! A skip scan over the records of some desks, where keys are space, period, desk: desk sheets and monthly statistics.
+//!
+//! Each step is one seek, and skips to the next wanted desk or period. So its caller bounds the work by counting steps.
+
+use crate::{
+    ids::{DeskId, SpaceId},
+    instant::UtcDay,
+    store::{Order, Store},
+};
+use std::collections::BTreeSet;
+
+/// The record that one seek found.
+pub(crate) struct Step {
+    /// The number of its day or month.
+    pub(crate) period: u32,
+    /// Its desk, if that is a wanted one.
+    pub(crate) desk: Option<DeskId>,
+}
+
+/// The desk sheets of these desks, or of all, from a day on.
+pub(crate) fn sheets<'a>(
+    store: &'a dyn Store,
+    space: SpaceId,
+    desks: Option<&'a BTreeSet<DeskId>>,
+    from: UtcDay,
+) -> impl Iterator<Item = Step> + 'a {
+    scan(store, super::desk_sheet::KIND, space, desks, from.number())
+}
+
+/// The monthly statistics of these desks, or of all.
+pub(crate) fn months<'a>(
+    store: &'a dyn Store,
+    space: SpaceId,
+    desks: Option<&'a BTreeSet<DeskId>>,
+) -> impl Iterator<Item = Step> + 'a {
+    scan(store, super::desk_month::KIND, space, desks, 0)
+}
+
+fn scan<'a>(
+    store: &'a dyn Store,
+    kind: u8,
+    space: SpaceId,
+    desks: Option<&'a BTreeSet<DeskId>>,
+    from: u32,
+) -> impl Iterator<Item = Step> + 'a {
+    let prefix = super::key(kind, &[&space.number().to_be_bytes()]);
+    let end = super::after(&prefix);
+    let first_wanted = move |from: u64| match desks {
+        None => Some(from),
+        Some(desks) => desks
+            .range(DeskId::from_number(from)..)
+            .next()
+            .map(|desk| desk.number()),
+    };
+    let mut next = first_wanted(0).map(|desk| (from, desk));
+    std::iter::from_fn(move || {
+        let (period, desk) = next?;
+        let from = [&prefix[..], &period.to_be_bytes(), &desk.to_be_bytes()].concat();
+        let (key, _) = store.scan(&from, &end, Order::Ascending, 1).pop()?;
+        let period = u32::from_be_bytes(*key.get(prefix.len()..)?.first_chunk()?);
+        let desk = super::number_at(&key, prefix.len() + 4);
+        next = match desk.checked_add(1).and_then(first_wanted) {
+            Some(desk) => Some((period, desk)),
+            None => period.checked_add(1).zip(first_wanted(0)),
+        };
+        let is_wanted = first_wanted(desk) == Some(desk);
+        Some(Step {
+            period,
+            desk: is_wanted.then(|| DeskId::from_number(desk)),
+        })
+    })
+}

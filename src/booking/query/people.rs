@@ -1,0 +1,55 @@
+//! Who sits where: the bookings of the users who have agreed to be shown on the plan.
+
+use super::{MAX_EXAMINED, Page, Taken};
+use crate::{
+    ids::{DeskId, SpaceId},
+    instant::Interval,
+    keys,
+    store::Store,
+    text::DisplayName,
+};
+
+/// A user at a desk. It holds no id or address of the user.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Presence {
+    pub name: DisplayName,
+    pub desk: DeskId,
+    pub interval: Interval,
+}
+
+/// Those who have agreed to be shown, at the wanted desks of a space within a time, in order of desk and start. A page examines
+/// about [`MAX_EXAMINED`] bookings; `from` is the first desk of the page.
+#[must_use]
+pub fn people(
+    store: &dyn Store,
+    space: SpaceId,
+    within: Interval,
+    from: Option<DeskId>,
+    is_wanted: impl Fn(DeskId) -> bool,
+) -> Page<Presence, DeskId> {
+    let desks = from.unwrap_or(DeskId::from_number(0))..=DeskId::from_number(u64::MAX);
+    let occupied = super::occupied_among(store, space, &desks, within);
+    let (mut items, mut examined) = (Vec::new(), 0);
+    for (desk, row) in occupied.iter().filter(|(desk, _)| is_wanted(**desk)) {
+        if examined >= MAX_EXAMINED {
+            return Page {
+                items,
+                next: Some(*desk),
+            };
+        }
+        examined += row.len();
+        items.extend(row.iter().filter_map(|taken| presence(store, *desk, taken)));
+    }
+    Page { items, next: None }
+}
+
+fn presence(store: &dyn Store, desk: DeskId, taken: &Taken) -> Option<Presence> {
+    let booking = keys::booking::get(store, taken.booking).filter(|it| it.hold.is_none())?;
+    let user = keys::user::get(store, booking.user)?;
+    let is_shown = user.is_active() && user.privacy().show_on_plan;
+    Some(Presence {
+        name: user.display_name.filter(|_| is_shown)?,
+        desk,
+        interval: taken.interval,
+    })
+}

@@ -1,0 +1,72 @@
+//! The state as strangers see it: a view of a store without the records of private spaces.
+//!
+//! Every query gives the same result over this view as over a state in which those spaces do not exist.
+
+use crate::{
+    ids::SpaceId,
+    keys,
+    store::{Order, Pair, Store},
+};
+use std::cell::Cell;
+
+/// A store that hides private spaces, with their halls, desks, rules, blocks and bookings.
+pub struct PublicStore<'a> {
+    under: &'a dyn Store,
+    /// The space of the last record, and whether it is private. Most reads concern one space.
+    last: Cell<Option<(SpaceId, bool)>>,
+}
+
+impl<'a> PublicStore<'a> {
+    #[must_use]
+    pub fn over(under: &'a dyn Store) -> Self {
+        PublicStore {
+            under,
+            last: Cell::new(None),
+        }
+    }
+
+    fn hides(&self, key: &[u8], value: &[u8]) -> bool {
+        let Some(space) = keys::space_of(key, value) else {
+            return false;
+        };
+        if let Some((last, is_private)) = self.last.get()
+            && last == space
+        {
+            return is_private;
+        }
+        let is_private = keys::space::get(self.under, space).is_some_and(|it| it.is_private());
+        self.last.set(Some((space, is_private)));
+        is_private
+    }
+}
+
+impl Store for PublicStore<'_> {
+    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+        self.under.get(key).filter(|value| !self.hides(key, value))
+    }
+
+    /// Hidden pairs do not count towards the limit, or a short page would betray them.
+    fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
+        let (mut from, mut to, mut shown) = (from.to_vec(), to.to_vec(), Vec::new());
+        while shown.len() < limit {
+            let wanted = limit - shown.len();
+            let mut pairs = self.under.scan(&from, &to, order, wanted);
+            let last = pairs
+                .last()
+                .filter(|_| pairs.len() == wanted)
+                .map(|(key, _)| key.clone());
+            pairs.retain(|(key, value)| !self.hides(key, value));
+            shown.append(&mut pairs);
+            match (last, order) {
+                (None, _) => break,
+                (Some(last), Order::Ascending) => from = [last, vec![0]].concat(),
+                (Some(last), Order::Descending) => to = last,
+            }
+        }
+        shown
+    }
+
+    fn changed_at(&self, mark: &[u8]) -> Option<u64> {
+        self.under.changed_at(mark)
+    }
+}

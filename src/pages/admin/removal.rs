@@ -1,0 +1,226 @@
+//! The pages that remove and restore a space, a hall or a desk. A removal asks first, and again if bookings are ahead.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::{problem::Problem, spaces::wire::RemovalRequest};
+use mesto_booking::{Refusal, spaces::block::InTheWay};
+use mesto_service::{
+    Failure,
+    spaces::{
+        layout::WholeSpace,
+        removal::{ArchivedParts, Located, TargetName},
+    },
+};
+use serde::Deserialize;
+
+use super::{
+    context::AdminContext,
+    form_problem,
+    inputs::{FormField, error_summary},
+    layout::{Section, page},
+    write_and_redirect,
+};
+use crate::{
+    PageResult,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        layout::redirect,
+        links::encoded,
+    },
+};
+
+/// The path parameters of all these routes.
+#[derive(Deserialize)]
+pub(crate) struct Names {
+    space: String,
+    hall: Option<String>,
+    desk: Option<String>,
+}
+
+impl Names {
+    fn target(&self) -> Result<TargetName<'_>, Failure> {
+        Ok(match (&self.hall, &self.desk) {
+            (_, Some(desk)) => {
+                TargetName::Desk(desk.parse().map_err(|_| Failure::NotFound("desk"))?)
+            }
+            (Some(hall), None) => TargetName::Hall(&self.space, hall),
+            (None, None) => TargetName::Space(&self.space),
+        })
+    }
+
+    /// The page of the space, or of the desk's hall.
+    fn back(&self) -> String {
+        let space = format!("/admin/spaces/{}", encoded(&self.space));
+        match self.hall.as_ref().filter(|_| self.desk.is_some()) {
+            Some(hall) => format!("{space}/halls/{}", encoded(hall)),
+            None => space,
+        }
+    }
+}
+
+/// A form that was refused, with the bookings that it was refused for.
+struct Sent<'a> {
+    form: &'a Form,
+    problem: Problem,
+    bookings: Vec<InTheWay>,
+    more: bool,
+}
+
+pub(crate) async fn form(admin_ctx: AdminContext, Path(names): Path<Names>) -> PageResult {
+    shown(&admin_ctx, &names, None).await
+}
+
+async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) -> PageResult {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let (service, locale, target) = (ctx.service(), &ctx.locale, names.target()?);
+    let found = read(|consistency| service.locate(admin, consistency, target)).await?;
+    let Located { space, hall, desk } = &found.indexed.value;
+    let home = format!("/admin/spaces/{}", space.details.slug);
+    let (id, name, path) = match (hall, desk) {
+        (_, Some(desk)) => (
+            "remove-desk-title",
+            desk.label.to_string(),
+            format!("{home}/halls/{}/desks/{}", desk.hall, desk.id),
+        ),
+        (Some(hall), None) => (
+            "remove-hall-title",
+            hall.name.to_string(),
+            format!("{home}/halls/{}", hall.id),
+        ),
+        (None, None) => ("remove-space-title", space.details.name.to_string(), home),
+    };
+    let title = locale.t_with(id, &[("name", name.into())]);
+    let problem = sent.as_ref().map(|sent| &sent.problem);
+    let mut lines = Vec::new();
+    for booking in sent.iter().flat_map(|sent| &sent.bookings) {
+        let label = service.desk_label(booking.desk).await?.unwrap_or_default();
+        let when = locale.short_interval(booking.interval, &space.details.time_zone);
+        lines.push(
+            html! { li { a href={ "/bookings/" (booking.booking) } { (label) ", " (when) } } },
+        );
+    }
+    let main = html! {
+        div.page-head { h1 { (title) } }
+        form.card.stack method="post" action={ (path) "/remove" } data-send {
+            (ctx.hidden_fields())
+            (error_summary(ctx, problem))
+            p { (locale.t("remove-why")) }
+            @if let Some(sent) = &sent {
+                @if !lines.is_empty() { ul { @for line in lines { (line) } @if sent.more { li { "…" } } } }
+                input type="hidden" name="cancel_bookings" value="yes";
+                (FormField { name: "notice", label: locale.t("clear-notice"), kind: "text", value: sent.form.text("notice"), hint: Some(locale.t("clear-notice-hint")), required: false }.show(ctx, problem))
+            }
+            div.actions {
+                button.danger { (locale.t(if sent.is_some() { "remove-and-cancel" } else { "remove-do" })) }
+                a.button href=(names.back()) { (locale.t("remove-keep")) }
+            }
+        }
+    };
+    Ok(page(ctx, Section::Spaces, title, &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(problem.map(|it| it.code().status()).unwrap_or_default())
+        .show(ctx))
+}
+
+pub(crate) async fn remove(
+    admin_ctx: AdminContext,
+    Path(names): Path<Names>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let request = RemovalRequest {
+        cancel_bookings: form.optional("cancel_bookings").is_some(),
+        notice: form.optional("notice"),
+    };
+    let removed = async {
+        let (target, options, keyed) = (names.target()?, request.parse()?, form.write());
+        write(|| ctx.service().remove(admin, &keyed, target, &options))
+            .await
+            .0
+    };
+    let failure = match removed.await {
+        Ok(removed) => {
+            let to = match (removed.value.is_deleted, &names.hall) {
+                (true, None) => "/admin/spaces?done=deleted".to_owned(),
+                (true, Some(_)) => format!("{}?done=deleted", names.back()),
+                (false, _) => format!("{}?done=archived", names.back()),
+            };
+            return Ok(redirect(&to, Vec::new()));
+        }
+        Err(failure) => failure,
+    };
+    let (bookings, more) = match &failure {
+        Failure::Refused(refused) => match &refused.refusal {
+            Refusal::BookingsAhead { bookings, more } => (bookings.clone(), *more),
+            _ => return Err(crate::PageError::of_form(failure, ctx, &form)),
+        },
+        _ => (Vec::new(), false),
+    };
+    let problem = form_problem(failure, ctx, &form)?;
+    let sent = Sent {
+        form: &form,
+        problem,
+        bookings,
+        more,
+    };
+    shown(&admin_ctx, &names, Some(sent)).await
+}
+
+pub(crate) async fn restore(
+    admin_ctx: AdminContext,
+    Path(names): Path<Names>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let (target, keyed) = (names.target()?, form.write());
+    let to = format!("{}?done=restored", names.back());
+    write_and_redirect(ctx, &form, to, || {
+        ctx.service().restore(admin, &keyed, target)
+    })
+    .await
+}
+
+/// The banner of an archived space or hall, whose page is at `path`.
+pub(super) fn banner(ctx: &PageContext, path: &str, name: &str) -> Markup {
+    html! {
+        div.banner #archived { p { (ctx.locale.t("archived-why")) } (restore_button(ctx, path, name)) }
+    }
+}
+
+/// The end of a space's page: its archived halls and desks, and the link that removes it.
+pub(super) fn section(ctx: &PageContext, whole: &WholeSpace, parts: &ArchivedParts) -> Markup {
+    let locale = &ctx.locale;
+    let home = format!("/admin/spaces/{}", whole.space.details.slug);
+    let halls = parts
+        .halls
+        .iter()
+        .map(|hall| (format!("{home}/halls/{}", hall.id), hall.name.to_string()));
+    let desks = parts.desks.iter().map(|desk| {
+        let hall = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall);
+        let hall = hall.map_or("", |(hall, _)| hall.name.as_str());
+        (
+            format!("{home}/halls/{}/desks/{}", desk.hall, desk.id),
+            format!("{} · {hall}", desk.label),
+        )
+    });
+    let archived: Vec<_> = halls.chain(desks).collect();
+    html! {
+        @if !archived.is_empty() {
+            h2 { (locale.t("archived-parts")) }
+            ul.people #archived-parts { @for (path, name) in &archived { li.card { strong { (name) } (restore_button(ctx, path, name)) } } }
+        }
+        @if !whole.space.is_archived() { p.actions { a.button href={ (home) "/remove" } { (locale.t("remove-space")) } } }
+    }
+}
+
+fn restore_button(ctx: &PageContext, path: &str, name: &str) -> Markup {
+    let word = ctx.locale.t("restore");
+    html! {
+        form method="post" action={ (path) "/restore" } data-send {
+            (ctx.hidden_fields())
+            button.small aria-label={ (word) ": " (name) } { (word) }
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! The page that finds colleagues: who is in a space on a day, and the free desk nearest to one of them.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_booking::{
+    Instant,
+    ids::DeskId,
+    spaces::layout::{Desk, DeskKind, Space},
+};
+use mesto_service::{Failure, collation::sorted_by_name, spaces::people::Colleague, text};
+
+use super::{DayParams, SelectedTime, another_desk, when};
+use crate::{
+    PageResult,
+    shared::{
+        calls::read,
+        context::PageContext,
+        layout::{NavItem, Page, redirect},
+        links,
+    },
+};
+
+/// The people in a space on a day, filtered by a part of their name.
+pub(crate) async fn show(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let query = query.unwrap_or_default();
+    let params = DayParams::parse(&query);
+    let name = parameter(&query, "name").unwrap_or_default();
+    let from = parameter(&query, "from_desk").and_then(|desk| desk.parse().ok());
+    let service = ctx.service();
+    let found =
+        read(|consistency| service.people(&caller, consistency, &space, params.date, from)).await?;
+    let people = &found.indexed.value;
+    let wanted = comparable(&name);
+    let matching = people
+        .page
+        .items
+        .iter()
+        .filter(|it| comparable(it.presence.name.as_str()).contains(&wanted));
+    let matching = sorted_by_name(matching, |it| it.presence.name.as_str());
+    let (locale, details) = (&ctx.locale, &people.space.details);
+    let path = format!("/spaces/{}/people", details.slug);
+    let date = people.date.to_string();
+    let plan = links::with_query(
+        &format!("/spaces/{}", details.slug),
+        [("date", date.clone())],
+    );
+    let more = people.page.next.map(|desk| {
+        let pairs = [
+            ("date", date.clone()),
+            ("name", name.clone()),
+            ("from_desk", desk.to_string()),
+        ];
+        links::with_query(&path, pairs)
+    });
+    let main = html! {
+        h1 { (locale.t("people")) " " small { a href=(plan) { (details.name) } } }
+        form.filter method="get" action=(path) {
+            label.field { span { (locale.t("date")) } input type="date" name="date" value=(date) required; }
+            label.field { span { (locale.t("people-name")) } input type="search" name="name" value=(name) autocomplete="off"; }
+            button { (locale.t("show")) }
+        }
+        (params.ignored.show(locale))
+        @if matching.is_empty() && more.is_none() { p.lead { (locale.t("people-none")) } }
+        @if !matching.is_empty() {
+            ul.people { @for colleague in matching { (row(&ctx, &people.space, colleague)) } }
+        }
+        @if let Some(more) = more { p { a.button href=(more) { (locale.t("more")) } } }
+        p.hint { (locale.t("people-why")) " " a href="/profile#privacy" { (locale.t("privacy")) } }
+    };
+    let page = Page::new(locale.t("people"), NavItem::Find, main);
+    Ok(page.at_index(found.indexed.index, found.stale).show(&ctx))
+}
+
+fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Markup {
+    let Colleague {
+        presence,
+        desk,
+        hall,
+    } = colleague;
+    let (locale, interval) = (&ctx.locale, presence.interval);
+    let pairs = [
+        ("desk", desk.id.to_string()),
+        ("starts_at", links::instant(interval.starts())),
+        ("ends_at", links::instant(interval.ends())),
+    ];
+    let near = links::with_query(&format!("/spaces/{}/near", space.details.slug), pairs);
+    html! {
+        li.card {
+            div {
+                strong { (presence.name) }
+                p.fine { (desk.label) " · " (hall) " · " (locale.span(interval, &space.details.time_zone)) }
+            }
+            @if interval.ends() > Instant::from_ms(ctx.service().now_ms()) {
+                a.button.small href=(near) aria-label={ (locale.t("sit-near")) ": " (presence.name) } { (locale.t("sit-near")) }
+            }
+        }
+    }
+}
+
+/// Leads to the booking of a desk near the given one: the nearest of those that are free for most of the time. If the hall has
+/// none, it leads to the plan.
+pub(crate) async fn near(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    ctx.member()?;
+    let query = query.unwrap_or_default();
+    let SelectedTime { day, time, .. } = when(&ctx, &space, &query).await?;
+    let id: Option<DeskId> = parameter(&query, "desk").and_then(|desk| desk.parse().ok());
+    let theirs = day.desks.iter().find(|(desk, _)| Some(desk.id) == id);
+    let (theirs, _) = theirs.ok_or(Failure::NotFound("desk"))?;
+    let others = day.desks.iter().filter(|(desk, _)| {
+        desk.hall == theirs.hall && desk.id != theirs.id && desk.kind() == DeskKind::Desk
+    });
+    let free = others.filter_map(|(desk, cells)| Some((desk, time.free_part(&day, cells)?)));
+    let best = free.min_by_key(|(desk, part)| {
+        (
+            std::cmp::Reverse(part.length_ms()),
+            distance_squared(desk, theirs),
+        )
+    });
+    let to = match best {
+        None => another_desk(&day.space, time, Some(theirs.hall), None),
+        Some((desk, part)) => {
+            let pairs = [
+                ("desk", desk.id.to_string()),
+                ("starts_at", links::instant(part.starts())),
+                ("ends_at", links::instant(part.ends())),
+            ];
+            links::with_query(&format!("/spaces/{}/book", day.space.details.slug), pairs)
+        }
+    };
+    Ok(redirect(&to, Vec::new()))
+}
+
+fn distance_squared(one: &Desk, other: &Desk) -> u32 {
+    let (dx, dy) = (one.at.x.abs_diff(other.at.x), one.at.y.abs_diff(other.at.y));
+    u32::from(dx).pow(2) + u32::from(dy).pow(2)
+}
+
+fn comparable(name: &str) -> String {
+    text::clean(name).to_lowercase().replace('ё', "е")
+}
+
+fn parameter(query: &str, name: &str) -> Option<String> {
+    let mut pairs = form_urlencoded::parse(query.as_bytes());
+    pairs
+        .find(|(own, _)| own == name)
+        .map(|(_, value)| value.into_owned())
+}

@@ -1,0 +1,111 @@
+//! Colleagues: the names and desks of the users who have agreed to be shown, for signed-in users.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Interval,
+    ids::{DeskId, HallId},
+    query::{self, Page, Presence},
+    spaces::{
+        calendar::LocalDate,
+        layout::{Desk, Space},
+    },
+    text::Name,
+};
+
+use super::{day::Day, schedule::Schedule};
+use crate::{Caller, Consistency, Failure, Indexed, Service};
+
+/// A page of the people in a space on one local day.
+#[derive(Debug, Clone)]
+pub struct People {
+    pub space: Space,
+    pub date: LocalDate,
+    pub page: Page<Colleague, DeskId>,
+}
+
+/// A user at a desk, with the desk and the name of its hall.
+#[derive(Debug, Clone)]
+pub struct Colleague {
+    pub presence: Presence,
+    pub desk: Desk,
+    pub hall: Name,
+}
+
+impl Service {
+    /// Who is in a space, named by id or slug, on a local date or today. `from` is the cursor of the page.
+    ///
+    /// # Errors
+    /// Fails if there is no such space.
+    pub async fn people(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        space: &str,
+        date: Option<LocalDate>,
+        from: Option<DeskId>,
+    ) -> Result<Indexed<People>, Failure> {
+        let indexed = self.read(Some(caller), consistency, |view| {
+            let whole =
+                query::space_id(view.store, space).and_then(|id| self.whole_space(view, id));
+            let whole = whole.ok_or(Failure::NotFound("space"))?;
+            let schedule = Schedule::of(&whole.space)?;
+            let date = date
+                .or_else(|| schedule.date_of(view.now))
+                .ok_or(Failure::NotFound("day"))?;
+            let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
+            let places: BTreeMap<DeskId, (&Desk, &Name)> = whole
+                .halls
+                .iter()
+                .flat_map(|(hall, desks)| {
+                    desks.iter().map(move |desk| (desk.id, (desk, &hall.name)))
+                })
+                .collect();
+            let page = query::people(view.store, whole.space.id, day, from, |desk| {
+                places.contains_key(&desk)
+            });
+            let items = page.items.into_iter().map(|presence| {
+                let (desk, hall) = places[&presence.desk];
+                Colleague {
+                    presence,
+                    desk: desk.clone(),
+                    hall: hall.clone(),
+                }
+            });
+            let page = Page {
+                items: items.collect(),
+                next: page.next,
+            };
+            Ok(People {
+                space: whole.space.clone(),
+                date,
+                page,
+            })
+        });
+        indexed.await?.transpose()
+    }
+
+    /// Adds to a day who is in one of its halls within a time: the first page, from this node's state.
+    pub async fn add_people(
+        &self,
+        caller: &Caller,
+        day: &mut Day,
+        hall: HallId,
+        within: Interval,
+    ) -> Result<(), Failure> {
+        let desks = day.desks.iter().filter(|(desk, _)| desk.hall == hall);
+        let desks: BTreeSet<DeskId> = desks.map(|(desk, _)| desk.id).collect();
+        let indexed = self.read(Some(caller), Consistency::LOCAL, |view| {
+            query::people(
+                view.store,
+                day.space.id,
+                within,
+                desks.first().copied(),
+                |desk| desks.contains(&desk),
+            )
+        });
+        let page = indexed.await?.value;
+        day.people = page.items;
+        Ok(())
+    }
+}
