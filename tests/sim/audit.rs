@@ -5,6 +5,7 @@
 mod groups;
 mod ledger;
 mod reminders;
+mod removal;
 mod rules;
 mod statistics;
 mod timers;
@@ -316,6 +317,7 @@ impl Stored {
         };
         let in_zone: Vec<&Booking> = active.iter().copied().filter(is_ruled).collect();
         check_zone(&in_zone)?;
+        removal::check(&self.waits, self.bookings.values())?;
         self.blocks.check(&active)
     }
 

@@ -9,6 +9,7 @@ mod check_in;
 mod groups;
 mod identity;
 mod maintenance;
+mod removal;
 mod requests;
 mod responses;
 pub(crate) mod rules;

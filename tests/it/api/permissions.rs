@@ -2,7 +2,9 @@
 //!
 //! A call that gets past its gate may fail for any other reason; one that does not answers 401 or 403, and nothing else. So the
 //! table says, for each method and path, who gets past. A route that is not in it fails the test, as does a row of a route that
-//! is not there any more.
+//! is not there any more. `strangers.rs` sends every route of the table, and every page, against a private space.
+
+mod strangers;
 
 use std::collections::BTreeSet;
 
@@ -64,6 +66,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/spaces/{space}", "xxxxxxxxx"),
     ("GET", "/api/v1/spaces/{space}/availability", "xxxxxxxxx"),
     ("GET", "/api/v1/spaces/{space}/events", "xxxxxxxxx"),
+    ("GET", "/api/v1/spaces/{space}/people", "-xxxx-x--"),
     // Bookings.
     ("POST", "/api/v1/bookings", "-xxxx--x-"),
     ("GET", "/api/v1/bookings", "-xxxx-x--"),
@@ -106,6 +109,21 @@ const TABLE: &[(&str, &str, &str)] = &[
     ),
     ("GET", "/api/v1/admin/desks/{id}", "----xx--x"),
     ("PATCH", "/api/v1/admin/desks/{id}", "----xx--x"),
+    ("DELETE", "/api/v1/admin/desks/{id}", "----xx--x"),
+    ("POST", "/api/v1/admin/desks/{id}/restore", "----xx--x"),
+    ("DELETE", "/api/v1/admin/spaces/{slug}", "----xx--x"),
+    ("POST", "/api/v1/admin/spaces/{slug}/restore", "----xx--x"),
+    (
+        "DELETE",
+        "/api/v1/admin/spaces/{slug}/halls/{hall}",
+        "----xx--x",
+    ),
+    (
+        "POST",
+        "/api/v1/admin/spaces/{slug}/halls/{hall}/restore",
+        "----xx--x",
+    ),
+    ("GET", "/api/v1/admin/spaces/{slug}/archived", "----xx--x"),
     ("POST", "/api/v1/admin/spaces/{slug}/blocks", "--x-xx--x"),
     ("GET", "/api/v1/admin/spaces/{slug}/blocks", "--x-xx--x"),
     (

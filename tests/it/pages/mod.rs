@@ -9,6 +9,8 @@ mod links;
 mod members;
 mod names;
 mod plus_in_queries;
+mod privacy;
+mod removal;
 mod space_times;
 mod times_and_places;
 mod waitlist_groups_series;

@@ -17,7 +17,7 @@ use crate::webhooks::TENDED_URL;
 
 impl Client {
     pub(super) async fn maintenance(&mut self) {
-        let _ended = match self.rng.below(10) {
+        let _ended = match self.rng.below(12) {
             0 => self.suspend().await,
             1 => self.lend_a_role().await,
             2 => self.sign_out_everywhere().await,
@@ -26,6 +26,7 @@ impl Client {
             5 => self.withdraw_an_invitation().await,
             6 => self.change_settings().await,
             7 => self.manage_webhook().await,
+            8 | 9 => self.use_and_remove_a_private_space().await,
             _ => self.retry_or_drop_email().await,
         };
     }
@@ -161,7 +162,7 @@ impl Client {
     }
 
     /// Any node may be unable to answer, and the session may have run out, but none may say that this is not allowed or not there.
-    async fn expect_success(&mut self, request: Request, what: &str) -> Option<()> {
+    pub(super) async fn expect_success(&mut self, request: Request, what: &str) -> Option<()> {
         let has_session = has_session(&request);
         let status = self.answer_elsewhere(request).await?.status;
         if matches!(status, 403 | 404) || (status == 401 && !has_session) {
@@ -172,7 +173,12 @@ impl Client {
     }
 
     /// Any node may be unable to answer, and the session may have run out. Otherwise the refusal has this code.
-    async fn expect_refusal(&mut self, request: Request, code: &str, what: &str) -> Option<()> {
+    pub(super) async fn expect_refusal(
+        &mut self,
+        request: Request,
+        code: &str,
+        what: &str,
+    ) -> Option<()> {
         let has_session = has_session(&request);
         let response = self.answer_elsewhere(request).await?;
         let (status, told) = (response.status, response.code());

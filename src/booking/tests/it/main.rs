@@ -17,6 +17,7 @@ mod properties;
 mod queries;
 mod read_costs;
 mod released;
+mod removal;
 mod reset_time;
 mod scenario;
 mod waitlist_order;

@@ -3,3 +3,5 @@
 mod availability_cache;
 mod blocks;
 pub(crate) mod hours;
+mod privacy;
+mod removal;

@@ -8,6 +8,7 @@ mod access;
 mod admin;
 mod check_in_and_waitlist;
 mod mail_outage;
+mod privacy_and_removal;
 
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,
