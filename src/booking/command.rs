@@ -479,6 +479,23 @@ pub enum Command {
     Remove { since: Since<7>, removal: Removal },
     /// Restores an archived space, hall or desk; any other stays as it is. Operator and admins.
     Restore { since: Since<7>, target: Target },
+    /// Ends a running booking with its running slot. As [`Self::CreateBooking`].
+    EndBooking {
+        since: Since<7>,
+        booking: BookingId,
+        /// The end of the running slot. Refused as stale if that has passed.
+        ends_at: Instant,
+        /// Refused if the booking's version differs.
+        expected_version: Option<u32>,
+    },
+    /// As [`Self::CheckInAtDesk`]; a caller who has no booking there now books the desk and is checked in.
+    BookAtDesk {
+        since: Since<7>,
+        desk: DeskId,
+        code: DeskCode,
+        /// From the start of the running slot.
+        placement: Placement,
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -18,6 +18,7 @@
 //! | 7 | rooms and parking spaces, with their user sheets; a slot length by zone; amenities that are not slugs |
 //! | 7 | private spaces; users' privacy; archiving and deleting spaces, halls and desks |
 //! | 7 | the ACME records |
+//! | 7 | the running slot can be booked; a running booking can be changed and ended |
 
 use std::cell::Cell;
 

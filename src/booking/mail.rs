@@ -332,6 +332,10 @@ fn of_booking(
     if topic == Topic::Cancelled && held.cancelled_at.is_none() {
         return None;
     }
+    // What a change of desks leaves at the old one is no news to its user.
+    if matches!(event.kind, EventKind::Booked { interval, .. } if interval.ends() <= event.at) {
+        return None;
+    }
     // Nobody is reminded of what is over, given up or moved by the time that the email would go.
     if let EventKind::ReminderDue { interval, .. } = event.kind {
         let is_still = held.cancelled_at.is_none() && held.interval == interval;

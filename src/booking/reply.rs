@@ -400,6 +400,9 @@ pub enum Refusal {
     /// The command names an archived record, or takes the name of one.
     #[error("this {0} is archived; restore it first")]
     Archived(Kind),
+    /// The booking has not started, is over, or was released.
+    #[error("the booking is not running")]
+    NotRunning,
 }
 
 impl Refusal {
@@ -473,6 +476,7 @@ impl Refusal {
             Refusal::CheckInTooEarly { .. } => "check_in_too_early",
             Refusal::CheckInTooLate { .. } => "check_in_too_late",
             Refusal::WrongDeskCode => "wrong_desk_code",
+            Refusal::NotRunning => "not_running",
             Refusal::NoBookingHere => "no_booking_here",
             Refusal::SlotFree { .. } => "slot_free",
             Refusal::NothingHeld => "nothing_held",

@@ -18,7 +18,7 @@ use std::str::FromStr;
 
 /// The hours of lead time below which each bucket but the first and the last lies.
 pub const LEAD_HOURS: [u64; 7] = [1, 4, 24, 72, 168, 336, 720];
-/// How many buckets of lead time there are: made after the start (imported), below each of [`LEAD_HOURS`], and above.
+/// How many buckets of lead time there are: made after the start, below each of [`LEAD_HOURS`], and above.
 pub const LEADS: usize = LEAD_HOURS.len() + 2;
 
 /// A month of a local calendar, counted from January 1970.

@@ -7,7 +7,7 @@ use crate::{
         booking::{Booking, Hold},
         judge::{
             Candidate, Case, MAX_DAYS_TOUCHED, Moving, Place, Rule, check_coherent, may_change,
-            may_give_up,
+            may_give_up, may_move,
         },
     },
     command::{Grid, ImportRow, MAX_IMPORT_ROWS, Placement},
@@ -60,7 +60,8 @@ impl Entry<'_> {
     }
 
     pub(super) fn case<'a>(&'a self, candidate: Candidate<'a>) -> Result<Case<'a>, Refusal> {
-        Case::of(self.store, self.now(), self.stamp.format, candidate)
+        let case = Case::of(self.store, self.now(), self.stamp.format, candidate)?;
+        Ok(case.asked_by(Some(self.actor)))
     }
 
     /// Writes a booking that has passed the rules.
@@ -76,9 +77,6 @@ impl Entry<'_> {
             slots,
             check_in,
         } = place;
-        // An imported booking may lie in the past, and then needs no check-in.
-        let to_come = placement.interval.starts() > self.now();
-        let check_in = check_in.filter(|_| to_come);
         let booking = Booking {
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
             user,
@@ -98,18 +96,23 @@ impl Entry<'_> {
             series: links.series,
             checked_in_at: None,
             released_at: None,
-            check_in: check_in.map(|rule| rule.window(placement.interval)),
+            check_in: *check_in,
             hold: links.hold,
         };
-        keys::booking::put_new(self.store, &booking);
-        keys::booking_of_user::put(self.store, user, booking.id);
-        self.occupy(&booking);
-        self.count(&booking);
-        self.totals().bookings += 1;
+        self.insert_booking(&booking);
         booking
     }
 
-    fn occupy(&mut self, booking: &Booking) {
+    /// Every new booking goes through here.
+    pub(super) fn insert_booking(&mut self, booking: &Booking) {
+        keys::booking::put_new(self.store, booking);
+        keys::booking_of_user::put(self.store, booking.user, booking.id);
+        self.occupy(booking);
+        self.count(booking);
+        self.totals().bookings += 1;
+    }
+
+    pub(super) fn occupy(&mut self, booking: &Booking) {
         keys::desk_sheet::insert(self.store, booking.space, booking.desk, taken(booking));
         keys::user_sheet::insert(self.store, booking.user, booking.kind(), stay(booking));
         self.await_check_in(booking);
@@ -146,7 +149,7 @@ impl Entry<'_> {
             let current = space.schedule_revision;
             return Err(Refusal::StaleSchedule { current });
         }
-        may_change(&old, self.now())?;
+        may_move(&old, self.now(), self.stamp.format)?;
         let moving = Moving {
             booking: &old,
             at_any_time: authority.manages(old.space),
@@ -175,10 +178,13 @@ impl Entry<'_> {
             kind: desk.kind,
             local: placement.local,
             checked_in_at: None,
-            check_in: check_in.map(|rule| rule.window(placement.interval)),
+            check_in,
             hold: None,
             ..old.clone()
         };
+        if old.is_running(self.now()) {
+            return Ok(Outcome::Booking(self.change_running(&old, new)));
+        }
         if let Some(hold) = old.hold {
             self.confirm_hold_implicitly(hold, id);
         }
@@ -189,7 +195,7 @@ impl Entry<'_> {
         Ok(Outcome::Booking(new))
     }
 
-    fn record_moved(&mut self, old: &Booking, new: &Booking) {
+    pub(super) fn record_moved(&mut self, old: &Booking, new: &Booking) {
         let (booking, desk, interval) = (old.id, old.desk, old.interval);
         if old.space == new.space {
             let (from_desk, from) = (desk, interval);
@@ -348,7 +354,9 @@ impl Entry<'_> {
         if case.is_over_a_week() {
             return Err(Refusal::TooLong);
         }
-        let place = case.decide(Rule::OF_IMPORTS)?;
+        let mut place = case.decide(Rule::OF_IMPORTS)?;
+        // A booking that is imported after its start needs no check-in.
+        place.check_in = place.check_in.filter(|_| interval.starts() > self.now());
         Ok(self.book(row.user, &place, &placement, Links::default()))
     }
 }

@@ -6,11 +6,15 @@
 //! neither cancelled nor active. If the space has switched check-in off meanwhile, or the cluster was down when the window ended,
 //! nobody loses a desk.
 
-use super::Entry;
+use super::{Entry, bookings::Links};
 use crate::{
-    authorization::{authority, own_booking},
-    bookings::{booking::Booking, desk_code::DeskCode},
-    command::Actor,
+    authorization::{authority, own_booking, user_booked_for},
+    bookings::{
+        booking::Booking,
+        desk_code::DeskCode,
+        judge::{Candidate, Rule, check_coherent},
+    },
+    command::{Actor, Placement},
     ids::{BookingId, DeskId},
     keys::{
         self,
@@ -29,7 +33,7 @@ impl Entry<'_> {
         self.check_in_to(booking)
     }
 
-    fn check_in_to(&mut self, mut booking: Booking) -> Result<Outcome, Refusal> {
+    fn check_in_to(&mut self, booking: Booking) -> Result<Outcome, Refusal> {
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
@@ -45,6 +49,10 @@ impl Entry<'_> {
             let closed_at = window.ends();
             return Err(Refusal::CheckInTooLate { closed_at });
         }
+        Ok(self.record_check_in(booking))
+    }
+
+    fn record_check_in(&mut self, mut booking: Booking) -> Outcome {
         if let Some(hold) = booking.hold.take() {
             self.confirm_hold_implicitly(hold, booking.id);
         }
@@ -60,7 +68,43 @@ impl Entry<'_> {
                 interval,
             },
         );
-        Ok(Outcome::Booking(booking))
+        Outcome::Booking(booking)
+    }
+
+    /// Books a desk from the running slot on for a caller who stands at it, unless a booking of theirs is due there.
+    pub(super) fn book_at_desk(
+        &mut self,
+        desk: DeskId,
+        code: DeskCode,
+        placement: &Placement,
+    ) -> Result<Outcome, Refusal> {
+        check_coherent(placement)?;
+        let now = self.now();
+        let own = self.own_booking_at(desk, code)?;
+        let is_due = |it: &Booking| {
+            it.is_running(now) || it.check_in.is_some_and(|window| window.contains(now))
+        };
+        if own.as_ref().is_some_and(is_due) || placement.interval.starts() > now {
+            return self.check_in_to(own.ok_or(Refusal::NoBookingHere)?);
+        }
+        let user = user_booked_for(self.store, self.actor, None, desk)?;
+        let case = self.case(Candidate {
+            user,
+            desk,
+            placement,
+            moving: None,
+        })?;
+        if !case.may_book_running_slot() {
+            return self.check_in_to(own.ok_or(Refusal::NoBookingHere)?);
+        }
+        let place = match (case.decide(Rule::ALL), own) {
+            // A user who is early for a desk that is still taken learns when to check in.
+            (Err(_), Some(later)) => return self.check_in_to(later),
+            (place, _) => place?,
+        };
+        let booking = self.book(user, &place, placement, Links::default());
+        self.record_booked(&booking);
+        Ok(self.record_check_in(booking))
     }
 
     /// Checks the caller in to whichever booking of theirs is there now.
@@ -69,6 +113,12 @@ impl Entry<'_> {
         desk: DeskId,
         code: DeskCode,
     ) -> Result<Outcome, Refusal> {
+        let own = self.own_booking_at(desk, code)?;
+        self.check_in_to(own.ok_or(Refusal::NoBookingHere)?)
+    }
+
+    /// The booking that a caller means who scans the code of a desk.
+    fn own_booking_at(&self, desk: DeskId, code: DeskCode) -> Result<Option<Booking>, Refusal> {
         authority(self.store, self.actor)?;
         let Actor::Member(user) = self.actor else {
             return Err(Refusal::BadCommand);
@@ -87,7 +137,7 @@ impl Entry<'_> {
             let booking = keys::booking::get(self.store, stay.booking);
             booking.expect("a sheet names bookings that exist")
         });
-        let mut bookings: Vec<Booking> = bookings.filter(|it| it.desk == desk.id).collect();
+        let bookings: Vec<Booking> = bookings.filter(|it| it.desk == desk.id).collect();
         let now = self.now();
         let is_open = |it: &Booking| it.check_in.is_some_and(|open| open.contains(now));
         let is_expected =
@@ -98,11 +148,7 @@ impl Entry<'_> {
         let open = bookings.iter().enumerate().filter(|(_, it)| is_open(it));
         let nearest = open.min_by_key(|(_, it)| away(it)).map(|(at, _)| at);
         let at = bookings.iter().position(is_expected).or(nearest);
-        let at = at.unwrap_or(0);
-        if bookings.is_empty() {
-            return Err(Refusal::NoBookingHere);
-        }
-        self.check_in_to(bookings.swap_remove(at))
+        Ok(bookings.into_iter().nth(at.unwrap_or(0)))
     }
 
     /// Sets the timer for the end of the check-in window.

@@ -180,7 +180,8 @@ impl Entry<'_> {
             placement: part.placement,
             moving: None,
         };
-        let case = Case::of(store, self.now(), self.stamp.format, candidate)?;
+        let case =
+            Case::of(store, self.now(), self.stamp.format, candidate)?.asked_by(Some(self.actor));
         if !case.is_in(space) {
             return Err(Refusal::OtherSpace);
         }

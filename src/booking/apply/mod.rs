@@ -32,6 +32,7 @@ mod ledger;
 mod mail;
 mod reminders;
 mod removal;
+mod running;
 mod settings;
 mod statistics;
 mod timers;
@@ -282,6 +283,12 @@ impl Entry<'_> {
                 booking,
                 expected_version,
             } => self.cancel_booking(booking, expected_version),
+            Command::EndBooking {
+                booking,
+                ends_at,
+                expected_version,
+                ..
+            } => self.end_booking(booking, ends_at, expected_version),
             Command::ImportBookings {
                 space,
                 schedule_revision,
@@ -324,6 +331,12 @@ impl Entry<'_> {
             Command::ConfirmHold { wait } => self.confirm_hold(wait),
             Command::ResolveWaitlist { space, waits } => self.resolve_waitlist(space, waits),
             Command::CheckInAtDesk { desk, code } => self.check_in_at_desk(desk, code),
+            Command::BookAtDesk {
+                desk,
+                code,
+                placement,
+                ..
+            } => self.book_at_desk(desk, code, &placement),
             Command::CreateGroup { seats } => self.create_group(&seats),
             Command::CancelGroup { group } => self.cancel_group(group),
             Command::CreateSeries {

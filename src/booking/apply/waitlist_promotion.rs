@@ -235,6 +235,7 @@ impl Entry<'_> {
             candidate,
             (desk, context),
         )
+        .ahead_only()
     }
 
     /// Offers the desks that this log entry has freed to the waitlists.

@@ -76,6 +76,12 @@ impl Booking {
         self.cancelled_at.is_none() && self.released_at.is_none()
     }
 
+    /// Whether it has its desk at this moment.
+    #[must_use]
+    pub fn is_running(&self, now: Instant) -> bool {
+        self.is_active() && self.interval.contains(now)
+    }
+
     /// The status at a moment. It is computed, not stored: the mere passing of time changes no
     /// record.
     #[must_use]

@@ -5,7 +5,7 @@
 
 use super::{
     booking::Booking,
-    judge::{Candidate, Case, Moving, Rule, Verdict, ZoneContext, check_coherent, may_change},
+    judge::{Candidate, Case, Moving, Rule, Verdict, ZoneContext, check_coherent, may_move},
 };
 use crate::{
     authorization::{admission, authority, may_move_to, own_booking, user_booked_for},
@@ -94,6 +94,8 @@ pub struct DeskFilter<'a> {
     /// The active format.
     format: u32,
     occupant: Occupant,
+    /// Who asks, if that is known.
+    actor: Option<Actor>,
     /// The rules that are not asked.
     waived: &'static [Rule],
     contexts: BTreeMap<(SpaceId, Option<ZoneId>), ZoneContext>,
@@ -108,6 +110,7 @@ impl<'a> DeskFilter<'a> {
             now,
             format,
             occupant: Occupant::NOBODY,
+            actor: None,
             waived: Rule::OF_PEOPLE,
             contexts: BTreeMap::new(),
         }
@@ -126,6 +129,7 @@ impl<'a> DeskFilter<'a> {
     ) -> Result<Self, Refusal> {
         Ok(DeskFilter {
             occupant: Occupant::of(store, question, interval)?,
+            actor: Some(question.actor),
             waived: &[],
             ..DeskFilter::for_anybody(store, now, format)
         })
@@ -142,7 +146,8 @@ impl<'a> DeskFilter<'a> {
             self.format,
             candidate,
             (desk, context),
-        );
+        )
+        .asked_by(self.actor);
         let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Satisfied;
         check_coherent(placement).is_ok() && Rule::ALL.iter().all(is_kept)
     }
@@ -185,10 +190,10 @@ pub fn check(
     );
     let case = match (Case::of(store, now, format, candidate), booking) {
         (Err(missing), Some(booking)) => {
-            may_change(booking, now)?;
+            may_move(booking, now, format)?;
             return Err(missing);
         }
-        (case, _) => case?,
+        (case, _) => case?.asked_by(Some(question.actor)),
     };
     let rules = Rule::ALL.iter();
     let applies = |rule: &&Rule| booking.is_some() || !Rule::OF_MOVES.contains(rule);

@@ -50,6 +50,8 @@ pub struct Rules {
     pub cancel_notice_minutes: u32,
     /// When one checks in; `None`: one need not.
     pub check_in: Option<CheckIn>,
+    /// Whether members may book the slot that is running; `None` is no. Staff always may.
+    pub book_running_slot: Added<7, bool>,
 }
 
 /// The check-in window. A user who does not check in in time loses the desk.
@@ -88,11 +90,18 @@ impl Default for Rules {
             buffer_minutes: 0,
             cancel_notice_minutes: 0,
             check_in: None,
+            book_running_slot: Added(None),
         }
     }
 }
 
 impl Rules {
+    /// Whether members may book the slot that is running. No notice can be given for it, so a minimum notice forbids it.
+    #[must_use]
+    pub fn offers_running_slot(&self) -> bool {
+        self.book_running_slot.0 == Some(true) && self.minimum_notice_minutes == 0
+    }
+
     pub fn validate(&self) -> Result<(), Invalid> {
         let (longest, shortest) = (self.longest_slots, self.shortest_slots);
         let apart = longest.is_none_or(|longest| shortest.is_none_or(|least| least <= longest));
@@ -151,6 +160,8 @@ pub struct ZoneRules {
     pub check_in: Option<Option<CheckIn>>,
     /// The length of the zone's slots; `Some(None)` is the space's. See [`Self::over`] for `None` in a request.
     pub slot_minutes: Added<7, Option<u16>>,
+    /// See [`Rules::book_running_slot`]; `Some(None)` and `None` as for the slot length.
+    pub book_running_slot: Added<7, Option<bool>>,
     /// When the zone is open, in the space's local time.
     pub opening_hours: Option<OpeningHours>,
     /// Dates on which the zone doesn't open: these, not the space's.
@@ -177,6 +188,7 @@ impl ZoneRules {
                 .cancel_notice_minutes
                 .unwrap_or(space.cancel_notice_minutes),
             check_in: self.check_in.unwrap_or(space.check_in),
+            book_running_slot: Added(self.own_running_slot().or(space.book_running_slot.0)),
         }
     }
 
@@ -186,12 +198,20 @@ impl ZoneRules {
         self.slot_minutes.0.flatten()
     }
 
-    /// The rules to store when a request replaces `old` with these. The slot length stays if the request does not name it, because
-    /// clients of the first release do not know it.
+    /// Whether members may book the running slot, if the zone says so itself.
+    #[must_use]
+    pub fn own_running_slot(&self) -> Option<bool> {
+        self.book_running_slot.0.flatten()
+    }
+
+    /// The rules to store when a request replaces `old` with these. The slot length and `book_running_slot` stay if the request does
+    /// not name them, because clients of the first release do not know them.
     #[must_use]
     pub fn over(mut self, old: Option<&ZoneRules>) -> ZoneRules {
         let kept = || old.and_then(ZoneRules::own_slot_minutes);
         self.slot_minutes = Added(self.slot_minutes.0.unwrap_or_else(kept).map(Some));
+        let kept = || old.and_then(ZoneRules::own_running_slot);
+        self.book_running_slot = Added(self.book_running_slot.0.unwrap_or_else(kept).map(Some));
         self
     }
 

@@ -1,11 +1,11 @@
 //! The booking rules, each written once, in their order of precedence: [`Rule::ALL`].
 //!
 //! ```text
-//!   (of a move: the booking is not cancelled, has not started, may still be given up)
+//!   (of a move: the booking is not cancelled, has not started or goes on running, may still be given up)
 //! 2 space open, desk active
 //!   (then: placed by the space's present schedule? if not, the proposer places it again)
 //! 3 on the grid, in opening hours, no closure     the proposer's verdict
-//! 4 not started
+//! 4 not started, or in its first slot where that is allowed
 //! 5 notice, days ahead, longest, shortest, open bookings, hours a week
 //! 6 the desk is not blocked, is free, and the buffers around
 //! 7 the user has no other booking of that kind
@@ -22,20 +22,23 @@
 //! rules of each zone on them.
 
 mod quotas;
+mod running;
+
+pub(crate) use running::{may_move, used_before};
 
 use super::booking::Booking;
 use crate::{
-    command::{GridRefusal, Placement},
+    command::{Actor, GridRefusal, Placement},
     ids::{BookingId, DeskId, SpaceId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS},
     keys::{self, desk_sheet::Taken},
     reply::{Kind, Refusal},
-    spaces::layout::{CheckIn, Desk, Rules, Space, ZoneRules},
+    spaces::layout::{Desk, Rules, Space, ZoneRules},
     store::Store,
 };
 
 /// The shortest booking, in milliseconds: what bounds the length of a sheet. No slot is as short.
-const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
+pub(crate) const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
 /// The longest booking in a week without a clock change, in milliseconds.
 const WEEK_MS: u64 = 7 * DAY_MS;
 /// The longest booking, in milliseconds: a week in which the clocks go back. It bounds the number of sheets that a booking touches.
@@ -67,7 +70,7 @@ macro_rules! rules {
 rules! {
     /// Of a move: the booking is not cancelled.
     NotCancelled = "not_cancelled";
-    /// Of a move: the booking has not started where it is.
+    /// Of a move: the booking has not started where it is, or it is running and what has passed stays.
     NotBegun = "not_begun";
     /// Of a move: it is not too late to give up where the booking is, or the new place covers the old one.
     CancelDeadline = "cancel_deadline";
@@ -83,7 +86,7 @@ rules! {
     OpeningHours = "opening_hours";
     /// 3: it touches no closure.
     Closures = "closures";
-    /// 4: it has not started.
+    /// 4: it has not started, or its first slot is running and may be booked.
     NotStarted = "not_started";
     /// 5: it is asked for early enough.
     MinimumNotice = "minimum_notice";
@@ -182,7 +185,7 @@ pub(crate) struct Place {
     /// How many slots the interval covers.
     pub(crate) slots: u16,
     /// The check-in window, if check-in is required.
-    pub(crate) check_in: Option<CheckIn>,
+    pub(crate) check_in: Option<Interval>,
 }
 
 /// The space and the rules of one zone. A caller that judges many desks reads them once.
@@ -220,6 +223,8 @@ pub(crate) struct Case<'a> {
     context: Borrowed<'a, ZoneContext>,
     /// The limits that apply to the desk.
     rules: Rules,
+    /// Who asks, if that is known: staff may book the running slot.
+    actor: Option<Actor>,
 }
 
 /// What was read for this case, or for several.
@@ -308,6 +313,7 @@ impl<'a> Case<'a> {
             desk: Borrowed::Own(desk),
             context: Borrowed::Own(context),
             rules,
+            actor: None,
         })
     }
 
@@ -327,6 +333,7 @@ impl<'a> Case<'a> {
             desk: Borrowed::Shared(desk),
             context: Borrowed::Shared(context),
             rules: context.limits(),
+            actor: None,
         }
     }
 
@@ -348,7 +355,7 @@ impl<'a> Case<'a> {
     /// The place of a candidate that breaks no rule.
     pub(crate) fn place(&self) -> Place {
         Place {
-            check_in: self.rules.check_in,
+            check_in: self.check_in_window(),
             desk: self.desk.clone(),
             slots: self
                 .slots()
@@ -381,7 +388,10 @@ impl<'a> Case<'a> {
             }),
             Rule::Schedule => self.schedule(),
             Rule::Grid | Rule::OpeningHours | Rule::Closures => self.grid(rule),
-            Rule::NotStarted => kept(self.interval().starts() > self.now, || Refusal::InThePast),
+            Rule::NotStarted => kept(
+                self.interval().starts() > self.now || self.may_have_started(),
+                || Refusal::InThePast,
+            ),
             Rule::MinimumNotice => self.minimum_notice(),
             Rule::DaysAhead => kept(self.now >= self.candidate.placement.bookable_from, || {
                 Refusal::TooFarAhead
@@ -423,6 +433,10 @@ impl<'a> Case<'a> {
         else {
             return Verdict::Satisfied;
         };
+        if self.running().is_some() {
+            let holds = rule != Rule::NotBegun || self.continues(booking);
+            return kept(holds, || Refusal::AlreadyStarted);
+        }
         let change = may_change(booking, self.now);
         match (rule, change) {
             (Rule::NotCancelled, Err(refusal @ Refusal::BookingCancelled))
@@ -478,7 +492,7 @@ impl<'a> Case<'a> {
     fn minimum_notice(&self) -> Verdict {
         let notice_ms = u64::from(self.rules.minimum_notice_minutes) * MINUTE_MS;
         kept(
-            self.interval().starts().ms_since(self.now) >= notice_ms,
+            self.interval().starts().ms_since(self.now) >= notice_ms || self.needs_no_notice(),
             || Refusal::TooShortNotice,
         )
     }
@@ -505,7 +519,8 @@ impl<'a> Case<'a> {
     }
 
     fn shortest(&self) -> Verdict {
-        let Some(min) = self.rules.shortest_slots else {
+        // What is left of a booking at another desk may be short.
+        let Some(min) = self.rules.shortest_slots.filter(|_| self.used().is_none()) else {
             return Verdict::Satisfied;
         };
         self.slots().map_or(Verdict::Open, |slots| {

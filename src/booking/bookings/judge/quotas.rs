@@ -2,7 +2,7 @@
 
 use super::{Case, Verdict, WEEK_MS, kept};
 use crate::{
-    ids::ZoneId,
+    ids::{BookingId, ZoneId},
     instant::{HOUR_MS, Interval, UtcDay},
     keys::{self, user_sheet::Stay},
     reply::{Quota, Refusal},
@@ -92,7 +92,13 @@ impl Case<'_> {
             _ => week.contains(interval.starts()).then_some(interval),
         };
         let (first, sheets) = (week.starts().day(), week.days().count());
-        let stays = self.stays(first, sheets);
+        let mut stays = self.stays(first, sheets);
+        if let Some(used) = self.used() {
+            // What stays at the old desk will be a booking of its own.
+            for stay in stays.iter_mut().filter(|stay| !self.is_other(stay.booking)) {
+                (stay.booking, stay.interval) = (BookingId::from_number(0), used);
+            }
+        }
         self.counted(&stays, |zone| zone.hours_per_week.is_some())
             .map(|stay| stay.interval)
             .chain([self.interval()])

@@ -369,6 +369,7 @@ fn largest_rules() -> ZoneRules {
         hours_per_week: Some(Some(u16::MAX)),
         buffer_minutes: Some(MAX_BUFFER_MINUTES),
         cancel_notice_minutes: Some(MAX_NOTICE_MINUTES),
+        book_running_slot: Default::default(),
         check_in: Some(Some(CheckIn {
             opens_minutes_before: 1440,
             release_minutes_after: 1440,

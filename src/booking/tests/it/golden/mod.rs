@@ -9,6 +9,7 @@ mod admin;
 mod check_in_and_waitlist;
 mod mail_outage;
 mod privacy_and_removal;
+mod running;
 
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,

@@ -28,6 +28,7 @@ impl Model {
     fn book_all(
         &mut self,
         index: u64,
+        actor: Actor,
         space: SpaceId,
         parts: &[Part],
     ) -> Result<Vec<Booking>, Refusal> {
@@ -40,7 +41,7 @@ impl Model {
                 if self.spaces[*number].0 != space {
                     return Err(Refusal::OtherSpace);
                 }
-                self.check(user, *desk, placement, None)?;
+                self.check((actor, user), *desk, placement, None)?;
                 Ok(user)
             });
             match found {
@@ -194,7 +195,7 @@ impl Pair {
             None => Err(Refusal::Invalid(Invalid::Seats)),
             Some((Err(refusal), _)) => Err(refusal),
             Some((Ok(organiser), space)) => {
-                let made = self.model.book_all(index, space, &parts);
+                let made = self.model.book_all(index, actor, space, &parts);
                 self.enter(made, organiser, |booking| {
                     booking.group = Some(GroupId::assigned(index, 0));
                 })
@@ -236,7 +237,7 @@ impl Pair {
                     .iter()
                     .map(|placement| (Ok(user), desk, *placement));
                 let parts: Vec<Part> = parts.collect();
-                let made = self.model.book_all(index, first.space, &parts);
+                let made = self.model.book_all(index, actor, first.space, &parts);
                 self.enter(made, user, |booking| {
                     booking.series = Some(SeriesId::assigned(index, 0));
                 })

@@ -258,7 +258,12 @@ impl Pair {
         let space = query::space(store, desk.space).unwrap();
         let zone = query::zone_rules(store, &desk);
         let has_buffer = space.for_zone(zone.as_ref()).details.rules.buffer_minutes > 0;
-        assert!(offered || has_buffer || !broken.is_empty(), "{placement:?}");
+        // Staff may book the running slot, and others may not.
+        let has_started = placement.interval.starts() <= now;
+        assert!(
+            offered || has_buffer || has_started || !broken.is_empty(),
+            "{placement:?}"
+        );
     }
 
     /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.

@@ -51,9 +51,29 @@ pub(crate) fn is_active(booking: &Booking) -> bool {
     booking.cancelled_at.is_none() && booking.released_at.is_none()
 }
 
+/// What a running booking leaves at its desk when `rest` of it is at another.
+fn used(booking: &Booking, rest: Interval) -> Option<Booking> {
+    let interval = Interval::new(booking.interval.starts(), rest.starts()).ok()?;
+    Some(Booking {
+        interval,
+        slots: u16::try_from(interval.length_ms() / HOUR_MS).unwrap(),
+        version: 1,
+        group: None,
+        series: None,
+        check_in: booking.checked_in_at.and(booking.check_in),
+        ..booking.clone()
+    })
+}
+
 impl Model {
     /// When one checks in to a booking of a desk.
-    fn window(&self, desk: DeskId, booking: Interval) -> Option<Interval> {
+    fn window(&self, desk: DeskId, mut booking: Interval) -> Option<Interval> {
+        if booking.starts() <= self.now {
+            booking = Interval::new(self.now, booking.ends()).unwrap();
+            if booking.length_ms() < 5 * MINUTE_MS {
+                return None;
+            }
+        }
         let rule = self.limits(desk).check_in?;
         let opens_ms = u64::from(rule.opens_minutes_before) * MINUTE_MS;
         let after_ms = u64::from(rule.release_minutes_after) * MINUTE_MS;
@@ -155,7 +175,7 @@ impl Model {
         placement: &Placement,
     ) -> Result<Booking, Refusal> {
         let user = self.guest(actor, for_user, desk)?;
-        self.check(user, desk, placement, None)?;
+        self.check((actor, user), desk, placement, None)?;
         let booking = self.booked(index, 0, user, desk, placement);
         self.bookings.push(booking.clone());
         Ok(booking)
@@ -220,7 +240,7 @@ impl Model {
 
     pub(crate) fn check(
         &self,
-        user: UserId,
+        (actor, user): (Actor, UserId),
         desk: DeskId,
         placement: &Placement,
         leaving: Option<&Leaving>,
@@ -232,7 +252,19 @@ impl Model {
             .iter()
             .find(|(id, ..)| *id == desk)
             .ok_or(Refusal::NotFound(Kind::Desk))?;
-        if let Some(Leaving { booking, by_member }) = leaving
+        let running = leaving.map(|leaving| &leaving.booking);
+        let running = running.filter(|booking| booking.interval.starts() <= self.now);
+        if let Some(booking) = running {
+            let is_later = interval.starts() > self.now;
+            let goes_on = if booking.desk == desk {
+                interval.starts() == booking.interval.starts()
+            } else {
+                booking.space == self.spaces[*space].0 && !is_later
+            };
+            if !goes_on {
+                return Err(Refusal::AlreadyStarted);
+            }
+        } else if let Some(Leaving { booking, by_member }) = leaving
             && *by_member
             && !(booking.desk == desk
                 && interval.starts() <= booking.interval.starts()
@@ -257,16 +289,8 @@ impl Model {
             Err(GridRefusal::OutsideOpeningHours) => return Err(Refusal::OutsideOpeningHours),
             Err(GridRefusal::Closed) => return Err(Refusal::Closed),
         };
-        if interval.starts() <= self.now {
-            return Err(Refusal::InThePast);
-        }
-        if interval.starts()
-            < self
-                .now
-                .plus_ms(u64::from(rules.minimum_notice_minutes) * MINUTE_MS)
-        {
-            return Err(Refusal::TooShortNotice);
-        }
+        self.check_start(actor, desk, interval, running)?;
+        let used = running.and_then(|booking| used(booking, interval));
         let day = |moment: Instant| moment.as_ms() / DAY_MS;
         if day(interval.starts()) > day(self.now) + u64::from(rules.days_ahead) {
             return Err(Refusal::TooFarAhead);
@@ -278,6 +302,7 @@ impl Model {
         }
         if let Some(min) = rules.shortest_slots
             && slots < min
+            && used.is_none()
         {
             return Err(Refusal::TooShort { min });
         }
@@ -306,6 +331,7 @@ impl Model {
                 hours.map(move |hour| week_of(interval.starts().plus_ms(hour * HOUR_MS)))
             };
             let booked: Vec<_> = theirs()
+                .chain(&used)
                 .filter(|b| {
                     let sets = |zone: &ZoneRules| zone.hours_per_week.is_some();
                     self.account(b.zone, sets) == self.account(here, sets)
@@ -361,6 +387,46 @@ impl Model {
             }),
             None => Ok(()),
         }
+    }
+
+    /// Rule 4 and the minimum notice. Slots are hours here.
+    fn check_start(
+        &self,
+        actor: Actor,
+        desk: DeskId,
+        interval: Interval,
+        running: Option<&Booking>,
+    ) -> Result<(), Refusal> {
+        let rules = self.limits(desk);
+        let zone = self.zone_of.get(&desk).copied();
+        let own = zone.and_then(|zone| self.zones.get(&zone));
+        // A user who is in the zone already is not asked its own rules.
+        let own = own.filter(|_| running.is_some_and(|booking| booking.zone != zone));
+        let mut notice_minutes = rules.minimum_notice_minutes;
+        if interval.starts() <= self.now {
+            let is_staff = self.manages(actor, self.space_of(desk));
+            let in_first_slot = self.now < interval.starts().plus_ms(HOUR_MS);
+            let may = match running {
+                Some(booking) if booking.desk == desk => self.now < interval.ends(),
+                _ if is_staff => in_first_slot,
+                Some(_) => {
+                    in_first_slot && own.is_none_or(|own| own.own_running_slot() != Some(false))
+                }
+                None => in_first_slot && rules.book_running_slot.0 == Some(true),
+            };
+            if !may {
+                return Err(Refusal::InThePast);
+            }
+            if is_staff || running.is_some_and(|booking| booking.desk == desk) {
+                notice_minutes = 0;
+            } else if running.is_some() {
+                notice_minutes = own.and_then(|own| own.minimum_notice_minutes).unwrap_or(0);
+            }
+        }
+        if interval.starts().ms_since(self.now) < u64::from(notice_minutes) * MINUTE_MS {
+            return Err(Refusal::TooShortNotice);
+        }
+        Ok(())
     }
 
     /// The limits that apply to a desk that there is.
@@ -462,7 +528,8 @@ impl Model {
         if old.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
-        if old.interval.starts() <= self.now {
+        let has_started = old.interval.starts() <= self.now;
+        if has_started && (old.interval.ends() <= self.now || old.released_at.is_some()) {
             return Err(Refusal::AlreadyStarted);
         }
         let desk = desk.unwrap_or(old.desk);
@@ -473,12 +540,25 @@ impl Model {
             booking: old.clone(),
             by_member: !self.manages(actor, Some(old.space)),
         };
-        self.check(old.user, desk, placement, Some(&leaving))?;
+        self.check((actor, old.user), desk, placement, Some(&leaving))?;
         let zone = self.zone_of.get(&desk).copied();
-        let check_in = self.window(desk, placement.interval);
+        let mut check_in = self.window(desk, placement.interval);
+        if has_started && old.checked_in_at.is_some() {
+            check_in = old.check_in;
+        } else if has_started {
+            let open = check_in.and(old.check_in).filter(|it| it.ends() > self.now);
+            check_in = open.map(|window| {
+                let closes = window.ends().min(placement.interval.ends());
+                Interval::new(window.starts(), closes).unwrap()
+            });
+        }
+        if let Some(used) = used(&old, placement.interval).filter(|_| has_started) {
+            let id = BookingId::assigned(index, 0);
+            self.bookings.push(Booking { id, index, ..used });
+        }
         let booking = &mut self.bookings[at];
         booking.check_in = check_in;
-        booking.checked_in_at = None;
+        booking.checked_in_at = old.checked_in_at.filter(|_| has_started);
         booking.desk = desk;
         booking.space = placement.space;
         booking.zone = zone;

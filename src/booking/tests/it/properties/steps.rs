@@ -1,5 +1,6 @@
 //! The steps of random histories, and their generators.
 
+use mesto_booking::format::Added;
 use mesto_booking::{
     Interval,
     command::GridRefusal,
@@ -163,6 +164,7 @@ fn some_rules() -> impl Strategy<Value = Rules> {
                     .filter(|least| longest_slots.is_none_or(|most| *least <= most)),
                 buffer_minutes: buffer,
                 cancel_notice_minutes: cancel,
+                book_running_slot: Added((days_ahead % 2 == 0).then_some(true)),
                 check_in: check_in.map(|(opens_minutes_before, release_minutes_after)| CheckIn {
                     opens_minutes_before,
                     release_minutes_after,
@@ -175,7 +177,7 @@ fn some_rules() -> impl Strategy<Value = Rules> {
 fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
     (
         some_rules(),
-        prop::collection::vec(prop::bool::weighted(0.35), 9),
+        prop::collection::vec(prop::bool::weighted(0.35), 10),
     )
         .prop_map(|(rules, own)| ZoneRules {
             minimum_notice_minutes: own[0].then_some(rules.minimum_notice_minutes),
@@ -188,6 +190,7 @@ fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
             cancel_notice_minutes: own[7].then_some(rules.cancel_notice_minutes),
             check_in: own[8].then_some(rules.check_in),
             slot_minutes: Default::default(),
+            book_running_slot: Added(Some(own[9].then_some(rules.book_running_slot.0.is_some()))),
             opening_hours: None,
             closures: None,
         })

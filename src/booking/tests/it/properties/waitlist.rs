@@ -166,9 +166,44 @@ impl Model {
         Some(*found.expect("what is held is a booking"))
     }
 
+    /// A running booking goes on at its desk from its start, or at another from the running hour.
+    fn change_running(&mut self, booking: Sits, desk: DeskId, interval: Interval) -> bool {
+        if (booking.desk, booking.interval) == (desk, interval) {
+            return true;
+        }
+        let starts = if desk == booking.desk {
+            booking.interval.starts()
+        } else {
+            self.now
+                .minus_ms(self.now.as_ms() % mesto_booking::instant::HOUR_MS)
+        };
+        let left = Interval::new(self.now.plus_ms(1), interval.ends());
+        let may = interval.starts() == starts
+            && left.is_ok_and(|left| self.may_sit(booking.user, left, Some(booking)))
+            && self.is_desk_free(desk, interval, Some(booking));
+        if may {
+            self.end(booking);
+            self.bookings.push(Sits {
+                interval,
+                desk,
+                ..booking
+            });
+            let used = Interval::new(booking.interval.starts(), starts);
+            self.bookings.extend(used.map(|interval| Sits {
+                interval,
+                ..booking
+            }));
+            self.promote(&[booking]);
+        }
+        may
+    }
+
     fn move_to(&mut self, booking: Sits, desk: DeskId, interval: Interval) -> bool {
-        if booking.interval.starts() <= self.now {
+        if booking.interval.ends() <= self.now {
             return false;
+        }
+        if booking.interval.starts() <= self.now {
+            return self.change_running(booking, desk, interval);
         }
         if (booking.desk, booking.interval) == (desk, interval) {
             return true;

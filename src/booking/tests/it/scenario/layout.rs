@@ -186,6 +186,9 @@ fn set_details(details: &mut SpaceDetails, line: &Line<'_>) {
     rules.shortest_slots = or_none(line.small("shortest"), rules.shortest_slots);
     rules.buffer_minutes = line.small("buffer").unwrap_or(rules.buffer_minutes);
     rules.cancel_notice_minutes = line.small("cancel").unwrap_or(rules.cancel_notice_minutes);
+    if let Some(text) = line.options.get("running") {
+        rules.book_running_slot.0 = (*text == "yes").then_some(true);
+    }
     if let Some(text) = line.options.get("check_in") {
         rules.check_in = check_in(text);
     }

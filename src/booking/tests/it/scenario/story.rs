@@ -369,6 +369,26 @@ impl Story {
                 let code = code.expect("somebody has installed a key");
                 (self.actor(who), Command::CheckInAtDesk { desk, code })
             }
+            [who, "scans", label, interval] => {
+                let desk = self.desk(label);
+                let coded = line.options.get("code").map_or(desk, |of| self.desk(of));
+                let command = Command::BookAtDesk {
+                    since: Default::default(),
+                    desk,
+                    code: query::desk_code(&self.world.store, coded).unwrap(),
+                    placement: self.placement(desk, self.interval(interval), line),
+                };
+                (self.actor(who), command)
+            }
+            [who, "ends", booking, "at", time] => (
+                self.actor(who),
+                Command::EndBooking {
+                    since: Default::default(),
+                    booking: self.booking(booking),
+                    ends_at: self.time(time),
+                    expected_version,
+                },
+            ),
             ["time", "passes"] => (Actor::System, Command::Noop),
             [who, "cancels", booking] => (
                 self.actor(who),

@@ -1,0 +1,96 @@
+//! Changes of running bookings: extending, leaving early and changing desks.
+//!
+//! A booking keeps its id, and its check-in, through all of them. When it changes desks, the slots that have passed become a past
+//! booking of the old desk, so that the history and the statistics show which desk was used when.
+
+use super::{Entry, check_version};
+use crate::{
+    authorization::own_booking,
+    bookings::{
+        booking::Booking,
+        judge::{MIN_BOOKING_MS, used_before},
+    },
+    ids::BookingId,
+    instant::{Instant, Interval},
+    keys,
+    reply::{Outcome, Refusal},
+};
+
+impl Entry<'_> {
+    /// Ends a booking early. No rule is asked, since that takes nothing from anybody.
+    pub(super) fn end_booking(
+        &mut self,
+        id: BookingId,
+        ends_at: Instant,
+        expected_version: Option<u32>,
+    ) -> Result<Outcome, Refusal> {
+        let old = own_booking(self.store, self.actor, id)?;
+        check_version(expected_version, old.version)?;
+        if old.cancelled_at.is_some() {
+            return Err(Refusal::BookingCancelled);
+        }
+        if !old.is_running(self.now()) {
+            return Err(Refusal::NotRunning);
+        }
+        if ends_at <= self.now() {
+            // The next slot has begun since the proposer looked.
+            let space = keys::space::get(self.store, old.space).expect("a booking has its space");
+            let current = space.schedule_revision;
+            return Err(Refusal::StaleSchedule { current });
+        }
+        let starts = old.interval.starts();
+        let ends_at = ends_at.max(starts.plus_ms(MIN_BOOKING_MS));
+        if ends_at >= old.interval.ends() {
+            return Ok(Outcome::Booking(old));
+        }
+        let interval = Interval::new(starts, ends_at).expect("it ends after its start");
+        let new = first_part(&old, interval);
+        Ok(Outcome::Booking(self.change_running(&old, new)))
+    }
+
+    /// Replaces a running booking by `new`, whose check-in window says whether its desk asks for a check-in.
+    pub(super) fn change_running(&mut self, old: &Booking, mut new: Booking) -> Booking {
+        let now = self.now();
+        new.checked_in_at = old.checked_in_at;
+        new.check_in = match old.check_in {
+            Some(window) if old.checked_in_at.is_none() => {
+                // The deadline stays, so that no change puts off the release of a no-show.
+                let is_awaited = window.ends() > now && new.check_in.is_some();
+                let closes = window.ends().min(new.interval.ends());
+                let window = Interval::new(window.starts(), closes).ok();
+                window.filter(|_| is_awaited)
+            }
+            window => window,
+        };
+        self.vacate(old);
+        self.occupy(&new);
+        self.save_booking(&mut new);
+        self.record_moved(old, &new);
+        if let Some(interval) = used_before(old, new.interval) {
+            let used = Booking {
+                id: BookingId::assigned(self.stamp.index, self.ordinal()),
+                version: 1,
+                index: self.stamp.index,
+                group: None,
+                series: None,
+                check_in: old.check_in.filter(|_| old.checked_in_at.is_some()),
+                ..first_part(old, interval)
+            };
+            self.insert_booking(&used);
+            self.record_booked(&used);
+        }
+        new
+    }
+}
+
+/// A booking cut down to an interval with the same start.
+fn first_part(booking: &Booking, interval: Interval) -> Booking {
+    // Rounded, because a change of the clocks may make one slot longer or shorter.
+    let whole_ms = booking.interval.length_ms();
+    let slots = (u64::from(booking.slots) * interval.length_ms() + whole_ms / 2) / whole_ms;
+    Booking {
+        interval,
+        slots: u16::try_from(slots.max(1)).expect("a part has no more slots than the whole"),
+        ..booking.clone()
+    }
+}
