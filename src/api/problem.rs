@@ -117,6 +117,7 @@ codes! {
     AlreadyInRequest = "already_in_request", CONFLICT, false, "The desk or the person is in the same request twice at that time";
     OtherSpace = "other_space", CONFLICT, false, "The desks of a group are all in one space";
     AlreadyStarted = "already_started", CONFLICT, false, "The booking has already started";
+    NotRunning = "not_running", CONFLICT, false, "The booking is not running";
     /// Only an administrator can still cancel it.
     TooLateToCancel = "too_late_to_cancel", CONFLICT, false, "The booking starts too soon to be cancelled";
     BookingCancelled = "booking_cancelled", CONFLICT, false, "The booking was cancelled";

@@ -73,6 +73,7 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(bookings::booking::check))
         .routes(routes!(bookings::booking::show, bookings::booking::change))
         .routes(routes!(bookings::booking::cancel))
+        .routes(routes!(bookings::booking::end))
         .routes(routes!(bookings::check_ins::check_in))
         .routes(routes!(bookings::check_ins::check_in_at_desk))
         // Waitlists.

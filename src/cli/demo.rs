@@ -111,7 +111,7 @@ pub fn space() -> Value {
         "slot_minutes": 60,
         "opening_hours": opening_hours(),
         "closures": [],
-        "rules": { "days_ahead": 30 },
+        "rules": { "days_ahead": 30, "book_running_slot": true },
         "halls": [main_hall(), garden_hall()],
     })
 }

@@ -155,6 +155,9 @@ pub(crate) async fn show(
 /// Move a booking
 ///
 /// To another time, another desk, or both, in one step: the old place is released only if the new one can be booked.
+///
+/// A running booking can get another `ends_at`, another `desk` of its space, or both. At another desk it starts with the running
+/// slot, and the slots before that become a past booking of the old desk.
 #[utoipa::path(patch, path = "/api/v1/bookings/{id}", tag = "bookings", operation_id = "move_booking", request_body = BookingChange,
     params(
         ("id" = String, Path, description = "Its id"),
@@ -205,6 +208,35 @@ pub(crate) async fn cancel(
     let result = app
         .service
         .cancel(&caller, &request.write, id, if_match(&headers)?)
+        .await?;
+    Ok(shown(result))
+}
+
+/// Leave early
+///
+/// A running booking ends with the running slot. Its later slots are free at once, and go to the waitlist in the same step. In its
+/// last slot nothing changes.
+#[utoipa::path(post, path = "/api/v1/bookings/{id}/end", tag = "bookings", operation_id = "end_booking",
+    params(
+        ("id" = String, Path, description = "Its id"),
+        ("If-Match" = Option<String>, Header, description = "Only if the booking still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+    ),
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 409, description = "`not_running`, `booking_cancelled`, `upgrade_pending`"),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(crate) async fn end(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    headers: HeaderMap,
+    request: NoBody,
+) -> Result<JsonResponse<BookingBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    let result = app
+        .service
+        .end_booking(&caller, &request.write, id, if_match(&headers)?)
         .await?;
     Ok(shown(result))
 }

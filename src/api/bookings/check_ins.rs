@@ -47,12 +47,13 @@ pub(crate) async fn check_in(
 
 /// Check in at a desk
 ///
-/// By the code of its QR code, to whichever of my bookings is there now.
+/// By the code of its QR code, to whichever of my bookings is there now. If none is and I may book the running slot, the desk is
+/// booked from that slot on and I am checked in, in one step.
 #[utoipa::path(post, path = "/api/v1/desks/{id}/check-in", tag = "bookings", request_body = DeskCheckInRequest,
     params(("id" = String, Path, description = "The desk's id")),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
-        (status = 409, description = "`no_booking_here`, and as for checking in to a booking"),
+        (status = 409, description = "`no_booking_here`, and as for checking in to a booking or making one"),
         (status = 422, description = "`wrong_desk_code`"),
 ))]
 pub(crate) async fn check_in_at_desk(
@@ -62,10 +63,10 @@ pub(crate) async fn check_in_at_desk(
     request: Json<DeskCheckInRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let code = request.value.parse()?;
+    let (code, ends_at) = request.value.parse()?;
     let result = app
         .service
-        .check_in_at_desk(&caller, &request.write, desk, code)
+        .check_in_at_desk(&caller, &request.write, desk, code, ends_at)
         .await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }

@@ -127,7 +127,7 @@ fn booking_form(
     let coming = day
         .slots
         .iter()
-        .filter(|slot| slot.interval.starts() > day.now);
+        .filter(|slot| slot.interval.starts() > day.now || day.is_bookable(slot));
     let starts = coming.clone().map(|slot| {
         (
             links::instant(slot.interval.starts()),

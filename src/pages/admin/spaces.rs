@@ -51,6 +51,7 @@ use crate::{
 const PAGE: usize = 100;
 /// So many days with bookings that hours and closures leave standing are named.
 const OUTSIDE_HOURS_DAYS: usize = 10;
+const RUNNING_SLOT: &str = "rules/book_running_slot";
 /// Limits that are always there, and the least that the input takes.
 const LIMITS: [(&str, u32); 4] = [
     ("days_ahead", 0),
@@ -182,7 +183,10 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
             slot_minutes,
             opening_hours: hours.collect(),
             closures: None,
-            rules: None,
+            rules: Some(RulesBody {
+                book_running_slot: Some(ctx.service().replica().format() >= 7),
+                ..RulesBody::default()
+            }),
             open: None,
             // A cluster that is not upgraded yet has no private spaces.
             visibility: (ctx.service().replica().format() >= 7).then_some(VisibilityBody::Members),
@@ -353,6 +357,7 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
         ("public", "space-public"),
     ]
     .map(|(value, id)| (value.to_owned(), locale.t(id)));
+    let books_running = body.rules.book_running_slot == Some(true);
     let rules = serde_json::to_value(&body.rules).unwrap_or_default();
     let rule = |name: &str| match rules.pointer(&format!("/{name}")) {
         Some(serde_json::Value::Number(number)) => number.to_string(),
@@ -380,6 +385,8 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
         (line("closures", locale.t("space-closures"), "textarea", closures::show(&body.closures), Some("space-closures-hint")))
         fieldset { legend { h3 { (locale.t("space-rules")) } }
             p.hint { (locale.t("space-rules-hint")) }
+            label.check { input type="checkbox" name=(RUNNING_SLOT) value="yes" checked[draft.ticked(RUNNING_SLOT, "yes", books_running)]; span { (locale.t("rule-book-running-slot")) } }
+            (draft.shown(RUNNING_SLOT, books_running.then_some("yes")))
             div.columns {
                 @for (name, _) in LIMITS { (line(&format!("rules/{name}"), locale.t(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
                 @for name in OPTIONAL { (line(&format!("rules/{name}"), locale.t(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
@@ -421,6 +428,7 @@ fn rules_of(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
         shortest_slots: limit("rules/shortest_slots", 1..=u16::MAX),
         buffer_minutes: limit("rules/buffer_minutes", 0..=MAX_BUFFER_MINUTES).unwrap_or_default(),
         cancel_notice_minutes,
+        book_running_slot: Some(form.optional(RUNNING_SLOT).is_some()),
         check_in: limit(RELEASE, 1..=MAX_CHECK_IN_MINUTES).map(|release_minutes_after| {
             CheckInBody {
                 opens_minutes_before: opens.unwrap_or(15),

@@ -64,11 +64,12 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
     let desk = desk_id(&desk)?;
     let request = DeskCheckInRequest {
         code: form.text("code"),
+        ends_at: form.optional("ends_at"),
     };
-    let code = request.parse()?;
+    let (code, ends_at) = request.parse()?;
     let keyed = form.write();
     let service = ctx.service();
-    let call = || service.check_in_at_desk(&caller, &keyed, desk, code);
+    let call = || service.check_in_at_desk(&caller, &keyed, desk, code, ends_at);
     match write(call).await.0 {
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;

@@ -21,7 +21,10 @@ use mesto_booking::{
     query::{self, BookingDetails},
 };
 
-use super::placement::{Placed, for_move, place_on};
+use super::{
+    placement::{Placed, for_move, place_on},
+    running::{Running, moved_span},
+};
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Refused, Service, Write,
     failure::unexpected, write::Scheduled,
@@ -70,9 +73,9 @@ pub struct ShownBooking {
 
 /// A requested booking, and the user it would belong to.
 #[derive(Debug, Clone, Copy)]
-struct Requested {
-    user: UserId,
-    question: Question,
+pub(super) struct Requested {
+    pub(super) user: UserId,
+    pub(super) question: Question,
 }
 
 impl Service {
@@ -136,7 +139,11 @@ impl Service {
                 expected_version: wanted.expected_version,
                 placed_from: Some(version),
             };
-            Ok((command, placement.interval))
+            // A running booking would have another desk from the running slot on.
+            let rest = Running::of(view, &booking)
+                .filter(|_| placement.interval.contains(view.now))
+                .and_then(|it| Interval::new(it.rest_from, placement.interval.ends()).ok());
+            Ok((command, rest.unwrap_or(placement.interval)))
         };
         self.placed(caller, write, requested, prepare).await
     }
@@ -190,7 +197,7 @@ impl Service {
     }
 
     /// Places an interval, proposes the command, and shows the booking that came of it.
-    async fn placed(
+    pub(super) async fn placed(
         &self,
         caller: &Caller,
         write: &Write,
@@ -381,7 +388,7 @@ pub(crate) fn shown(view: &ReadView<'_>, booking: Booking) -> ShownBooking {
 }
 
 /// The booking, if the viewer may know of it.
-fn own(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure> {
+pub(super) fn own(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure> {
     let booking = query::booking(view.store, id);
     let may = |booking: &Booking| {
         let sees = |caller: Caller| booking.user == caller.user || caller.manages(booking.space);
@@ -405,12 +412,12 @@ fn place_moved(view: &ReadView<'_>, wanted: &Move) -> Result<(Placement, u32), F
     let now = query::booking(view.store, wanted.booking).ok_or(Failure::NotFound("booking"))?;
     let desk = wanted.desk.unwrap_or(now.desk);
     let placement = place_on(view, desk, |schedule| {
-        let starts_at = wanted.starts_at.unwrap_or(now.interval.starts());
-        let default_end = match wanted.starts_at {
-            Some(starts_at) => schedule.moved_end(now.interval, starts_at),
-            None => now.interval.ends(),
-        };
-        (starts_at, wanted.ends_at.unwrap_or(default_end))
+        moved_span(
+            view,
+            &now,
+            (desk, schedule),
+            (wanted.starts_at, wanted.ends_at),
+        )
     })?;
     Ok((for_move(view, &now, desk, placement)?, now.version))
 }

@@ -1,15 +1,22 @@
 //! Checking in: in the app, or by the code that stands on the desk.
 
 use mesto_booking::{
-    Command,
-    bookings::desk_code::DeskCode,
+    Command, Instant, Placement,
+    bookings::{desk_code::DeskCode, dry_run::Question},
+    format::Since,
     ids::{BookingId, DeskId},
     query,
     spaces::layout::Desk,
 };
 
-use super::booking::ShownBooking;
-use crate::{Admin, Caller, Consistency, Failure, Indexed, Service, Write};
+use super::{
+    booking::{Requested, ShownBooking},
+    placement::{place_on, space_at},
+};
+use crate::{
+    Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
+    spaces::schedule::Schedule,
+};
 
 impl Service {
     /// Says that the user of a booking has come. Administrators say it for everyone.
@@ -28,7 +35,8 @@ impl Service {
         self.show(proposed).await
     }
 
-    /// Checks the caller in to whichever booking of theirs is at a desk now.
+    /// Checks the caller in to whichever booking of theirs is at a desk now. A caller who has none, and may book the running slot,
+    /// books the desk until `ends_at`, or for the shortest time that the rules allow.
     ///
     /// # Errors
     /// Fails if the code is not the desk's, there is no such booking, or it is not the time.
@@ -38,7 +46,38 @@ impl Service {
         write: &Write,
         desk: DeskId,
         code: DeskCode,
+        ends_at: Option<Instant>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
+        let place = |view: &ReadView<'_>| place_walk_in(view, caller, desk, ends_at);
+        let placed = self
+            .read(Some(caller), Consistency::Linearizable, &place)
+            .await?;
+        let placed = match placed.value {
+            Ok(placed) => placed,
+            Err(failure) => return self.first_booking(caller, write, failure).await,
+        };
+        if let Some(first) = placed {
+            let prepare = |view: &ReadView<'_>| {
+                let placement = place(view)?.unwrap_or(first);
+                let command = Command::BookAtDesk {
+                    since: Since,
+                    desk,
+                    code,
+                    placement,
+                };
+                Ok((command, placement.interval))
+            };
+            let requested = Requested {
+                user: caller.user,
+                question: Question {
+                    actor: caller.actor(),
+                    for_user: None,
+                    desk,
+                    moving: None,
+                },
+            };
+            return self.placed(caller, write, requested, prepare).await;
+        }
         let command = Command::CheckInAtDesk { desk, code };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
@@ -61,4 +100,34 @@ impl Service {
         });
         indexed.await?.transpose()
     }
+}
+
+/// The time from the running slot on, if there is such a slot and the caller may book it at this desk.
+fn place_walk_in(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    desk: DeskId,
+    ends_at: Option<Instant>,
+) -> Result<Option<Placement>, Failure> {
+    let Ok(space) = space_at(view, desk) else {
+        return Ok(None);
+    };
+    let rules = &space.details.rules;
+    let may = view.format >= 7 && (rules.offers_running_slot() || caller.manages(space.id));
+    let Some(slot) = Schedule::of(&space)?.slot_at(view.now).filter(|_| may) else {
+        return Ok(None);
+    };
+    let span = |schedule: &Schedule<'_>| {
+        let more = 1..rules.shortest_slots.unwrap_or(1);
+        let shortest = || more.fold(slot.ends(), |at, _| schedule.slot_end(at));
+        (slot.starts(), ends_at.unwrap_or_else(shortest))
+    };
+    if ends_at.is_some_and(|at| at <= view.now) {
+        return Err(Failure::field(
+            "/ends_at",
+            "out_of_range",
+            "that time has passed",
+        ));
+    }
+    place_on(view, desk, span).map(Some)
 }

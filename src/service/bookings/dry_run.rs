@@ -18,6 +18,7 @@ use mesto_booking::{
 use super::{
     booking::forbidden_first,
     placement::{beyond_the_calendar, for_move, in_list, interval},
+    running::moved_span,
 };
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::schedule::Schedule};
 
@@ -87,11 +88,19 @@ fn judge(
     let schedule = Schedule::of(&space)?;
     let mut intervals = Vec::with_capacity(wanted.spans.len());
     for (number, (starts_at, ends_at)) in wanted.spans.iter().enumerate() {
-        let ends_at = ends_at.unwrap_or_else(|| match &booking {
-            Some(booking) => schedule.moved_end(booking.interval, *starts_at),
-            None => schedule.slot_end(*starts_at),
-        });
-        let placed = interval(*starts_at, ends_at, "/ends_at")
+        let (starts_at, ends_at) = match &booking {
+            Some(booking) => moved_span(
+                view,
+                booking,
+                (desk, &schedule),
+                (Some(*starts_at), *ends_at),
+            ),
+            None => (
+                *starts_at,
+                ends_at.unwrap_or_else(|| schedule.slot_end(*starts_at)),
+            ),
+        };
+        let placed = interval(starts_at, ends_at, "/ends_at")
             .and_then(|interval| schedule.place(interval).ok_or_else(beyond_the_calendar));
         let mut placement = placed.map_err(|failure| in_list(failure, "/intervals", number))?;
         if let Some(booking) = &booking {

@@ -15,6 +15,7 @@ pub mod my_bookings;
 pub mod outside_hours;
 mod placement;
 pub mod recurrence;
+pub mod running;
 pub mod series;
 pub mod suggestions;
 pub mod waitlist;

@@ -10,7 +10,10 @@ use mesto_booking::{
     spaces::layout::{Desk, Hall, Space},
 };
 
-use super::booking::{Listing, ShownBooking, page, shown};
+use super::{
+    booking::{Listing, ShownBooking, page, shown},
+    running::Running,
+};
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
 
 /// A booking and where it is.
@@ -21,6 +24,8 @@ pub struct BookingWithPlace {
     pub space: Space,
     pub hall: Hall,
     pub desk: Desk,
+    /// How it can be changed, if it is running.
+    pub running: Option<Running>,
 }
 
 /// An entry of a waitlist and where its desk would be.
@@ -157,6 +162,7 @@ impl Places {
             query::hall(view.store, id)
         })?;
         Some(BookingWithPlace {
+            running: Running::of(view, booking),
             desk,
             space,
             hall,

@@ -23,7 +23,7 @@ pub(crate) fn place_on(
 }
 
 /// A desk's space, with the hours and rules of the desk's zone.
-fn space_at(view: &ReadView<'_>, desk: DeskId) -> Result<Space, Failure> {
+pub(super) fn space_at(view: &ReadView<'_>, desk: DeskId) -> Result<Space, Failure> {
     let desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
     let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
     Ok(space.for_zone(query::zone_rules(view.store, &desk).as_ref()))

@@ -57,7 +57,7 @@ pub struct AvailabilityQuery {
 pub struct Availability {
     /// The space.
     pub whole: Arc<WholeSpace>,
-    /// The slots that have not started, in order of start: the space's, and those of zones that open at times of their own.
+    /// The slots that can still be booked, in order of start: the space's, and those of zones that open at times of their own.
     /// These may overlap the others.
     pub slots: Vec<Slot>,
     free: Vec<FreeDesk>,
@@ -98,13 +98,11 @@ impl AvailabilityQuery {
         }
     }
 
-    fn takes_slot(&self, schedule: &Schedule<'_>, slot: &Slot, now: Instant) -> bool {
+    fn takes_slot(&self, schedule: &Schedule<'_>, slot: &Slot) -> bool {
         // By the slot's last minute, since the clocks may change within it or at its end.
         let last = schedule.clock(slot.interval.ends().minus_ms(1));
         let end_minute = last.map_or(DAY_MINUTES, |last| last.minute + 1);
-        slot.interval.starts() > now
-            && slot.local_minute >= self.from_minute
-            && end_minute <= self.to_minute
+        slot.local_minute >= self.from_minute && end_minute <= self.to_minute
     }
 
     /// Refuses a hall or zone that none of these halls is, or has: an answer without desks would say that all are taken.
@@ -239,6 +237,8 @@ pub(crate) struct Variant {
     pub(crate) bookable_from: Option<Instant>,
     /// How long before its start it must be made.
     pub(crate) notice_ms: u64,
+    /// Whether members may book the running slot.
+    pub(crate) offers_running: bool,
 }
 
 /// What stands on a desk's sheets around a day.
@@ -310,13 +310,20 @@ fn free(
     let desks: Vec<_> = places.filter(|(_, desk)| is_wanted(desk)).collect();
     let zones: BTreeSet<ZoneId> = desks.iter().filter_map(|(_, desk)| desk.zone).collect();
     let schedule = Schedule::of(space)?;
-    let takes = |slot: &Slot| wanted.takes_slot(&schedule, slot, view.now);
-    let as_space = variant(space, wanted.date, takes)?;
+    let offered = |space: &Space| {
+        let offers_running = space.details.rules.offers_running_slot();
+        variant(space, wanted.date, |slot| {
+            let is_ahead = slot.interval.starts() > view.now;
+            (is_ahead || offers_running && slot.interval.contains(view.now))
+                && wanted.takes_slot(&schedule, slot)
+        })
+    };
+    let as_space = offered(space)?;
     let mut variants = BTreeMap::new();
     let own = whole.zone_rules.iter();
     for (zone, rules) in own.filter(|(zone, _)| zones.contains(zone)) {
         let space = space.clone().for_zone(Some(rules));
-        variants.insert(*zone, variant(&space, wanted.date, takes)?);
+        variants.insert(*zone, offered(&space)?);
     }
     let of_desk = |desk: &Desk| {
         let zone = desk.zone.and_then(|zone| variants.get(&zone));
@@ -339,7 +346,11 @@ fn free(
         around,
         index: view.index,
         since: view.now,
-        until: slots.first().map(|slot| slot.interval.starts()),
+        until: slots
+            .iter()
+            .flat_map(|slot| [slot.interval.starts(), slot.interval.ends()])
+            .filter(|edge| *edge > view.now)
+            .min(),
     };
     let free = match around {
         Some(around) if space.details.open => {
@@ -370,6 +381,7 @@ pub(crate) fn variant(
         buffer_minutes: space.details.rules.buffer_minutes,
         bookable_from: schedule.bookable_from(date),
         notice_ms: u64::from(space.details.rules.minimum_notice_minutes) * MINUTE_MS,
+        offers_running: space.details.rules.offers_running_slot(),
     })
 }
 

@@ -46,7 +46,7 @@ pub enum Cell {
     Taken,
     /// The desk is blocked, or out of service.
     Blocked,
-    /// It has started, or starts too soon to be booked by the rules.
+    /// It starts too soon to be booked by the rules, or has started and cannot be booked any more.
     Over,
     /// The desk's zone is not open then, or that day cannot be booked yet.
     Closed,
@@ -74,8 +74,10 @@ pub struct Day {
     /// The last day that can be booked, by the space's own rules.
     pub last: LocalDate,
     pub now: Instant,
-    /// What starts earlier can be booked nowhere in the space any more.
+    /// What starts earlier can be booked nowhere in the space any more, except for the running slot.
     pub bookable: Instant,
+    /// Whether the viewer can book the running slot somewhere in the space.
+    pub books_running: bool,
     /// Why the space does not open, if this is a closure.
     pub closure: Option<Option<Reason>>,
     /// When that day can first be booked somewhere in the space, if it cannot be yet.
@@ -107,7 +109,7 @@ impl Day {
     /// Whether a slot starts late enough to be booked somewhere in the space.
     #[must_use]
     pub fn is_bookable(&self, slot: &Slot) -> bool {
-        slot.interval.starts() >= self.bookable
+        is_bookable(slot, self.bookable, self.books_running.then_some(self.now))
     }
 
     /// Why a desk is blocked within a time, if somebody has said so.
@@ -166,9 +168,15 @@ fn day(
     let today = schedule.date_of(view.now).ok_or_else(beyond)?;
     // What starts now has started.
     let bookable = view.now.plus_ms(least_notice_ms(whole).max(1));
+    let rules = space.details.rules;
+    let mut zones = whole.zone_rules.values();
+    let books_running = may_always_book_running(view, space.id, moving)
+        || rules.offers_running_slot()
+        || zones.any(|own| own.limits(rules).offers_running_slot());
+    let can_book = |slot: &Slot| is_bookable(slot, bookable, books_running.then_some(view.now));
     let date = match which {
         WhichDay::On(date) => date,
-        WhichDay::Next => next_with_slots(&schedule, today, bookable).unwrap_or(today),
+        WhichDay::Next => next_with_slots(&schedule, today, can_book).unwrap_or(today),
     };
     let last = schedule
         .days_from(today)
@@ -202,6 +210,7 @@ fn day(
         last,
         now: view.now,
         bookable,
+        books_running,
         closure,
         opens: opens.filter(|from| *from > view.now),
         blocks,
@@ -227,13 +236,23 @@ fn least_notice_ms(whole: &WholeSpace) -> u64 {
 fn next_with_slots(
     schedule: &Schedule<'_>,
     today: LocalDate,
-    bookable: Instant,
+    can_book: impl Fn(&Slot) -> bool,
 ) -> Option<LocalDate> {
     let mut days = schedule.days_from(today).take(DAYS_LOOKED_AHEAD);
-    days.find(|date| {
-        let slots = schedule.slots(*date);
-        slots.iter().any(|slot| slot.interval.starts() >= bookable)
-    })
+    days.find(|date| schedule.slots(*date).iter().any(&can_book))
+}
+
+/// Whether a slot starts at `bookable` or later, or runs at `running`.
+fn is_bookable(slot: &Slot, bookable: Instant, running: Option<Instant>) -> bool {
+    slot.interval.starts() >= bookable || running.is_some_and(|now| slot.interval.contains(now))
+}
+
+/// Whether the viewer can have the running slot whatever the rules say: as staff, or for a running booking that changes desks.
+fn may_always_book_running(view: &ReadView<'_>, space: SpaceId, moving: Option<BookingId>) -> bool {
+    let moving = moving.and_then(|id| query::booking(view.store, id));
+    view.format >= 7
+        && (view.caller.is_some_and(|caller| caller.manages(space))
+            || moving.is_some_and(|booking| booking.is_running(view.now)))
 }
 
 /// What there is on a day, as [`Day`] has it; `opens` may have passed.
@@ -332,12 +351,16 @@ fn cells(
         .flat_map(|caller| query::stays(view.store, caller.user, span))
         .map(|stay| stay.booking)
         .collect();
+    let always_running = may_always_book_running(view, space.id, moving);
     let rows = desks.into_iter().map(|desk| {
         let sheets = Sheets {
             bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),
             blocks: blocked.get(&desk.id).map_or(&[][..], Vec::as_slice),
         };
         let (variant, _) = of_zone(desk.zone);
+        let is_walk_in = |slot: &Slot| {
+            (always_running || variant.offers_running) && slot.interval.contains(view.now)
+        };
         let cell = |slot: &Slot| match variant.slot_state(&sheets, slot) {
             SlotState::NotOffered => Cell::Closed,
             SlotState::Taken(booking)
@@ -345,9 +368,13 @@ fn cells(
             {
                 Cell::Mine(booking)
             }
-            _ if slot.interval.starts() <= view.now => Cell::Over,
+            _ if slot.interval.starts() <= view.now && !is_walk_in(slot) => Cell::Over,
             _ if variant.bookable_from.is_none_or(|from| from > view.now) => Cell::Closed,
-            _ if slot.interval.starts().ms_since(view.now) < variant.notice_ms => Cell::Over,
+            _ if slot.interval.starts().ms_since(view.now) < variant.notice_ms
+                && !is_walk_in(slot) =>
+            {
+                Cell::Over
+            }
             _ if !desk.active || !space.details.open => Cell::Blocked,
             SlotState::Blocked(_) => Cell::Blocked,
             SlotState::Taken(_) => Cell::Taken,

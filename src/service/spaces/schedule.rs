@@ -201,6 +201,13 @@ impl<'a> Schedule<'a> {
         slot.map_or(starts_at.plus_ms(self.slot_ms()), Interval::ends)
     }
 
+    /// The slot in which an instant lies, if the space is open then.
+    #[must_use]
+    pub fn slot_at(&self, at: Instant) -> Option<Interval> {
+        let date = self.date_of(at).filter(|date| !self.is_closure(*date))?;
+        self.cells(date).find(|slot| slot.contains(at))
+    }
+
     /// Where a booking ends that moves from `old` to start at `starts_at`: after as many slots, or else after as much time.
     #[must_use]
     pub fn moved_end(&self, old: Interval, starts_at: Instant) -> Instant {

@@ -447,6 +447,7 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
         "GET /api/v1/bookings/{id}",
         "PATCH /api/v1/bookings/{id}",
         "POST /api/v1/bookings/{id}/cancel",
+        "POST /api/v1/bookings/{id}/end",
         "GET /api/v1/cluster",
         "GET /livez",
         "GET /readyz",

@@ -74,6 +74,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/bookings/{id}", "-xxxx-x--"),
     ("PATCH", "/api/v1/bookings/{id}", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/{id}/cancel", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/{id}/end", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/{id}/check-in", "-xxxx--x-"),
     ("POST", "/api/v1/desks/{id}/check-in", "-xxxx--x-"),
     ("POST", "/api/v1/waitlist", "-xxxx--x-"),

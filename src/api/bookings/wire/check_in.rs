@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use mesto_booking::{bookings::desk_code::DeskCode, spaces::layout::Desk};
+use mesto_booking::{Instant, bookings::desk_code::DeskCode, spaces::layout::Desk};
 use mesto_service::Failure;
 use qrcodegen::{QrCode, QrCodeEcc};
 use serde::{Deserialize, Serialize};
@@ -20,6 +20,10 @@ pub struct DeskCheckInRequest {
     /// The code from the desk's QR code.
     #[schema(example = "0123456789abcdef", pattern = "^[0-9a-hjkmnp-tv-z]{16}$")]
     pub code: String,
+    /// Until when to book the desk, if that is what happens. The shortest time that the rules allow if left out.
+    #[serde(default)]
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
 }
 
 /// The check-in code of a desk.
@@ -36,10 +40,12 @@ pub struct DeskCodeBody {
 }
 
 impl DeskCheckInRequest {
-    pub fn parse(&self) -> Result<DeskCode, Failure> {
+    pub fn parse(&self) -> Result<(DeskCode, Option<Instant>), Failure> {
         let mut fields = Fields::new();
         let code = fields.parse("/code", &mesto_service::text::code(&self.code));
-        fields.finish(code)
+        let ends_at = self.ends_at.as_deref();
+        let ends_at = ends_at.and_then(|text| fields.instant("/ends_at", text));
+        fields.finish(code.map(|code| (code, ends_at)))
     }
 }
 

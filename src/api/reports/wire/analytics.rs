@@ -121,7 +121,7 @@ pub struct HourUseBody {
 /// Bookings by lead time.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LeadTimeBody {
-    /// At least so many hours before the start; `null` for bookings that were imported after it.
+    /// At least so many hours before the start; `null` for bookings that were made or imported after it.
     pub from_hours: Option<u64>,
     /// Less than so many hours before the start; `null` for any number more.
     pub under_hours: Option<u64>,

@@ -65,6 +65,8 @@ pub struct Change {
     opening_hours: Option<OpeningHours>,
     closures: Option<Vec<Closure>>,
     rules: Option<Rules>,
+    /// Whether the rules name `book_running_slot`, which older clients do not know.
+    names_running_slot: bool,
     open: Option<bool>,
     visibility: Option<VisibilityBody>,
 }
@@ -93,6 +95,10 @@ impl SpaceChange {
             opening_hours: opening_hours.flatten(),
             closures: closures.flatten(),
             rules: self.rules.as_ref().map(RulesBody::parse),
+            names_running_slot: self
+                .rules
+                .as_ref()
+                .is_some_and(|rules| rules.book_running_slot.is_some()),
             open: self.open,
             visibility: self.visibility,
         };
@@ -115,6 +121,10 @@ impl SpaceChange {
 impl Change {
     /// What a space is after it.
     pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
+        let mut rules = self.rules.unwrap_or(details.rules);
+        if !self.names_running_slot {
+            rules.book_running_slot = details.rules.book_running_slot;
+        }
         let details = SpaceDetails {
             slug: self.slug.clone().unwrap_or(details.slug),
             name: self.name.clone().unwrap_or(details.name),
@@ -122,7 +132,7 @@ impl Change {
             slot_minutes: self.slot_minutes.unwrap_or(details.slot_minutes),
             opening_hours: self.opening_hours.clone().unwrap_or(details.opening_hours),
             closures: self.closures.clone().unwrap_or(details.closures),
-            rules: self.rules.unwrap_or(details.rules),
+            rules,
             open: self.open.unwrap_or(details.open),
             visibility: self
                 .visibility

@@ -192,6 +192,12 @@ impl SpaceDocument {
             (Setting::SlotMinutes, self.slot_minutes.is_some()),
             (Setting::Closures, self.closures.is_some()),
             (Setting::Rules, self.rules.is_some()),
+            (
+                Setting::RunningSlot,
+                self.rules
+                    .as_ref()
+                    .is_some_and(|rules| rules.book_running_slot.is_some()),
+            ),
             (Setting::Open, self.open.is_some()),
             (Setting::Visibility, self.visibility.is_some()),
         ];
@@ -397,6 +403,7 @@ mod tests {
             Setting::Rules,
             Setting::Open,
             Setting::Visibility,
+            Setting::RunningSlot,
         ];
         assert_eq!(plan.left_out, BTreeSet::from(left_out));
         assert_eq!(plan.details.rules, Rules::default());

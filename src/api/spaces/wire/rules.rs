@@ -60,6 +60,11 @@ pub struct RulesBody {
     pub cancel_notice_minutes: u32,
     /// The check-in window; `null` if no check-in is required.
     pub check_in: Option<CheckInBody>,
+    /// Whether members may book the slot that is running; staff always may. If left out, a new space has `false` and an existing
+    /// one keeps its value.
+    #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = bool, required = false)]
+    pub book_running_slot: Option<bool>,
 }
 
 /// The check-in rule. A user who does not check in in time loses the desk.
@@ -92,7 +97,9 @@ impl CheckInBody {
 
 impl Default for RulesBody {
     fn default() -> Self {
-        Self::show(&Rules::default())
+        let mut body = Self::show(&Rules::default());
+        body.book_running_slot = None;
+        body
     }
 }
 
@@ -108,6 +115,7 @@ impl RulesBody {
             buffer_minutes: self.buffer_minutes,
             cancel_notice_minutes: self.cancel_notice_minutes,
             check_in: self.check_in.map(CheckInBody::parse),
+            book_running_slot: Added(self.book_running_slot.filter(|may| *may)),
         }
     }
 
@@ -122,6 +130,7 @@ impl RulesBody {
             buffer_minutes: rules.buffer_minutes,
             cancel_notice_minutes: rules.cancel_notice_minutes,
             check_in: rules.check_in.map(CheckInBody::show),
+            book_running_slot: Some(rules.book_running_slot.0 == Some(true)),
         }
     }
 }
@@ -243,6 +252,10 @@ pub struct ZoneRulesBody {
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     #[schema(value_type = Option<u16>, minimum = 15, maximum = 1440)]
     pub slot_minutes: Option<Option<u16>>,
+    /// As the space's. It too stays as it is if it is left out; `null` is the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<bool>)]
+    pub book_running_slot: Option<Option<bool>>,
     /// When the zone is open, whenever the space is.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     #[schema(value_type = BTreeMap<String, Vec<Vec<String>>>, required = false)]
@@ -281,6 +294,7 @@ impl ZoneRulesBody {
             cancel_notice_minutes: self.cancel_notice_minutes,
             check_in: self.check_in.map(|rule| rule.map(CheckInBody::parse)),
             slot_minutes: Added(self.slot_minutes),
+            book_running_slot: Added(self.book_running_slot),
             opening_hours,
             closures,
         };
@@ -307,6 +321,7 @@ impl ZoneRulesBody {
             cancel_notice_minutes: rules.cancel_notice_minutes,
             check_in: rules.check_in.map(|rule| rule.map(CheckInBody::show)),
             slot_minutes: rules.slot_minutes.0,
+            book_running_slot: rules.book_running_slot.0,
             opening_hours: rules.opening_hours.as_ref().map(show_hours),
             closures: closures.map(|closures| closures.iter().map(ClosureBody::show).collect()),
         }

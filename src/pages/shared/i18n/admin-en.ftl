@@ -95,6 +95,7 @@ stranded-of-day = { $count ->
    *[other] { $count } bookings
 }
 rule-days-ahead = Booking window (days ahead)
+rule-book-running-slot = Members can book the current slot after it has started
 rule-minimum-notice-minutes = Minimum notice (minutes)
 rule-cancel-notice-minutes = Cancellation notice (minutes)
 rule-buffer-minutes = Buffer time between members (minutes)
@@ -385,7 +386,7 @@ stat-by-desk = Occupancy by desk
 stat-none = No bookings in this period.
 stat-as-table = Show as table
 stat-table-below = The numbers are in the table below.
-lead-after = later
+lead-after = after start
 unit-hour = h
 unit-ms = ms
 unit-mb = MB

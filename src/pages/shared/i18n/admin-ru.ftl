@@ -99,6 +99,7 @@ stranded-of-day = { $count ->
    *[other] { $count } броней
 }
 rule-days-ahead = На сколько дней вперёд
+rule-book-running-slot = Участники могут бронировать уже начавшийся слот
 rule-minimum-notice-minutes = Минимальный срок до начала брони, минут
 rule-cancel-notice-minutes = Минимальный срок для отмены, минут
 rule-buffer-minutes = Пауза между бронями разных людей, минут
@@ -397,7 +398,7 @@ stat-by-desk = Занятость по столам
 stat-none = За эти месяцы броней нет.
 stat-as-table = В виде таблицы
 stat-table-below = Числа в таблице ниже.
-lead-after = позже
+lead-after = после начала
 unit-hour = ч
 unit-ms = мс
 unit-mb = МБ

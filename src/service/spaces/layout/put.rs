@@ -52,6 +52,8 @@ pub enum Setting {
     /// Dates without opening.
     Closures,
     Rules,
+    /// The rule `book_running_slot`, which older clients do not know.
+    RunningSlot,
     /// Whether it takes bookings at all.
     Open,
     Visibility,
@@ -109,6 +111,9 @@ impl SpacePlan {
                 Setting::SlotMinutes => details.slot_minutes = present.slot_minutes,
                 Setting::Closures => details.closures.clone_from(&present.closures),
                 Setting::Rules => details.rules = present.rules,
+                Setting::RunningSlot => {
+                    details.rules.book_running_slot = present.rules.book_running_slot;
+                }
                 Setting::Open => details.open = present.open,
                 Setting::Visibility => details.visibility = present.visibility,
             }

@@ -8,6 +8,7 @@ mod groups;
 pub(crate) mod intervals;
 mod odd_zones;
 mod rules;
+pub(crate) mod running;
 mod series;
 mod suggestions;
 mod time_zones;

@@ -1,0 +1,108 @@
+//! Running bookings: leaving early, and the intervals that extending and changing desks come to.
+
+use mesto_booking::{
+    Command, Instant, Interval,
+    bookings::booking::Booking,
+    format::Since,
+    ids::{BookingId, DeskId},
+    instant::MINUTE_MS,
+};
+
+use super::{
+    booking::{ShownBooking, own},
+    placement::space_at,
+};
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service, Write, spaces::schedule::Schedule,
+};
+
+/// How a running booking can be changed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Running {
+    /// The start of the running slot, from which it would be at another desk.
+    pub rest_from: Instant,
+    /// When it would end if its user left now; `None` in its last slot.
+    pub early_end: Option<Instant>,
+    /// When it would end with one slot more; `None` if the desk's zone closes.
+    pub later_end: Option<Instant>,
+}
+
+impl Running {
+    /// `None` if the booking is not running, or the cluster cannot change it yet.
+    pub(super) fn of(view: &ReadView<'_>, booking: &Booking) -> Option<Self> {
+        if !can_change(view, booking) {
+            return None;
+        }
+        let space = space_at(view, booking.desk).ok()?;
+        let schedule = Schedule::of(&space).ok()?;
+        let (slot, ends) = (schedule.slot_at(view.now), booking.interval.ends());
+        Some(Self {
+            rest_from: slot.map_or(booking.interval.starts(), Interval::starts),
+            early_end: Some(early_end(&schedule, view.now)).filter(|early| *early < ends),
+            later_end: schedule.slot_at(ends).map(Interval::ends),
+        })
+    }
+}
+
+impl Service {
+    /// Ends a running booking with its running slot; doing it again within that slot changes nothing.
+    ///
+    /// # Errors
+    /// Fails if it is not the caller's or is not running.
+    pub async fn end_booking(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        booking: BookingId,
+        expected_version: Option<u32>,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let command = |view: &ReadView<'_>| -> Result<Command, Failure> {
+            let space = space_at(view, own(view, booking)?.desk)?;
+            Ok(Command::EndBooking {
+                since: Since,
+                booking,
+                ends_at: early_end(&Schedule::of(&space)?, view.now),
+                expected_version,
+            })
+        };
+        let prepare = || async {
+            let read = self.read(Some(caller), Consistency::Linearizable, &command);
+            Ok((read.await?.value?, ()))
+        };
+        let proposed = self.propose_by_schedule(caller.actor(), write, prepare);
+        self.show(proposed.await.decided?).await
+    }
+}
+
+fn can_change(view: &ReadView<'_>, booking: &Booking) -> bool {
+    view.format >= 7 && booking.is_running(view.now)
+}
+
+/// The end of the running slot, or of the minute if the hours have changed so that there is none.
+fn early_end(schedule: &Schedule<'_>, now: Instant) -> Instant {
+    let minute_ends = now.plus_ms(MINUTE_MS - now.as_ms() % MINUTE_MS);
+    let slot = schedule.slot_at(now);
+    slot.map_or(minute_ends, Interval::ends)
+}
+
+/// The start and end of a booking that moves to `desk`, whose schedule this is.
+///
+/// What is left out stays, and a new start without an end keeps the length. A running booking keeps its end instead, and starts at
+/// another desk with the running slot.
+pub(super) fn moved_span(
+    view: &ReadView<'_>,
+    booking: &Booking,
+    (desk, schedule): (DeskId, &Schedule<'_>),
+    (starts_at, ends_at): (Option<Instant>, Option<Instant>),
+) -> (Instant, Instant) {
+    let old = booking.interval;
+    let starts = starts_at.unwrap_or(old.starts());
+    if can_change(view, booking) && starts <= view.now {
+        let changes_desk = desk != booking.desk && starts == old.starts();
+        let slot = schedule.slot_at(view.now).filter(|_| changes_desk);
+        let starts = slot.map_or(starts, Interval::starts);
+        return (starts, ends_at.unwrap_or(old.ends()));
+    }
+    let same_length = || starts_at.map_or(old.ends(), |starts| schedule.moved_end(old, starts));
+    (starts, ends_at.unwrap_or_else(same_length))
+}
