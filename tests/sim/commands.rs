@@ -34,6 +34,7 @@ kinds! {
         OpenSession RotateRefreshToken CloseSession CloseAllSessions OpenFeed CloseFeed
         PutSpace PutHall PutDesks PutFloor SetDeskActive Remove Restore ChangeProfile CreateBlock DeleteBlock
         CreateBooking MoveBooking CancelBooking ImportBookings BulkCancel CheckIn CheckInAtDesk
+        EndBooking BookAtDesk
         JoinWaitlist LeaveWaitlist ConfirmHold ResolveWaitlist
         CreateGroup CancelGroup CreateSeries CancelSeries
     ]

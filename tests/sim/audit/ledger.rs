@@ -31,6 +31,7 @@ struct Replayed {
 impl Ledger {
     pub(crate) fn check(&self, bookings: &BTreeMap<BookingId, Booking>) -> Result<(), String> {
         self.check_chain()?;
+        self.check_used_time_stays()?;
         let told = self.follow()?;
         for (id, held) in &told.held {
             let booking = bookings.get(id).filter(|booking| booking.is_active());
@@ -76,6 +77,36 @@ impl Ledger {
         Ok(())
     }
 
+    /// A change of a running booking leaves no gap: the time before its new start is booked at the old desk by the next record.
+    fn check_used_time_stays(&self) -> Result<(), String> {
+        for (at, Record { event, .. }) in self.records.iter().enumerate() {
+            let EventKind::Moved {
+                booking,
+                from_desk,
+                from,
+                to,
+                ..
+            } = event.kind
+            else {
+                continue;
+            };
+            if from.starts() > event.at {
+                continue;
+            }
+            let next = self.records.get(at + 1).map(|next| &next.event.kind);
+            let is_kept = Interval::new(from.starts(), to.starts()).ok().is_none_or(|used| {
+                matches!(next, Some(EventKind::Booked { desk, interval, .. }) if (*desk, *interval) == (from_desk, used))
+            });
+            if !is_kept || !to.contains(event.at) {
+                return Err(format!(
+                    "at {} {booking} lost time that was used",
+                    event.index
+                ));
+            }
+        }
+        Ok(())
+    }
+
     fn follow(&self) -> Result<Replayed, String> {
         let mut told = Replayed::default();
         for record in &self.records {
@@ -115,6 +146,8 @@ impl Replayed {
             EventKind::CheckedIn { booking, .. } => {
                 self.came.insert(booking);
             }
+            // A running booking keeps its check-in.
+            EventKind::Moved { from, .. } if from.contains(event.at) => {}
             // Whoever goes somewhere else has to come there.
             EventKind::Moved { booking, .. } | EventKind::Booked { booking, .. } => {
                 self.came.remove(&booking);

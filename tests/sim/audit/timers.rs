@@ -89,7 +89,9 @@ fn check_booking(booking: &Booking) -> Result<(), String> {
     let id = booking.id;
     let (came, released) = (booking.checked_in_at, booking.released_at);
     let Some(window) = booking.check_in else {
-        return match came.or(released) {
+        // A user who books by the code of a desk is checked in, whether that is asked or not.
+        let is_walk_in = |came: &Instant| *came == booking.created_at;
+        return match came.filter(|came| !is_walk_in(came)).or(released) {
             Some(_) => Err(format!("nobody asked that somebody comes to {id}")),
             None => Ok(()),
         };

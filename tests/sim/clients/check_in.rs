@@ -5,7 +5,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Client, email, instant_ms, view};
+use super::{Client, SPACE, email, instant_ms, view};
 use crate::checker::history::Id;
 use crate::clients::state::Received;
 use crate::clock::START_MS;
@@ -42,10 +42,12 @@ impl Client {
     pub(super) async fn use_check_in_hall(&mut self) {
         match self.rng.below(100) {
             0..8 => self.want_reminders().await,
-            8..45 => self.book_with_check_in().await,
-            45..68 => self.check_in().await,
-            68..78 => self.check_in_at_desk().await,
-            78..88 => self.move_with_check_in().await,
+            8..38 => self.book_with_check_in().await,
+            38..56 => self.check_in().await,
+            56..66 => self.check_in_at_desk().await,
+            66..68 => self.allow_running_slot().await,
+            68..82 => self.change_running().await,
+            82..90 => self.move_with_check_in().await,
             _ => self.cancel_with_check_in().await,
         }
     }
@@ -153,10 +155,35 @@ impl Client {
                 let what = format!("the code of {desk} is not its code");
                 self.clients.shared.fail("check-in", what);
             }
-            if response.is_success() {
+            if let Some(view) = view(&response.body) {
                 self.clients.count(Event::CheckedInAtDesk);
+                let mut bookings = self.clients.check_in_bookings.lock();
+                bookings.push((user, view.booking));
             }
         }
+    }
+
+    /// From format 7 on, the code of a free desk then books it.
+    async fn allow_running_slot(&mut self) {
+        let request = Request::new("PATCH", format!("/api/v1/admin/spaces/{SPACE}"))
+            .body(json!({"rules": {"book_running_slot": true}}));
+        self.write_there(None, request).await;
+    }
+
+    /// Changes the end or the desk of a booking that may be running, or leaves early.
+    async fn change_running(&mut self) {
+        let (Some((user, booking)), Some((desk, _, to))) =
+            (self.check_in_booking(), self.check_in_place())
+        else {
+            return;
+        };
+        let uri = format!("/api/v1/bookings/{booking}");
+        let request = match self.rng.below(3) {
+            0 => Request::new("PATCH", uri).body(json!({"ends_at": instant_ms(to)})),
+            1 => Request::new("PATCH", uri).body(json!({"desk": &*desk})),
+            _ => Request::new("POST", format!("{uri}/end")),
+        };
+        self.write_there(Some(user), request).await;
     }
 
     /// Whoever goes elsewhere is awaited there, and no more where they were.
