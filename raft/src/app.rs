@@ -34,6 +34,11 @@ pub trait App: Send + Sync + 'static {
     fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
         let _ = (transaction, now_ms);
     }
+
+    /// Inspects or adjusts a restored state, once, before the new cluster starts.
+    fn finish_restore(&self, transaction: &mut Transaction) {
+        let _ = transaction;
+    }
 }
 
 /// The wall clock of a leader, in milliseconds since the epoch; injected so that a simulation can bend it.

@@ -19,7 +19,7 @@
 //!   numbered by the log (ids of bookings and sessions, positions in event streams) may be remembered by somebody. The new
 //!   log therefore begins at least [`INDEX_LEAP`] further, so that no index means two things.
 //!
-//! The format stays. Unless its time is reset, the state itself is not changed: its digest afterwards is that of the backup.
+//! The format stays. Unless the application adjusts it, the state is not changed: its digest afterwards is that of the backup.
 //! From a surviving disk, the entries behind the stored state are applied first, all of them: an entry on one disk may have
 //! been on a quorum's, and so acknowledged, and one that was not may be applied, too, because whoever proposed it was never
 //! told that it would not be.

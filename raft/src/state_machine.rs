@@ -297,11 +297,12 @@ impl StateMachine {
         reset_time_ms: Option<u64>,
     ) -> Result<(), io::Error> {
         let group = self.group.get_mut();
+        let transaction = group.transaction.insert(self.state.transaction());
         if let Some(now_ms) = reset_time_ms.filter(|now_ms| *now_ms < group.now_ms) {
             group.now_ms = now_ms;
-            let transaction = group.transaction.insert(self.state.transaction());
             self.app.reset_time(transaction, now_ms);
         }
+        self.app.finish_restore(transaction);
         group.record = AppliedRecord {
             raised_to: group.record.raised_to,
             ..AppliedRecord::default()
