@@ -194,6 +194,7 @@ impl Node {
             limits: Limits::default(),
             password_cost: PasswordCost::LEAST,
             operator_token: Some(OPERATOR.to_owned()),
+            data_keys: Arc::default(),
             mail_queue: Arc::new(MailQueue::new(1)),
             callable_networks: Vec::new(),
         });

@@ -476,6 +476,10 @@ impl From<Failure> for Problem {
                      If the request has a long text in Chinese, Japanese or emoji, a shorter one works now"
                 ),
             ),
+            Failure::DataKeyMissing(key) => Self::new(
+                Code::Unavailable,
+                format!("this node lacks data key {key}; an operator must put back its key file"),
+            ),
             Failure::Busy => {
                 Self::new(Code::Overloaded, "the node is at its limit; try again soon")
             }

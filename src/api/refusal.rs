@@ -153,6 +153,7 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::TokenInvalid => Code::TokenInvalid,
         Refusal::EmailAlreadyVerified => Code::EmailAlreadyVerified,
         Refusal::CatchingUp => Code::CatchingUp,
+        Refusal::DataKeyChanged => Code::Unavailable,
         Refusal::CheckInOff => Code::CheckInOff,
         Refusal::CheckInTooEarly { .. } => Code::CheckInTooEarly,
         Refusal::CheckInTooLate { .. } => Code::CheckInTooLate,
@@ -288,6 +289,7 @@ mod tests {
             Refusal::TokenInvalid,
             Refusal::EmailAlreadyVerified,
             Refusal::CatchingUp,
+            Refusal::DataKeyChanged,
             Refusal::CheckInOff,
             Refusal::CheckInTooEarly {
                 opens_at: Instant::EPOCH,

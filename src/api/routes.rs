@@ -150,6 +150,10 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(cluster::secrets::rotate_secret))
         .routes(routes!(cluster::secrets::rotate_operator_token))
         .routes(routes!(cluster::remove_node, cluster::update_node))
+        .routes(routes!(cluster::rotation::signing_key))
+        .routes(routes!(cluster::rotation::desk_codes))
+        .routes(routes!(cluster::rotation::webhook_key))
+        .routes(routes!(cluster::rotation::data_key))
         .routes(routes!(cluster::upgrade))
         // Health.
         .routes(routes!(cluster::health::livez))

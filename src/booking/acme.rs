@@ -6,11 +6,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    Actor, Instant, Outcome, Refusal, codec,
-    keys::{self, MAX_VALUE_BYTES},
-    store::StoreMut,
-};
+use crate::{Instant, codec, data_key::Wrappable, keys::MAX_VALUE_BYTES};
 
 /// The most certificates in a chain.
 pub const MAX_CHAIN: usize = 8;
@@ -53,7 +49,7 @@ pub struct Account {
     pub directory: String,
     pub email: Option<String>,
     /// The account's URL and its key, as the ACME client encodes them.
-    pub credentials: PrivateKey,
+    pub credentials: Wrappable<PrivateKey>,
 }
 
 /// A TLS-ALPN-01 challenge (RFC 8737).
@@ -70,7 +66,7 @@ pub struct Certificate {
     /// The directory that it was ordered from.
     pub directory: String,
     /// In PKCS #8.
-    pub key: PrivateKey,
+    pub key: Wrappable<PrivateKey>,
     /// In DER, the site's own certificate first.
     pub chain: Vec<Vec<u8>>,
 }
@@ -87,33 +83,39 @@ pub struct Attempt {
     pub error: Option<String>,
 }
 
-/// Stores a record. System only. A record that the store cannot hold is refused whole.
-pub(crate) fn put(
-    store: &mut dyn StoreMut,
-    actor: Actor,
-    record: &AcmeRecord,
-) -> Result<Outcome, Refusal> {
-    fn fits(value: &impl Serialize) -> bool {
-        codec::encode(value).len() <= MAX_VALUE_BYTES
-    }
-    if actor != Actor::System {
-        return Err(Refusal::Forbidden);
-    }
-    let is_sound = match record {
-        AcmeRecord::Certificate(Certificate {
-            directory,
-            key,
-            chain,
-        }) => {
-            (1..=MAX_CHAIN).contains(&chain.len())
-                && chain.iter().all(fits)
-                && fits(&(directory, key))
+impl AcmeRecord {
+    /// Whether the store can hold it.
+    pub(crate) fn fits(&self) -> bool {
+        fn fits(value: &impl Serialize) -> bool {
+            codec::encode(value).len() <= MAX_VALUE_BYTES
         }
-        record => fits(record),
-    };
-    if !is_sound {
-        return Err(Refusal::BadCommand);
+        match self {
+            Self::Certificate(Certificate {
+                directory,
+                key,
+                chain,
+            }) => {
+                (1..=MAX_CHAIN).contains(&chain.len())
+                    && chain.iter().all(fits)
+                    && fits(&(directory, key))
+            }
+            record => fits(record),
+        }
     }
-    keys::acme::put(store, record);
-    Ok(Outcome::Done)
+
+    pub(crate) fn private_key(&self) -> Option<&Wrappable<PrivateKey>> {
+        match self {
+            Self::Account(account) => Some(&account.credentials),
+            Self::Certificate(certificate) => Some(&certificate.key),
+            Self::Challenges(_) | Self::Attempt(_) => None,
+        }
+    }
+
+    pub fn private_key_mut(&mut self) -> Option<&mut Wrappable<PrivateKey>> {
+        match self {
+            Self::Account(account) => Some(&mut account.credentials),
+            Self::Certificate(certificate) => Some(&mut certificate.key),
+            Self::Challenges(_) | Self::Attempt(_) => None,
+        }
+    }
 }

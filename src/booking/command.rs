@@ -25,6 +25,7 @@ use crate::{
     },
     instant::{Instant, Interval},
     mail::MailCommand,
+    rotation::RotationCommand,
     secret::{KeySecret, PasswordHash, Seed, TokenHash},
     spaces::{
         block::BlockDraft,
@@ -495,6 +496,11 @@ pub enum Command {
         code: DeskCode,
         /// From the start of the running slot.
         placement: Placement,
+    },
+    /// Key rotation.
+    Rotate {
+        since: Since<7>,
+        command: RotationCommand,
     },
 }
 

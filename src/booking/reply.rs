@@ -403,13 +403,19 @@ pub enum Refusal {
     /// The booking has not started, is over, or was released.
     #[error("the booking is not running")]
     NotRunning,
+    /// A key in the command is not wrapped by the active data key. The proposer wraps it again.
+    #[error("the data key has just changed; nothing was changed, try again")]
+    DataKeyChanged,
 }
 
 impl Refusal {
     /// Whether the command was not decided: its proposer sends it again, and the refusal is not stored.
     #[must_use]
     pub fn is_transient(&self) -> bool {
-        matches!(self, Refusal::StaleSchedule { .. } | Refusal::CatchingUp)
+        matches!(
+            self,
+            Refusal::StaleSchedule { .. } | Refusal::CatchingUp | Refusal::DataKeyChanged
+        )
     }
 
     /// Whether it is only because of what the user has booked: [`Rule::OF_PEOPLE`](crate::bookings::judge::Rule::OF_PEOPLE).
@@ -472,6 +478,7 @@ impl Refusal {
             Refusal::TokenInvalid => "token_invalid",
             Refusal::EmailAlreadyVerified => "email_already_verified",
             Refusal::CatchingUp => "catching_up",
+            Refusal::DataKeyChanged => "unavailable",
             Refusal::CheckInOff => "check_in_off",
             Refusal::CheckInTooEarly { .. } => "check_in_too_early",
             Refusal::CheckInTooLate { .. } => "check_in_too_late",

@@ -83,7 +83,7 @@ impl fmt::Debug for TokenHash {
     }
 }
 
-/// The 160-bit secret that a user's authenticator app shares with the cluster (RFC 6238). It is needed in clear to check a
+/// The 160-bit secret that a user's authenticator app shares with the cluster (RFC 6238). A hash of it could not check a
 /// code, so the state holds it as it holds the keys that sign.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TotpSecret([u8; 20]);

@@ -420,11 +420,15 @@ impl Webhook {
             && self.kinds.is_none_or(|kinds| kinds.contains(name))
     }
 
-    /// Which of its secrets sign now, the newest first.
-    pub fn generations(&self, now: Instant) -> impl Iterator<Item = u16> {
+    /// The secrets that sign now, the newest first. `key` is the cluster's webhook key.
+    #[must_use]
+    pub fn secrets(&self, key: &KeySecret, now: Instant) -> Vec<SigningSecret> {
         let old = self.old_secret_until.is_some_and(|until| until > now);
         let old = old.then(|| self.generation - 1);
-        std::iter::once(self.generation).chain(old)
+        let generations = std::iter::once(self.generation).chain(old);
+        generations
+            .map(|it| SigningSecret::of(key, self.id, it))
+            .collect()
     }
 
     /// Whether something may be delivered now, if there is something.

@@ -98,11 +98,11 @@ enum Command {
     Dev(dev::DevArgs),
     /// Set up the first machine of a new cluster
     ///
-    /// Writes DIR/cluster.toml and the two secrets. `mesto serve` on that configuration is a cluster of one.
+    /// Writes DIR/cluster.toml and the secrets. `mesto serve` on that configuration is a cluster of one.
     Init(setup::MachineArgs),
     /// Set up another machine of a cluster, with a token from `mesto cluster token`
     ///
-    /// Spends the token, and writes DIR/cluster.toml with the cluster's settings, and the two secrets. `mesto serve` on that
+    /// Spends the token, and writes DIR/cluster.toml with the cluster's settings, and the secrets. `mesto serve` on that
     /// configuration catches up and then votes, unless the token was for a read-only member. If the command is
     /// interrupted, run it again.
     Join(setup::JoinArgs),
@@ -127,8 +127,8 @@ enum Command {
     ///
     /// The whole state at one log index, with everything that was acknowledged before; the cluster
     /// serves on meanwhile. The file is checked before it gets its name, and is readable by its
-    /// owner only: it holds the keys that sign access tokens. A stream is checked as it is written;
-    /// discard it if the exit code is not 0.
+    /// owner only: it holds all data and, without a data key, the keys that sign access tokens.
+    /// A stream is checked as it is written; discard it if the exit code is not 0.
     Backup(backup::BackupArgs),
     /// Restore a backup, or any moment of a continuous backup, into a new cluster
     ///

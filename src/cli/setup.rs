@@ -19,7 +19,7 @@ use mesto_storage::{DataDir, DataDirOptions};
 use super::{DEFAULT_TIMEOUT_S, output::print_error, say};
 use crate::archive::SEEN_FILE;
 use crate::config::{
-    Address, Config, NodeSettings, Setup, create_secret_file, expand_home, generate,
+    Address, Config, NodeSettings, Setup, add_data_keys, create_secret_file, expand_home, generate,
     write_private_file, write_secret_files,
 };
 use crate::node::BookingApp;
@@ -136,6 +136,7 @@ pub(super) fn init(args: &MachineArgs) -> anyhow::Result<ExitCode> {
     args.create_dir()?;
     create_secret_file(&config.security.secret_file)?;
     create_secret_file(&config.security.operator_token_file)?;
+    create_secret_file(&config.data_key_file())?;
     write_private_file(&node.bootstrap_marker(), "")?;
     write_private_file(&args.config_path(), &text)?;
     args.say_next(
@@ -246,6 +247,7 @@ fn write_setup(machine: &MachineArgs, welcome: &Welcome) -> anyhow::Result<()> {
     if let Some(folder) = &setup.archive_folder {
         write_private_file(&config.data_dir(&config.nodes[0]).join(SEEN_FILE), folder)?;
     }
+    add_data_keys(&config.data_key_file(), &setup.data_keys)?;
     let security = config.security;
     write_secret_files(
         &security.secret_file,
@@ -264,7 +266,7 @@ fn write_setup(machine: &MachineArgs, welcome: &Welcome) -> anyhow::Result<()> {
 }
 
 /// Keeps the directory itself, which may be a mount point.
-fn empty_dir(dir: &Path) -> io::Result<()> {
+pub(super) fn empty_dir(dir: &Path) -> io::Result<()> {
     fs::read_dir(dir)?.try_for_each(|entry| {
         let entry = entry?;
         if entry.file_type()?.is_dir() {

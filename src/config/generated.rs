@@ -20,6 +20,7 @@ pub struct Setup {
     /// The folder in which the member has found the cluster's archive. The newcomer must find it too, and never create it.
     pub archive_folder: Option<String>,
     pub metrics_token: Option<String>,
+    pub data_keys: Vec<String>,
     /// The result of [`shared_settings`].
     pub settings: String,
 }

@@ -27,6 +27,7 @@ mod address;
 mod backup;
 mod changes;
 mod check;
+mod data_key;
 mod generated;
 mod members;
 mod paths;
@@ -45,6 +46,7 @@ use thiserror::Error;
 pub use address::{Address, AddressError};
 pub use backup::BackupSettings;
 pub use changes::changed_keys;
+pub use data_key::{add_data_keys, read_data_keys};
 pub use generated::{Setup, generate, shared_settings};
 pub use members::write_members;
 pub use paths::expand_home;
@@ -175,6 +177,8 @@ pub struct SecuritySettings {
     pub operator_token_file: PathBuf,
     /// The file with the token that `/metrics` asks for; mode 0600. Without one, `/metrics` is open.
     pub metrics_token_file: Option<PathBuf>,
+    /// The file with the data keys; mode 0600. Defaults to `data.key` beside `secret_file`.
+    pub data_key_file: Option<PathBuf>,
 }
 
 /// `[raft]`.
@@ -380,6 +384,7 @@ impl Default for SecuritySettings {
             secret_file: "data/cluster.secret".into(),
             operator_token_file: "data/operator.token".into(),
             metrics_token_file: None,
+            data_key_file: None,
         }
     }
 }

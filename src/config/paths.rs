@@ -26,6 +26,10 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<Problem>
             "security.metrics_token_file",
             config.security.metrics_token_file.as_mut(),
         ),
+        (
+            "security.data_key_file",
+            config.security.data_key_file.as_mut(),
+        ),
         ("tls.cert_file", config.tls.cert_file.as_mut()),
         ("tls.key_file", config.tls.key_file.as_mut()),
         ("tls.acme_ca_file", config.tls.acme_ca_file.as_mut()),

@@ -6,13 +6,26 @@
 use std::ops::RangeInclusive;
 use std::panic::resume_unwind;
 
+use mesto_booking::data_key::{self, Lost};
 use mesto_booking::{Instant, Order, Pair, Store, StoreMut};
 use mesto_raft::{App, Stamp};
+use mesto_service::data_keys::DataKeys;
 use mesto_storage::{StorageError, Transaction, View};
 
 /// Booking, as consensus applies it.
 #[derive(Clone, Copy, Debug)]
 pub struct BookingApp;
+
+impl BookingApp {
+    /// Removes the stored keys that none of `keys` unwraps from a restored state.
+    pub fn remove_unreadable_keys(
+        self,
+        transaction: &mut Transaction,
+        keys: &DataKeys,
+    ) -> Option<Lost> {
+        data_key::remove_unreadable(&mut Writing(transaction), |id| !keys.contains(id))
+    }
+}
 
 impl App for BookingApp {
     fn formats(&self) -> RangeInclusive<u32> {

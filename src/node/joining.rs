@@ -11,7 +11,9 @@ use mesto_raft::{Address, ControlError, Node};
 
 use super::rotation::Secrets;
 use crate::archive::SEEN_FILE;
-use crate::config::{Config, NodeSettings, Secret, Setup, shared_settings, write_members};
+use crate::config::{
+    Config, NodeSettings, Secret, Setup, read_data_keys, shared_settings, write_members,
+};
 
 /// How often the membership is compared with the file.
 const MEMBERS_INTERVAL: Duration = Duration::from_millis(100);
@@ -54,12 +56,15 @@ pub(super) fn setup(
         );
         let texts = |values: &[Secret]| values.iter().map(|it| it.expose().to_owned()).collect();
         let metrics_token = config.metrics_token().map_err(|error| error.to_string())?;
+        let data_keys =
+            read_data_keys(&config.data_key_file()).map_err(|error| format!("{error:#}"))?;
         let setup = Setup {
             cluster_secret: secret.in_use.expose().to_owned(),
             operator_token: token.in_use.expose().to_owned(),
             accepted_secrets: texts(&secret.accepted),
             accepted_tokens: texts(&token.accepted),
             metrics_token: metrics_token.map(|token| token.expose().to_owned()),
+            data_keys: texts(&data_keys),
             archive_folder: fs::read_to_string(&seen_file).ok(),
             settings: settings.clone(),
         };

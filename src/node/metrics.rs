@@ -16,6 +16,7 @@ use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::gauge::ConstGauge;
 
 use super::disk::DiskSpace;
+use super::rotation::data_key::{self, DataKeyFile};
 use crate::COMMIT;
 
 /// Reads everything at the moment it is asked.
@@ -23,15 +24,22 @@ pub(super) struct NodeMetrics {
     node: Node,
     engine: Arc<dyn Engine>,
     data_dir: PathBuf,
+    data_keys: Arc<DataKeyFile>,
     started_at_s: u64,
 }
 
 impl NodeMetrics {
-    pub(super) fn new(node: Node, engine: Arc<dyn Engine>, data_dir: PathBuf) -> Self {
+    pub(super) fn new(
+        node: Node,
+        engine: Arc<dyn Engine>,
+        data_dir: PathBuf,
+        data_keys: Arc<DataKeyFile>,
+    ) -> Self {
         Self {
             node,
             engine,
             data_dir,
+            data_keys,
             started_at_s: SystemClock.now_ms() / 1_000,
         }
     }
@@ -42,8 +50,10 @@ impl NodeMetrics {
         let mut family =
             encoder.encode_descriptor("mesto_problem", help, None, MetricType::Gauge)?;
         let problems = self.node.problems();
-        for (kind, name) in ProblemKind::ALL {
-            let is_present = problems.iter().any(|problem| problem.kind == kind);
+        let kinds =
+            ProblemKind::ALL.map(|(kind, name)| (name, problems.iter().any(|it| it.kind == kind)));
+        let missing_key = (data_key::PROBLEM, self.data_keys.problem().is_some());
+        for (name, is_present) in kinds.into_iter().chain([missing_key]) {
             family
                 .encode_family(&[("kind", name)])?
                 .encode_gauge(&i64::from(is_present))?;
@@ -88,7 +98,7 @@ impl Collector for NodeMetrics {
             let metric = ConstGauge::new(i64::try_from(value).unwrap_or(i64::MAX));
             metric.encode(encoder.encode_descriptor(name, help, None, metric.metric_type())?)
         };
-        let ready = u64::from(self.node.is_ready());
+        let ready = u64::from(self.node.is_ready() && self.data_keys.problem().is_none());
         gauge(
             "mesto_ready",
             "1 where this node can serve a booking",

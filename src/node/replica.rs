@@ -8,7 +8,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::{FutureExt, StreamExt, stream};
-use mesto_booking::Store;
+use mesto_booking::{Store, data_key::DataKeyId};
 use mesto_raft::{Address, Node, Severity};
 use mesto_service::replica::{
     BackupStream, ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem,
@@ -19,6 +19,7 @@ use tokio::sync::watch;
 
 use super::adapter::Reading;
 use super::https::Https;
+use super::rotation::data_key::{self, DataKeyFile};
 use super::rotation::{Which, rotate};
 use crate::config::Secret;
 
@@ -33,6 +34,7 @@ pub struct ClusterReplica {
     /// The nodes that a new cluster begins with.
     initial_members: BTreeMap<u64, Address>,
     https: Option<Arc<Https>>,
+    data_keys: Option<Arc<DataKeyFile>>,
 }
 
 impl ClusterReplica {
@@ -42,12 +44,19 @@ impl ClusterReplica {
             node,
             initial_members,
             https: None,
+            data_keys: None,
         }
     }
 
     /// The same replica, which also reports a problem with the certificate.
     pub(super) fn with_https(self, https: Option<Arc<Https>>) -> Self {
         Self { https, ..self }
+    }
+
+    /// The same replica, which also reports a missing data key.
+    pub(super) fn with_data_keys(self, file: Arc<DataKeyFile>) -> Self {
+        let data_keys = Some(file);
+        Self { data_keys, ..self }
     }
 }
 
@@ -168,7 +177,9 @@ impl Replica for ClusterReplica {
             blocking: problem.severity >= Severity::NotReady,
             message: problem.message,
         });
-        let problems = problems.chain(self.https.as_deref().and_then(Https::problem));
+        let problems = problems
+            .chain(self.data_keys.as_deref().and_then(DataKeyFile::problem))
+            .chain(self.https.as_deref().and_then(Https::problem));
         ClusterView {
             format: status.format,
             version: VERSION,
@@ -258,6 +269,15 @@ impl Control for ClusterReplica {
     ) -> BoxFuture<'_, Result<(), ControlError>> {
         let updated = self.node.update_node(id, peer, http);
         async move { updated.await.map_err(control_error) }.boxed()
+    }
+
+    fn new_data_key(&self) -> BoxFuture<'_, Result<DataKeyId, ControlError>> {
+        async move {
+            data_key::distribute_new(&self.node)
+                .await
+                .map_err(control_error)
+        }
+        .boxed()
     }
 
     fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>> {

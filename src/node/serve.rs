@@ -28,7 +28,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::watch;
 
 use super::https::{self, Acceptor, Acme, CertificateMetrics, Https};
-use super::rotation::Secrets;
+use super::rotation::{Secrets, data_key::DataKeyFile};
 use super::{
     BookingApp, ClusterReplica, Reloader, disk, joining, listen::listen, metrics::NodeMetrics,
     systemd,
@@ -65,6 +65,7 @@ pub async fn serve(
     let http_settings = config.http_settings()?;
     let folder = config.data_dir(&settings);
     let https = Https::new(&config)?;
+    let data_keys = DataKeyFile::open(config.data_key_file(), &folder)?;
     let options = DataDirOptions {
         cache_bytes: config.storage.page_cache_bytes(),
         ..DataDirOptions::default()
@@ -72,7 +73,7 @@ pub async fn serve(
     let data = DataDir::open(&folder, &options).context("cannot open the node's data")?;
     let data = Arc::new(data);
     let clock = Arc::new(SystemClock);
-    let secrets = Secrets::load(&config, https.clone())?;
+    let secrets = Secrets::load(&config, https.clone(), Arc::clone(&data_keys))?;
     let ((key, other_keys), transport) = (secrets.cluster_keys(), secrets.transport.clone());
     let starting = Node::start(parts(
         &config,
@@ -126,6 +127,7 @@ pub async fn serve(
     // A node with a wrong clock, or beside another cluster, must know it before its first client comes.
     node.check_health().await;
     let replica = ClusterReplica::new(node.clone(), initial_members(&config));
+    let replica = replica.with_data_keys(Arc::clone(&data_keys));
     let replica = Arc::new(replica.with_https(https.clone()));
     let mail = super::mail::start(&config, &settings, &folder)?;
     let service = Service::new(Parts {
@@ -135,6 +137,7 @@ pub async fn serve(
         limits: config.limits(),
         password_cost: PasswordCost::RECOMMENDED,
         operator_token: None,
+        data_keys: Arc::clone(&data_keys.keys),
         mail_queue: Arc::clone(&mail.queue),
         callable_networks: config.webhooks.allowed_networks.clone(),
     });
@@ -145,6 +148,7 @@ pub async fn serve(
         let site = config.public_url(&settings.http);
         super::first_admin::print_link(Arc::clone(&service), site)
     });
+    let finding_data_key = Arc::clone(&data_keys).watch(node.clone(), Arc::clone(&service));
     let mailing_service = Arc::clone(&service);
     let delivering_service = Arc::clone(&service);
     let mut registry = Registry::default();
@@ -152,6 +156,7 @@ pub async fn serve(
         node.clone(),
         data.engine(),
         folder.clone(),
+        Arc::clone(&data_keys),
     )));
     registry.register_collector(Box::new(backup_metrics));
     let (mut tls, mut renewing) = (None, None);
@@ -187,6 +192,7 @@ pub async fn serve(
     systemd::ready();
     let mut watchers = vec![
         tokio::spawn(reloading),
+        tokio::spawn(finding_data_key),
         tokio::spawn(systemd::report_status(node.clone())),
         tokio::spawn(disk::watch(
             node.clone(),

@@ -3,7 +3,7 @@
 use mesto_booking::{
     Actor,
     accounts::{account::Role, token::Scopes},
-    ids::{ApiTokenId, SessionId, SpaceId, UserId},
+    ids::{ApiTokenId, KeyId, SessionId, SpaceId, UserId},
 };
 
 /// A signed-in user, as one state had it: this node's when the request came in, or the one that a read sees.
@@ -12,6 +12,8 @@ pub struct Caller {
     pub user: UserId,
     pub by: AuthMethod,
     pub role: Role,
+    /// The key that signed their access token; `None` for an API token.
+    pub signed_by: Option<KeyId>,
 }
 
 impl Caller {

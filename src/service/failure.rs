@@ -2,6 +2,7 @@
 
 use mesto_booking::{
     Interval, Refusal,
+    data_key::DataKeyId,
     ids::{BookingId, DeskId},
     text::TimeZoneName,
 };
@@ -44,6 +45,8 @@ pub enum Failure {
     },
     /// The command needs this format, which is not active yet.
     UpgradePending(u32),
+    /// This node lacks the data key that wraps a key in the state.
+    DataKeyMissing(DataKeyId),
     /// A queue is full.
     Busy,
     /// What was asked took effect, wholly or in part, before this went wrong.

@@ -12,6 +12,7 @@ mod caller;
 pub mod clock;
 pub mod collation;
 pub mod concurrency_quota;
+pub mod data_keys;
 pub mod entropy;
 mod failure;
 pub mod json;
@@ -22,6 +23,7 @@ pub mod rate_limiter;
 mod read;
 pub mod replica;
 pub mod reports;
+pub mod rotation;
 mod secrets;
 pub mod settings;
 pub mod spaces;
@@ -49,6 +51,7 @@ use self::{
     },
     clock::Clock,
     concurrency_quota::ConcurrencyQuota,
+    data_keys::DataKeys,
     entropy::{Entropy, random},
     limits::{
         AVAILABILITY_CACHE_BYTES, FAILURES_FROM_ANYWHERE, KNOWN_TOKENS, Limits,
@@ -70,6 +73,7 @@ pub struct Parts {
     pub password_cost: PasswordCost,
     /// The token of operators; without one nobody is an operator.
     pub operator_token: Option<String>,
+    pub data_keys: Arc<DataKeys>,
     pub mail_queue: Arc<MailQueue>,
     /// Networks that webhooks may call beside the public Internet.
     pub callable_networks: Vec<Network>,
@@ -94,6 +98,7 @@ pub struct Service {
     mail_outage: Mutex<Option<Outage>>,
     callable_networks: Vec<Network>,
     operator_tokens: RwLock<Vec<[u8; 32]>>,
+    data_keys: Arc<DataKeys>,
     token_cache: TokenCache,
     availability_cache: AvailabilityCache,
     layouts: LayoutCache,
@@ -126,6 +131,7 @@ impl Service {
             limits,
             password_cost,
             operator_token,
+            data_keys,
             mail_queue,
             callable_networks,
         } = parts;
@@ -171,6 +177,7 @@ impl Service {
             operator_tokens: RwLock::new(Vec::from_iter(
                 operator_token.as_deref().map(token_digest),
             )),
+            data_keys,
             token_cache: TokenCache::new(KNOWN_TOKENS),
             availability_cache: AvailabilityCache::new(AVAILABILITY_CACHE_BYTES),
             layouts: LayoutCache::default(),
@@ -196,6 +203,11 @@ impl Service {
     #[must_use]
     pub fn entropy(&self) -> &dyn Entropy {
         self.entropy.as_ref()
+    }
+
+    #[must_use]
+    pub fn data_keys(&self) -> &DataKeys {
+        &self.data_keys
     }
 
     /// The pool that hashes passwords.

@@ -113,21 +113,26 @@ impl Service {
         let viewer = viewer.into();
         self.ensure_consistency(consistency).await?;
         let indexed = self.read_local(|view| match viewer {
-            Viewer::Stranger => Some(reader(&ReadView {
+            Viewer::Stranger => Ok(reader(&ReadView {
                 store: &query::PublicStore::over(view.store),
                 is_stranger: true,
                 ..*view
             })),
-            Viewer::System => Some(reader(view)),
+            Viewer::System => Ok(reader(view)),
             Viewer::User(caller) => {
-                let caller = view.caller_for(caller.by)?;
-                Some(reader(&ReadView {
+                // The token was checked before this node caught up.
+                if consistency == Consistency::Linearizable && view.is_revoked(&caller) {
+                    return Err(Failure::TokenExpired);
+                }
+                let caller = view.caller_for(caller.by, caller.signed_by);
+                let caller = caller.ok_or(Failure::Unauthenticated)?;
+                Ok(reader(&ReadView {
                     caller: Some(caller),
                     ..*view
                 }))
             }
         })?;
-        indexed.found_or(Failure::Unauthenticated)
+        indexed.transpose()
     }
 
     /// Waits for, or checks, the freshness that `consistency` requires.

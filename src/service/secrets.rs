@@ -137,7 +137,8 @@ impl Service {
             ));
         };
         let signing = self.find(index, |view| query::signing_key(view.store, signing));
-        Ok(derive_secret(&signing.await?.secret, &seed, key, label))
+        let secret = self.data_keys.open(&signing.await?.secret)?;
+        Ok(derive_secret(&secret, &seed, key, label))
     }
 }
 

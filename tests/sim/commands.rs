@@ -22,6 +22,8 @@ macro_rules! kinds {
                 Command::SetUserDisabled { .. } => return None,
                 // It needs a certificate authority, which the simulator lacks; `scripts/acme` has one.
                 Command::PutAcmeRecord { .. } => return None,
+                // It needs the nodes' key files; `tests/it/cluster/rotation.rs` rotates under load.
+                Command::Rotate { .. } => return None,
             })
         }
     };

@@ -474,6 +474,7 @@ impl ProcessContext {
             },
             password_cost: PasswordCost::LEAST,
             operator_token: Some(OPERATOR.to_owned()),
+            data_keys: Arc::default(),
             mail_queue: Arc::clone(&self.site.shared.mail_queue),
             callable_networks: Vec::new(),
         });

@@ -4,6 +4,7 @@ pub(crate) mod backup;
 pub(crate) mod health;
 pub mod join_tokens;
 pub mod metrics;
+pub mod rotation;
 pub(crate) mod secrets;
 
 use std::sync::Arc;

@@ -7,6 +7,7 @@ use super::{
 };
 use crate::{
     command::Command,
+    data_key::Wrappable,
     format::Added,
     ids::{ApiTokenId, InviteId, SessionId, UserId},
     secret::{PasswordHash, TokenHash, TotpSecret},
@@ -56,7 +57,7 @@ pub enum AccessCommand {
     SetUpSecondFactor {
         user: UserId,
         /// The secret shared with the authenticator app.
-        secret: TotpSecret,
+        secret: Wrappable<TotpSecret>,
     },
     /// Turns a second factor on, since a first code showed that the app has the secret. The user.
     ConfirmSecondFactor {

@@ -1,6 +1,7 @@
 //! Accounts: users, their credentials and sessions, and the keys that sign access tokens.
 
 use crate::{
+    data_key::Wrappable,
     format::Added,
     ids::{KeyId, SessionId, SpaceId, UserId},
     instant::Instant,
@@ -138,13 +139,22 @@ pub struct Session {
     pub label: Option<ClientLabel>,
 }
 
-/// A key for access tokens. The newest signs; older ones still verify until they are dropped.
+/// A key for access tokens. The newest signs; older ones still verify the tokens that they may have signed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SigningKey {
     /// Goes into the token's header as `kid`.
     pub id: KeyId,
-    pub secret: KeySecret,
+    pub secret: Wrappable<KeySecret>,
     pub created_at: Instant,
     /// When a newer key took over; `None` for the one that signs.
     pub retired_at: Option<Instant>,
+    /// When it stopped verifying tokens.
+    pub revoked_at: Added<7, Instant>,
+}
+
+impl SigningKey {
+    #[must_use]
+    pub const fn is_revoked(&self) -> bool {
+        self.revoked_at.0.is_some()
+    }
 }

@@ -95,6 +95,12 @@ pub enum Identity {
     PrivacyChanged {
         user: UserId,
     },
+    /// The older signing keys stopped verifying access tokens.
+    AccessTokensRevoked,
+    DeskCodesRotated,
+    WebhookKeyRotated,
+    /// A new data key wraps the keys in the state.
+    DataKeyInstalled,
 }
 
 named! { Identity:
@@ -118,6 +124,10 @@ named! { Identity:
     Identity::InviteMade { .. } => "invite_made",
     Identity::InviteRemoved { .. } => "invite_removed",
     Identity::SigningKeyInstalled { .. } => "signing_key_installed",
+    Identity::AccessTokensRevoked => "access_tokens_revoked",
+    Identity::DeskCodesRotated => "desk_codes_rotated",
+    Identity::WebhookKeyRotated => "webhook_key_rotated",
+    Identity::DataKeyInstalled => "data_key_installed",
 }
 
 impl Identity {
@@ -144,6 +154,10 @@ impl Identity {
             Identity::SettingsChanged { .. }
             | Identity::InviteMade { .. }
             | Identity::InviteRemoved { .. }
+            | Identity::AccessTokensRevoked
+            | Identity::DeskCodesRotated
+            | Identity::WebhookKeyRotated
+            | Identity::DataKeyInstalled
             | Identity::SigningKeyInstalled { .. } => None,
         }
     }

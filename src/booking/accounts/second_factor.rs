@@ -4,6 +4,7 @@
 //! decided in apply. So the same code is good on one node only, and only once.
 
 use crate::{
+    data_key::Wrappable,
     instant::{Instant, MINUTE_MS},
     secret::{TokenHash, TotpSecret},
 };
@@ -23,7 +24,7 @@ pub const FRESH_SIGN_IN_MS: u64 = 15 * MINUTE_MS;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SecondFactor {
     /// The secret shared with the authenticator app.
-    pub secret: TotpSecret,
+    pub secret: Wrappable<TotpSecret>,
     /// The index of the log entry that set it up: another one means another secret.
     pub made: u64,
     /// When a first code showed that the app has the secret; until then it is not asked for.

@@ -43,7 +43,6 @@ mod webhooks;
 use crate::{
     Stamp,
     accounts::account::{ProfileChange, User},
-    acme,
     authorization::{self, Authority},
     codec,
     command::{Actor, Command, Envelope},
@@ -348,7 +347,8 @@ impl Entry<'_> {
             Command::CancelSeries { series, from } => self.cancel_series(series, from),
             Command::Mail(command) => self.decide_mail(command),
             Command::Webhook(command) => self.webhook(command),
-            Command::PutAcmeRecord { record, .. } => acme::put(self.store, self.actor, &record),
+            Command::PutAcmeRecord { record, .. } => self.put_acme_record(&record),
+            Command::Rotate { command, .. } => self.rotate(command),
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::{Entry, check_version, full};
 use crate::{
     command::Actor,
+    data_key::Wrappable,
     ids::{MessageId, SpaceId, WebhookId},
     keys,
     ledger::EventKind,
@@ -53,6 +54,7 @@ impl Entry<'_> {
                     return Err(Refusal::Invalid(Invalid::SecretOverlap));
                 }
                 hook.generation = hook.generation.checked_add(1).ok_or(full(MAX_ROTATIONS))?;
+                self.ensure_webhook_key()?;
                 hook.old_secret_until = (overlap_ms > 0).then(|| self.now().plus_ms(overlap_ms));
                 self.changed_webhook(hook, WebhookAction::SecretRotated)
             }
@@ -89,12 +91,7 @@ impl Entry<'_> {
         if keys::webhook::list(self.store, None, MAX_WEBHOOKS).len() >= MAX_WEBHOOKS {
             return Err(full(MAX_WEBHOOKS));
         }
-        if keys::webhook_key::get(self.store).is_none() {
-            let signing = keys::signing_key::all(self.store);
-            // The proposer has made sure that a signing key exists.
-            let newest = signing.last().ok_or(Refusal::BadCommand)?;
-            keys::webhook_key::put(self.store, &key_from(&newest.secret));
-        }
+        self.ensure_webhook_key()?;
         let hook = Webhook {
             id: WebhookId::assigned(self.stamp.index, self.ordinal()),
             space,
@@ -116,6 +113,19 @@ impl Entry<'_> {
             version: 0,
         };
         self.changed_webhook(hook, WebhookAction::Made)
+    }
+
+    /// Derives the webhook key if there is none: before the first webhook, or after a restore without the data key.
+    fn ensure_webhook_key(&mut self) -> Result<(), Refusal> {
+        if keys::webhook_key::get(self.store).is_none() {
+            // The proposer has made sure that a signing key exists. A wrapped one comes with a webhook key.
+            let newest = keys::signing_key::newest(self.store).map(|key| key.secret);
+            let Some(Wrappable::Clear(secret)) = newest else {
+                return Err(Refusal::BadCommand);
+            };
+            keys::webhook_key::put(self.store, &key_from(&secret).into());
+        }
+        Ok(())
     }
 
     fn replay_one(&mut self, webhook: WebhookId, message: MessageId) -> Result<Outcome, Refusal> {

@@ -35,6 +35,13 @@ pub(crate) fn put(store: &mut dyn StoreMut, record: &AcmeRecord) {
     }
 }
 
+pub(crate) fn delete_all(store: &mut dyn StoreMut) {
+    let single = [ACCOUNT, CHALLENGES, ATTEMPT, CERTIFICATE];
+    for key in single.into_iter().chain(chain_keys()) {
+        store.delete(&key);
+    }
+}
+
 #[must_use]
 pub fn account(store: &dyn Store) -> Option<Account> {
     super::get(store, &ACCOUNT)

@@ -1,6 +1,6 @@
 //! The secret from which the desks' check-in codes are derived.
 //!
-//! Key: `0x17`. Value: [`KeySecret`]. Written once, with the first signing key, and never again: codes hang on desks.
+//! Key: `0x17`. Value: [`KeySecret`]. Written with the first signing key, and again only by a rotation: codes hang on desks.
 
 use crate::{
     secret::KeySecret,

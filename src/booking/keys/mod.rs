@@ -58,6 +58,7 @@
 //! | `0x67` | [`preferences`] | user 8 |
 //! | `0x70` | [`acme`] | part 1 |
 //! | `0x82` | [`former_desk`] | space 8, desk 8 |
+//! | `0x86` | [`data_key`] | |
 
 pub(crate) mod acme;
 pub(crate) mod answer;
@@ -70,6 +71,7 @@ pub(crate) mod booking;
 pub(crate) mod booking_of_user;
 pub(crate) mod check_in_secret;
 pub(crate) mod credential;
+pub(crate) mod data_key;
 pub(crate) mod desk;
 pub(crate) mod desk_month;
 pub(crate) mod desk_of_space;

@@ -5,7 +5,7 @@
 use crate::{
     accounts::second_factor::SecondFactor,
     ids::UserId,
-    store::{Store, StoreMut},
+    store::{Order, Store, StoreMut},
 };
 
 const KIND: u8 = 0x0a;
@@ -24,4 +24,19 @@ pub(crate) fn put(store: &mut dyn StoreMut, id: UserId, factor: &SecondFactor) {
 
 pub(crate) fn delete(store: &mut dyn StoreMut, id: UserId) {
     store.delete(&key(id));
+}
+
+/// At most `limit` records of the users after `after`.
+pub(crate) fn list(
+    store: &dyn Store,
+    after: Option<UserId>,
+    limit: usize,
+) -> Vec<(UserId, SecondFactor)> {
+    let from = after.map_or_else(|| vec![KIND], |user| super::after(&key(user)));
+    let pairs = store.scan(&from, &super::after(&[KIND]), Order::Ascending, limit);
+    let user = |key: &[u8]| UserId::from_number(super::number_at(key, 1));
+    let read = pairs
+        .iter()
+        .map(|(key, value)| (user(key), super::read(key, value)));
+    read.collect()
 }

@@ -26,6 +26,13 @@ pub(crate) fn get(store: &dyn Store, id: KeyId) -> Option<SigningKey> {
     super::get(store, &key(id))
 }
 
+/// The key that signs.
+#[must_use]
+pub fn newest(store: &dyn Store) -> Option<SigningKey> {
+    let pairs = store.scan(&[KIND], &super::after(&[KIND]), Order::Descending, 1);
+    pairs.first().map(|(key, value)| super::read(key, value))
+}
+
 /// All records, oldest first; apply keeps them few.
 pub(crate) fn all(store: &dyn Store) -> Vec<SigningKey> {
     let pairs = store.scan(

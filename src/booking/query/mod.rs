@@ -13,6 +13,7 @@ mod mail;
 mod people;
 mod public;
 mod spaces;
+mod stored_keys;
 mod waitlist;
 mod webhooks;
 
@@ -43,14 +44,20 @@ pub use spaces::{
     layouts_changed_at, names_digest, number_of_desks, occupied, occupied_among, space,
     space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules, zone_rules_of_space,
 };
+pub(crate) use stored_keys::stored_key;
+pub use stored_keys::stored_keys;
 pub use waitlist::{Waiting, outdated_lists, outdated_waits, wait, waiting, waits_of_user};
-pub use webhooks::{webhook, webhook_secret, webhook_secrets, webhooks, webhooks_page};
+pub use webhooks::{webhook, webhooks, webhooks_page};
 
 pub use crate::keys::acme::{
     account as acme_account, attempt as acme_attempt, certificate as acme_certificate,
     challenges as acme_challenges,
 };
 pub use crate::keys::{block_sheet::Blocked, desk_sheet::Taken, user_sheet::Stay};
+pub use crate::keys::{
+    data_key::get as data_key, signing_key::newest as newest_signing_key,
+    webhook_key::get as webhook_key,
+};
 use crate::{
     Stamp,
     command::{DedupKey, Fingerprint},

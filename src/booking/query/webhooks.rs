@@ -1,12 +1,11 @@
-//! Queries of webhooks and their signing secrets.
+//! Queries of webhooks.
 
 use super::{Page, page};
 use crate::{
     ids::WebhookId,
-    instant::Instant,
     keys,
     store::Store,
-    webhooks::{MAX_WEBHOOKS, SigningSecret, Webhook},
+    webhooks::{MAX_WEBHOOKS, Webhook},
 };
 
 /// All webhooks, oldest first.
@@ -32,20 +31,4 @@ pub fn webhooks_page(
 #[must_use]
 pub fn webhook(store: &dyn Store, id: WebhookId) -> Option<Webhook> {
     keys::webhook::get(store, id)
-}
-
-/// One of the secrets that a webhook has had; `None` before there is any.
-#[must_use]
-pub fn webhook_secret(store: &dyn Store, id: WebhookId, generation: u16) -> Option<SigningSecret> {
-    let key = keys::webhook_key::get(store)?;
-    Some(SigningSecret::of(&key, id, generation))
-}
-
-/// The secrets with which a webhook signs now, the newest first.
-#[must_use]
-pub fn webhook_secrets(store: &dyn Store, webhook: &Webhook, now: Instant) -> Vec<SigningSecret> {
-    let generations = webhook.generations(now);
-    generations
-        .filter_map(|generation| webhook_secret(store, webhook.id, generation))
-        .collect()
 }

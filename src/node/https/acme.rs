@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use anyhow::anyhow;
 use futures_util::FutureExt as _;
-use mesto_booking::acme::{self, AcmeRecord, Attempt};
+use mesto_booking::acme::{self, AcmeRecord, Attempt, PrivateKey};
+use mesto_booking::data_key::Wrappable;
 use mesto_booking::{Instant, Store, query};
 use mesto_service::{Consistency, Failure, Service};
 use rustls::pki_types::PrivatePkcs8KeyDer;
@@ -69,8 +70,10 @@ impl Acme {
     fn follow_state(&self, seen: &mut Option<acme::Certificate>) {
         if let Ok(Some(stored)) = self.read(query::acme_certificate)
             && seen.as_ref() != Some(&stored)
+            // A missing data key is reported as a problem of its own, and may still arrive.
+            && let Ok(key) = self.open(&stored.key)
         {
-            let served = parse(&stored).and_then(|certificate| {
+            let served = parse(&stored.chain, &key).and_then(|certificate| {
                 let config = server_config(Arc::clone(&certificate.key))?;
                 Ok(self.https.serve(certificate, config))
             });
@@ -220,6 +223,11 @@ impl Acme {
         Ok(read.map_err(|failure| unavailable(&failure))?.value)
     }
 
+    pub(super) fn open(&self, key: &Wrappable<PrivateKey>) -> anyhow::Result<PrivateKey> {
+        let opened = self.service.data_keys().open(key);
+        opened.map_err(|failure| unavailable(&failure))
+    }
+
     pub(super) async fn put(&self, record: AcmeRecord) -> anyhow::Result<()> {
         let stored = self.service.put_acme_record(record).await;
         stored.map_err(|failure| match failure {
@@ -229,9 +237,9 @@ impl Acme {
     }
 }
 
-pub(super) fn parse(stored: &acme::Certificate) -> anyhow::Result<Certificate> {
-    let chain = stored.chain.iter().cloned().map(Into::into).collect();
-    let key = PrivatePkcs8KeyDer::from(stored.key.expose().to_vec());
+pub(super) fn parse(chain: &[Vec<u8>], key: &PrivateKey) -> anyhow::Result<Certificate> {
+    let chain = chain.iter().cloned().map(Into::into).collect();
+    let key = PrivatePkcs8KeyDer::from(key.expose().to_vec());
     Certificate::new(chain, key.into())
 }
 

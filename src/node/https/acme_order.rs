@@ -32,12 +32,14 @@ impl Acme {
         let pem = order.poll_certificate(&POLLING).await?;
         let chain = CertificateDer::pem_slice_iter(pem.as_bytes()).map(|der| Ok(der?.to_vec()));
         let chain: anyhow::Result<_> = chain.collect();
+        let key = PrivateKey::new(key.serialize_der());
         let certificate = acme::Certificate {
             directory: settings.acme_directory().to_owned(),
-            key: PrivateKey::new(key.serialize_der()),
+            key: key.clone().into(),
             chain: chain.context("the authority sent a damaged certificate")?,
         };
-        let parsed = parse(&certificate).context("the authority sent an unusable certificate")?;
+        let parsed = parse(&certificate.chain, &key)
+            .context("the authority sent an unusable certificate")?;
         self.put(AcmeRecord::Certificate(certificate)).await?;
         Ok(parsed.fields)
     }
@@ -54,7 +56,8 @@ impl Acme {
 
         let stored = self.read(query::acme_account)?;
         let stored = stored.filter(|it| it.directory == directory && it.email == *email);
-        let stored = stored.and_then(|it| serde_json::from_slice(it.credentials.expose()).ok());
+        let stored = stored.map(|it| self.open(&it.credentials)).transpose()?;
+        let stored = stored.and_then(|it| serde_json::from_slice(it.expose()).ok());
         if let Some(credentials) = stored {
             let account = builder().from_credentials(credentials).await;
             match account.with_context(unusable)?.new_order(&wanted).await {
@@ -74,7 +77,7 @@ impl Acme {
         self.put(AcmeRecord::Account(acme::Account {
             directory: directory.to_owned(),
             email: email.clone(),
-            credentials: PrivateKey::new(serde_json::to_vec(&credentials)?),
+            credentials: PrivateKey::new(serde_json::to_vec(&credentials)?).into(),
         }))
         .await?;
         Ok(account.new_order(&wanted).await?)

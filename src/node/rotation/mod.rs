@@ -3,14 +3,18 @@
 //! A rotation is a list of [`Step`]s. Every member finishes one step before any member begins the next
 //! ([`Node::run_on_members`]), so any two nodes have a valid value in common at all times, also after an interruption.
 
+pub(super) mod data_key;
+
 use std::sync::{Arc, OnceLock, Weak};
 
 use anyhow::Context as _;
+use mesto_booking::data_key::DataKeyId;
 use mesto_raft::{ClusterKey, ControlError, HttpTransport, Node};
 use mesto_service::Service;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
+use self::data_key::DataKeyFile;
 use super::https::Https;
 use crate::config::{Config, RotatingSecret, Secret};
 
@@ -28,6 +32,9 @@ pub(super) enum Step {
     Accept(Which, String),
     Switch(Which, String),
     Finish(Which),
+    StoreDataKeys(Vec<String>),
+    /// A member that has this key sends its keys to all members afterwards.
+    RequestDataKey(DataKeyId),
 }
 
 /// Has every member do these steps.
@@ -54,6 +61,7 @@ pub(super) struct Secrets {
     pub(super) operator: Mutex<RotatingSecret>,
     pub(super) transport: HttpTransport,
     https: Option<Arc<Https>>,
+    data_keys: Arc<DataKeyFile>,
     /// Set once the node has started.
     users: OnceLock<(Node, Weak<Service>)>,
 }
@@ -67,7 +75,11 @@ fn cluster_keys(secret: &RotatingSecret) -> (ClusterKey, Vec<ClusterKey>) {
 }
 
 impl Secrets {
-    pub(super) fn load(config: &Config, https: Option<Arc<Https>>) -> anyhow::Result<Arc<Self>> {
+    pub(super) fn load(
+        config: &Config,
+        https: Option<Arc<Https>>,
+        data_keys: Arc<DataKeyFile>,
+    ) -> anyhow::Result<Arc<Self>> {
         let (cluster, operator) = (config.cluster_secrets()?, config.operator_tokens()?);
         for (verb, secret) in [("secret", &cluster), ("operator-token", &operator)] {
             if !secret.accepted.is_empty() {
@@ -85,6 +97,7 @@ impl Secrets {
             operator: Mutex::new(operator),
             transport,
             https,
+            data_keys,
             users: OnceLock::new(),
         }))
     }
@@ -115,6 +128,11 @@ impl Secrets {
             Step::Check(which) => self.change(which, |it| it.check_writable()),
             Step::Accept(which, new) => self.change(which, |it| it.accept(&value(new)?)),
             Step::Switch(which, new) => self.change(which, |it| it.switch_to(&value(new)?)),
+            Step::StoreDataKeys(keys) => self.data_keys.store(&keys),
+            Step::RequestDataKey(id) => {
+                self.data_keys.note_request(id);
+                Ok(())
+            }
             Step::Finish(which) => {
                 self.change(which, RotatingSecret::finish)?;
                 tracing::info!(secret = ?which, "a secret was rotated");

@@ -4,7 +4,7 @@
 //! request. What an API token is good for is one more bound, never a right: the role decides as it does for a session.
 
 use mesto_booking::{
-    Actor,
+    Actor, Instant,
     accounts::{
         account::{Role, User},
         second_factor::FRESH_SIGN_IN_MS,
@@ -78,8 +78,16 @@ impl Service {
 }
 
 impl ReadView<'_> {
+    /// Whether the key that signed the caller's access token is revoked.
+    pub(crate) fn is_revoked(&self, caller: &Caller) -> bool {
+        let key = caller
+            .signed_by
+            .and_then(|id| query::signing_key(self.store, id));
+        key.is_some_and(|key| key.is_revoked())
+    }
+
     /// The caller behind a session or token, if that is still valid and the user is active.
-    pub(crate) fn caller_for(&self, by: AuthMethod) -> Option<Caller> {
+    pub(crate) fn caller_for(&self, by: AuthMethod, signed_by: Option<KeyId>) -> Option<Caller> {
         let owner = match by {
             AuthMethod::Session(id) => {
                 let session = query::session(self.store, id)?;
@@ -95,6 +103,7 @@ impl ReadView<'_> {
             user: user.id,
             by,
             role: user.role,
+            signed_by,
         })
     }
 }
@@ -108,10 +117,10 @@ impl Service {
         if let Some(presented) = Presented::parse(token) {
             return self.authenticate_api_token(&presented).await;
         }
-        let claims = self.claims(token).await?;
+        let (key, claims) = self.claims(token).await?;
         let session: SessionId = claims.sid.parse().map_err(|_| Failure::Unauthenticated)?;
         self.recent(session.number(), |view| {
-            let caller = view.caller_for(AuthMethod::Session(session));
+            let caller = view.caller_for(AuthMethod::Session(session), Some(key));
             caller.filter(|caller| claims.sub == caller.user.to_string())
         })
         .await
@@ -122,12 +131,12 @@ impl Service {
     /// # Errors
     /// Fails if the token is not valid, or its time is over.
     pub async fn holder(&self, token: &str) -> Result<UserId, Failure> {
-        let claims = self.claims(token).await?;
+        let (_, claims) = self.claims(token).await?;
         claims.sub.parse().map_err(|_| Failure::Unauthenticated)
     }
 
-    /// What an access token says, if its signature is right and its time is not over.
-    async fn claims(&self, token: &str) -> Result<Claims, Failure> {
+    /// The key and the claims of an access token, if its signature is right and neither the token nor the key has ended.
+    async fn claims(&self, token: &str) -> Result<(KeyId, Claims), Failure> {
         let known = self.token_cache.get(token);
         let kid: KeyId = match &known {
             Some(known) => known.key(),
@@ -139,11 +148,19 @@ impl Service {
         let key = self
             .recent(kid.number(), |view| query::signing_key(view.store, kid))
             .await?;
-        let key = (kid, &key.secret.expose()[..]);
-        let now_s = self.now_ms() / 1_000;
-        self.token_cache
-            .verify(token, known.as_deref(), key, now_s)
-            .map_err(from_token)
+        let secret = self.data_keys.open(&key.secret)?;
+        let (known, now_ms) = (known.as_deref(), self.now_ms());
+        let claims = self
+            .token_cache
+            .verify(token, known, (kid, secret.expose()), now_ms / 1_000)
+            .map_err(from_token)?;
+        // Whoever has a key can sign any expiry, so the key itself must end.
+        let valid_ms = self.retired_key_valid_s().saturating_mul(1_000);
+        let is_over = |retired: Instant| retired.plus_ms(valid_ms).as_ms() <= now_ms;
+        if key.is_revoked() || key.retired_at.is_some_and(is_over) {
+            return Err(Failure::TokenExpired);
+        }
+        Ok((kid, claims))
     }
 
     /// Who may act as an administrator: an operator's token, or an administrator's access token.
@@ -191,7 +208,7 @@ impl Service {
                 id: token.id,
                 scopes: token.scopes,
             };
-            view.caller_for(by).filter(|_| is_it)
+            view.caller_for(by, None).filter(|_| is_it)
         })
         .await
     }

@@ -83,9 +83,11 @@ impl Service {
         let actor = caller.actor();
         let request = write.secret_request(self, actor);
         let issued = self.propose_with_secret(request, SECRET_LABEL, |drawn| {
+            let active = self.read_local(|view| query::data_key(view.store))?.value;
+            let (active, secret) = (active.map(|key| key.id), TotpSecret::new(*drawn));
             let command = AccessCommand::SetUpSecondFactor {
                 user: caller.user,
-                secret: TotpSecret::new(*drawn),
+                secret: self.data_keys.protect(active, secret, self.entropy())?,
             };
             Ok(command.into())
         });
@@ -121,7 +123,10 @@ impl Service {
             .second_factor(caller, Consistency::Linearizable)
             .await?;
         let open = factor.value.filter(|factor| factor.confirmed_at.is_none());
-        Ok(open.map(|factor| NewFactor::new(email.as_ref(), factor.secret.expose())))
+        let secret = open.map(|factor| self.data_keys.open(&factor.secret));
+        Ok(secret
+            .transpose()?
+            .map(|secret| NewFactor::new(email.as_ref(), secret.expose())))
     }
 
     /// Turns a second factor on; answers the recovery codes, this once, and again to who asks again under the same key.
@@ -142,7 +147,8 @@ impl Service {
         let indexed = self.read(Some(caller), Consistency::Linearizable, |view| {
             let factor = query::second_factor(view.store, caller.user);
             let factor = factor.ok_or(Failure::NotFound("second factor"))?;
-            code_of_app(&factor, code, view.now.as_ms()).ok_or(Failure::BadCode)
+            let secret = self.data_keys.open(&factor.secret)?;
+            code_of_app(&factor, &secret, code, view.now.as_ms()).ok_or(Failure::BadCode)
         });
         let proof = indexed.await?.value;
         let request = write.secret_request(self, actor);
@@ -245,27 +251,31 @@ fn is_wrong_code(failure: Option<&Failure>) -> bool {
 }
 
 /// What a code proves that was shown at a sign-in, of either kind.
-pub(crate) fn prove(factor: &SecondFactor, code: &str, now_ms: u64) -> Option<FactorProof> {
-    code_of_app(factor, code, now_ms).or_else(|| {
+pub(crate) fn prove(
+    factor: &SecondFactor,
+    secret: &TotpSecret,
+    code: &str,
+    now_ms: u64,
+) -> Option<FactorProof> {
+    code_of_app(factor, secret, code, now_ms).or_else(|| {
         let hash = recovery_hash(&plain_recovery_code(code)?);
         let known = factor.recovery.contains(&hash);
         known.then_some(FactorProof::Recovery(hash))
     })
 }
 
-fn code_of_app(factor: &SecondFactor, code: &str, now_ms: u64) -> Option<FactorProof> {
+fn code_of_app(
+    factor: &SecondFactor,
+    secret: &TotpSecret,
+    code: &str,
+    now_ms: u64,
+) -> Option<FactorProof> {
     let code = crate::text::code(code);
     let now = now_ms / STEP_MS;
     let steps = now.saturating_sub(STEPS_OFF)..=now + STEPS_OFF;
     // All are computed, whichever it is, so that the time says nothing.
     let matching: Vec<u64> = steps
-        .filter(|step| {
-            bool::from(
-                totp(&factor.secret, *step)
-                    .as_bytes()
-                    .ct_eq(code.as_bytes()),
-            )
-        })
+        .filter(|step| bool::from(totp(secret, *step).as_bytes().ct_eq(code.as_bytes())))
         .collect();
     // Two steps may share a code: the first that was not used is meant.
     let fresh = matching.iter().find(|step| **step > factor.last_step);
@@ -374,9 +384,15 @@ mod tests {
         );
     }
 
+    const SECRET: TotpSecret = TotpSecret::new(*b"12345678901234567890");
+
+    fn prove(factor: &SecondFactor, code: &str, now_ms: u64) -> Option<FactorProof> {
+        super::prove(factor, &SECRET, code, now_ms)
+    }
+
     fn factor() -> SecondFactor {
         SecondFactor {
-            secret: TotpSecret::new(*b"12345678901234567890"),
+            secret: SECRET.into(),
             made: 3,
             confirmed_at: None,
             last_step: 0,

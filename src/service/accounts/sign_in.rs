@@ -191,7 +191,7 @@ impl Service {
                 refresh_token_hash: SecretToken::from_bytes(*drawn).refresh_hash(),
                 ttl_ms: self.limits.refresh_token_s.saturating_mul(1_000),
                 label,
-                factor: known.prove(code)?,
+                factor: known.prove(self, code)?,
             })
         });
         let issued = issued.await.map_err(|failure| match failure {
@@ -260,12 +260,13 @@ impl RateLimitKeys {
 
 impl StoredAccount {
     /// What the code of the second factor proves; nothing where none is asked for.
-    fn prove(&self, code: Option<&str>) -> Result<Option<FactorProof>, Failure> {
+    fn prove(&self, service: &Service, code: Option<&str>) -> Result<Option<FactorProof>, Failure> {
         let Some(factor) = &self.factor else {
             return Ok(None);
         };
         let code = code.ok_or_else(|| Failure::refused(Refusal::SecondFactorRequired, 0))?;
-        let proof = prove(factor, code, self.now_ms).ok_or(Failure::BadCode)?;
+        let secret = service.data_keys.open(&factor.secret)?;
+        let proof = prove(factor, &secret, code, self.now_ms).ok_or(Failure::BadCode)?;
         Ok(Some(proof))
     }
 }

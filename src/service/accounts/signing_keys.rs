@@ -3,7 +3,8 @@
 use mesto_booking::{
     Actor, Command, Outcome,
     accounts::account::SigningKey,
-    ids::{SessionId, UserId},
+    data_key,
+    ids::{KeyId, SessionId, UserId},
     query,
     secret::KeySecret,
 };
@@ -12,22 +13,41 @@ use super::{
     sessions::Secret,
     tokens::{self, Claims},
 };
-use crate::{Context, Failure, Service, Write, entropy::random, failure::unexpected};
+use crate::{Context, Failure, Service, Write, failure::unexpected};
+
+/// How much longer than an access token a retired key is valid: a node that is behind may still sign with it.
+const RETIRED_KEY_MARGIN_S: u64 = 60;
+
+/// A signing key, unwrapped.
+pub(crate) struct Signer {
+    pub(crate) id: KeyId,
+    pub(crate) secret: KeySecret,
+}
 
 impl Service {
+    /// For how many seconds after a rotation the old key still verifies tokens.
+    #[must_use]
+    pub fn retired_key_valid_s(&self) -> u64 {
+        self.limits
+            .access_token_s
+            .saturating_add(RETIRED_KEY_MARGIN_S)
+    }
+
     /// The key that signs now. To be had before a session is opened or continued, since it can take long or fail.
-    pub(crate) async fn newest_key(&self, context: &Context) -> Result<SigningKey, Failure> {
-        let newest = self.read_local(|view| query::signing_keys(view.store).pop())?;
-        match newest.value {
-            Some(key) => Ok(key),
-            None => self.install_key(context).await,
-        }
+    pub(crate) async fn newest_key(&self, context: &Context) -> Result<Signer, Failure> {
+        let newest = self.read_local(|view| query::newest_signing_key(view.store))?;
+        let key = match newest.value {
+            Some(key) => key,
+            None => self.install_key(context).await?,
+        };
+        let secret = self.data_keys.open(&key.secret)?;
+        Ok(Signer { id: key.id, secret })
     }
 
     /// A token for a session that was just decided.
     pub(super) fn access_token(
         &self,
-        key: &SigningKey,
+        key: &Signer,
         user: UserId,
         session: SessionId,
     ) -> Result<Secret, Failure> {
@@ -44,10 +64,20 @@ impl Service {
     }
 
     /// Makes the first signing key. Several nodes may try at once; the first in the log wins, and all learn of it.
+    ///
+    /// If this node has a data key, as after `mesto init`, the cluster uses it from the start.
     async fn install_key(&self, context: &Context) -> Result<SigningKey, Failure> {
-        let command = Command::InstallSigningKey {
-            secret: KeySecret::new(random(self.entropy())),
-            replaces: None,
+        let data_key = self.data_keys.newest();
+        if data_key.is_some() {
+            // This node may not know the format yet.
+            self.replica.read_barrier(self.read_deadline()).await?;
+        }
+        let command = match data_key.filter(|_| self.replica.format() >= data_key::FORMAT) {
+            Some(key) => self.activation(key, true)?,
+            None => Command::InstallSigningKey {
+                secret: self.new_key(),
+                replaces: None,
+            },
         };
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command)

@@ -21,7 +21,7 @@ use thiserror::Error;
 
 pub use local::{Fault, LocalReplica};
 
-use mesto_booking::{Store, format};
+use mesto_booking::{Store, data_key::DataKeyId, format};
 
 /// The release of this build.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -116,6 +116,9 @@ pub trait Control: Send + Sync + 'static {
         http: Option<String>,
         peer: Option<String>,
     ) -> BoxFuture<'_, Result<(), ControlError>>;
+
+    /// Makes a data key, and has every member store it durably. Refused, naming the member, if one does not.
+    fn new_data_key(&self) -> BoxFuture<'_, Result<DataKeyId, ControlError>>;
 
     /// Raises the format to the highest that every member can run.
     fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>>;

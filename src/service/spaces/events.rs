@@ -209,7 +209,8 @@ impl Subscription {
         {
             let id = self.space;
             let seen = self.service.read(self.viewer, Consistency::LOCAL, |view| {
-                query::space(view.store, id)
+                let is_revoked = view.caller.is_some_and(|caller| view.is_revoked(&caller));
+                query::space(view.store, id).filter(|_| !is_revoked)
             });
             let space = seen
                 .await

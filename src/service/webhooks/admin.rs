@@ -8,6 +8,7 @@ use mesto_booking::{
     instant::HOUR_MS,
     ledger::{Event, EventKind},
     query::{self, Page},
+    secret::KeySecret,
     webhooks::{Kinds, Progress, SigningSecret, Webhook, WebhookCommand, WebhookUrl},
 };
 use url::Url;
@@ -118,6 +119,7 @@ impl Service {
         webhook: WebhookId,
         overlap_hours: u16,
     ) -> Result<Indexed<(Webhook, SigningSecret)>, Failure> {
+        self.newest_key(&write.context).await?;
         let command = WebhookCommand::RotateSecret {
             webhook,
             overlap_ms: u64::from(overlap_hours) * HOUR_MS,
@@ -139,12 +141,17 @@ impl Service {
         let deadline = self.read_deadline();
         let applied = self.replica.wait_applied(index, deadline).await;
         applied.map_err(|error| Failure::from(error).after())?;
-        let secret = self
-            .read_local(|view| query::webhook_secret(view.store, webhook.id, webhook.generation))?
-            .value;
+        let key = self.read_local(|view| self.webhook_key(view))?.value;
+        let key = key.map_err(Failure::after)?;
+        let secret = key.map(|key| SigningSecret::of(&key, webhook.id, webhook.generation));
         let no_key = || Failure::Internal("there is no key for secrets of webhooks").after();
         let value = (webhook, secret.ok_or_else(no_key)?);
         Ok(Indexed { value, index })
+    }
+
+    fn webhook_key(&self, view: &ReadView<'_>) -> Result<Option<KeySecret>, Failure> {
+        let stored = query::webhook_key(view.store);
+        stored.map(|key| self.data_keys.open(&key)).transpose()
     }
 
     /// Changes a webhook.
@@ -299,13 +306,16 @@ impl Service {
         (records, messages): (usize, usize),
     ) -> Result<Vec<Due>, Failure> {
         let seen = self.read_local(|view| {
+            // After a restore without the data key, deliveries wait until there is a new key.
+            let Some(key) = self.webhook_key(view)? else {
+                return Ok(Vec::new());
+            };
             let hooks = query::webhooks(view.store).into_iter();
             let ready = hooks.filter(|hook| hook.is_ready(view.now));
-            ready
-                .filter_map(|hook| due(view, &hook, looked, (records, messages)))
-                .collect()
+            let due = ready.filter_map(|hook| due(view, &hook, &key, looked, (records, messages)));
+            Ok(due.collect())
         })?;
-        Ok(seen.value)
+        seen.value
     }
 
     pub(crate) fn has_webhooks(&self) -> Result<bool, Failure> {
@@ -335,6 +345,7 @@ impl Service {
 fn due(
     view: &ReadView<'_>,
     hook: &Webhook,
+    key: &KeySecret,
     looked: &Looked,
     (records, messages): (usize, usize),
 ) -> Option<Due> {
@@ -363,7 +374,7 @@ fn due(
     is_new.then(|| Due {
         webhook: hook.id,
         url: hook.url.clone(),
-        secrets: query::webhook_secrets(view.store, hook, view.now),
+        secrets: hook.secrets(key, view.now),
         attempts: hook.failing.map_or(0, |failing| failing.attempts),
         version: hook.version,
         from: hook.cursor,

@@ -99,6 +99,7 @@ impl Fixture {
             limits,
             password_cost,
             operator_token: Some(OPERATOR.to_owned()),
+            data_keys: Arc::default(),
             mail_queue: Arc::clone(&mail_queue),
             callable_networks: vec!["127.0.0.1".parse().expect("a network")],
         });

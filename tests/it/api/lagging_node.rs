@@ -219,6 +219,7 @@ fn seen_from(
         limits: Limits::default(),
         password_cost: PasswordCost::LEAST,
         operator_token: Some(OPERATOR.to_owned()),
+        data_keys: Arc::default(),
         mail_queue: Arc::clone(&mail_queue),
         callable_networks: Vec::new(),
     });

@@ -20,7 +20,7 @@ fn machines_join_with_tokens_and_a_dead_one_is_replaced() {
     third.run("demo", 0);
     first.run("cluster snapshot --node 3", 0);
     assert_eq!(first.read("cluster.toml"), written);
-    for name in ["cluster.secret", "operator.token"] {
+    for name in ["cluster.secret", "operator.token", "data.key"] {
         assert_eq!(second.read(name), first.read(name));
         let mode = second
             .path(name)
@@ -116,6 +116,7 @@ fn a_first_node_bootstraps_once_and_takes_a_restore_instead() {
 
     let mut new = Machine::new();
     new.set_up("init", 0);
+    fs::copy(first.path("data.key"), new.path("data.key")).expect("our own files");
     new.run(&format!("restore {backup}"), 0);
     new.serve();
     new.run("admin grant member@example.com", 0);

@@ -1,9 +1,10 @@
-//! Commands about accounts: users, sessions, tokens, invitations and two-factor authentication.
+//! Commands about accounts: users, sessions, tokens, invitations, two-factor authentication and keys.
 
 mod access;
 mod api_tokens;
 mod email_tokens;
 mod invites;
+mod rotation;
 mod second_factor;
 mod sessions;
 mod users;

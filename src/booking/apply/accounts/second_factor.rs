@@ -1,5 +1,6 @@
 //! Two-factor authentication changes: set-up, confirmation, use of codes, and removal.
 
+use super::rotation::check_wrapping;
 use crate::{
     accounts::{
         account::Session,
@@ -8,6 +9,7 @@ use crate::{
     },
     apply::Entry,
     command::Actor,
+    data_key::Wrappable,
     ids::{SessionId, UserId},
     keys,
     reply::{Invalid, Kind, Outcome, Refusal},
@@ -18,13 +20,14 @@ impl Entry<'_> {
     pub(in crate::apply) fn set_up_second_factor(
         &mut self,
         user: UserId,
-        secret: TotpSecret,
+        secret: Wrappable<TotpSecret>,
     ) -> Result<Outcome, Refusal> {
         self.require_oneself(user)?;
         let old = keys::second_factor::get(self.store, user);
         if old.is_some_and(|old| old.confirmed_at.is_some()) {
             return Err(Refusal::SecondFactorOn);
         }
+        check_wrapping(self.store, &secret)?;
         let factor = SecondFactor {
             secret,
             made: self.stamp.index,

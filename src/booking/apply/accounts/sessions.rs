@@ -1,19 +1,13 @@
-//! Opening, refreshing and closing sessions, and rotating the keys that sign access tokens.
+//! Opening, refreshing and closing sessions.
 
 use crate::{
     MAX_SESSION_TTL_MS,
-    accounts::{
-        account::{Session, SigningKey},
-        identity::Identity,
-        second_factor::FactorProof,
-    },
+    accounts::{account::Session, identity::Identity, second_factor::FactorProof},
     apply::{Entry, check_unknown, check_version},
-    bookings::desk_code,
-    command::Actor,
-    ids::{KeyId, SessionId, UserId},
+    ids::{SessionId, UserId},
     keys,
     reply::{Invalid, Kind, Outcome, Refusal},
-    secret::{KeySecret, TokenHash},
+    secret::TokenHash,
     text::ClientLabel,
 };
 
@@ -21,8 +15,6 @@ use crate::{
 const MAX_SESSIONS_PER_USER: usize = 200;
 /// How many of a user's oldest sessions are looked at for having expired when one is opened.
 const SWEPT_SESSIONS: usize = 4;
-/// The most signing keys; installing one more drops the oldest.
-const MAX_SIGNING_KEYS: usize = 8;
 
 pub(in crate::apply) struct Opening {
     pub(in crate::apply) credential_version: u32,
@@ -33,41 +25,6 @@ pub(in crate::apply) struct Opening {
 }
 
 impl Entry<'_> {
-    pub(in crate::apply) fn install_signing_key(
-        &mut self,
-        secret: KeySecret,
-        replaces: Option<KeyId>,
-    ) -> Result<Outcome, Refusal> {
-        if matches!(self.actor, Actor::Member(_)) {
-            return Err(Refusal::Forbidden);
-        }
-        let mut present = keys::signing_key::all(self.store);
-        let current = present.last().map(|key| key.id);
-        if let Some(current) = current.filter(|current| Some(*current) != replaces) {
-            return Ok(Outcome::SigningKey(current));
-        }
-        if let Some(old) = present.last_mut() {
-            old.retired_at = Some(self.now());
-            keys::signing_key::put(self.store, old);
-        }
-        if present.len() >= MAX_SIGNING_KEYS {
-            keys::signing_key::delete(self.store, present[0].id);
-        }
-        if keys::check_in_secret::get(self.store).is_none() {
-            keys::check_in_secret::put(self.store, &desk_code::secret_from(&secret));
-        }
-        let id = KeyId::assigned(self.stamp.index, self.ordinal());
-        let key = SigningKey {
-            id,
-            secret,
-            created_at: self.now(),
-            retired_at: None,
-        };
-        keys::signing_key::put(self.store, &key);
-        self.note(Identity::SigningKeyInstalled { key: id });
-        Ok(Outcome::SigningKey(id))
-    }
-
     pub(in crate::apply) fn open_session(
         &mut self,
         user: UserId,

@@ -20,7 +20,7 @@ fn put(record: AcmeRecord) -> Command {
 fn certificate(chain: Vec<Vec<u8>>) -> Certificate {
     Certificate {
         directory: "d".to_owned(),
-        key: PrivateKey::new(vec![77, 77]),
+        key: PrivateKey::new(vec![77, 77]).into(),
         chain,
     }
 }
@@ -73,7 +73,7 @@ fn the_bytes_are_the_golden_ones_and_debug_shows_no_key() {
         AcmeRecord::Account(Account {
             directory: "d".to_owned(),
             email: Some("e".to_owned()),
-            credentials: PrivateKey::new(vec![77, 77]),
+            credentials: PrivateKey::new(vec![77, 77]).into(),
         }),
         AcmeRecord::Challenges(vec![Challenge {
             domain: "a.test".to_owned(),

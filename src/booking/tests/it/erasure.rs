@@ -49,7 +49,7 @@ fn hold_all_of_identity(world: &mut World, user: UserId, hashes: [TokenHash; 3])
         ttl_ms: DAY_MS,
     };
     world.must(member, create_token.into());
-    let secret = TotpSecret::new(*b"twenty secret bytes!");
+    let secret = TotpSecret::new(*b"twenty secret bytes!").into();
     let set_up = AccessCommand::SetUpSecondFactor { user, secret };
     let Outcome::SecondFactor { made } = world.must(member, set_up.into()) else {
         panic!("no second factor")
@@ -247,5 +247,5 @@ fn a_key_that_no_longer_signs_says_since_when() {
         retired,
         [Some(keys[1].created_at), Some(keys[2].created_at), None]
     );
-    assert_eq!(keys[2].secret.expose(), &[2; 32]);
+    assert_eq!(keys[2].secret, KeySecret::new([2; 32]).into());
 }

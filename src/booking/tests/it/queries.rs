@@ -228,7 +228,7 @@ fn sessions_and_keys_are_found_by_their_ids() {
     let Outcome::SigningKey(id) = world.must(Actor::System, install) else {
         panic!("no key")
     };
-    assert!(query::signing_key(&world.store, id).unwrap().secret == secret);
+    assert!(query::signing_key(&world.store, id).unwrap().secret == secret.into());
 }
 
 #[test]

@@ -466,6 +466,10 @@ kind-settings-changed = Settings changed
 kind-invite-made = Invitation created
 kind-invite-removed = Invitation removed
 kind-signing-key-installed = Signing key installed
+kind-access-tokens-revoked = Access tokens revoked
+kind-desk-codes-rotated = Desk codes rotated
+kind-webhook-key-rotated = Webhook key rotated
+kind-data-key-installed = Data key installed
 audit-when = Time (UTC)
 with-features = Amenities
 

@@ -479,6 +479,10 @@ kind-settings-changed = Изменены настройки
 kind-invite-made = Приглашение создано
 kind-invite-removed = Приглашение отозвано
 kind-signing-key-installed = Новый ключ подписи
+kind-access-tokens-revoked = Токены доступа отозваны
+kind-desk-codes-rotated = Новые коды столов
+kind-webhook-key-rotated = Новый ключ вебхуков
+kind-data-key-installed = Новый ключ данных
 audit-when = Когда, UTC
 with-features = Оснащение
 

@@ -74,7 +74,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             member,
             AccessCommand::SetUpSecondFactor {
                 user,
-                secret: TotpSecret::new([9; 20]),
+                secret: TotpSecret::new([9; 20]).into(),
             },
         ),
         named(
@@ -178,7 +178,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             member,
             AccessCommand::SetUpSecondFactor {
                 user,
-                secret: TotpSecret::new([9; 20]),
+                secret: TotpSecret::new([9; 20]).into(),
             },
         ),
     ]

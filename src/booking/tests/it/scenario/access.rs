@@ -69,7 +69,7 @@ impl Story {
                 self.actor(who),
                 AccessCommand::SetUpSecondFactor {
                     user: self.user(line.options.get("for").unwrap_or(&who)),
-                    secret: TotpSecret::new([7; 20]),
+                    secret: TotpSecret::new([7; 20]).into(),
                 },
             ),
             [who, "confirms", "codes"] => (

@@ -2,6 +2,7 @@
 
 use mesto_booking::{
     Actor, Command, Refusal,
+    data_key::Wrappable,
     ids::{MessageId, SpaceId, WebhookId},
     instant::HOUR_MS,
     ledger::Event,
@@ -144,7 +145,10 @@ impl Story {
     /// The secrets that sign now, by their first bytes.
     pub(crate) fn secrets(&self, hook: &str) -> String {
         let hook = query::webhook(&self.world.store, self.hook(hook)).unwrap();
-        let secrets = query::webhook_secrets(&self.world.store, &hook, self.world.now);
+        let Some(Wrappable::Clear(key)) = query::webhook_key(&self.world.store) else {
+            panic!("scenarios have a webhook key in clear");
+        };
+        let secrets = hook.secrets(&key, self.world.now);
         let first = |bytes: &[u8; 32]| format!("{:02x}{:02x}", bytes[0], bytes[1]);
         let shown: Vec<String> = secrets.iter().map(|it| first(it.expose())).collect();
         shown.join(" ")

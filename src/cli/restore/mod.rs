@@ -3,6 +3,8 @@
 //! Both work on the disks of stopped nodes. Their only requests check that the old cluster no longer serves. The restore module of
 //! `mesto_raft` explains what differs in the new cluster, and why.
 
+mod data_key;
+
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -16,7 +18,8 @@ use mesto_raft::{
 use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions};
 
-use super::{Answer, backup, client::probe, say};
+use self::data_key::Restoring;
+use super::{Answer, backup, client::probe, say, setup::empty_dir};
 use crate::{
     config::{Config, DATA_DIR_VARIABLE, NodeSettings},
     node::BookingApp,
@@ -73,6 +76,9 @@ struct TargetArgs {
     /// waitlist entries that ended, reminders that were due, desks that were released.
     #[arg(long)]
     reset_time: bool,
+    /// Go on although the data key is lost. No booking is lost; without this flag, the command lists what is
+    #[arg(long)]
+    without_data_key: bool,
 }
 
 pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
@@ -85,9 +91,10 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
         args.node.clone()
     };
     refuse_if_nodes_serve(&config, &ids).await?;
-    let targets = Targets::begin(&config, &ids)?;
+    let app = Restoring::new(&config)?;
+    let mut targets = Targets::begin(&config, &ids)?;
     let origin = source.into_restore_source()?;
-    let restored = targets.restore(origin, &args.target).await?;
+    let restored = targets.restore(origin, app, &args.target).await?;
     if let Some(digest) = digest.filter(|digest| *digest != restored.digest) {
         bail!(
             "the restored state has the digest {}, but the backup {digest}",
@@ -127,10 +134,12 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
         say("entry, and of equal terms the greatest index, and give --yes-i-accept-data-loss");
         return Ok(ExitCode::FAILURE);
     }
-    let targets = Targets::begin(&config, &[args.node])?;
+    let app = Restoring::new(&config)?;
+    let mut targets = Targets::begin(&config, &[args.node])?;
     let restored = targets
         .restore(
             RestoreSource::SurvivingDisk(Box::new(remains)),
+            app,
             &args.target,
         )
         .await?;
@@ -179,7 +188,12 @@ impl Targets {
         Ok(Self { nodes: nodes? })
     }
 
-    async fn restore(&self, origin: RestoreSource, args: &TargetArgs) -> anyhow::Result<Restored> {
+    async fn restore(
+        &mut self,
+        origin: RestoreSource,
+        app: Restoring,
+        args: &TargetArgs,
+    ) -> anyhow::Result<Restored> {
         let home = |(settings, _, data): &(NodeSettings, PathBuf, DataDir)| RestoreTarget {
             id: settings.id,
             address: Address {
@@ -192,15 +206,32 @@ impl Targets {
         };
         let homes = self.nodes.iter().map(home).collect();
         let now_ms = args.reset_time.then(|| SystemClock.now_ms());
+        let app = Arc::new(app);
         let restored = mesto_raft::restore(
             origin,
             homes,
-            Arc::new(BookingApp),
+            Arc::clone(&app) as _,
             Blocking::Threads,
             now_ms,
         )
         .await;
-        restored.context("no cluster was created; empty the directories before you try again")
+        let restored = restored
+            .context("no cluster was created; empty the directories before you try again")?;
+        match app.loss() {
+            None => {}
+            Some(loss) if args.without_data_key => say(&loss),
+            Some(loss) => {
+                // Only the whole state tells which keys it needs. The directories were empty before.
+                for (_, path, data) in self.nodes.drain(..) {
+                    drop(data);
+                    empty_dir(&path).with_context(|| format!("cannot empty {}", path.display()))?;
+                }
+                bail!(
+                    "{loss}\nNothing was restored. Put the key file back, or give --without-data-key"
+                );
+            }
+        }
+        Ok(restored)
     }
 
     fn finish(&self) -> anyhow::Result<()> {

@@ -1,0 +1,221 @@
+//! Installing and rotating the keys in the state: signing keys, the secret of desk codes, the webhook key and the data key.
+
+use crate::{
+    accounts::{account::SigningKey, identity::Identity},
+    acme::{self, AcmeRecord},
+    apply::Entry,
+    bookings::desk_code,
+    command::Actor,
+    data_key::{ActiveDataKey, KeyPlace, MAX_WRAPPED_BYTES, Wrappable, Wrapped},
+    format::Added,
+    ids::KeyId,
+    keys, query,
+    reply::{Outcome, Refusal},
+    rotation::{MAX_REWRAPPED, Rewrapped, RotationCommand},
+    secret::KeySecret,
+    store::Store,
+};
+
+/// The most signing keys; a rotation beyond that drops the oldest. A retired key still verifies recent tokens, and derives the
+/// secrets of retried requests.
+const MAX_SIGNING_KEYS: usize = 64;
+/// The same limit for `InstallSigningKey`, as it was released.
+const MAX_INSTALLED_SIGNING_KEYS: usize = 8;
+
+/// Refuses a new value unless the active data key wraps it, or it is in clear and there is no data key.
+pub(super) fn check_wrapping<T>(store: &dyn Store, value: &Wrappable<T>) -> Result<(), Refusal> {
+    match value {
+        Wrappable::Wrapped(wrapped) => check_wrapped(store, wrapped),
+        Wrappable::Clear(_) if keys::data_key::get(store).is_none() => Ok(()),
+        Wrappable::Clear(_) => Err(Refusal::DataKeyChanged),
+    }
+}
+
+fn check_wrapped(store: &dyn Store, wrapped: &Wrapped) -> Result<(), Refusal> {
+    if wrapped.bytes.len() > MAX_WRAPPED_BYTES {
+        return Err(Refusal::BadCommand);
+    }
+    let is_active = keys::data_key::get(store).is_some_and(|active| active.id == wrapped.key);
+    is_active.then_some(()).ok_or(Refusal::DataKeyChanged)
+}
+
+impl Entry<'_> {
+    pub(in crate::apply) fn install_signing_key(
+        &mut self,
+        secret: KeySecret,
+        replaces: Option<KeyId>,
+    ) -> Result<Outcome, Refusal> {
+        self.refuse_members()?;
+        let current = keys::signing_key::newest(self.store).map(|key| key.id);
+        if let Some(current) = current.filter(|current| Some(*current) != replaces) {
+            return Ok(Outcome::SigningKey(current));
+        }
+        let secret = secret.into();
+        check_wrapping(self.store, &secret)?;
+        Ok(self.add_signing_key(secret, MAX_INSTALLED_SIGNING_KEYS))
+    }
+
+    pub(in crate::apply) fn rotate(
+        &mut self,
+        command: RotationCommand,
+    ) -> Result<Outcome, Refusal> {
+        self.refuse_members()?;
+        match command {
+            RotationCommand::SigningKey { secret, revoke } => {
+                check_wrapping(self.store, &secret)?;
+                if revoke {
+                    self.revoke_signing_keys();
+                }
+                return Ok(self.add_signing_key(secret, MAX_SIGNING_KEYS));
+            }
+            RotationCommand::DeskCodes { secret } => {
+                keys::check_in_secret::put(self.store, &secret);
+                self.note(Identity::DeskCodesRotated);
+            }
+            RotationCommand::WebhookKey { key } => {
+                check_wrapping(self.store, &key)?;
+                keys::webhook_key::put(self.store, &key);
+                self.note(Identity::WebhookKeyRotated);
+            }
+            RotationCommand::DataKey {
+                signing_key,
+                webhook_key,
+                desk_secret,
+                only_if_new,
+            } => {
+                return match keys::signing_key::newest(self.store) {
+                    Some(current) if only_if_new => Ok(Outcome::SigningKey(current.id)),
+                    _ => self.activate_data_key(signing_key, webhook_key, &desk_secret),
+                };
+            }
+            RotationCommand::Rewrap(values) => {
+                if values.len() > MAX_REWRAPPED {
+                    return Err(Refusal::BadCommand);
+                }
+                for value in &values {
+                    check_wrapped(self.store, &value.new)?;
+                }
+                values.into_iter().for_each(|value| self.rewrap(value));
+            }
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn refuse_members(&self) -> Result<(), Refusal> {
+        match self.actor {
+            Actor::Member(_) => Err(Refusal::Forbidden),
+            Actor::Operator | Actor::System => Ok(()),
+        }
+    }
+
+    fn add_signing_key(&mut self, secret: Wrappable<KeySecret>, max_keys: usize) -> Outcome {
+        let mut present = keys::signing_key::all(self.store);
+        if let Some(old) = present.last_mut() {
+            old.retired_at = Some(self.now());
+            keys::signing_key::put(self.store, old);
+        }
+        if present.len() >= max_keys {
+            keys::signing_key::delete(self.store, present[0].id);
+        }
+        if let Wrappable::Clear(secret) = &secret
+            && keys::check_in_secret::get(self.store).is_none()
+        {
+            keys::check_in_secret::put(self.store, &desk_code::secret_from(secret));
+        }
+        let id = KeyId::assigned(self.stamp.index, self.ordinal());
+        let key = SigningKey {
+            id,
+            secret,
+            created_at: self.now(),
+            retired_at: None,
+            revoked_at: Added(None),
+        };
+        keys::signing_key::put(self.store, &key);
+        self.note(Identity::SigningKeyInstalled { key: id });
+        Outcome::SigningKey(id)
+    }
+
+    fn revoke_signing_keys(&mut self) {
+        for mut key in keys::signing_key::all(self.store) {
+            if !key.is_revoked() {
+                key.revoked_at = Added(Some(self.now()));
+                keys::signing_key::put(self.store, &key);
+            }
+        }
+        self.note(Identity::AccessTokensRevoked);
+    }
+
+    fn activate_data_key(
+        &mut self,
+        signing_key: Wrapped,
+        webhook_key: Wrapped,
+        desk_secret: &KeySecret,
+    ) -> Result<Outcome, Refusal> {
+        let id = signing_key.key;
+        let longest = signing_key.bytes.len().max(webhook_key.bytes.len());
+        if webhook_key.key != id || longest > MAX_WRAPPED_BYTES {
+            return Err(Refusal::BadCommand);
+        }
+        let before = keys::data_key::get(self.store).map_or(0, |active| active.generation);
+        let generation = before.saturating_add(1);
+        keys::data_key::put(self.store, ActiveDataKey { id, generation });
+        if keys::webhook_key::get(self.store).is_none() {
+            keys::webhook_key::put(self.store, &Wrappable::Wrapped(webhook_key));
+        }
+        if keys::check_in_secret::get(self.store).is_none() {
+            keys::check_in_secret::put(self.store, desk_secret);
+        }
+        self.note(Identity::DataKeyInstalled);
+        Ok(self.add_signing_key(Wrappable::Wrapped(signing_key), MAX_SIGNING_KEYS))
+    }
+
+    fn rewrap(&mut self, Rewrapped { place, old, new }: Rewrapped) {
+        const FOUND: &str = "it was just read";
+        let store = &mut *self.store;
+        if query::stored_key(store, place).is_none_or(|stored| stored.digest() != old) {
+            return;
+        }
+        let record = match place {
+            KeyPlace::WebhookKey => return keys::webhook_key::put(store, &Wrappable::Wrapped(new)),
+            KeyPlace::SigningKey(id) => {
+                let mut key = keys::signing_key::get(store, id).expect(FOUND);
+                key.secret = Wrappable::Wrapped(new);
+                return keys::signing_key::put(store, &key);
+            }
+            KeyPlace::SecondFactor(user) => {
+                let mut factor = keys::second_factor::get(store, user).expect(FOUND);
+                factor.secret = Wrappable::Wrapped(new);
+                return keys::second_factor::put(store, user, &factor);
+            }
+            KeyPlace::AcmeAccount => AcmeRecord::Account(acme::Account {
+                credentials: Wrappable::Wrapped(new),
+                ..keys::acme::account(store).expect(FOUND)
+            }),
+            KeyPlace::AcmeCertificate => AcmeRecord::Certificate(acme::Certificate {
+                key: Wrappable::Wrapped(new),
+                ..keys::acme::certificate(store).expect(FOUND)
+            }),
+        };
+        if record.fits() {
+            keys::acme::put(store, &record);
+        } else {
+            // The leader orders a new certificate, which is better than a key that stays in clear.
+            keys::acme::delete_all(store);
+        }
+    }
+
+    pub(in crate::apply) fn put_acme_record(
+        &mut self,
+        record: &AcmeRecord,
+    ) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        if !record.fits() {
+            return Err(Refusal::BadCommand);
+        }
+        if let Some(key) = record.private_key() {
+            check_wrapping(self.store, key)?;
+        }
+        keys::acme::put(self.store, record);
+        Ok(Outcome::Done)
+    }
+}

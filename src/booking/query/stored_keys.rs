@@ -1,0 +1,48 @@
+//! Queries of the keys that a data key wraps.
+
+use crate::{
+    acme::PrivateKey,
+    data_key::{KeyPlace, Wrappable},
+    keys,
+    store::Store,
+};
+
+/// The value at one place.
+pub(crate) fn stored_key(store: &dyn Store, place: KeyPlace) -> Option<Wrappable<PrivateKey>> {
+    Some(match place {
+        KeyPlace::WebhookKey => keys::webhook_key::get(store)?.untyped(),
+        KeyPlace::AcmeAccount => keys::acme::account(store)?.credentials,
+        KeyPlace::AcmeCertificate => keys::acme::certificate(store)?.key,
+        KeyPlace::SigningKey(id) => keys::signing_key::get(store, id)?.secret.untyped(),
+        KeyPlace::SecondFactor(user) => keys::second_factor::get(store, user)?.secret.untyped(),
+    })
+}
+
+/// At most `limit` stored keys, in the order of their places; `after` is the last place of the page before.
+#[must_use]
+pub fn stored_keys(
+    store: &dyn Store,
+    after: Option<KeyPlace>,
+    limit: usize,
+) -> Vec<(KeyPlace, Wrappable<PrivateKey>)> {
+    let last_user = match after {
+        Some(KeyPlace::SecondFactor(user)) => Some(user),
+        _ => None,
+    };
+    let single = [
+        KeyPlace::WebhookKey,
+        KeyPlace::AcmeAccount,
+        KeyPlace::AcmeCertificate,
+    ];
+    let single = single.map(|place| Some((place, stored_key(store, place)?)));
+    let signing = keys::signing_key::all(store).into_iter();
+    let factors = keys::second_factor::list(store, last_user, limit).into_iter();
+    let all = single
+        .into_iter()
+        .flatten()
+        .chain(signing.map(|key| (KeyPlace::SigningKey(key.id), key.secret.untyped())))
+        .chain(factors.map(|(user, it)| (KeyPlace::SecondFactor(user), it.secret.untyped())));
+    all.filter(|(place, _)| Some(*place) > after)
+        .take(limit)
+        .collect()
+}

@@ -1,0 +1,74 @@
+//! The data key in a restore: finds the stored keys that this machine cannot unwrap, and says what is lost with them.
+
+use std::ops::RangeInclusive;
+use std::path::PathBuf;
+
+use mesto_booking::data_key::Lost;
+use mesto_raft::{App, Stamp};
+use mesto_service::data_keys::DataKeys;
+use mesto_storage::Transaction;
+use parking_lot::Mutex;
+
+use crate::config::{Config, read_data_keys};
+use crate::node::BookingApp;
+
+/// The booking application, which also removes unreadable keys from the restored state.
+pub(super) struct Restoring {
+    file: PathBuf,
+    keys: DataKeys,
+    lost: Mutex<Option<Lost>>,
+}
+
+impl Restoring {
+    pub(super) fn new(config: &Config) -> anyhow::Result<Self> {
+        let (file, keys) = (config.data_key_file(), DataKeys::default());
+        for key in read_data_keys(&file)? {
+            keys.add(key.expose());
+        }
+        let lost = Mutex::default();
+        Ok(Self { file, keys, lost })
+    }
+
+    /// Which key is missing and what that costs; `None` if the restore lost nothing.
+    pub(super) fn loss(&self) -> Option<String> {
+        let lost = self.lost.lock().clone()?;
+        let place = if self.file.exists() {
+            "is not in"
+        } else {
+            "would be in the missing file"
+        };
+        let mut text = format!(
+            "the state needs data key {}, which {place} {}. Without it, every booking, account, password, session and desk code stays, \
+             and these are lost:\n  \
+             access tokens: clients get new ones with their refresh tokens\n  \
+             two-factor authentication, which is turned off; users affected: {}\n  \
+             the secrets of webhooks, which an administrator must rotate; webhooks affected: {}",
+            lost.data_key,
+            self.file.display(),
+            lost.second_factors,
+            lost.webhooks
+        );
+        if lost.acme_keys {
+            text += "\n  the ACME account and certificate: the leader orders new ones";
+        }
+        Some(text)
+    }
+}
+
+impl App for Restoring {
+    fn formats(&self) -> RangeInclusive<u32> {
+        BookingApp.formats()
+    }
+
+    fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {
+        BookingApp.apply(transaction, stamp, command)
+    }
+
+    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
+        BookingApp.reset_time(transaction, now_ms);
+    }
+
+    fn finish_restore(&self, transaction: &mut Transaction) {
+        *self.lost.lock() = BookingApp.remove_unreadable_keys(transaction, &self.keys);
+    }
+}

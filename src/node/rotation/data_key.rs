@@ -1,0 +1,140 @@
+//! A node's data keys: its key file, the keys that members send to each other, and the problem of a missing key.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use anyhow::ensure;
+use mesto_booking::{data_key::DataKeyId, query};
+use mesto_raft::{ControlError, Node};
+use mesto_service::Service;
+use mesto_service::data_keys::DataKeys;
+use mesto_service::replica::NodeProblem;
+use parking_lot::Mutex;
+
+use super::{Step, run};
+use crate::config::{Secret, add_data_keys, read_data_keys};
+
+/// The kind of the problem that the active key is missing.
+pub(in crate::node) const PROBLEM: &str = "data_key";
+/// How often a node checks that it has the active key.
+const CHECK_INTERVAL: Duration = Duration::from_millis(250);
+/// How much longer it waits before it asks for a missing key again.
+const RETRY_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The key file of a node, and the keys that it has loaded.
+pub(in crate::node) struct DataKeyFile {
+    path: PathBuf,
+    data_dir: PathBuf,
+    pub(in crate::node) keys: Arc<DataKeys>,
+    /// The active key, while this node lacks it.
+    missing: Mutex<Option<DataKeyId>>,
+    /// Whether another member lacks a key that this node has.
+    is_requested: AtomicBool,
+}
+
+impl DataKeyFile {
+    pub(in crate::node) fn open(path: PathBuf, data_dir: &Path) -> anyhow::Result<Arc<Self>> {
+        let file = Self {
+            path,
+            data_dir: data_dir.to_owned(),
+            keys: Arc::default(),
+            missing: Mutex::default(),
+            is_requested: AtomicBool::new(false),
+        };
+        file.load()?;
+        Ok(Arc::new(file))
+    }
+
+    /// Loads the file again, and returns its keys.
+    fn load(&self) -> anyhow::Result<Vec<String>> {
+        let keys = read_data_keys(&self.path)?;
+        for key in &keys {
+            self.keys.add(key.expose());
+        }
+        Ok(keys.iter().map(|key| key.expose().to_owned()).collect())
+    }
+
+    /// Adds keys that a member has sent. They are in use only once they are durable.
+    pub(super) fn store(&self, keys: &[String]) -> anyhow::Result<()> {
+        let [path, data_dir] = [&self.path, &self.data_dir].map(std::path::absolute);
+        ensure!(
+            !path?.starts_with(data_dir?),
+            "{} is inside the data directory; set security.data_key_file to a path outside it, and restart the node",
+            self.path.display()
+        );
+        add_data_keys(&self.path, keys)?;
+        self.load().map(drop)
+    }
+
+    pub(super) fn note_request(&self, id: DataKeyId) {
+        if self.keys.contains(id) {
+            self.is_requested.store(true, Ordering::Relaxed);
+        }
+    }
+
+    /// Anybody can read the message in `/readyz`, so only the log names the file.
+    pub(in crate::node) fn problem(&self) -> Option<NodeProblem> {
+        let id = (*self.missing.lock()).filter(|id| !self.keys.contains(*id))?;
+        Some(NodeProblem {
+            kind: PROBLEM,
+            blocking: true,
+            message: format!(
+                "data key {id} is missing, so nobody can sign in here. Copy the key file from another member or from your own copy; \
+                 no restart is needed"
+            ),
+        })
+    }
+
+    /// Keeps checking that this node has the active key. A node that was added by hand, or during a rotation, gets it from the others.
+    pub(in crate::node) async fn watch(self: Arc<Self>, node: Node, service: Arc<Service>) {
+        let mut logged = None;
+        loop {
+            if self.is_requested.swap(false, Ordering::Relaxed)
+                && let Err(error) = self.share(&node).await
+            {
+                tracing::warn!(%error, "cannot send the data keys to a member that lacks one");
+            }
+            let active = service.read_local(|view| query::data_key(view.store));
+            let active = active.ok().and_then(|active| Some(active.value?.id));
+            let missing = active.filter(|id| !self.keys.contains(*id));
+            *self.missing.lock() = missing;
+            if let Some(id) = missing {
+                let cause = match self.find(&node, id).await {
+                    Ok(()) => "waiting for a member that has it".to_owned(),
+                    Err(error) => format!("{error:#}"),
+                };
+                if !self.keys.contains(id) && logged.as_ref() != Some(&cause) {
+                    tracing::error!(key = %id, file = %self.path.display(), cause, "the data key is missing");
+                    logged = Some(cause);
+                }
+                tokio::time::sleep(RETRY_INTERVAL).await;
+            } else if logged.take().is_some() {
+                tracing::info!("the missing data key is back");
+            }
+            tokio::time::sleep(CHECK_INTERVAL).await;
+        }
+    }
+
+    /// Looks for a key in the file, and asks the other members if it is not there.
+    async fn find(&self, node: &Node, id: DataKeyId) -> anyhow::Result<()> {
+        tokio::task::block_in_place(|| self.load())?;
+        if !self.keys.contains(id) {
+            run(node, &[Step::RequestDataKey(id)]).await?;
+        }
+        Ok(())
+    }
+
+    async fn share(&self, node: &Node) -> anyhow::Result<()> {
+        let keys = tokio::task::block_in_place(|| self.load())?;
+        Ok(run(node, &[Step::StoreDataKeys(keys)]).await?)
+    }
+}
+
+/// Makes a data key and has every member, this node included, store it.
+pub(in crate::node) async fn distribute_new(node: &Node) -> Result<DataKeyId, ControlError> {
+    let key = Secret::random();
+    run(node, &[Step::StoreDataKeys(vec![key.expose().to_owned()])]).await?;
+    Ok(DataKeys::id_of(key.expose()))
+}

@@ -1,0 +1,112 @@
+//! The data keys that a node holds, and wrapping and unwrapping of stored keys with ChaCha20-Poly1305.
+
+use std::fmt;
+
+use mesto_booking::data_key::{DataKeyId, KeyBytes, Wrappable, Wrapped};
+use parking_lot::RwLock;
+use rustls::{crypto::ring::cipher_suite::TLS13_CHACHA20_POLY1305_SHA256, quic::PacketKey};
+
+use crate::{
+    Failure,
+    entropy::{Entropy, random},
+};
+
+const NONCE_BYTES: usize = 12;
+
+/// The data keys of one node, oldest first. The state says which one is active.
+#[derive(Default)]
+pub struct DataKeys(RwLock<Vec<(DataKeyId, [u8; 32])>>);
+
+impl DataKeys {
+    /// The id of the key with this text.
+    #[must_use]
+    pub fn id_of(text: &str) -> DataKeyId {
+        let hash = blake3::derive_key("mesto 2026 id of a data key", text.as_bytes());
+        DataKeyId(*hash.first_chunk().expect("a hash has 32 bytes"))
+    }
+
+    /// Adds the key with this text, unless it is known.
+    pub fn add(&self, text: &str) -> DataKeyId {
+        let (id, mut keys) = (Self::id_of(text), self.0.write());
+        if keys.iter().all(|(known, _)| *known != id) {
+            keys.push((
+                id,
+                blake3::derive_key("mesto 2026 data key", text.as_bytes()),
+            ));
+        }
+        id
+    }
+
+    #[must_use]
+    pub fn contains(&self, id: DataKeyId) -> bool {
+        self.secret(id).is_ok()
+    }
+
+    pub(crate) fn newest(&self) -> Option<DataKeyId> {
+        self.0.read().last().map(|(id, _)| *id)
+    }
+
+    /// The key in a stored value.
+    ///
+    /// # Errors
+    /// [`Failure::DataKeyMissing`] if this node lacks the data key that wraps it.
+    pub fn open<T: KeyBytes>(&self, value: &Wrappable<T>) -> Result<T, Failure> {
+        let wrapped = match value {
+            Wrappable::Clear(clear) => return Ok(clear.clone()),
+            Wrappable::Wrapped(wrapped) => wrapped,
+        };
+        let secret = self.secret(wrapped.key)?;
+        let opened = wrapped.bytes.split_first_chunk().and_then(|(nonce, rest)| {
+            let mut bytes = rest.to_vec();
+            let clear = cipher(secret, *nonce).decrypt_in_place(0, &[], &mut bytes);
+            T::from_bytes(clear.ok()?)
+        });
+        opened.ok_or(Failure::Internal("a wrapped key in the state is damaged"))
+    }
+
+    pub(crate) fn wrap(
+        &self,
+        key: DataKeyId,
+        clear: &impl KeyBytes,
+        entropy: &dyn Entropy,
+    ) -> Result<Wrapped, Failure> {
+        let (nonce, mut body) = (random(entropy), clear.as_bytes().to_vec());
+        let tag = cipher(self.secret(key)?, nonce).encrypt_in_place(0, &[], &mut body);
+        let tag = tag.map_err(|_| Failure::Internal("a key could not be wrapped"))?;
+        let bytes = [&nonce[..], &body, tag.as_ref()].concat();
+        Ok(Wrapped { key, bytes })
+    }
+
+    /// The value to store while `active` is the cluster's data key.
+    pub(crate) fn protect<T: KeyBytes>(
+        &self,
+        active: Option<DataKeyId>,
+        clear: T,
+        entropy: &dyn Entropy,
+    ) -> Result<Wrappable<T>, Failure> {
+        match active {
+            Some(key) => self.wrap(key, &clear, entropy).map(Wrappable::Wrapped),
+            None => Ok(Wrappable::Clear(clear)),
+        }
+    }
+
+    fn secret(&self, id: DataKeyId) -> Result<[u8; 32], Failure> {
+        let keys = self.0.read();
+        let found = keys.iter().rev().find(|(known, _)| *known == id);
+        Ok(found.ok_or(Failure::DataKeyMissing(id))?.1)
+    }
+}
+
+impl fmt::Debug for DataKeys {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("DataKeys(redacted)")
+    }
+}
+
+/// ring's ChaCha20-Poly1305 (RFC 8439), as rustls exposes it. With packet number 0, the IV is the nonce.
+fn cipher(secret: [u8; 32], nonce: [u8; NONCE_BYTES]) -> Box<dyn PacketKey> {
+    let suite = TLS13_CHACHA20_POLY1305_SHA256.tls13();
+    let algorithm = suite.and_then(|suite| suite.quic);
+    let algorithm = algorithm.expect("ring's provider has this algorithm");
+    algorithm.packet_key(secret.into(), nonce.into())
+}
