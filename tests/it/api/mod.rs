@@ -14,6 +14,7 @@ mod lagging_node;
 mod mail;
 mod permissions;
 mod reports;
+mod rotation;
 pub(crate) mod spaces;
 mod upgrade;
 mod webhooks;

@@ -459,6 +459,26 @@ async fn a_new_secret_takes_over_while_the_old_one_still_signs() {
 }
 
 #[tokio::test]
+async fn a_new_webhook_key_ends_the_old_secrets() {
+    let app = Fixture::with_space().await;
+    app.service.data_keys().add("the data key");
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let receiver = Receiver::start().await;
+    let made = make(&app, json!({"url": receiver.url})).await;
+    let rotate = post("/api/v1/cluster/rotate/webhook-key").token(OPERATOR);
+    assert_eq!(app.send(rotate).await.body, json!({"webhooks": 1}));
+    let renew = post(&format!("{HOOKS}/{}/rotate-secret", text(&made, "id")));
+    let renewed = app.send(renew.token(OPERATOR).json(&json!({}))).await;
+    let leader = Leader::begin(&app);
+    app.book(&anna, &desks[0], "10:00", "11:00").await;
+    receiver.has_taken(1).await;
+    let message = receiver.taken.lock()[0].clone();
+    assert!(!message.is_signed_with(&text(&made, "secret")));
+    assert!(message.is_signed_with(&text(&renewed, "secret")));
+    leader.end().await;
+}
+
+#[tokio::test]
 async fn webhooks_are_made_changed_and_removed_by_administrators() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;

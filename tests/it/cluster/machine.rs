@@ -105,6 +105,15 @@ impl Machine {
         }
     }
 
+    #[track_caller]
+    pub(super) fn await_log(&self, text: &str) {
+        let deadline = Instant::now() + Duration::from_secs(40);
+        while !self.read("log").contains(text) {
+            assert!(Instant::now() < deadline, "the log lacks {text:?}");
+            std::thread::sleep(Duration::from_millis(20));
+        }
+    }
+
     /// Waits until `cluster status` here shows a healthy cluster of these voters and read-only members.
     #[track_caller]
     pub(super) fn await_members(&self, voters: &[u64], read_only: &[u64]) {

@@ -21,6 +21,7 @@ mod read_only;
 mod recovery;
 mod reload;
 mod restore;
+mod rotation;
 mod running_bookings;
 mod secrets;
 mod systemd;

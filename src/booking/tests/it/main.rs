@@ -19,6 +19,7 @@ mod read_costs;
 mod released;
 mod removal;
 mod reset_time;
+mod rotation;
 mod scenario;
 mod waitlist_order;
 mod world;
