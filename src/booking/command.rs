@@ -14,6 +14,7 @@ use crate::{
         bulk_cancel::BulkCancel,
         desk_code::DeskCode,
         group_and_series::Seat,
+        info::Guest,
         recurrence::Recurrence,
         waitlist::{Wanted, ZonePlacements},
     },
@@ -33,7 +34,7 @@ use crate::{
         layout::{DeskDraft, FloorDraft, HallDraft, SpaceDetails},
         removal::{Removal, Target},
     },
-    text::{ClientLabel, DisplayName, Email},
+    text::{ClientLabel, DisplayName, Email, Notice, Title},
     webhooks::WebhookCommand,
 };
 use serde::{Deserialize, Serialize};
@@ -502,6 +503,42 @@ pub enum Command {
         since: Since<7>,
         command: RotationCommand,
     },
+
+    /// As [`Self::CreateBooking`], with a title or for a guest, whose host the user is.
+    CreateBookingWithInfo {
+        since: Since<7>,
+        for_user: Option<UserId>,
+        desk: DeskId,
+        placement: Placement,
+        title: Option<Title>,
+        guest: Option<Guest>,
+    },
+    /// Sets or removes a booking's title, and may move the booking in the same step. As [`Self::CreateBooking`].
+    SetTitle {
+        since: Since<7>,
+        booking: BookingId,
+        title: Option<Title>,
+        /// Refused if the booking's version differs.
+        expected_version: Option<u32>,
+        to: Option<MoveTo>,
+    },
+    /// As [`Self::CancelBooking`], with a reason for the booking's user.
+    CancelBookingWithReason {
+        since: Since<7>,
+        booking: BookingId,
+        expected_version: Option<u32>,
+        reason: Notice,
+    },
+    /// Checks a booking in, whether or not the rules ask for that and outside their window too. Staff of its space.
+    RecordArrival { since: Since<7>, booking: BookingId },
+}
+
+/// Where a booking moves: see [`Command::MoveBooking`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MoveTo {
+    pub desk: Option<DeskId>,
+    pub placement: Placement,
+    pub placed_from: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -94,6 +94,12 @@ id!(
     UserId,
     "usr_"
 );
+
+impl UserId {
+    /// No account has this id, since the first entry of a log is no command.
+    pub const NOBODY: UserId = UserId(0);
+}
+
 id!(
     /// A space: `spc_…`.
     SpaceId,

@@ -128,6 +128,7 @@ pub enum Subject {
 pub struct Notification {
     pub email: EmailId,
     pub topic: Topic,
+    /// The recipient; of an email to a guest, the host.
     pub user: UserId,
     pub subject: Subject,
 }
@@ -299,6 +300,18 @@ pub fn notification_of_any_age(
     now: Instant,
 ) -> Option<Notification> {
     let (topic, subject) = subject(&event.kind)?;
+    let email = EmailId::assigned(event.index, event.ordinal);
+    if let EventKind::GuestEmailDue { booking, .. } = event.kind {
+        let booking = keys::booking::get(store, booking)?;
+        keys::booking_info::get(store, &booking).guest?;
+        let user = booking.user;
+        return Some(Notification {
+            email,
+            topic,
+            user,
+            subject,
+        });
+    }
     let user = match subject {
         Subject::Booking(booking) => of_booking(store, event, topic, booking, now)?,
         Subject::Wait(_) => match event.kind {
@@ -311,7 +324,7 @@ pub fn notification_of_any_age(
         .email?;
     let preferences = keys::preferences::get(store, user);
     (!preferences.silent.contains(&topic)).then_some(Notification {
-        email: EmailId::assigned(event.index, event.ordinal),
+        email,
         topic,
         user,
         subject,
@@ -369,6 +382,7 @@ fn is_covered_by_adjacent(
     let records = keys::ledger::from(store, (event.index, ordinal), 1);
     let beside = records.first().map(|record| &record.event);
     let beside = beside.filter(|it| (it.index, it.ordinal) == (event.index, ordinal));
+    let beside = beside.filter(|it| !matches!(it.kind, EventKind::GuestEmailDue { .. }));
     let adjacent = beside.and_then(|beside| subject(&beside.kind));
     adjacent.is_some_and(|(other, of)| {
         let tells = matches!(
@@ -396,6 +410,7 @@ pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
         EventKind::HoldConfirmed { booking, .. } => of(Topic::Booked, booking),
         EventKind::HoldExpired { booking, .. } => of(Topic::HoldExpired, booking),
         EventKind::ReminderDue { booking, .. } => of(Topic::Reminder, booking),
+        EventKind::GuestEmailDue { booking, topic } => of(*topic, booking),
         EventKind::WaitEnded { wait, .. } => Some((Topic::WaitEnded, Subject::Wait(*wait))),
         _ => None,
     }

@@ -406,6 +406,11 @@ pub enum Refusal {
     /// A key in the command is not wrapped by the active data key. The proposer wraps it again.
     #[error("the data key has just changed; nothing was changed, try again")]
     DataKeyChanged,
+    /// A member books for a guest where the rules leave that to staff. Comes after [`Self::NotFound`].
+    #[error(
+        "only staff can book for guests here; the rule guests_per_member allows it for members"
+    )]
+    GuestsNotAllowed,
 }
 
 impl Refusal {
@@ -468,6 +473,7 @@ impl Refusal {
             Refusal::BookingsAhead { .. } => "bookings_ahead",
             Refusal::Archived(_) => "archived",
             Refusal::EmailUnverified => "email_unverified",
+            Refusal::GuestsNotAllowed => "guests_not_allowed",
             Refusal::InvitationNeeded => "invitation_needed",
             Refusal::EmailDomainRefused => "email_domain_refused",
             Refusal::InviteInvalid => "invite_invalid",
@@ -550,6 +556,8 @@ pub enum Quota {
     OpenBookings { max: u16 },
     /// Hours in a local week.
     HoursPerWeek { max: u16 },
+    /// Bookings for guests that have not ended.
+    Guests { max: u16 },
 }
 
 impl std::fmt::Display for Quota {
@@ -557,6 +565,7 @@ impl std::fmt::Display for Quota {
         match self {
             Quota::OpenBookings { max } => write!(f, "{max} open bookings"),
             Quota::HoursPerWeek { max } => write!(f, "{max} hours a week"),
+            Quota::Guests { max } => write!(f, "{max} open bookings for guests"),
         }
     }
 }
@@ -679,6 +688,15 @@ pub enum Invalid {
     /// A side is not 10 to 10,000. From format 7, like the field.
     #[error("the width and the height of a desk are 10 to 10000")]
     DeskSize,
+    /// More than 100.
+    #[error("a member can have 0 to 100 guests")]
+    GuestsPerMember,
+    /// Not 1 to 365.
+    #[error("a guest's data is kept for 1 to 365 days")]
+    GuestRetention,
+    /// Not 32 to 3650.
+    #[error("bookings are made anonymous after 32 to 3650 days, or with null never")]
+    AnonymizeAfter,
 }
 
 impl Invalid {
@@ -691,6 +709,9 @@ impl Invalid {
             Invalid::MinimumNotice => "minimum_notice_minutes",
             Invalid::DaysAhead => "days_ahead",
             Invalid::LongestSlots => "longest_slots",
+            Invalid::GuestsPerMember => "guests_per_member",
+            Invalid::GuestRetention => "guest_retention_days",
+            Invalid::AnonymizeAfter => "anonymize_after_days",
             Invalid::PlanSize => "plan",
             Invalid::Walls => "walls",
             Invalid::PlanLabels => "labels",

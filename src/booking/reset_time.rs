@@ -16,6 +16,7 @@ use crate::{
     instant::Instant,
     keys::{
         self,
+        anonymization::Progress,
         timer::{Timer, TimerKind},
     },
     mail::FailedEmail,
@@ -56,7 +57,14 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
             failing.retry_at = failing.retry_at.map(|at| at.min(now));
         }
     });
-    resume_waitlist_work(store, now);
+    update(
+        store,
+        keys::anonymization::KIND,
+        |progress: &mut Progress| {
+            progress.due = progress.due.min(now);
+        },
+    );
+    resume_pending_work(store, now);
 }
 
 /// Keeps the lifetime of something that was created in the future, and starts it now.
@@ -66,9 +74,11 @@ fn shift_back(created_at: &mut Instant, expires_at: &mut Instant, now: Instant) 
     *expires_at = expires_at.minus_ms(ahead_ms);
 }
 
-/// Unfinished waitlist promotion is due at once, which was at the wrong time.
-fn resume_waitlist_work(store: &mut dyn StoreMut, now: Instant) {
-    let is_late = |timer: &Timer| timer.kind == TimerKind::PendingWork && timer.due > now;
+/// Waitlist promotion and anonymization go on soon after their last step, which was at the wrong time.
+fn resume_pending_work(store: &mut dyn StoreMut, now: Instant) {
+    let is_late = |timer: &Timer| {
+        matches!(timer.kind, TimerKind::PendingWork | TimerKind::Anonymize) && timer.due > now
+    };
     for timer in keys::timer::all(store).into_iter().filter(is_late) {
         keys::timer::delete(store, timer);
         keys::timer::put(store, Timer { due: now, ..timer });

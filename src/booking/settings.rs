@@ -8,9 +8,16 @@ use crate::{
     text::{Email, MailDomain},
 };
 use serde::{Deserialize, Serialize};
+use std::ops::RangeInclusive;
 
 /// The most domains that registering may be restricted to.
 pub const MAX_DOMAINS: usize = 20;
+/// After how many days a guest's data is erased, unless set.
+pub const DEFAULT_GUEST_RETENTION_DAYS: u16 = 30;
+/// What that can be set to.
+pub const GUEST_RETENTION_DAYS: RangeInclusive<u16> = 1..=365;
+/// After how many days past bookings can be made anonymous. Monthly limits count a user's bookings, so it is more than a month.
+pub const ANONYMIZE_AFTER_DAYS: RangeInclusive<u16> = 32..=3_650;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
@@ -23,6 +30,18 @@ pub struct Settings {
     pub version: u32,
     /// Whether a common password is refused when one is chosen. It is off if unset; see [`crate::query::settings_in_force`].
     pub refuse_common_passwords: Added<7, bool>,
+    /// How many days after a booking its guest's data is erased; [`DEFAULT_GUEST_RETENTION_DAYS`] if unset.
+    pub guest_retention_days: Added<7, u16>,
+    /// How many days after its end a booking is made anonymous; never if unset.
+    pub anonymize_after_days: Added<7, u16>,
+}
+
+/// A change of how long personal data is kept. A `None` leaves its setting unchanged.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RetentionChange {
+    pub guest_retention_days: Option<u16>,
+    /// `Some(None)` turns it off.
+    pub anonymize_after_days: Option<Option<u16>>,
 }
 
 /// Who may register. An invitation lets its holder in under each of these; administrators and the operator may always make
@@ -52,11 +71,35 @@ impl Default for Settings {
             language: Language::English,
             version: 0,
             refuse_common_passwords: Added(None),
+            guest_retention_days: Added(None),
+            anonymize_after_days: Added(None),
         }
     }
 }
 
+impl RetentionChange {
+    pub fn validate(&self) -> Result<(), Invalid> {
+        let is_outside = |days: Option<u16>, range: RangeInclusive<u16>| {
+            days.is_some_and(|days| !range.contains(&days))
+        };
+        if is_outside(self.guest_retention_days, GUEST_RETENTION_DAYS) {
+            return Err(Invalid::GuestRetention);
+        }
+        if is_outside(self.anonymize_after_days.flatten(), ANONYMIZE_AFTER_DAYS) {
+            return Err(Invalid::AnonymizeAfter);
+        }
+        Ok(())
+    }
+}
+
 impl Settings {
+    #[must_use]
+    pub fn guest_retention_days(&self) -> u16 {
+        self.guest_retention_days
+            .0
+            .unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)
+    }
+
     #[must_use]
     pub fn refuses_common_passwords(&self) -> bool {
         self.refuse_common_passwords.0 == Some(true)

@@ -137,6 +137,10 @@ text!(
     line
 );
 text!(
+    /// What a booking is for, such as the subject of a meeting.
+    Title, 100, line
+);
+text!(
     /// Why a space is closed on a date, or a desk blocked.
     Reason,
     40,

@@ -11,7 +11,7 @@ use crate::{
     format::Added,
     ids::{ApiTokenId, InviteId, SessionId, UserId},
     secret::{PasswordHash, TokenHash, TotpSecret},
-    settings::{Language, Registration},
+    settings::{Language, Registration, RetentionChange},
     text::{Email, Name},
 };
 use serde::{Deserialize, Serialize};
@@ -28,6 +28,7 @@ pub enum AccessCommand {
         /// Refused if the settings' version differs.
         expected_version: Option<u32>,
         refuse_common_passwords: Added<7, bool>,
+        retention: Added<7, RetentionChange>,
     },
     /// Makes an invitation. Operator and admins.
     CreateInvite {

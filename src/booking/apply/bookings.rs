@@ -6,24 +6,30 @@ use crate::{
     bookings::{
         booking::{Booking, Hold},
         judge::{
-            Candidate, Case, MAX_DAYS_TOUCHED, Moving, Place, Rule, check_coherent, may_change,
-            may_give_up, may_move,
+            Candidate, Case, MAX_DAYS_TOUCHED, Moving, Place, Rule, check_coherent,
+            guests::may_move_guest, may_change, may_give_up, may_move,
         },
     },
     command::{Grid, ImportRow, MAX_IMPORT_ROWS, Placement},
+    format::Added,
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
     ledger::EventKind,
+    mail::Topic,
     reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal},
 };
 
-/// The group, series or waitlist entry that a booking belongs to.
+/// The other records that a booking is linked to.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Links {
     pub(super) group: Option<GroupId>,
     pub(super) series: Option<SeriesId>,
     pub(super) hold: Option<Hold>,
+    /// Whether it is for a guest of its user.
+    pub(super) is_guest: bool,
+    /// Whether a text is stored for it.
+    pub(super) has_info: bool,
 }
 
 impl Entry<'_> {
@@ -98,6 +104,8 @@ impl Entry<'_> {
             released_at: None,
             check_in: *check_in,
             hold: links.hold,
+            guest: Added(links.is_guest.then_some(())),
+            info: Added(links.has_info.then_some(())),
         };
         self.insert_booking(&booking);
         booking
@@ -114,7 +122,11 @@ impl Entry<'_> {
 
     pub(super) fn occupy(&mut self, booking: &Booking) {
         keys::desk_sheet::insert(self.store, booking.space, booking.desk, taken(booking));
-        keys::user_sheet::insert(self.store, booking.user, booking.kind(), stay(booking));
+        if booking.is_guest() {
+            keys::guest_of_host::put(self.store, booking);
+        } else {
+            keys::user_sheet::insert(self.store, booking.user, booking.kind(), stay(booking));
+        }
         self.await_check_in(booking);
         self.schedule_reminder(booking);
     }
@@ -122,13 +134,22 @@ impl Entry<'_> {
     /// Frees the desk. Every booking that loses its desk goes through here.
     pub(super) fn vacate(&mut self, booking: &Booking) {
         keys::desk_sheet::remove(self.store, booking.space, booking.desk, taken(booking));
-        keys::user_sheet::remove(self.store, booking.user, booking.kind(), stay(booking));
+        self.remove_from_user(booking);
         self.stop_awaiting_check_in(booking);
         self.cancel_reminder(booking);
         let freed = (booking.space, booking.desk, booking.interval);
         self.promotion.freed.push(freed);
         let given_up = (booking.user, booking.space, booking.interval);
         self.promotion.given_up.insert(given_up);
+    }
+
+    /// Takes a booking that holds a desk off its user's sheets, or off its host's list.
+    pub(super) fn remove_from_user(&mut self, booking: &Booking) {
+        if booking.is_guest() {
+            keys::guest_of_host::delete(self.store, booking);
+        } else {
+            keys::user_sheet::remove(self.store, booking.user, booking.kind(), stay(booking));
+        }
     }
 
     pub(super) fn move_booking(
@@ -150,12 +171,13 @@ impl Entry<'_> {
             return Err(Refusal::StaleSchedule { current });
         }
         may_move(&old, self.now(), self.stamp.format)?;
+        may_move_guest(self.store, self.now(), self.actor, &old, to.0)?;
         let moving = Moving {
             booking: &old,
             at_any_time: authority.manages(old.space),
         };
         let case = self.case(Candidate {
-            user: old.user,
+            user: old.occupant(),
             desk: to.0,
             placement,
             moving: Some(moving),
@@ -192,6 +214,7 @@ impl Entry<'_> {
         self.occupy(&new);
         self.save_booking(&mut new);
         self.record_moved(&old, &new);
+        self.email_guest(&new, Topic::Changed);
         Ok(Outcome::Booking(new))
     }
 
@@ -258,6 +281,7 @@ impl Entry<'_> {
                 interval,
             },
         );
+        self.email_guest(&booking, Topic::Cancelled);
         if let Some(hold) = hold {
             self.hold_is_over(hold);
         }
@@ -271,16 +295,17 @@ impl Entry<'_> {
         booking.version += 1;
         booking.index = self.stamp.index;
         keys::booking::put(self.store, booking);
+        self.reschedule_guest_erasure(booking);
     }
 
-    /// The first bookings of a user that haven't started, in order of start, at most `limit`.
+    /// The bookings of a user that haven't started, in order of start, and then those of their guests; at most `limit`.
     pub(super) fn upcoming(&self, user: UserId, limit: usize) -> Vec<BookingId> {
         let today = self.now().day();
         let sheets = (limit + 1) * MAX_DAYS_TOUCHED;
         let mut stays = keys::user_sheet::from_day(self.store, user, today, sheets);
         stays.retain(|stay| stay.interval.starts() > self.now());
-        stays.truncate(limit);
-        stays.into_iter().map(|stay| stay.booking).collect()
+        let own = stays.into_iter().map(|stay| stay.booking);
+        own.chain(self.upcoming_guests(user)).take(limit).collect()
     }
 
     pub(super) fn import_bookings(

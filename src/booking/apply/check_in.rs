@@ -16,6 +16,7 @@ use crate::{
     },
     command::{Actor, Placement},
     ids::{BookingId, DeskId},
+    instant::DAY_MS,
     keys::{
         self,
         timer::{Timer, TimerKind},
@@ -49,10 +50,28 @@ impl Entry<'_> {
             let closed_at = window.ends();
             return Err(Refusal::CheckInTooLate { closed_at });
         }
-        Ok(self.record_check_in(booking))
+        Ok(Outcome::Booking(self.mark_checked_in(booking)))
     }
 
-    fn record_check_in(&mut self, mut booking: Booking) -> Outcome {
+    /// Staff say that somebody has come, at any time from a day before the start until the booking ends or is released.
+    pub(super) fn record_arrival(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
+        let booking = own_booking(self.store, self.actor, id)?;
+        self.require_staff_of(booking.space)?;
+        if booking.cancelled_at.is_some() || booking.checked_in_at.is_some() {
+            return self.check_in_to(booking);
+        }
+        let opens_at = booking.interval.starts().minus_ms(DAY_MS);
+        if self.now() < opens_at {
+            return Err(Refusal::CheckInTooEarly { opens_at });
+        }
+        let closed_at = booking.released_at.unwrap_or(booking.interval.ends());
+        if self.now() >= closed_at {
+            return Err(Refusal::CheckInTooLate { closed_at });
+        }
+        Ok(Outcome::Booking(self.mark_checked_in(booking)))
+    }
+
+    pub(super) fn mark_checked_in(&mut self, mut booking: Booking) -> Booking {
         if let Some(hold) = booking.hold.take() {
             self.confirm_hold_implicitly(hold, booking.id);
         }
@@ -68,7 +87,7 @@ impl Entry<'_> {
                 interval,
             },
         );
-        Outcome::Booking(booking)
+        booking
     }
 
     /// Books a desk from the running slot on for a caller who stands at it, unless a booking of theirs is due there.
@@ -104,7 +123,7 @@ impl Entry<'_> {
         };
         let booking = self.book(user, &place, placement, Links::default());
         self.record_booked(&booking);
-        Ok(self.record_check_in(booking))
+        Ok(Outcome::Booking(self.mark_checked_in(booking)))
     }
 
     /// Checks the caller in to whichever booking of theirs is there now.

@@ -19,7 +19,9 @@
 //!   (an unreadable value, a desk booked twice): such a replica must stop.
 
 mod accounts;
+mod anonymization;
 mod blocks;
+mod booking_info;
 mod bookings;
 mod bulk_cancel;
 mod check_in;
@@ -27,6 +29,7 @@ mod deletion;
 mod feeds;
 mod floors;
 mod group_and_series;
+mod guests;
 mod layout;
 mod ledger;
 mod mail;
@@ -288,6 +291,28 @@ impl Entry<'_> {
                 expected_version,
                 ..
             } => self.end_booking(booking, ends_at, expected_version),
+            Command::CreateBookingWithInfo {
+                for_user,
+                desk,
+                placement,
+                title,
+                guest,
+                ..
+            } => self.create_booking_with_info(for_user, desk, &placement, title, guest),
+            Command::SetTitle {
+                booking,
+                title,
+                expected_version,
+                to,
+                ..
+            } => self.set_title(booking, title, expected_version, to),
+            Command::CancelBookingWithReason {
+                booking,
+                expected_version,
+                reason,
+                ..
+            } => self.cancel_booking_with_reason(booking, expected_version, reason),
+            Command::RecordArrival { booking, .. } => self.record_arrival(booking),
             Command::ImportBookings {
                 space,
                 schedule_revision,

@@ -32,7 +32,7 @@ const MAX_ENDED_WAITS: usize = 100;
 
 /// The record of a [`Target`].
 pub(super) enum Record {
-    Space(Space),
+    Space(Box<Space>),
     Hall(Hall),
     Desk(Desk),
 }
@@ -161,7 +161,9 @@ impl Entry<'_> {
     fn record_of(&self, target: Target) -> Result<Record, Refusal> {
         let (record, kind) = match target {
             Target::Space(id) => (
-                keys::space::get(self.store, id).map(Record::Space),
+                keys::space::get(self.store, id)
+                    .map(Box::new)
+                    .map(Record::Space),
                 Kind::Space,
             ),
             Target::Hall(id) => (

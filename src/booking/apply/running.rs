@@ -13,6 +13,7 @@ use crate::{
     ids::BookingId,
     instant::{Instant, Interval},
     keys,
+    mail::Topic,
     reply::{Outcome, Refusal},
 };
 
@@ -66,6 +67,7 @@ impl Entry<'_> {
         self.occupy(&new);
         self.save_booking(&mut new);
         self.record_moved(old, &new);
+        self.email_guest(&new, Topic::Changed);
         if let Some(interval) = used_before(old, new.interval) {
             let used = Booking {
                 id: BookingId::assigned(self.stamp.index, self.ordinal()),
@@ -78,6 +80,7 @@ impl Entry<'_> {
             };
             self.insert_booking(&used);
             self.record_booked(&used);
+            self.copy_booking_info(&new, &used);
         }
         new
     }

@@ -6,7 +6,7 @@ use crate::{
     format::Added,
     keys, query,
     reply::{Outcome, Refusal},
-    settings::{Language, Registration, Settings},
+    settings::{Language, Registration, RetentionChange, Settings},
 };
 
 impl Entry<'_> {
@@ -16,11 +16,13 @@ impl Entry<'_> {
         verify_email: Option<bool>,
         language: Option<Language>,
         refuse_common_passwords: Option<bool>,
+        retention: RetentionChange,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let old = query::settings_in_force(self.store, self.stamp.format);
         check_version(expected_version, old.version)?;
+        retention.validate().map_err(Refusal::Invalid)?;
         let registration = registration.map(Registration::normalized).transpose();
         let mut new = Settings {
             registration: registration
@@ -33,6 +35,13 @@ impl Entry<'_> {
                 Some(refuse) if refuse != old.refuses_common_passwords() => Added(Some(refuse)),
                 _ => old.refuse_common_passwords,
             },
+            guest_retention_days: match retention.guest_retention_days {
+                Some(days) if days != old.guest_retention_days() => Added(Some(days)),
+                _ => old.guest_retention_days,
+            },
+            anonymize_after_days: retention
+                .anonymize_after_days
+                .map_or(old.anonymize_after_days, Added),
         };
         if new != old {
             new.version += 1;
@@ -40,6 +49,9 @@ impl Entry<'_> {
             self.note(Identity::SettingsChanged {
                 version: new.version,
             });
+        }
+        if new.anonymize_after_days != old.anonymize_after_days {
+            self.restart_anonymization();
         }
         Ok(Outcome::Settings(new))
     }

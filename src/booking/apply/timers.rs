@@ -65,6 +65,8 @@ impl Entry<'_> {
             TimerKind::PendingWork => self.resume_promotion(timer),
             TimerKind::Reminder => self.remind(timer),
             TimerKind::Reminded => {}
+            TimerKind::GuestExpires => self.expire_guest(timer),
+            TimerKind::Anonymize => self.anonymize_some(),
         }
     }
 

@@ -43,6 +43,10 @@ pub struct Booking {
     pub check_in: Option<Interval>,
     /// Set while the booking is an unconfirmed offer from the waitlist.
     pub hold: Option<Hold>,
+    /// Set if the desk is for a guest; `user` is the host then.
+    pub guest: Added<7, ()>,
+    /// Set if a [`BookingInfo`](super::info::BookingInfo) was stored for it. That may have been erased since.
+    pub info: Added<7, ()>,
 }
 
 /// An unconfirmed offer from the waitlist.
@@ -68,6 +72,27 @@ impl Booking {
     #[must_use]
     pub fn kind(&self) -> DeskKind {
         self.kind.0.unwrap_or_default()
+    }
+
+    #[must_use]
+    pub fn is_guest(&self) -> bool {
+        self.guest.0.is_some()
+    }
+
+    /// Whether it has been separated from its user, after the time that the settings name.
+    #[must_use]
+    pub fn is_anonymous(&self) -> bool {
+        self.user == UserId::NOBODY
+    }
+
+    /// The user whom the rules about a person judge: [`UserId::NOBODY`] for a guest.
+    #[must_use]
+    pub fn occupant(&self) -> UserId {
+        if self.is_guest() {
+            UserId::NOBODY
+        } else {
+            self.user
+        }
     }
 
     /// Whether it has its desk, or has had it until its end: it was neither cancelled nor released.

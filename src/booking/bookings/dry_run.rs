@@ -5,7 +5,10 @@
 
 use super::{
     booking::Booking,
-    judge::{Candidate, Case, Moving, Rule, Verdict, ZoneContext, check_coherent, may_move},
+    judge::{
+        Candidate, Case, Moving, Rule, Verdict, ZoneContext, check_coherent,
+        guests::may_move_guest, may_move,
+    },
 };
 use crate::{
     authorization::{admission, authority, may_move_to, own_booking, user_booked_for},
@@ -50,7 +53,7 @@ struct Occupant {
 impl Occupant {
     /// No user has this id, so none has bookings that would count or be passed over.
     const NOBODY: Occupant = Occupant {
-        user: UserId::from_number(0),
+        user: UserId::NOBODY,
         booking: None,
         at_any_time: false,
     };
@@ -67,7 +70,7 @@ impl Occupant {
         let booking = own_booking(store, actor, moving)?;
         may_move_to(store, actor, &booking, (desk, interval))?;
         Ok(Occupant {
-            user: booking.user,
+            user: booking.occupant(),
             at_any_time: authority(store, actor)?.manages(booking.space),
             booking: Some(booking),
         })
@@ -184,6 +187,9 @@ pub fn check(
 ) -> Result<Vec<Finding>, Refusal> {
     check_coherent(placement)?;
     let occupant = Occupant::of(store, question, placement.interval)?;
+    if let Some(booking) = &occupant.booking {
+        may_move_guest(store, now, question.actor, booking, question.desk)?;
+    }
     let (candidate, booking) = (
         occupant.candidate(question.desk, placement),
         &occupant.booking,

@@ -6,6 +6,7 @@ pub mod desk_code;
 pub mod dry_run;
 pub mod feed;
 pub mod group_and_series;
+pub mod info;
 pub mod judge;
 pub mod nearby;
 pub mod recurrence;

@@ -27,6 +27,16 @@ pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking) {
     super::put(store, &key(booking.id), booking);
 }
 
+/// At most `limit` records, oldest first, those newer than `after`.
+pub(crate) fn oldest(store: &dyn Store, after: BookingId, limit: usize) -> Vec<Booking> {
+    let from = super::after(&key(after));
+    let pairs = store.scan(&from, &super::after(&[KIND]), Order::Ascending, limit);
+    pairs
+        .iter()
+        .map(|(key, value)| super::read(key, value))
+        .collect()
+}
+
 /// At most `limit` records, newest first, those older than `before`.
 pub(crate) fn newest(store: &dyn Store, before: Option<BookingId>, limit: usize) -> Vec<Booking> {
     let end = before.map_or_else(|| super::after(&[KIND]), key);

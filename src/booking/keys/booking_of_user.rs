@@ -24,6 +24,10 @@ pub(crate) fn put(store: &mut dyn StoreMut, user: UserId, booking: BookingId) {
     store.put_new(&key(user, booking), Vec::new());
 }
 
+pub(crate) fn delete(store: &mut dyn StoreMut, user: UserId, booking: BookingId) {
+    store.delete(&key(user, booking));
+}
+
 /// At most `limit` bookings, newest first, those older than `before`.
 pub(crate) fn newest(
     store: &dyn Store,

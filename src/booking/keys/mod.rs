@@ -58,9 +58,14 @@
 //! | `0x67` | [`preferences`] | user 8 |
 //! | `0x70` | [`acme`] | part 1 |
 //! | `0x82` | [`former_desk`] | space 8, desk 8 |
+//! | `0x78` | [`booking_info`] | user 8, booking 8 |
+//! | `0x79` | [`guest_of_host`] | host 8, end 8, booking 8 |
+//! | `0x7a` | [`guest_emails`] | host 8 |
+//! | `0x7b` | [`anonymization`] | |
 //! | `0x86` | [`data_key`] | |
 
 pub(crate) mod acme;
+pub(crate) mod anonymization;
 pub(crate) mod answer;
 pub(crate) mod api_token;
 pub(crate) mod api_token_of_user;
@@ -68,6 +73,7 @@ pub(crate) mod block;
 pub(crate) mod block_by_end;
 pub(crate) mod block_sheet;
 pub(crate) mod booking;
+pub(crate) mod booking_info;
 pub(crate) mod booking_of_user;
 pub(crate) mod check_in_secret;
 pub(crate) mod credential;
@@ -82,6 +88,8 @@ pub(crate) mod feed;
 pub(crate) mod feed_by_token;
 pub(crate) mod former_desk;
 pub(crate) mod group;
+pub(crate) mod guest_emails;
+pub(crate) mod guest_of_host;
 pub(crate) mod hall;
 pub(crate) mod hall_by_id;
 pub(crate) mod head;

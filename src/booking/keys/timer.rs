@@ -25,6 +25,10 @@ pub(crate) enum TimerKind {
     Reminder = 5,
     /// Somebody was reminded of a booking that starts then; nothing happens any more. The id is the booking's.
     Reminded = 6,
+    /// Erases a guest's data if its time has come. The id is the booking's.
+    GuestExpires = 16,
+    /// Makes some past bookings anonymous. The id is 0.
+    Anonymize = 17,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,6 +91,8 @@ fn read(key: &[u8]) -> Timer {
             4 => TimerKind::PendingWork,
             5 => TimerKind::Reminder,
             6 => TimerKind::Reminded,
+            16 => TimerKind::GuestExpires,
+            17 => TimerKind::Anonymize,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

@@ -16,6 +16,7 @@ use crate::{
     command::Actor,
     ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
     instant::{Instant, Interval},
+    mail::Topic,
     named::named,
     spaces::removal::Target,
     webhooks::{WebhookAction, WebhookEvent},
@@ -267,6 +268,15 @@ pub enum EventKind {
     Archived(Target),
     Restored(Target),
     Deleted(Target),
+    /// A booking's guest is to be sent an email.
+    GuestEmailDue {
+        booking: BookingId,
+        topic: Topic,
+    },
+    /// A booking's title was set, changed or removed.
+    TitleChanged {
+        booking: BookingId,
+    },
 }
 
 named! { EventKind:
@@ -294,6 +304,8 @@ named! { EventKind:
     EventKind::HoldConfirmed { .. } => "hold_confirmed",
     EventKind::HoldExpired { .. } => "hold_expired",
     EventKind::ReminderDue { .. } => "reminder_due",
+    EventKind::GuestEmailDue { .. } => "guest_email_due",
+    EventKind::TitleChanged { .. } => "title_changed",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(it) => it.what.name(),
@@ -315,7 +327,12 @@ impl EventKind {
     /// Whether it concerns one person alone, and changes nothing for anybody else who looks at the space.
     #[must_use]
     pub fn is_personal(&self) -> bool {
-        matches!(self, EventKind::ReminderDue { .. })
+        matches!(
+            self,
+            EventKind::ReminderDue { .. }
+                | EventKind::GuestEmailDue { .. }
+                | EventKind::TitleChanged { .. }
+        )
     }
 
     /// The account that it is about, if it names one. Whose a booking is, the booking says: see [`Self::booking`].
@@ -347,6 +364,8 @@ impl EventKind {
             | EventKind::Blocked { .. }
             | EventKind::Unblocked { .. }
             | EventKind::Webhook(_)
+            | EventKind::GuestEmailDue { .. }
+            | EventKind::TitleChanged { .. }
             | EventKind::ReminderDue { .. } => None,
         }
     }
@@ -364,6 +383,8 @@ impl EventKind {
             | EventKind::HeldFor { booking, .. }
             | EventKind::HoldConfirmed { booking, .. }
             | EventKind::HoldExpired { booking, .. }
+            | EventKind::GuestEmailDue { booking, .. }
+            | EventKind::TitleChanged { booking }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }

@@ -47,7 +47,7 @@ impl AuditFilter {
     }
 }
 
-/// The account that a record is about. A booking stays its user's for ever, so it is as good as named in the record.
+/// The account that a record is about. A booking stays its user's until it is made anonymous.
 fn account_of(store: &dyn Store, kind: &EventKind) -> Option<UserId> {
     let owner = || Some(keys::booking::get(store, kind.booking()?)?.user);
     kind.account().or_else(owner)

@@ -5,13 +5,14 @@ use crate::{
     bookings::{
         booking::{Booking, BookingStatus},
         group_and_series::{Group, Series},
+        info::{BookingInfo, MAX_OPEN_GUESTS, StoredGuest},
     },
     ids::{BookingId, GroupId, SeriesId, UserId},
     instant::{Instant, Interval},
     keys,
     spaces::layout::{DeskKind, MAX_DAYS_AHEAD},
     store::Store,
-    text::{Label, Notice, TimeZoneName},
+    text::{Label, Notice, TimeZoneName, Title},
 };
 use std::collections::BTreeSet;
 
@@ -23,8 +24,11 @@ pub struct BookingDetails {
     pub desk_label: Label,
     /// The space's time zone today.
     pub time_zone: TimeZoneName,
-    /// The notice of the bulk cancel that cancelled it, if any.
+    /// The reason for its cancellation, or the notice of the bulk cancel that cancelled it.
     pub notice: Option<Notice>,
+    pub title: Option<Title>,
+    /// `None` also where the guest's data has been erased.
+    pub guest: Option<StoredGuest>,
 }
 
 /// Where a user is expected within a span of time, in order of start. Stays of different kinds may overlap.
@@ -48,6 +52,12 @@ pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
 #[must_use]
 pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {
     keys::booking::get(store, id)
+}
+
+/// A booking's title, guest and reason for cancelling.
+#[must_use]
+pub fn booking_info(store: &dyn Store, booking: &Booking) -> BookingInfo {
+    keys::booking_info::get(store, booking)
 }
 
 /// A group with its bookings, in the order of its seats.
@@ -78,10 +88,15 @@ fn parts(store: &dyn Store, ids: impl Iterator<Item = BookingId>) -> Vec<Booking
 pub fn booking_details(store: &dyn Store, booking: Booking) -> BookingDetails {
     let desk = desk(store, booking.desk).expect("desks are never deleted");
     let space = space(store, booking.space).expect("spaces are never deleted");
+    let info = booking_info(store, &booking);
+    let of_bulk_cancel = || {
+        booking.cancelled_at?;
+        keys::notice::get(store, booking.index, booking.id)
+    };
     BookingDetails {
-        notice: booking
-            .cancelled_at
-            .and_then(|_| keys::notice::get(store, booking.index, booking.id)),
+        notice: info.reason.or_else(of_bulk_cancel),
+        title: info.title,
+        guest: info.guest,
         booking,
         desk_label: desk.label,
         time_zone: space.details.time_zone,
@@ -130,7 +145,7 @@ pub fn bookings_of_user(
     }
 }
 
-/// Active bookings are few among many: the user's sheets from today on name exactly those.
+/// Active bookings are few among many: the user's sheets from today on and the list of their guests name exactly those.
 fn active_bookings(
     store: &dyn Store,
     user: UserId,
@@ -139,10 +154,12 @@ fn active_bookings(
     now: Instant,
 ) -> Page<Booking, BookingId> {
     let sheets = usize::from(MAX_DAYS_AHEAD) + 31;
+    let guests = keys::guest_of_host::ending_after(store, user, now, MAX_OPEN_GUESTS.into());
     let ids: BTreeSet<BookingId> = keys::user_sheet::from_day(store, user, now.day(), sheets)
         .into_iter()
         .filter(|stay| stay.interval.ends() > now)
         .map(|stay| stay.booking)
+        .chain(guests.iter().map(|stay| stay.booking))
         .filter(|id| before.is_none_or(|before| *id < before))
         .collect();
     let oldest = ids.first().copied();

@@ -38,11 +38,14 @@ pub fn bookings_within(
 ) -> Vec<Booking> {
     let read = |id: BookingId| super::booking(store, id).expect("sheets name bookings that exist");
     let stays = keys::user_sheet::from_day(store, user, window.starts().day(), limit);
+    let guests = keys::guest_of_host::ending_after(store, user, window.starts(), limit);
+    let guests = guests.iter().filter(|stay| stay.interval.overlaps(window));
     let held: BTreeSet<BookingId> = stays
         .iter()
         .filter(|stay| stay.interval.overlaps(window))
         .take(limit)
         .map(|stay| stay.booking)
+        .chain(guests.map(|stay| stay.booking))
         .collect();
     let cancelled = Some(BookingStatus::Cancelled);
     let cancelled = super::bookings_of_user(store, user, cancelled, None, limit, window.starts());

@@ -24,7 +24,7 @@ pub use accounts::{
 };
 pub use audit::{AuditFilter, MAX_WALKED, Place, audit, last_record_upto, walk};
 pub use bookings::{
-    BookingDetails, booking, booking_details, bookings_of_user, group, series, stays,
+    BookingDetails, booking, booking_details, booking_info, bookings_of_user, group, series, stays,
 };
 pub use events::{
     Changes, changes_of, event_of_email, event_of_message, event_of_wait, head, ledger,

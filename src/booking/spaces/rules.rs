@@ -23,6 +23,8 @@ pub const MAX_BUFFER_MINUTES: u16 = 1440;
 /// The most that the minutes of [`CheckIn`] can be (one day).
 pub const MAX_CHECK_IN_MINUTES: u16 = 1440;
 
+/// The most that `guests_per_member` can be.
+pub const MAX_GUESTS_PER_MEMBER: u16 = 100;
 /// The most closures that a space, or a zone, holds.
 pub const MAX_CLOSURES: usize = 50;
 /// The most bytes that the reasons in one record take together, so that it fits one value of the store.
@@ -41,6 +43,8 @@ pub struct Rules {
     pub open_bookings_per_user: Option<u16>,
     /// The most hours of one user in a local week, counted by where they start.
     pub hours_per_week: Option<u16>,
+    /// The most guest bookings of one member in the space that have not ended. Unset or 0: only staff book for guests.
+    pub guests_per_member: Added<7, u16>,
     /// The fewest slots in one booking; `None` is one.
     pub shortest_slots: Option<u16>,
     /// How long a desk stays empty between the bookings of two users. One user's bookings may touch: nobody else sits
@@ -86,6 +90,7 @@ impl Default for Rules {
             longest_slots: None,
             open_bookings_per_user: None,
             hours_per_week: None,
+            guests_per_member: Added(None),
             shortest_slots: None,
             buffer_minutes: 0,
             cancel_notice_minutes: 0,
@@ -112,6 +117,10 @@ impl Rules {
             ),
             (self.days_ahead <= MAX_DAYS_AHEAD, Invalid::DaysAhead),
             (longest != Some(0), Invalid::LongestSlots),
+            (
+                self.guests_per_member.0 <= Some(MAX_GUESTS_PER_MEMBER),
+                Invalid::GuestsPerMember,
+            ),
             (shortest != Some(0) && apart, Invalid::ShortestSlots),
             (
                 self.buffer_minutes <= MAX_BUFFER_MINUTES,
@@ -152,6 +161,8 @@ pub struct ZoneRules {
     pub open_bookings_per_user: Option<Option<u16>>,
     /// See [`Rules::hours_per_week`]. An account of its own, as above.
     pub hours_per_week: Option<Option<u16>>,
+    /// See [`Rules::guests_per_member`]. The member's guests in the whole space count towards it.
+    pub guests_per_member: Added<7, u16>,
     /// See [`Rules::buffer_minutes`].
     pub buffer_minutes: Option<u16>,
     /// See [`Rules::cancel_notice_minutes`].
@@ -182,6 +193,7 @@ impl ZoneRules {
                 .open_bookings_per_user
                 .unwrap_or(space.open_bookings_per_user),
             hours_per_week: self.hours_per_week.unwrap_or(space.hours_per_week),
+            guests_per_member: Added(self.guests_per_member.0.or(space.guests_per_member.0)),
             shortest_slots: self.shortest_slots.unwrap_or(space.shortest_slots),
             buffer_minutes: self.buffer_minutes.unwrap_or(space.buffer_minutes),
             cancel_notice_minutes: self

@@ -19,11 +19,13 @@ impl Entry<'_> {
                 language,
                 expected_version,
                 refuse_common_passwords,
+                retention,
             } => self.change_settings(
                 registration,
                 verify_email,
                 language,
                 refuse_common_passwords.0,
+                retention.0.unwrap_or_default(),
                 expected_version,
             ),
             AccessCommand::CreateInvite {

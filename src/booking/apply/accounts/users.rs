@@ -205,6 +205,7 @@ impl Entry<'_> {
                 self.drop_sessions_of(id, None);
                 self.drop_api_tokens_of(id);
                 self.leave_all_lists(id);
+                self.cancel_guests_of(id);
             }
             _ if gets_status => self.note(Identity::Admitted { user: id }),
             _ => {}
@@ -231,9 +232,10 @@ impl Entry<'_> {
         if cancelled.len() == upcoming.len() {
             keys::preferences::put(self.store, id, &Preferences::default());
         }
+        let has_more_info = self.erase_booking_info_of(id);
         Ok(Outcome::Erased {
             bookings_cancelled: u32::try_from(cancelled.len()).expect("a bounded number"),
-            more: cancelled.len() < upcoming.len(),
+            more: cancelled.len() < upcoming.len() || has_more_info,
         })
     }
 

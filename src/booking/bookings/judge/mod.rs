@@ -21,6 +21,7 @@
 //! interval touches, with the buffer around it, the desk's sheet of blocks, and for quotas the user's sheets of the days that can be booked, and the
 //! rules of each zone on them.
 
+pub(crate) mod guests;
 mod quotas;
 mod running;
 
@@ -164,6 +165,7 @@ pub enum Verdict {
 /// A booking to be judged.
 #[derive(Clone, Copy)]
 pub(crate) struct Candidate<'a> {
+    /// [`UserId::NOBODY`] for a guest, to whom the rules about the user do not apply.
     pub(crate) user: UserId,
     pub(crate) desk: DeskId,
     /// The interval, as the proposer placed it.
@@ -398,6 +400,11 @@ impl<'a> Case<'a> {
             }),
             Rule::LongestBooking => self.longest(),
             Rule::ShortestBooking => self.shortest(),
+            Rule::OpenBookings | Rule::HoursPerWeek | Rule::UserFree
+                if self.candidate.user == UserId::NOBODY =>
+            {
+                Verdict::Satisfied
+            }
             Rule::OpenBookings => self.open_bookings(),
             Rule::HoursPerWeek => self.hours_per_week(),
             Rule::NotBlocked => self.not_blocked(),

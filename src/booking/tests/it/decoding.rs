@@ -141,6 +141,8 @@ fn a_booking() -> impl Strategy<Value = Booking> {
     )
         .prop_map(
             |(ids, interval, slots, created_at, cancelled_at, version, index)| Booking {
+                guest: Default::default(),
+                info: Default::default(),
                 id: BookingId::from_number(ids[0]),
                 user: UserId::from_number(ids[1]),
                 space: SpaceId::from_number(ids[2]),

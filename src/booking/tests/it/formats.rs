@@ -148,6 +148,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
         assert_eq!(codec::decode(&bytes), Ok(settings));
     }
     let change = AccessCommand::ChangeSettings {
+        retention: Default::default(),
         registration: None,
         verify_email: None,
         language: None,

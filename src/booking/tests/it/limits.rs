@@ -367,6 +367,7 @@ fn largest_rules() -> ZoneRules {
         shortest_slots: Some(Some(u16::MAX)),
         open_bookings_per_user: Some(Some(u16::MAX)),
         hours_per_week: Some(Some(u16::MAX)),
+        guests_per_member: Default::default(),
         buffer_minutes: Some(MAX_BUFFER_MINUTES),
         cancel_notice_minutes: Some(MAX_NOTICE_MINUTES),
         book_running_slot: Default::default(),

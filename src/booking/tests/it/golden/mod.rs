@@ -7,6 +7,7 @@
 mod access;
 mod admin;
 mod check_in_and_waitlist;
+mod guests;
 mod mail_outage;
 mod privacy_and_removal;
 mod running;

@@ -235,6 +235,8 @@ impl Model {
             released_at: None,
             check_in: self.window(desk, placement.interval),
             hold: None,
+            guest: Default::default(),
+            info: Default::default(),
         }
     }
 

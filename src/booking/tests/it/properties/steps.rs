@@ -155,6 +155,7 @@ fn some_rules() -> impl Strategy<Value = Rules> {
                 cancel,
                 check_in,
             )| Rules {
+                guests_per_member: Default::default(),
                 minimum_notice_minutes: notice,
                 days_ahead,
                 longest_slots,
@@ -191,6 +192,7 @@ fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
             check_in: own[8].then_some(rules.check_in),
             slot_minutes: Default::default(),
             book_running_slot: Added(Some(own[9].then_some(rules.book_running_slot.0.is_some()))),
+            guests_per_member: Default::default(),
             opening_hours: None,
             closures: None,
         })

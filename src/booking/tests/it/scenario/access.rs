@@ -314,6 +314,7 @@ fn settings(line: &Line<'_>) -> AccessCommand {
             ),
         });
     AccessCommand::ChangeSettings {
+        retention: Default::default(),
         registration,
         verify_email: line.options.get("verify").map(|verify| *verify == "yes"),
         language: line

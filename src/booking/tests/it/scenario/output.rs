@@ -131,6 +131,9 @@ impl Story {
                 ),
                 EventKind::Identity(what) => format!("{what:?}"),
                 EventKind::Webhook(what) => format!("{what:?}"),
+                kind @ (EventKind::GuestEmailDue { .. } | EventKind::TitleChanged { .. }) => {
+                    format!("{kind:?}")
+                }
                 EventKind::ReminderDue {
                     booking, interval, ..
                 } => format!("reminder of {} {}", self.name_of(booking), show(interval)),

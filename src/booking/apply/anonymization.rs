@@ -1,0 +1,120 @@
+//! Retention: makes past bookings anonymous after the time that the settings name.
+//!
+//! Once a day a pass goes through the bookings in order of creation, from the oldest that is not anonymous to the first that is too
+//! new. It takes one short step a second, so no command waits for it. An anonymous booking keeps its desk and its times, which is all
+//! that statistics count. The ledger does not change: it still says which account made or cancelled a booking.
+
+use super::Entry;
+use crate::{
+    bookings::booking::Booking,
+    ids::{BookingId, UserId},
+    instant::DAY_MS,
+    keys::{
+        self,
+        anonymization::Progress,
+        timer::{Timer, TimerKind},
+    },
+};
+
+/// How many bookings one step looks at.
+const STEP_BOOKINGS: usize = 100;
+const STEP_PAUSE_MS: u64 = 1_000;
+
+impl Entry<'_> {
+    /// Begins a pass, because the setting has changed.
+    pub(super) fn restart_anonymization(&mut self) {
+        let old = keys::anonymization::get(self.store);
+        if let Some(old) = &old {
+            self.disarm(timer(old));
+        }
+        let done = old.map_or(BookingId::from_number(0), |old| old.done);
+        self.continue_anonymization(STEP_PAUSE_MS, done, done);
+    }
+
+    /// Takes one step, unless the setting is off.
+    pub(super) fn anonymize_some(&mut self) {
+        let Some(days) = keys::settings::get(self.store).anonymize_after_days.0 else {
+            return;
+        };
+        let progress = keys::anonymization::get(self.store).expect("it is stored with its timer");
+        let Progress {
+            mut done, mut seen, ..
+        } = progress;
+        let cutoff = self.now().minus_ms(u64::from(days) * DAY_MS);
+        let mut bookings = keys::booking::oldest(self.store, seen, STEP_BOOKINGS);
+        bookings.truncate(
+            bookings
+                .iter()
+                .take_while(|it| it.created_at <= cutoff)
+                .count(),
+        );
+        let is_last_step = bookings.len() < STEP_BOOKINGS;
+        for mut booking in bookings {
+            if !booking.is_anonymous() && booking.interval.ends() <= cutoff {
+                self.anonymize(&mut booking);
+            }
+            if done == seen && booking.is_anonymous() {
+                done = booking.id;
+            }
+            seen = booking.id;
+        }
+        if is_last_step {
+            self.continue_anonymization(DAY_MS, done, done);
+        } else {
+            self.continue_anonymization(STEP_PAUSE_MS, done, seen);
+        }
+    }
+
+    fn continue_anonymization(&mut self, in_ms: u64, done: BookingId, seen: BookingId) {
+        let due = self.now().plus_ms(in_ms);
+        let progress = Progress { due, done, seen };
+        keys::anonymization::put(self.store, &progress);
+        self.arm(timer(&progress));
+    }
+
+    fn anonymize(&mut self, booking: &mut Booking) {
+        self.erase_booking_info(booking);
+        if booking.is_active() {
+            self.remove_from_user(booking);
+        }
+        keys::booking_of_user::delete(self.store, booking.user, booking.id);
+        booking.user = UserId::NOBODY;
+        // The index stays, since it leads to the notice of a bulk cancel.
+        booking.version += 1;
+        keys::booking::put(self.store, booking);
+
+        // A series and a group name a user too, and go with their last booking.
+        if let Some(mut series) = booking
+            .series
+            .and_then(|id| keys::series::get(self.store, id))
+            && self.are_anonymous(series.bookings())
+        {
+            series.user = UserId::NOBODY;
+            keys::series::put(self.store, &series);
+        }
+        if let Some(mut group) = booking
+            .group
+            .and_then(|id| keys::group::get(self.store, id))
+            && self.are_anonymous(group.bookings())
+        {
+            group.organiser = UserId::NOBODY;
+            keys::group::put(self.store, &group);
+        }
+    }
+
+    fn are_anonymous(&self, ids: impl Iterator<Item = BookingId>) -> bool {
+        // The last one is the most likely not to be.
+        let ids: Vec<BookingId> = ids.collect();
+        ids.iter()
+            .rev()
+            .all(|id| self.stored_booking(*id).is_anonymous())
+    }
+}
+
+fn timer(progress: &Progress) -> Timer {
+    Timer {
+        due: progress.due,
+        kind: TimerKind::Anonymize,
+        id: 0,
+    }
+}

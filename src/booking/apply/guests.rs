@@ -1,0 +1,130 @@
+//! Guests: their emails, and the timer that erases their data.
+//!
+//! Anybody's address can be typed in as a guest's. So an email to a guest holds no text of the host's choosing, and a member causes
+//! one only with a verified address, and only [`MAX_GUEST_EMAILS_PER_DAY`] a day. A guest who was told of a booking is always told
+//! of its cancellation.
+//!
+//! The timer is first due a day after the booking, and then daily. So a change of the setting reaches every guest within a day.
+
+use super::Entry;
+use crate::{
+    bookings::{
+        booking::Booking,
+        info::{Guest, MAX_GUEST_EMAILS_PER_DAY, MAX_OPEN_GUESTS, StoredGuest},
+    },
+    ids::{BookingId, UserId},
+    instant::{DAY_MS, Instant},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    ledger::EventKind,
+    mail::Topic,
+};
+
+impl Entry<'_> {
+    /// The record of a new booking's guest. Sets the timer that erases it.
+    pub(super) fn admit_guest(&mut self, booking: &Booking, person: Guest) -> StoredGuest {
+        let timer_due = over_at(booking).plus_ms(DAY_MS);
+        self.arm(erasure_timer(booking, timer_due));
+        StoredGuest {
+            emailed: person.email.is_some() && self.count_guest_email(booking),
+            person,
+            timer_due,
+        }
+    }
+
+    /// Records that the booking's guest, if it has one who gets emails, is to be told.
+    pub(super) fn email_guest(&mut self, booking: &Booking, topic: Topic) {
+        let guest = keys::booking_info::get(self.store, booking).guest;
+        if guest.is_some_and(|guest| guest.emailed)
+            && (topic != Topic::Changed || self.count_guest_email(booking))
+        {
+            let kind = EventKind::GuestEmailDue {
+                booking: booking.id,
+                topic,
+            };
+            self.record(booking.space, kind);
+        }
+    }
+
+    /// Whether the caller may cause one more email to a guest; if so, it is counted. Staff have no limit.
+    fn count_guest_email(&mut self, booking: &Booking) -> bool {
+        if self.require_staff_of(booking.space).is_ok() {
+            return true;
+        }
+        let (host, today) = (booking.user, self.now().day());
+        let is_verified =
+            keys::user::get(self.store, host).is_some_and(|user| user.email_verified_at.is_some());
+        let sent = keys::guest_emails::get(self.store, host, today);
+        let may = is_verified && sent < MAX_GUEST_EMAILS_PER_DAY;
+        if may {
+            keys::guest_emails::put(self.store, host, today, sent + 1);
+        }
+        may
+    }
+
+    /// The guest bookings of a host that have not started.
+    pub(super) fn upcoming_guests(&self, host: UserId) -> Vec<BookingId> {
+        let now = self.now();
+        let open = keys::guest_of_host::ending_after(self.store, host, now, MAX_OPEN_GUESTS.into());
+        let upcoming = open.iter().filter(|stay| stay.interval.starts() > now);
+        upcoming.map(|stay| stay.booking).collect()
+    }
+
+    /// Cancels them: a suspended host cannot receive anybody.
+    pub(super) fn cancel_guests_of(&mut self, host: UserId) {
+        for id in self.upcoming_guests(host) {
+            let booking = self.stored_booking(id);
+            self.cancel(booking);
+        }
+    }
+
+    /// Keeps the timer in step with a booking that has changed.
+    pub(super) fn reschedule_guest_erasure(&mut self, booking: &Booking) {
+        if booking.is_guest() {
+            self.set_guest_timer(booking, over_at(booking).plus_ms(DAY_MS));
+        }
+    }
+
+    fn set_guest_timer(&mut self, booking: &Booking, due: Instant) {
+        let mut info = keys::booking_info::get(self.store, booking);
+        // A timer that is due already would hold up the next command.
+        let due = due.max(self.now().plus_ms(1));
+        if let Some(guest) = &mut info.guest
+            && guest.timer_due != due
+        {
+            self.disarm(erasure_timer(booking, guest.timer_due));
+            self.arm(erasure_timer(booking, due));
+            guest.timer_due = due;
+            keys::booking_info::put(self.store, booking, &info);
+        }
+    }
+
+    /// Erases the guest, with the booking's title and reason, which may name them; or looks again later.
+    pub(super) fn expire_guest(&mut self, timer: Timer) {
+        let mut booking = self.stored_booking(BookingId::from_number(timer.id));
+        let days = keys::settings::get(self.store).guest_retention_days();
+        let expires = over_at(&booking).plus_ms(u64::from(days) * DAY_MS);
+        if expires > self.now() {
+            return self.set_guest_timer(&booking, expires.min(self.now().plus_ms(DAY_MS)));
+        }
+        self.erase_booking_info(&booking);
+        // The index stays, since it leads to the notice of a bulk cancel.
+        booking.version += 1;
+        keys::booking::put(self.store, &booking);
+    }
+}
+
+/// When the guest's data stops being needed.
+fn over_at(booking: &Booking) -> Instant {
+    booking.cancelled_at.unwrap_or(booking.interval.ends())
+}
+
+pub(super) fn erasure_timer(booking: &Booking, due: Instant) -> Timer {
+    Timer {
+        due,
+        kind: TimerKind::GuestExpires,
+        id: booking.id.number(),
+    }
+}

@@ -1,0 +1,40 @@
+//! The personal text of a booking: its title, its guest, and the reason for its cancellation.
+//!
+//! It is stored apart from the [`Booking`](super::booking::Booking), so that no stored reply and no ledger record holds it, and
+//! deleting one value erases it.
+
+use crate::{
+    instant::Instant,
+    text::{DisplayName, Email, Notice, Title},
+};
+use serde::{Deserialize, Serialize};
+
+/// The most guest bookings of one host that have not ended. Staff have no other limit.
+pub const MAX_OPEN_GUESTS: u16 = 500;
+/// The most emails about new and changed bookings that one member's guests get on a UTC day.
+pub const MAX_GUEST_EMAILS_PER_DAY: u16 = 20;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BookingInfo {
+    pub title: Option<Title>,
+    pub guest: Option<StoredGuest>,
+    /// Why the booking was cancelled.
+    pub reason: Option<Notice>,
+}
+
+/// A visitor without an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Guest {
+    pub name: DisplayName,
+    pub email: Option<Email>,
+}
+
+/// A guest, with the state of their emails and of their erasure.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StoredGuest {
+    pub person: Guest,
+    /// Whether the guest is sent emails about the booking.
+    pub emailed: bool,
+    /// When the timer that erases the guest is due.
+    pub timer_due: Instant,
+}

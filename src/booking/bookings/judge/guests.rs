@@ -1,0 +1,52 @@
+//! The rule for hosts: who may book a desk for a guest, and for how many at a time.
+
+use crate::{
+    authorization::authority,
+    bookings::{booking::Booking, info::MAX_OPEN_GUESTS},
+    command::Actor,
+    ids::{BookingId, DeskId, UserId},
+    instant::Instant,
+    keys,
+    reply::{Kind, Quota, Refusal},
+    store::Store,
+};
+
+/// Whether the caller may seat a guest of `host` at a desk. Staff of its space may; a member needs the rule of its zone or space.
+/// `moving` is a booking that does not count.
+pub(crate) fn may_host(
+    store: &dyn Store,
+    now: Instant,
+    actor: Actor,
+    (host, moving): (UserId, Option<BookingId>),
+    desk: DeskId,
+) -> Result<(), Refusal> {
+    let desk = keys::desk::get(store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+    let mut open = keys::guest_of_host::ending_after(store, host, now, MAX_OPEN_GUESTS.into());
+    open.retain(|stay| Some(stay.booking) != moving);
+    let within = |count: usize, max: u16| {
+        let refusal = Refusal::QuotaExceeded(Quota::Guests { max });
+        (count < usize::from(max)).then_some(()).ok_or(refusal)
+    };
+    if !authority(store, actor)?.manages(desk.space) {
+        let space = keys::space::get(store, desk.space).expect("a desk's space exists");
+        let rules = keys::zone_rules::limits_of_desk(store, &space, &desk);
+        let max = rules.guests_per_member.0.filter(|max| *max > 0);
+        let here = open.iter().filter(|stay| stay.space == desk.space);
+        within(here.count(), max.ok_or(Refusal::GuestsNotAllowed)?)?;
+    }
+    within(open.len(), MAX_OPEN_GUESTS)
+}
+
+/// As [`may_host`], for a booking that moves to `desk`. A guest who has a desk may keep it at another time.
+pub(crate) fn may_move_guest(
+    store: &dyn Store,
+    now: Instant,
+    actor: Actor,
+    booking: &Booking,
+    desk: DeskId,
+) -> Result<(), Refusal> {
+    if !booking.is_guest() || booking.desk == desk {
+        return Ok(());
+    }
+    may_host(store, now, actor, (booking.user, Some(booking.id)), desk)
+}

@@ -1,0 +1,30 @@
+//! The progress of making past bookings anonymous.
+//!
+//! Key: `0x7b`. Value: [`Progress`]. It exists once the setting has been on.
+
+use crate::{
+    ids::BookingId,
+    instant::Instant,
+    store::{Store, StoreMut},
+};
+use serde::{Deserialize, Serialize};
+
+pub(crate) const KIND: u8 = 0x7b;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Progress {
+    /// When the timer is due.
+    pub(crate) due: Instant,
+    /// This booking and all older ones are anonymous.
+    pub(crate) done: BookingId,
+    /// The last booking that the present pass has looked at.
+    pub(crate) seen: BookingId,
+}
+
+pub(crate) fn get(store: &dyn Store) -> Option<Progress> {
+    super::get(store, &[KIND])
+}
+
+pub(crate) fn put(store: &mut dyn StoreMut, progress: &Progress) {
+    super::put(store, &[KIND], progress);
+}
