@@ -95,6 +95,7 @@ codes! {
 
     // Refusals by the booking rules, in their order of precedence.
     EmailUnverified = "email_unverified", FORBIDDEN, false, "The email address must be verified first";
+    GuestsNotAllowed = "guests_not_allowed", FORBIDDEN, false, "Only staff can book for guests here";
     SpaceClosed = "space_closed", CONFLICT, false, "The space takes no bookings at present";
     DeskInactive = "desk_inactive", CONFLICT, false, "The desk is out of service";
     /// The schedule kept changing while it was read.

@@ -143,6 +143,7 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::BookingsAhead { .. } => Code::BookingsAhead,
         Refusal::Archived(_) => Code::Archived,
         Refusal::EmailUnverified => Code::EmailUnverified,
+        Refusal::GuestsNotAllowed => Code::GuestsNotAllowed,
         Refusal::InvitationNeeded => Code::InvitationNeeded,
         Refusal::EmailDomainRefused => Code::EmailDomainRefused,
         Refusal::InviteInvalid => Code::InviteInvalid,
@@ -219,6 +220,7 @@ fn part_json(part: &RefusedPart) -> Value {
 fn quota_json(quota: &Quota) -> Value {
     match quota {
         Quota::OpenBookings { max } => json!({"kind": "open_bookings", "max": max}),
+        Quota::Guests { max } => json!({"kind": "guests", "max": max}),
         Quota::HoursPerWeek { max } => json!({"kind": "hours_per_week", "max": max}),
     }
 }

@@ -76,6 +76,7 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(bookings::booking::end))
         .routes(routes!(bookings::check_ins::check_in))
         .routes(routes!(bookings::check_ins::check_in_at_desk))
+        .routes(routes!(bookings::check_ins::record_arrival))
         // Waitlists.
         .routes(routes!(bookings::waitlist::join, bookings::waitlist::list))
         .routes(routes!(bookings::waitlist::show, bookings::waitlist::leave))

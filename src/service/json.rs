@@ -80,6 +80,9 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
             let desks: Vec<String> = desks.iter().map(ToString::to_string).collect();
             json!({"block": block, "desks": desks, "starts_at": starts_at, "ends_at": ends_at})
         }
+        EventKind::GuestEmailDue { booking, .. } | EventKind::TitleChanged { booking } => {
+            json!({"booking": booking.to_string()})
+        }
         EventKind::Imported { bookings } => json!({"bookings": bookings}),
         EventKind::DeskChanged { desk } => json!({"desk": desk.to_string()}),
         EventKind::HallChanged { hall } => json!({"hall": hall.to_string()}),

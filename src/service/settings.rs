@@ -1,11 +1,11 @@
-//! Cluster-wide settings: registration policy, email verification, language and common passwords.
+//! Cluster-wide settings: registration policy, email verification, language, common passwords and retention.
 
 use mesto_booking::{
     Outcome,
     accounts::access::AccessCommand,
     format::Added,
     query,
-    settings::{Language, Registration, Settings},
+    settings::{DEFAULT_GUEST_RETENTION_DAYS, Language, Registration, RetentionChange, Settings},
 };
 
 use crate::{
@@ -24,6 +24,8 @@ pub struct SettingsChange {
     pub language: Option<Language>,
     /// Whether common passwords are refused.
     pub refuse_common_passwords: Option<bool>,
+    /// How long personal data is kept.
+    pub retention: RetentionChange,
     /// Only if the settings still have this version.
     pub expected_version: Option<u32>,
 }
@@ -80,8 +82,23 @@ impl Service {
             },
             wanted => wanted,
         };
+        // The same goes for the defaults of retention.
+        let wanted = change.retention;
+        let is_default = wanted.anonymize_after_days.flatten().is_none()
+            && wanted
+                .guest_retention_days
+                .is_none_or(|days| days == DEFAULT_GUEST_RETENTION_DAYS);
+        let retention = if wanted == RetentionChange::default() {
+            None
+        } else {
+            match self.require_format(7).await {
+                Err(Failure::UpgradePending(_)) if is_default => None,
+                active => active.map(|()| Some(wanted))?,
+            }
+        };
         let command = AccessCommand::ChangeSettings {
             refuse_common_passwords: Added(refuse_common_passwords),
+            retention: Added(retention),
             registration: change.registration,
             verify_email: change.verify_email,
             language: change.language,

@@ -12,12 +12,13 @@ use mesto_service::{
 use super::wire::{
     booking::{BookingBody, BookingChange, BookingRequest, parse_status, take_address},
     dry_run::{CheckBody, CheckRequest},
+    info::{CancelRequest, parse_info, parse_title},
 };
 use crate::{
     App,
     extract::{
-        Json, JsonRead, NoBody, NoParameters, PageOf, Parameters, PathText, Query, RawQuery,
-        SignedIn, bad_query, id_in_path, if_match,
+        Json, JsonRead, NoBody, NoParameters, OptionalBody, PageOf, Parameters, PathText, Query,
+        RawQuery, SignedIn, bad_query, id_in_path, if_match,
     },
     problem::Problem,
     response::JsonResponse,
@@ -29,7 +30,7 @@ use crate::{
 /// One slot, or several that follow each other. Of all who want the same desk at the same time, exactly one gets it.
 #[utoipa::path(post, path = "/api/v1/bookings", tag = "bookings", operation_id = "create_booking", request_body = BookingRequest, responses(
     (status = 201, description = "The booking", body = BookingBody),
-    (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space"),
+    (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space; `guests_not_allowed`"),
     (status = 404, description = "`not_found`: there is no such desk or user"),
     (status = 409, description = "`desk_blocked`, `slot_taken` and `buffer_required` with `alternatives`, which this user could book; `slot_taken` with `booking` where the user has the desk already; `user_already_booked`, `quota_exceeded`, `desk_inactive`, `space_closed`"),
 ))]
@@ -40,13 +41,14 @@ pub(crate) async fn create(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let address = take_address(&mut value.user)?;
     let wanted = value.parse()?;
+    let info = parse_info(value.title.as_deref(), value.guest.as_ref())?;
     let service = &app.service;
     let result = match address {
         Some(address) => {
-            let booked = service.book_for(&caller, &write, &address, wanted);
+            let booked = service.book_for(&caller, &write, &address, wanted, &info);
             booked.await?
         }
-        None => service.book(&caller, &write, wanted).await?,
+        None => service.book_with(&caller, &write, wanted, &info).await?,
     };
     Ok(with_etag(JsonResponse::created(result, |shown| {
         BookingBody::show(&shown)
@@ -155,6 +157,7 @@ pub(crate) async fn show(
 /// Move a booking
 ///
 /// To another time, another desk, or both, in one step: the old place is released only if the new one can be booked.
+/// A `title` is changed in the same step, or alone.
 ///
 /// A running booking can get another `ends_at`, another `desk` of its space, or both. At another desk it starts with the running
 /// slot, and the slots before that become a past booking of the old desk.
@@ -177,9 +180,13 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
     let wanted = request.value.parse(id, if_match(&headers)?)?;
+    let title = request.value.title.as_ref();
+    let title = title
+        .map(|title| parse_title(title.as_deref()))
+        .transpose()?;
     let result = app
         .service
-        .move_booking(&caller, &request.write, wanted)
+        .change_booking(&caller, &request.write, wanted, title)
         .await?;
     Ok(shown(result))
 }
@@ -187,7 +194,7 @@ pub(crate) async fn change(
 /// Cancel a booking
 ///
 /// Possible until its first slot starts, and for members as long as the space's `cancel_notice_minutes` are left. Cancelling a cancelled booking changes nothing.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/cancel", tag = "bookings", operation_id = "cancel_booking",
+#[utoipa::path(post, path = "/api/v1/bookings/{id}/cancel", tag = "bookings", operation_id = "cancel_booking", request_body = Option<CancelRequest>,
     params(
         ("id" = String, Path, description = "Its id"),
         ("If-Match" = Option<String>, Header, description = "Only if the booking still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
@@ -202,12 +209,18 @@ pub(crate) async fn cancel(
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
     headers: HeaderMap,
-    request: NoBody,
+    OptionalBody(request): OptionalBody<CancelRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
     let result = app
         .service
-        .cancel(&caller, &request.write, id, if_match(&headers)?)
+        .cancel(
+            &caller,
+            &request.write,
+            id,
+            if_match(&headers)?,
+            request.value.parse()?,
+        )
         .await?;
     Ok(shown(result))
 }

@@ -45,6 +45,31 @@ pub(crate) async fn check_in(
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }
 
+/// Record an arrival
+///
+/// Staff check a booking in, also where the rules ask for no check-in, and outside their window: from a day before its start until
+/// it ends or is released. Doing it again changes nothing.
+#[utoipa::path(post, path = "/api/v1/bookings/{id}/arrival", tag = "bookings",
+    params(("id" = String, Path, description = "The booking's id")),
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 403, description = "`forbidden`: the booking's own user is not staff"),
+        (status = 409, description = "`check_in_too_early` with `opens_at`, `check_in_too_late` with `closed_at`, `booking_cancelled`"),
+))]
+pub(crate) async fn record_arrival(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: NoBody,
+) -> Result<JsonResponse<BookingBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    let result = app
+        .service
+        .record_arrival(&caller, &request.write, id)
+        .await?;
+    Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
+}
+
 /// Check in at a desk
 ///
 /// By the code of its QR code, to whichever of my bookings is there now. If none is and I may book the running slot, the desk is

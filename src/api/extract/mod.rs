@@ -99,6 +99,10 @@ fn with_lines(problem: Problem, toml: &str) -> Problem {
 #[derive(Debug)]
 pub struct JsonOrNothing<T>(pub Json<T>);
 
+/// A write whose body is optional. As with [`NoBody`], an empty body or an empty object is taken under any media type.
+#[derive(Debug)]
+pub struct OptionalBody<T>(pub Json<T>);
+
 /// A write without a body; an empty object is taken too.
 #[derive(Debug)]
 pub struct NoBody {
@@ -193,6 +197,27 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<App>> for JsonOrNothing<T> {
         Ok(Self(Json {
             value: T::default(),
             write: head.write(b"{}"),
+        }))
+    }
+}
+
+impl<T: DeserializeOwned> FromRequest<Arc<App>> for OptionalBody<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+        let (head, limits) = (write_head(&request)?, app.service.limits());
+        let text = read_text(request, limits, limits.body_bytes, Code::MalformedJson).await?;
+        let body = if text.is_empty() {
+            b"{}"
+        } else {
+            text.as_bytes()
+        };
+        let (value, canonical) = (parse(body)?, canonical(body)?);
+        // The fingerprint of no fields is that of `NoBody`, which such a route may have had before an upgrade.
+        let canonical = if canonical == "{}" { "" } else { &canonical };
+        Ok(Self(Json {
+            value,
+            write: head.write(canonical.as_bytes()),
         }))
     }
 }

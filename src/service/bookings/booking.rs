@@ -16,9 +16,13 @@ use mesto_booking::{
     bookings::{
         booking::{Booking, BookingStatus},
         dry_run::Question,
+        info::Guest,
     },
+    command::MoveTo,
+    format::Since,
     ids::{BookingId, DeskId, UserId},
     query::{self, BookingDetails},
+    text::{Notice, Title},
 };
 
 use super::{
@@ -39,6 +43,14 @@ pub struct NewBooking {
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
+}
+
+/// The title and the guest of a new booking.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct NewInfo {
+    pub title: Option<Title>,
+    /// The booking's user is the guest's host.
+    pub guest: Option<Guest>,
 }
 
 /// A change of a booking. What is left out stays; a new start without an end keeps the length.
@@ -76,6 +88,8 @@ pub struct ShownBooking {
 pub(super) struct Requested {
     pub(super) user: UserId,
     pub(super) question: Question,
+    /// Whether the desk is for a guest of that user.
+    pub(super) is_guest: bool,
 }
 
 impl Service {
@@ -86,16 +100,43 @@ impl Service {
         write: &Write,
         wanted: NewBooking,
     ) -> Result<Indexed<ShownBooking>, Failure> {
+        self.book_with(caller, write, wanted, &NewInfo::default())
+            .await
+    }
+
+    /// Books a desk, with a title or for a guest if `info` has one.
+    pub async fn book_with(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: NewBooking,
+        info: &NewInfo,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = |view: &ReadView<'_>| {
             let placement = place_new(view, &wanted)?;
-            let command = Command::CreateBooking {
-                for_user: wanted.user,
-                desk: wanted.desk,
-                placement,
+            let (for_user, desk) = (wanted.user, wanted.desk);
+            let command = match info.clone() {
+                NewInfo {
+                    title: None,
+                    guest: None,
+                } => Command::CreateBooking {
+                    for_user,
+                    desk,
+                    placement,
+                },
+                NewInfo { title, guest } => Command::CreateBookingWithInfo {
+                    since: Since,
+                    for_user,
+                    desk,
+                    placement,
+                    title,
+                    guest,
+                },
             };
             Ok((command, placement.interval))
         };
         let requested = Requested {
+            is_guest: info.guest.is_some(),
             user: wanted.user.unwrap_or(caller.user),
             question: Question {
                 actor: caller.actor(),
@@ -114,6 +155,32 @@ impl Service {
         write: &Write,
         wanted: Move,
     ) -> Result<Indexed<ShownBooking>, Failure> {
+        self.change_booking(caller, write, wanted, None).await
+    }
+
+    /// Moves a booking, sets its title, or both in one step. `Some(None)` removes the title.
+    pub async fn change_booking(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: Move,
+        title: Option<Option<Title>>,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let set_title = |to| {
+            title.clone().map(|title| Command::SetTitle {
+                since: Since,
+                booking: wanted.booking,
+                title,
+                expected_version: wanted.expected_version,
+                to,
+            })
+        };
+        if let (None, None, None) = (wanted.desk, wanted.starts_at, wanted.ends_at)
+            && let Some(command) = set_title(None)
+        {
+            let proposed = self.propose(caller.actor(), write, command).await?;
+            return self.show(proposed).await;
+        }
         let found = self.read(Some(caller), Consistency::Linearizable, |view| {
             own(view, wanted.booking)
         });
@@ -122,6 +189,7 @@ impl Service {
             Err(failure) => return self.first_booking(caller, write, failure).await,
         };
         let requested = Requested {
+            is_guest: booking.is_guest(),
             user: booking.user,
             question: Question {
                 actor: caller.actor(),
@@ -132,13 +200,18 @@ impl Service {
         };
         let prepare = |view: &ReadView<'_>| {
             let (placement, version) = place_moved(view, &wanted)?;
-            let command = Command::MoveBooking {
+            let to = MoveTo {
+                desk: wanted.desk,
+                placement,
+                placed_from: version,
+            };
+            let command = set_title(Some(to)).unwrap_or(Command::MoveBooking {
                 booking: wanted.booking,
                 desk: wanted.desk,
                 placement,
                 expected_version: wanted.expected_version,
                 placed_from: Some(version),
-            };
+            });
             // A running booking would have another desk from the running slot on.
             let rest = Running::of(view, &booking)
                 .filter(|_| placement.interval.contains(view.now))
@@ -158,10 +231,19 @@ impl Service {
         write: &Write,
         booking: BookingId,
         expected_version: Option<u32>,
+        reason: Option<Notice>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = Command::CancelBooking {
-            booking,
-            expected_version,
+        let command = match reason {
+            None => Command::CancelBooking {
+                booking,
+                expected_version,
+            },
+            Some(reason) => Command::CancelBookingWithReason {
+                since: Since,
+                booking,
+                expected_version,
+                reason,
+            },
         };
         let proposed = self.propose(caller.actor(), write, command).await?;
         self.show(proposed).await
@@ -258,12 +340,12 @@ impl Service {
         }
         let indexed = self.read_local(|view| {
             let own = match &refused.refusal {
-                Refusal::SlotTaken { taken } => {
+                Refusal::SlotTaken { taken } if !requested.is_guest => {
                     own_conflict(view, (requested.user, requested.question.desk), *taken)
                 }
                 _ => None,
             };
-            let question = Some(requested.question);
+            let question = (!requested.is_guest).then_some(requested.question);
             let free = self.alternatives(
                 view,
                 requested.question.desk,
@@ -311,7 +393,10 @@ impl Service {
             query::desk(view.store, booking.desk)?;
             Some(shown(view, booking.clone()))
         };
-        if let Some(shown) = self.read_local(known)?.value {
+        // A title or a guest is not in the reply, so this node must have the entry itself.
+        if booking.info.0.is_none()
+            && let Some(shown) = self.read_local(known)?.value
+        {
             return Ok(shown);
         }
         self.replica

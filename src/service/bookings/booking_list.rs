@@ -95,9 +95,6 @@ pub struct BulkCancelled {
     pub time_zone: TimeZoneName,
 }
 
-/// No user has this id.
-const NOBODY: UserId = UserId::from_number(0);
-
 impl Service {
     /// Every booking that is wanted, with whose it is, and where the next page begins.
     ///
@@ -183,7 +180,7 @@ fn list(view: &ReadView<'_>, wanted: &BookingList) -> Result<(Vec<Listed>, Optio
             (Some(user), _) => Some(user.id),
             // Who has an account is not for a front desk to find out: one that is not known has no bookings there, like one
             // that has none.
-            (None, Some(Role::FrontDesk(_))) => Some(NOBODY),
+            (None, Some(Role::FrontDesk(_))) => Some(UserId::NOBODY),
             (None, _) => return Err(Failure::NotFound("user")),
         },
     };

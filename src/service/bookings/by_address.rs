@@ -11,7 +11,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{NewBooking, ShownBooking},
+    booking::{NewBooking, NewInfo, ShownBooking},
     dry_run::{DryRunQuery, DryRunResult},
     series::{NewSeries, ShownSeries},
     waitlist::{NewWait, WaitTarget},
@@ -26,6 +26,7 @@ impl Service {
         write: &Write,
         address: &Email,
         mut wanted: NewBooking,
+        info: &NewInfo,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let desk = WaitTarget::Desk(wanted.desk);
         match self
@@ -35,7 +36,7 @@ impl Service {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => return self.first_booking(caller, write, failure).await,
         }
-        self.book(caller, write, wanted).await
+        self.book_with(caller, write, wanted, info).await
     }
 
     /// Books a series for the user with this address.

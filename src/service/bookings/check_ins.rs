@@ -35,6 +35,22 @@ impl Service {
         self.show(proposed).await
     }
 
+    /// Records that somebody has come, whatever the rules say about check-in.
+    ///
+    /// # Errors
+    /// Fails if the caller is not staff of the booking's space, or the booking is over or more than a day away.
+    pub async fn record_arrival(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        booking: BookingId,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let since = Since;
+        let command = Command::RecordArrival { since, booking };
+        let proposed = self.propose(caller.actor(), write, command).await?;
+        self.show(proposed).await
+    }
+
     /// Checks the caller in to whichever booking of theirs is at a desk now. A caller who has none, and may book the running slot,
     /// books the desk until `ends_at`, or for the shortest time that the rules allow.
     ///
@@ -68,6 +84,7 @@ impl Service {
                 Ok((command, placement.interval))
             };
             let requested = Requested {
+                is_guest: false,
                 user: caller.user,
                 question: Question {
                     actor: caller.actor(),

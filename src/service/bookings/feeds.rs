@@ -165,6 +165,16 @@ fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
 
 /// A booking as an event of its user's calendar.
 pub(crate) fn event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
+    let mut event = untitled_event_of(view, booking);
+    let info = query::booking_info(view.store, booking);
+    let guest = info.guest.map(|guest| guest.person.name.to_string());
+    let parts = [info.title.map(String::from), guest, Some(event.summary)];
+    event.summary = parts.into_iter().flatten().collect::<Vec<_>>().join(" · ");
+    event
+}
+
+/// The same without any text that its user has chosen.
+pub(crate) fn untitled_event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
     let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
     let space = query::space(view.store, booking.space);
     let space = space.map(|space| space.details.name.to_string());
@@ -204,8 +214,8 @@ fn feed_of_desk(view: &ReadView<'_>, desk: &Desk) -> Calendar {
         .iter()
         .filter_map(|taken| query::booking(view.store, taken.booking))
         .map(|booking| Event {
-            summary: guest_of(view, &booking),
-            ..event_of(view, &booking)
+            summary: summary_for_staff(view, &booking),
+            ..untitled_event_of(view, &booking)
         })
         .collect();
     let blocks = query::blocks_of_desk(view.store, desk);
@@ -236,8 +246,22 @@ fn feed_of_desk(view: &ReadView<'_>, desk: &Desk) -> Calendar {
     }
 }
 
+/// Who sits there, and the title.
+fn summary_for_staff(view: &ReadView<'_>, booking: &Booking) -> String {
+    let info = query::booking_info(view.store, booking);
+    let who = match (info.guest, user_of(view, booking)) {
+        (Some(guest), host) => format!("{}, guest of {host}", guest.person.name),
+        (None, host) if booking.is_guest() => format!("Guest of {host}"),
+        (None, user) => user,
+    };
+    match info.title {
+        Some(title) => format!("{title} · {who}"),
+        None => who,
+    }
+}
+
 /// Whose booking it is, for administrators: a name, or an address, or at least an id.
-fn guest_of(view: &ReadView<'_>, booking: &Booking) -> String {
+fn user_of(view: &ReadView<'_>, booking: &Booking) -> String {
     let user = query::user(view.store, booking.user);
     let name = user.and_then(|user| {
         let name = user.display_name.map(|name| name.to_string());

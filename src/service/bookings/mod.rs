@@ -18,4 +18,5 @@ pub mod recurrence;
 pub mod running;
 pub mod series;
 pub mod suggestions;
+pub mod today;
 pub mod waitlist;

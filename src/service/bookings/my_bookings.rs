@@ -125,6 +125,22 @@ impl Service {
         indexed.await?.found_or(MISSING)
     }
 
+    /// Whether the caller may book for guests somewhere in a space, as this node knows its rules.
+    #[must_use]
+    pub fn may_host_in(&self, caller: &Caller, space: SpaceId) -> bool {
+        let allows = |view: &ReadView<'_>| {
+            let whole = self.whole_space(view, space)?;
+            let zones = whole.zone_rules.values().map(|own| own.guests_per_member.0);
+            zones
+                .chain([whole.space.details.rules.guests_per_member.0])
+                .max()?
+        };
+        caller.manages(space)
+            || self
+                .read_local(allows)
+                .is_ok_and(|most| most.value > Some(0))
+    }
+
     /// A desk and its space, as this node knows them.
     pub async fn desk_with_space(&self, desk: DeskId) -> Result<Option<(Desk, Space)>, Failure> {
         let found = self.read_local(|view| {

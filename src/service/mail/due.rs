@@ -14,7 +14,10 @@ use mesto_booking::{
 use super::BookingEmail;
 use crate::{
     Failure, ReadView, Service,
-    bookings::{feeds::event_of, ical},
+    bookings::{
+        feeds::{event_of, untitled_event_of},
+        ical,
+    },
 };
 
 /// How many ledger records are read at a time to go through one log entry. Most have one or two.
@@ -187,7 +190,20 @@ fn is_due(view: &ReadView<'_>, failed: &FailedEmail) -> bool {
 fn recipient(view: &ReadView<'_>, id: EmailId) -> Option<Recipient> {
     let event = query::event_of_email(view.store, id)?;
     let notification = notification_of_any_age(view.store, &event, view.now)?;
-    let user = query::user(view.store, notification.user)?;
+    recipient_of(view, &event, notification.user)
+}
+
+/// The guest, if the event is about an email to one; else the user.
+fn recipient_of(view: &ReadView<'_>, event: &Event, user: UserId) -> Option<Recipient> {
+    if let EventKind::GuestEmailDue { booking, .. } = event.kind {
+        let booking = query::booking(view.store, booking)?;
+        let guest = query::booking_info(view.store, &booking).guest?;
+        return Some(Recipient {
+            is_verified: false,
+            address: guest.person.email?.to_string(),
+        });
+    }
+    let user = query::user(view.store, user)?;
     Some(Recipient {
         is_verified: user.email_verified_at.is_some(),
         address: user.email?.to_string(),
@@ -203,13 +219,17 @@ fn due_email(
     cluster: &str,
 ) -> Option<DueEmail> {
     let user = query::user(view.store, notification.user)?;
+    let Recipient {
+        address,
+        is_verified,
+    } = recipient_of(view, event, notification.user)?;
     let about = match notification.subject {
         Subject::Booking(booking) => about_booking(view, event, booking, notification.topic)?,
         Subject::Wait(wait) => about_wait(view, wait)?,
     };
     let space = query::space(view.store, about.space)?;
     let preferences = query::preferences(view.store, notification.user);
-    let is_verified = user.email_verified_at.is_some();
+    let to_guest = is_to_guest(event);
     Some(DueEmail {
         id: notification.email,
         user: notification.user,
@@ -219,7 +239,11 @@ fn due_email(
                 "{}.{}@{cluster}.mesto",
                 notification.email, notification.user
             ),
-            to: user.email?.to_string(),
+            to: address,
+            to_guest,
+            title: about.title,
+            guest: about.guest,
+            is_for_guest: about.is_for_guest,
             // Whoever registers somebody else's address does not get to write to them.
             name: user
                 .display_name
@@ -249,11 +273,11 @@ fn due_email(
             ),
             notice: about.notice,
             link: match notification.subject {
-                Subject::Booking(id) => Some(format!(
+                Subject::Booking(id) if !to_guest => Some(format!(
                     "{}/bookings/{id}",
                     origin.public_url.trim_end_matches('/')
                 )),
-                Subject::Wait(_) => None,
+                Subject::Booking(_) | Subject::Wait(_) => None,
             },
             event: about.event,
             from: origin.sender.clone(),
@@ -270,6 +294,10 @@ struct About {
     interval: Interval,
     /// What an administrator said who cancelled it.
     notice: Option<String>,
+    title: Option<String>,
+    /// The name of the guest.
+    guest: Option<String>,
+    is_for_guest: bool,
     /// The booking as an event of a calendar, where it is about one.
     event: Option<ical::Event>,
 }
@@ -289,14 +317,26 @@ fn about_booking(
         _ => (booking.desk, booking.interval),
     };
     let desk = query::desk(view.store, desk)?;
-    let shown = calendar_event(view, event, &booking, topic);
-    let details = query::booking_details(view.store, booking);
+    let mut details = query::booking_details(view.store, booking.clone());
+    let current = if may_quote(view, event, &booking) {
+        event_of(view, &booking)
+    } else {
+        (details.title, details.guest) = (None, None);
+        details
+            .notice
+            .take_if(|_| is_to_guest(event) || event.actor == Actor::Member(booking.user));
+        untitled_event_of(view, &booking)
+    };
+    let shown = calendar_event(view, event, &booking, topic, current);
     Some(About {
         space: desk.space,
         place: desk.label.to_string(),
         hall: query::hall(view.store, desk.hall)?.name.to_string(),
         interval,
         notice: details.notice.map(|notice| notice.to_string()),
+        title: details.title.map(String::from),
+        guest: details.guest.map(|guest| guest.person.name.into()),
+        is_for_guest: details.booking.is_guest(),
         event: shown,
     })
 }
@@ -310,8 +350,8 @@ fn calendar_event(
     event: &Event,
     booking: &Booking,
     topic: Topic,
+    current: ical::Event,
 ) -> Option<ical::Event> {
-    let current = event_of(view, booking);
     if booking.is_active() || is_removal(topic) {
         return Some(current);
     }
@@ -321,6 +361,32 @@ fn calendar_event(
         changed_at: event.at,
         ..current
     })
+}
+
+/// Whether an email may hold the text that a booking's user chose. A guest's address may be anybody's, so a guest gets none. An
+/// unverified address may be a stranger's too, and gets none that could advertise anything.
+fn may_quote(view: &ReadView<'_>, event: &Event, booking: &Booking) -> bool {
+    let user = query::user(view.store, booking.user);
+    let is_verified = user.is_some_and(|user| user.email_verified_at.is_some());
+    let info = query::booking_info(view.store, booking);
+    let texts = [
+        info.title.map(String::from),
+        info.guest.map(|guest| guest.person.name.into()),
+        info.reason.map(String::from),
+    ];
+    !is_to_guest(event) && (is_verified || !texts.iter().flatten().any(|text| has_contact(text)))
+}
+
+/// Whether a text seems to hold a link, an address or a phone number.
+fn has_contact(text: &str) -> bool {
+    let mut after_dots = text.split(['.', '。', '．']).skip(1);
+    after_dots.any(|rest| rest.starts_with(char::is_alphabetic))
+        || text.contains('@')
+        || text.chars().filter(|c| c.is_numeric()).count() >= 9
+}
+
+fn is_to_guest(event: &Event) -> bool {
+    matches!(event.kind, EventKind::GuestEmailDue { .. })
 }
 
 fn is_removal(topic: Topic) -> bool {
@@ -368,6 +434,9 @@ fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
         hall: hall.name.to_string(),
         interval,
         notice: None,
+        title: None,
+        guest: None,
+        is_for_guest: false,
         event: None,
     })
 }

@@ -68,6 +68,14 @@ pub struct BookingEmail {
     /// The `Message-ID` without its angle brackets.
     pub id: String,
     pub to: String,
+    /// Whether the recipient is the booking's guest.
+    pub to_guest: bool,
+    /// Whether the booking is for a guest.
+    pub is_for_guest: bool,
+    /// The name of that guest.
+    pub guest: Option<String>,
+    /// The booking's title.
+    pub title: Option<String>,
     /// The name in the greeting.
     pub name: Option<String>,
     pub language: Language,
@@ -102,7 +110,12 @@ impl BookingEmail {
         let texts = Texts::of(self.language);
         let (topic, variant) = self.fluent_id();
         let title = texts.get(&format!("{topic}-subject"));
-        let (summary, footer) = (texts.get(&format!("{topic}{variant}")), texts.get("footer"));
+        let summary = texts.get(&format!("{topic}{variant}"));
+        let footer = texts.get(if self.to_guest {
+            "footer-to-guest"
+        } else {
+            "footer"
+        });
         let greeting = match &self.name {
             Some(name) => texts.format("greeting-by-name", [("name", name.as_str().into())]),
             None => texts.get("greeting"),
@@ -110,6 +123,8 @@ impl BookingEmail {
         let (place, when) = (format!("{}, {}", self.desk, self.space), when(self));
         let subject = format!("{title}: {place}, {when}");
         let rows = [
+            ("row-title", self.title.clone()),
+            ("row-guest", self.guest.clone()),
             ("row-desk", Some(place)),
             ("row-hall", Some(self.hall.clone())),
             ("row-time", Some(when)),
@@ -161,7 +176,12 @@ impl BookingEmail {
 
     /// The Fluent id of the topic, and the suffix that selects its summary.
     fn fluent_id(&self) -> (&'static str, &'static str) {
-        let actor = if self.by_another { "-by-another" } else { "" };
+        let actor = match (self.to_guest, self.is_for_guest, self.by_another) {
+            (true, ..) => "-to-guest",
+            (_, true, _) => "-to-host",
+            (.., true) => "-by-another",
+            _ => "",
+        };
         match self.topic {
             Topic::Booked => ("booked", actor),
             Topic::Changed => ("changed", actor),
@@ -258,6 +278,10 @@ mod tests {
         let from = Instant::from_ms(1_772_521_200_000);
         let interval = Interval::new(from, from.plus_ms(7_200_000)).expect("in order");
         BookingEmail {
+            to_guest: false,
+            is_for_guest: false,
+            guest: None,
+            title: None,
             id: "ltr_1@mesto".to_owned(),
             to: "anna@example.com".to_owned(),
             name: Some("Анна <b>".to_owned()),

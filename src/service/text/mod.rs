@@ -14,6 +14,7 @@ use std::{fmt, ops::RangeInclusive, str::FromStr};
 use icu_normalizer::ComposingNormalizer;
 use mesto_booking::text::{
     DisplayName, Email, Label, MailDomain, Name, Notice, Reason, Slug, TextError, TimeZoneName,
+    Title,
 };
 
 pub(crate) use self::{
@@ -25,7 +26,7 @@ pub use self::{
     address::{ascii_host, ascii_mailbox, ascii_url},
     amenities::{has_amenity, parse_amenity, stored_amenity},
     encoding::{EncodingError, decode_body, decode_file, line_and_column, syntax_hint},
-    names::named,
+    names::{Search, named},
 };
 use crate::FieldError;
 
@@ -86,6 +87,7 @@ impl Typed for Label {}
 impl Typed for Name {}
 impl Typed for Notice {}
 impl Typed for Reason {}
+impl Typed for Title {}
 
 impl Typed for Slug {
     const EXPECTED: Expected = Expected::Slug;

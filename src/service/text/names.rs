@@ -5,6 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use icu_casemap::CaseMapper;
+use icu_normalizer::DecomposingNormalizer;
+use mesto_booking::text::Email;
 
 use super::{Typed, clean, compatible, parse};
 use crate::FieldError;
@@ -27,6 +29,35 @@ pub fn named<'a, T>(wanted: &str, items: impl IntoIterator<Item = (&'a str, T)>)
         items.retain(|(name, _)| fold(name) == wanted);
     }
     items.into_iter().map(|(_, item)| item).collect()
+}
+
+/// A search for parts of names and addresses.
+pub struct Search(Vec<String>);
+
+impl Search {
+    #[must_use]
+    pub fn new(typed: &str) -> Self {
+        // An international domain is stored in its ASCII form.
+        let address = parse::<Email>(typed).map(String::from);
+        let folded = fold_loosely(address.as_deref().unwrap_or(typed));
+        Self(folded.split_whitespace().map(str::to_owned).collect())
+    }
+
+    /// Whether each word is part of one of these texts.
+    #[must_use]
+    pub fn matches(&self, texts: &[&str]) -> bool {
+        self.0.is_empty() || {
+            let all = fold_loosely(&texts.join(" "));
+            self.0.iter().all(|word| all.contains(word))
+        }
+    }
+}
+
+/// As [`fold`], without accents: a name is often searched for by ear.
+fn fold_loosely(text: &str) -> String {
+    let folded = fold(text);
+    let decomposed = DecomposingNormalizer::new_nfd().normalize(&folded);
+    decomposed.replace(|c| matches!(c, '\u{300}'..='\u{36f}'), "")
 }
 
 /// The error for a name that is equal to several stored ones.

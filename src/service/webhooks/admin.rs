@@ -404,6 +404,7 @@ fn message(view: &ReadView<'_>, id: MessageId, event: Event) -> Message {
         kind => kind
             .booking()
             .and_then(|booking| query::booking(view.store, booking))
+            .filter(|booking| !booking.is_anonymous())
             .map(|booking| booking.user),
     };
     Message { id, event, user }

@@ -76,6 +76,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/bookings/{id}/cancel", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/{id}/end", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/{id}/check-in", "-xxxx--x-"),
+    ("POST", "/api/v1/bookings/{id}/arrival", "-xxxx--x-"),
     ("POST", "/api/v1/desks/{id}/check-in", "-xxxx--x-"),
     ("POST", "/api/v1/waitlist", "-xxxx--x-"),
     ("GET", "/api/v1/waitlist", "-xxxx-x--"),

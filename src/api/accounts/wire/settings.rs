@@ -3,7 +3,7 @@
 use mesto_booking::{
     accounts::invite::{Invite, MAX_INVITE_TTL_MS},
     instant::DAY_MS,
-    settings::{Language, Registration, Settings},
+    settings::{Language, Registration, RetentionChange, Settings},
     text::MailDomain,
 };
 use mesto_service::{
@@ -16,7 +16,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::account::{RoleBody, show_role};
-use crate::wire::{Fields, show_utc};
+use crate::{
+    spaces::wire::given,
+    wire::{Fields, show_utc},
+};
 
 /// Cluster-wide settings.
 #[derive(Debug, Serialize, ToSchema)]
@@ -29,6 +32,10 @@ pub struct SettingsBody {
     pub language: LanguageBody,
     /// Whether a common password is refused when one is chosen. It is on in new clusters and off in upgraded ones.
     pub refuse_common_passwords: bool,
+    /// How many days after a booking the name and address of its guest are erased.
+    pub guest_retention_days: u16,
+    /// How many days after its end a booking is separated from its user; `null` for never.
+    pub anonymize_after_days: Option<u16>,
     /// Counts changes, from 0; also the `ETag`.
     pub version: u32,
 }
@@ -49,6 +56,14 @@ pub struct SettingsPatch {
     /// Whether a common password is refused when one is chosen.
     #[serde(default)]
     pub refuse_common_passwords: Option<bool>,
+    /// How many days after a booking the name and address of its guest are erased.
+    #[serde(default)]
+    #[schema(minimum = 1, maximum = 365)]
+    pub guest_retention_days: Option<u16>,
+    /// How many days after its end a booking is separated from its user, which cannot be undone. `null` turns it off.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<u16>, minimum = 32, maximum = 3650)]
+    pub anonymize_after_days: Option<Option<u16>>,
 }
 
 /// Who may register by themselves. An invitation lets its holder in under each policy.
@@ -159,6 +174,8 @@ impl SettingsBody {
                 Language::Russian => LanguageBody::Ru,
             },
             refuse_common_passwords: settings.refuses_common_passwords(),
+            guest_retention_days: settings.guest_retention_days(),
+            anonymize_after_days: settings.anonymize_after_days.0,
             version: settings.version,
         }
     }
@@ -179,6 +196,10 @@ impl SettingsPatch {
                 LanguageBody::Ru => Language::Russian,
             }),
             refuse_common_passwords: self.refuse_common_passwords,
+            retention: RetentionChange {
+                guest_retention_days: self.guest_retention_days,
+                anonymize_after_days: self.anonymize_after_days,
+            },
             expected_version,
         });
         fields.finish(change)

@@ -12,10 +12,14 @@ use mesto_service::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::wire::{Fields, show_instant};
+use super::info::{GuestBody, GuestRequest};
+use crate::{
+    spaces::wire::given,
+    wire::{Fields, show_instant},
+};
 
 /// A booking to be made.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BookingRequest {
     /// The desk's id.
@@ -38,10 +42,17 @@ pub struct BookingRequest {
         pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$"
     )]
     pub user: Option<String>,
+    /// What the booking is for. Its user and staff see it.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 100)]
+    pub title: Option<String>,
+    /// The desk is for this guest, and the user is the host. Staff may always; members as far as `guests_per_member` allows.
+    #[serde(default)]
+    pub guest: Option<GuestRequest>,
 }
 
 /// A change of a booking. What is left out stays; a new start without an end keeps the length.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BookingChange {
     /// To which desk.
@@ -56,6 +67,10 @@ pub struct BookingChange {
     #[serde(default)]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
+    /// The new title; `null` removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
+    pub title: Option<Option<String>>,
 }
 
 /// A booking.
@@ -76,8 +91,14 @@ pub struct BookingBody {
     /// `desk`, `room` or `parking`.
     #[schema(example = "desk")]
     pub kind: String,
-    /// The user's id.
+    /// The id of the user, or of a guest's host. That of an anonymous booking belongs to no account.
     pub user: String,
+    /// Whether it has been separated from its user, as the setting `anonymize_after_days` says.
+    pub anonymous: bool,
+    /// What it is for.
+    pub title: Option<String>,
+    /// The guest, if it is for one.
+    pub guest: Option<GuestBody>,
     /// From when, in the space's local time.
     #[schema(format = DateTime)]
     pub starts_at: String,
@@ -107,7 +128,7 @@ pub struct BookingBody {
     pub index: u64,
     /// The id of the desk's zone when the booking was placed, if it had one.
     pub zone: Option<String>,
-    /// The notice of the bulk cancel that cancelled it, if any.
+    /// The `reason` that was given for cancelling it, or the `notice` of a bulk cancel.
     pub notice: Option<String>,
     /// The check-in window; `null` if no check-in is required.
     pub check_in: Option<CheckInWindowBody>,
@@ -180,8 +201,16 @@ impl BookingChange {
         expected_version: Option<u32>,
     ) -> Result<Move, Failure> {
         let mut fields = Fields::new();
-        if self.desk.is_none() && self.starts_at.is_none() && self.ends_at.is_none() {
-            fields.refuse("", "empty", "name a desk, a start or an end to move to");
+        if self.desk.is_none()
+            && self.starts_at.is_none()
+            && self.ends_at.is_none()
+            && self.title.is_none()
+        {
+            fields.refuse(
+                "",
+                "empty",
+                "name a desk, a start or an end to move to, or a title",
+            );
         }
         let desk: Option<Option<DeskId>> =
             optional(self.desk.as_deref(), |text| fields.parse("/desk", text));
@@ -214,6 +243,9 @@ impl BookingBody {
             desk_label: shown.details.desk_label.to_string(),
             kind: booking.kind().name().to_owned(),
             user: booking.user.to_string(),
+            anonymous: booking.is_anonymous(),
+            title: shown.details.title.as_ref().map(ToString::to_string),
+            guest: GuestBody::show(&shown.details),
             starts_at: show_instant(booking.interval.starts(), zone),
             ends_at: show_instant(booking.interval.ends(), zone),
             time_zone: zone.to_string(),

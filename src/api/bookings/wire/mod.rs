@@ -6,6 +6,7 @@ pub mod check_in;
 pub mod dry_run;
 pub mod feeds;
 pub mod group;
+pub mod info;
 pub mod series;
 pub mod suggestion;
 pub mod waitlist;

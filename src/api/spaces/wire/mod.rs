@@ -27,5 +27,6 @@ pub use hours::{DayHours, HoursBody, Period, parse_minute};
 pub use people::{PeopleBody, PersonBody, VisibilityBody};
 pub use plan::{LabelBody, PlanBody, WallBody};
 pub use removal::{ArchivedBody, ArchivedPartBody, RemovalRequest, RemovalResult, RemovedBody};
+pub(crate) use rules::given;
 pub use rules::{CheckInBody, ClosureBody, RulesBody, ZoneRulesBody};
 pub use shown::{DeskBody, HallBody, SpaceBody, SpaceSummary, ZoneBody};

@@ -48,6 +48,9 @@ pub struct RulesBody {
     pub open_bookings_per_user: Option<u16>,
     /// The most hours of one user in a week.
     pub hours_per_week: Option<u16>,
+    /// The most bookings for guests that one member can have at a time. 0, also if left out: only staff book for guests.
+    #[schema(maximum = 100)]
+    pub guests_per_member: u16,
     /// The fewest slots in one booking.
     #[schema(minimum = 1)]
     pub shortest_slots: Option<u16>,
@@ -111,6 +114,7 @@ impl RulesBody {
             longest_slots: self.longest_slots,
             open_bookings_per_user: self.open_bookings_per_user,
             hours_per_week: self.hours_per_week,
+            guests_per_member: Added(Some(self.guests_per_member).filter(|max| *max > 0)),
             shortest_slots: self.shortest_slots,
             buffer_minutes: self.buffer_minutes,
             cancel_notice_minutes: self.cancel_notice_minutes,
@@ -126,6 +130,7 @@ impl RulesBody {
             longest_slots: rules.longest_slots,
             open_bookings_per_user: rules.open_bookings_per_user,
             hours_per_week: rules.hours_per_week,
+            guests_per_member: rules.guests_per_member.0.unwrap_or(0),
             shortest_slots: rules.shortest_slots,
             buffer_minutes: rules.buffer_minutes,
             cancel_notice_minutes: rules.cancel_notice_minutes,
@@ -231,6 +236,10 @@ pub struct ZoneRulesBody {
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     #[schema(value_type = Option<u16>)]
     pub hours_per_week: Option<Option<u16>>,
+    /// As the space's. The member's guests in the whole space count towards it.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = u16, required = false, maximum = 100)]
+    pub guests_per_member: Option<u16>,
     /// As the space's.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     #[schema(value_type = Option<u16>, minimum = 1)]
@@ -267,7 +276,7 @@ pub struct ZoneRulesBody {
 }
 
 /// A member that is there, `null` or not.
-pub(super) fn given<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+pub(crate) fn given<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     member: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(member).map(Some)
@@ -290,6 +299,7 @@ impl ZoneRulesBody {
             shortest_slots: self.shortest_slots,
             open_bookings_per_user: self.open_bookings_per_user,
             hours_per_week: self.hours_per_week,
+            guests_per_member: Added(self.guests_per_member),
             buffer_minutes: self.buffer_minutes,
             cancel_notice_minutes: self.cancel_notice_minutes,
             check_in: self.check_in.map(|rule| rule.map(CheckInBody::parse)),
@@ -316,6 +326,7 @@ impl ZoneRulesBody {
             longest_slots: rules.longest_slots,
             open_bookings_per_user: rules.open_bookings_per_user,
             hours_per_week: rules.hours_per_week,
+            guests_per_member: rules.guests_per_member.0,
             shortest_slots: rules.shortest_slots,
             buffer_minutes: rules.buffer_minutes,
             cancel_notice_minutes: rules.cancel_notice_minutes,

@@ -5,24 +5,33 @@
 greeting = Hello,
 greeting-by-name = Hello { $name },
 row-desk = Desk
+row-title = Title
+row-guest = Guest
 row-hall = Hall
 row-time = Time
 row-held-until = Held until
 row-reason = Reason
 open-booking = View booking
 footer = This is an automated email from Mesto. You can manage notifications in your profile.
+footer-to-guest = You get this email because you were named as a guest. If you expect no visit, you can ignore it.
 
 booked-subject = Booking confirmed
 booked = Your booking is confirmed.
 booked-by-another = A desk has been booked for you.
+booked-to-guest = You are expected as a guest. Your booking:
+booked-to-host = The booking for your guest is confirmed.
 
 changed-subject = Booking changed
 changed = You changed your booking. Here are the new details:
 changed-by-another = Someone else changed your booking. Here are the new details:
+changed-to-guest = The booking for your visit has changed. Here are the new details:
+changed-to-host = The booking for your guest has changed. Here are the new details:
 
 cancelled-subject = Booking cancelled
 cancelled = You cancelled your booking.
 cancelled-by-another = Your booking has been cancelled.
+cancelled-to-guest = The booking for your visit has been cancelled.
+cancelled-to-host = The booking for your guest has been cancelled.
 
 no-show-subject = Desk released
 no-show = Your desk was released because you did not check in on time.

@@ -243,7 +243,7 @@ fn bodies(setup: &Setup) -> Vec<Case> {
         ),
         field(
             "members where none are taken",
-            post(&format!("/api/v1/bookings/{}/cancel", setup.booking))
+            post(&format!("/api/v1/bookings/{}/check-in", setup.booking))
                 .token(&setup.token)
                 .json(&json!({"reason": "rain"})),
             "/reason",

@@ -5,6 +5,7 @@ mod check_in;
 mod dry_run;
 mod feeds;
 mod groups;
+pub(crate) mod guests;
 pub(crate) mod intervals;
 mod odd_zones;
 mod rules;

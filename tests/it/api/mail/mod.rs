@@ -1,6 +1,7 @@
 //! Booking emails: what is sent, and the outbox across changes of leader.
 
 mod calendars;
+mod guests;
 mod mock_server;
 mod outages;
 mod smtp;

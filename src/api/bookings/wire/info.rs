@@ -1,0 +1,83 @@
+//! The guest, the title and the reason for cancelling a booking, in requests and responses.
+
+use mesto_booking::{
+    bookings::info::Guest,
+    query::BookingDetails,
+    text::{Notice, Title},
+};
+use mesto_service::{Failure, bookings::booking::NewInfo};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::booking::optional;
+use crate::wire::Fields;
+
+/// A visitor without an account.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct GuestRequest {
+    /// The name that the front desk sees.
+    #[schema(min_length = 1, max_length = 100)]
+    pub name: String,
+    /// Where the guest is told of the booking.
+    #[serde(default)]
+    #[schema(example = "guest@example.com", max_length = 254)]
+    pub email: Option<String>,
+}
+
+/// The guest of a booking.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct GuestBody {
+    /// `null` once the guest's data is erased.
+    pub name: Option<String>,
+    /// `null` if none was given, or once it is erased.
+    pub email: Option<String>,
+    /// Whether the guest is sent emails: not if a member booked whose address is unverified, or whose guests have had 20 that day.
+    pub emailed: bool,
+}
+
+/// A cancellation.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CancelRequest {
+    /// Why. The booking's user sees it as `notice`, on the booking's page and in the email.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 280)]
+    pub reason: Option<String>,
+}
+
+impl GuestBody {
+    pub(super) fn show(details: &BookingDetails) -> Option<Self> {
+        let guest = details.guest.as_ref();
+        details.booking.is_guest().then(|| Self {
+            name: guest.map(|guest| guest.person.name.to_string()),
+            email: guest.and_then(|guest| guest.person.email.clone().map(String::from)),
+            emailed: guest.is_some_and(|guest| guest.emailed),
+        })
+    }
+}
+
+impl CancelRequest {
+    pub fn parse(&self) -> Result<Option<Notice>, Failure> {
+        let mut fields = Fields::new();
+        let reason = optional(self.reason.as_deref(), |text| fields.text("/reason", text));
+        fields.finish(reason)
+    }
+}
+
+pub fn parse_title(title: Option<&str>) -> Result<Option<Title>, Failure> {
+    Ok(parse_info(title, None)?.title)
+}
+
+/// The title and the guest of a new booking.
+pub fn parse_info(title: Option<&str>, guest: Option<&GuestRequest>) -> Result<NewInfo, Failure> {
+    let mut fields = Fields::new();
+    let title = title.and_then(|text| fields.text("/title", text));
+    let guest = guest.and_then(|guest| {
+        let name = fields.text("/guest/name", &guest.name);
+        let email = guest.email.as_deref();
+        let email = email.and_then(|text| fields.text("/guest/email", text));
+        Some(Guest { name: name?, email })
+    });
+    fields.finish(Some(NewInfo { title, guest }))
+}

@@ -1,0 +1,227 @@
+//! Today in a space, for the front desk: who is expected, who has come, and which desks a walk-in can have.
+
+use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+
+use mesto_booking::{
+    Instant, Interval,
+    bookings::booking::Booking,
+    ids::{BookingId, SpaceId},
+    instant::MINUTE_MS,
+    ledger::EventKind,
+    query,
+    spaces::{
+        calendar::LocalDate,
+        layout::{Desk, Hall, MAX_BUFFER_MINUTES, Space},
+    },
+    text::Title,
+};
+
+use super::{booking::shown, booking_list::Listed};
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service,
+    collation::sorted_by_name,
+    spaces::{layout::WholeSpace, schedule::Schedule},
+    text::Search,
+};
+
+/// The most bookings of a day that are read.
+const BOOKINGS_MAX: usize = 5_000;
+/// No-shows hold no desk, so they are found in the ledger: in at most so many pages of it.
+const LEDGER_PAGES_MAX: usize = 100;
+const LEDGER_PAGE: usize = 200;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Attendance {
+    Expected,
+    Arrived,
+    /// An offer from the waitlist that is not confirmed yet.
+    Held,
+    NoShow,
+    Ended,
+}
+
+impl Attendance {
+    #[must_use]
+    pub fn of(booking: &Booking, now: Instant) -> Self {
+        if booking.released_at.is_some() {
+            Self::NoShow
+        } else if booking.interval.ends() <= now {
+            Self::Ended
+        } else if booking.hold.is_some() {
+            Self::Held
+        } else if booking.checked_in_at.is_some() {
+            Self::Arrived
+        } else {
+            Self::Expected
+        }
+    }
+}
+
+#[derive(Debug, Clone)]
+pub struct Today {
+    pub space: Space,
+    pub date: LocalDate,
+    pub now: Instant,
+    /// In natural order of name, each with its desks in natural order of label.
+    pub halls: Vec<(Hall, Vec<TodayDesk>)>,
+    /// The bookings that touch the day and are not cancelled, in order of start.
+    pub bookings: Vec<Listed>,
+    /// Whether these are all of them.
+    pub complete: bool,
+}
+
+#[derive(Debug, Clone)]
+pub struct TodayDesk {
+    pub desk: Desk,
+    /// Whether it is blocked or out of service now.
+    pub is_blocked: bool,
+    /// The free slots in a row from the running one on, or from the next if the desk's zone is closed now. At most as many as one
+    /// booking can have.
+    pub free: Vec<Interval>,
+}
+
+impl Listed {
+    /// Whether a search finds it, by the user, the guest, the title or the desk.
+    #[must_use]
+    pub fn is_found_by(&self, search: &Search) -> bool {
+        let (details, user) = (&self.shown.details, self.user.as_ref());
+        let guest = details.guest.as_ref().map(|guest| &guest.person);
+        let texts = [
+            user.and_then(|user| Some(user.display_name.as_ref()?.as_str())),
+            user.and_then(|user| Some(user.email.as_ref()?.as_str())),
+            guest.map(|guest| guest.name.as_str()),
+            guest.and_then(|guest| Some(guest.email.as_ref()?.as_str())),
+            details.title.as_ref().map(Title::as_str),
+            Some(details.desk_label.as_str()),
+        ];
+        search.matches(&texts.into_iter().flatten().collect::<Vec<_>>())
+    }
+}
+
+impl Service {
+    /// Today in a space, named by id or slug.
+    ///
+    /// # Errors
+    /// Fails if there is no such space, or the caller does not manage it.
+    pub async fn today(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        space: &str,
+    ) -> Result<Indexed<Today>, Failure> {
+        let indexed = self.read(Some(caller), consistency, |view| {
+            let id = query::space_id(view.store, space);
+            let id = id.filter(|id| view.caller.is_some_and(|caller| caller.manages(*id)));
+            let whole = id.and_then(|id| self.whole_space(view, id));
+            today(view, &*whole.ok_or(Failure::NotFound("space"))?)
+        });
+        indexed.await?.transpose()
+    }
+}
+
+fn today(view: &ReadView<'_>, whole: &WholeSpace) -> Result<Today, Failure> {
+    let space = &whole.space;
+    let schedule = Schedule::of(space)?;
+    let date = schedule.date_of(view.now).ok_or(Failure::NotFound("day"))?;
+    let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
+
+    let (mut ids, has_all_no_shows) = no_shows(view, space.id, day);
+    let taken = query::occupied(view.store, space.id, day);
+    ids.extend(taken.values().flatten().map(|taken| taken.booking));
+    let bookings = ids.iter().take(BOOKINGS_MAX);
+    let bookings = bookings.filter_map(|id| query::booking(view.store, *id));
+    let listed = |booking: Booking| Listed {
+        user: query::user(view.store, booking.user),
+        shown: shown(view, booking),
+    };
+    let mut bookings: Vec<Listed> = bookings.map(listed).collect();
+    bookings.sort_by_key(|listed| listed.shown.details.booking.interval.starts());
+    Ok(Today {
+        space: space.clone(),
+        date,
+        now: view.now,
+        halls: halls(view, whole, date, day)?,
+        bookings,
+        complete: has_all_no_shows && ids.len() <= BOOKINGS_MAX,
+    })
+}
+
+/// The bookings that were released on this day, and whether the search got as far back as its start.
+fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<BookingId>, bool) {
+    let (mut found, mut before) = (BTreeSet::new(), (u64::MAX, u16::MAX));
+    for _ in 0..LEDGER_PAGES_MAX {
+        let records = query::ledger_before(view.store, before, LEDGER_PAGE);
+        let events = records.iter().map(|record| &record.event);
+        let of_day: Vec<_> = events.take_while(|it| it.at >= day.starts()).collect();
+        for event in &of_day {
+            before = (event.index, event.ordinal);
+            if let EventKind::NoShow { booking, .. } = event.kind
+                && event.space == Some(space)
+            {
+                found.insert(booking);
+            }
+        }
+        if of_day.len() < LEDGER_PAGE {
+            return (found, true);
+        }
+    }
+    (found, false)
+}
+
+fn halls(
+    view: &ReadView<'_>,
+    whole: &WholeSpace,
+    date: LocalDate,
+    day: Interval,
+) -> Result<Vec<(Hall, Vec<TodayDesk>)>, Failure> {
+    let around = day.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
+    let taken = query::occupied(view.store, whole.space.id, around);
+    let blocked = query::blocked(view.store, whole.space.id);
+    let mut zones = BTreeMap::new();
+    for desk in whole.halls.iter().flat_map(|(_, desks)| desks) {
+        if let Entry::Vacant(entry) = zones.entry(desk.zone) {
+            let own = desk.zone.and_then(|zone| whole.zone_rules.get(&zone));
+            let space = whole.space.clone().for_zone(own);
+            let slots = Schedule::of(&space)?.slots(date);
+            let slots = slots.iter().map(|slot| slot.interval);
+            let left: Vec<Interval> = slots.filter(|slot| slot.ends() > view.now).collect();
+            entry.insert((space.details.rules, left));
+        }
+    }
+    let of_desk = |desk: &Desk| {
+        let (rules, slots) = &zones[&desk.zone];
+        let taken = taken.get(&desk.id).map_or(&[][..], Vec::as_slice);
+        let blocks = blocked.get(&desk.id).map_or(&[][..], Vec::as_slice);
+        let is_in_use = desk.active && whole.space.details.open;
+        let mut free: Vec<Interval> = Vec::new();
+        for slot in slots
+            .iter()
+            .take(rules.longest_slots.unwrap_or(u16::MAX).into())
+        {
+            let is_free = is_in_use
+                && free.last().is_none_or(|last| last.ends() == slot.starts())
+                && !taken
+                    .iter()
+                    .any(|it| it.hinders(*slot, rules.buffer_minutes))
+                && !blocks.iter().any(|it| it.interval.overlaps(*slot));
+            if !is_free {
+                break;
+            }
+            free.push(*slot);
+        }
+        if free.len() < rules.shortest_slots.unwrap_or(1).into() {
+            free.clear();
+        }
+        TodayDesk {
+            desk: desk.clone(),
+            is_blocked: !is_in_use || blocks.iter().any(|it| it.interval.contains(view.now)),
+            free,
+        }
+    };
+    let of_hall = |(hall, desks): &(Hall, Vec<Desk>)| {
+        let desks = sorted_by_name(desks, |desk| desk.label.as_str());
+        (hall.clone(), desks.into_iter().map(of_desk).collect())
+    };
+    let halls = sorted_by_name(&whole.halls, |(hall, _)| hall.name.as_str());
+    Ok(halls.into_iter().map(of_hall).collect())
+}
