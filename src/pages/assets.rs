@@ -84,6 +84,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("filter.js", SCRIPT, include_bytes!("assets/filter.js")),
     ("plan.js", SCRIPT, include_bytes!("assets/plan.js")),
     ("timeline.js", SCRIPT, include_bytes!("assets/timeline.js")),
+    ("today.js", SCRIPT, include_bytes!("assets/today.js")),
     ("editor.js", SCRIPT, include_bytes!("assets/editor.js")),
     ("cluster.js", SCRIPT, include_bytes!("assets/cluster.js")),
     ("sw.js", SCRIPT, include_bytes!("assets/sw.js")),

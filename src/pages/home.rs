@@ -2,7 +2,7 @@
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_booking::{Instant, Interval, spaces::layout::Desk};
+use mesto_booking::{Instant, Interval, accounts::account::Role, spaces::layout::Desk};
 use mesto_service::{
     Failure,
     bookings::{booking::Listing, my_bookings::BookingWithPlace},
@@ -15,7 +15,7 @@ use crate::{
     shared::{
         calls::read,
         context::{Member, PageContext},
-        layout::{NavItem, Page, icon},
+        layout::{NavItem, Page, icon, redirect},
         links,
     },
     spaces::{DayParams, DeskState, TimeRange, View, draw},
@@ -27,6 +27,9 @@ const OFFERED: usize = 3;
 const SPACES: usize = 4;
 
 pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
+    if let Some(Role::FrontDesk(_)) = ctx.caller().map(|caller| caller.role) {
+        return Ok(redirect("/admin/today", Vec::new()));
+    }
     let service = ctx.service();
     let spaces =
         read(|consistency| service.spaces(ctx.viewer(), consistency, None, SPACES)).await?;
@@ -124,6 +127,7 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     let recent = recent.await?.indexed.value.0;
     let booked: Vec<Interval> = active
         .iter()
+        .filter(|placed| !placed.shown.details.booking.is_guest())
         .map(|placed| placed.shown.details.booking.interval)
         .collect();
     let now = Instant::from_ms(service.now_ms());

@@ -45,6 +45,10 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .route("/spaces/{space}/people", get(spaces::people::show))
         .route("/spaces/{space}/near", get(spaces::people::near))
         .route("/spaces/{space}/book", get(bookings::confirm))
+        .route(
+            "/spaces/{space}/guest",
+            get(bookings::guests::form).post(bookings::guests::create),
+        )
         // Group bookings, series and waitlists.
         .route("/spaces/{space}/together", get(bookings::groups::show))
         .route("/groups", post(bookings::groups::create))
@@ -70,6 +74,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             get(bookings::find_new_place).post(bookings::change),
         )
         .route("/bookings/{id}/undo", post(bookings::undo))
+        .route("/bookings/{id}/title", post(bookings::title::change))
         // Check-in.
         .route(
             "/bookings/{id}/check-in",

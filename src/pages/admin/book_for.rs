@@ -22,7 +22,6 @@ use crate::{
     shared::{
         calls::{read, write},
         context::PageContext,
-        dates,
         form::Form,
         layout::redirect,
         links,
@@ -137,14 +136,7 @@ fn booking_form(
     let first_start = coming.map(|slot| slot.interval.starts()).min();
     let ends = day.ends.iter();
     let ends = ends.filter(|end| first_start.is_some_and(|start| end.at > start));
-    let ends = ends.map(|end| {
-        let time = locale.minute(end.minute);
-        let name = match dates::plus_days(day.date, end.day.into()) {
-            Some(date) if end.day > 0 => format!("{}, {time}", locale.short_date(date)),
-            _ => time,
-        };
-        (links::instant(end.at), name)
-    });
+    let ends = ends.map(|end| (links::instant(end.at), locale.slot_end(day.date, *end)));
     html! {
         form.card.stack method="post" action=(path) data-send {
             (ctx.hidden_fields())

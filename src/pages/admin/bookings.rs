@@ -1,16 +1,15 @@
-//! The booking list for staff: filters, and cancelling one booking.
+//! The booking list for staff, with its filters.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::parse_status, extract::address_in_query, wire::Cursor};
 use mesto_booking::{
     Instant,
-    accounts::account::Role,
+    accounts::account::{Role, User},
     bookings::booking::BookingStatus,
-    ids::BookingId,
     query::StartCursor,
     spaces::{calendar::LocalDate, layout::Space},
-    text::TimeZoneName,
+    text::{DisplayName, TimeZoneName},
 };
 use mesto_service::{
     Failure,
@@ -19,18 +18,15 @@ use mesto_service::{
 };
 
 use super::{
+    cancel,
     context::StaffContext,
     inputs::choice,
     layout::{Section, page, success_banner},
-    write_and_redirect,
 };
 use crate::{
     PageResult,
-    bookings::whose,
-    shared::{
-        calls::read, context::PageContext, dates, form::Form, ignored_parameters::IgnoredParams,
-        links,
-    },
+    bookings::{title::guest_name, whose},
+    shared::{calls::read, context::PageContext, dates, ignored_parameters::IgnoredParams, links},
 };
 
 const PAGE: usize = 50;
@@ -239,12 +235,45 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
     }
 }
 
+/// Who has the desk: the user, or the guest and their host; and the title.
+pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
+    let (details, user) = (&listed.shown.details, listed.user.as_ref());
+    let host = user.and_then(name_of).unwrap_or("–").to_owned();
+    html! {
+        div.user-text {
+            @if let Some(name) = guest_name(ctx, details) {
+                (name) br;
+                span.fine { (ctx.locale.t_with("guest-of", &[("host", host.into())])) }
+                @if let Some(email) = details.guest.as_ref().and_then(|guest| guest.person.email.as_ref()) { br; span.fine { (email) } }
+            } @else { (whose(user)) }
+            @if let Some(title) = &details.title { br; em { (title) } }
+        }
+    }
+}
+
+/// A user's name, or else their address.
+fn name_of(user: &User) -> Option<&str> {
+    let name = user.display_name.as_ref().map(DisplayName::as_str);
+    name.or_else(|| Some(user.email.as_ref()?.as_str()))
+}
+
+/// The name of the person who has the desk.
+pub(super) fn occupant_name(ctx: &PageContext, listed: &Listed) -> String {
+    let own = || {
+        listed
+            .user
+            .as_ref()
+            .and_then(name_of)
+            .unwrap_or("–")
+            .to_owned()
+    };
+    guest_name(ctx, &listed.shown.details).unwrap_or_else(own)
+}
+
 fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -> Markup {
     let locale = &ctx.locale;
     let details = &listed.shown.details;
     let (booking, zone) = (&details.booking, &details.time_zone);
-    let user = listed.user.as_ref();
-    let email = user.and_then(|user| user.email.as_ref().map(ToString::to_string));
     let status = match listed.shown.status {
         BookingStatus::Active if booking.interval.starts() <= now => "now",
         BookingStatus::Active => "active",
@@ -260,43 +289,11 @@ fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]
             th scope="row" { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
             @if let Some(spaces) = spaces { td { (space(spaces).unwrap_or_default()) } }
             td { (locale.short_interval(booking.interval, zone)) }
-            td { (whose(user)) }
+            td { (who(ctx, listed)) }
             td { span.tag.free[status == "active"].mine[status == "now"] { (locale.t(&format!("status-{status}"))) } }
             td { @if status == "active" {
-                form method="post" action={ "/admin/bookings/" (booking.id) "/cancel" } data-send {
-                    (ctx.hidden_fields())
-                    input type="hidden" name="version" value=(booking.version);
-                    input type="hidden" name="back" value=(locale.here);
-                    button.small.danger aria-label={ (locale.t("cancel")) ": " (details.desk_label) ", " (email.as_deref().unwrap_or("")) } { (locale.t("cancel")) }
-                }
+                (cancel::link(ctx, listed, &locale.here))
             } }
         }
     }
-}
-
-/// Cancels somebody's booking.
-pub(crate) async fn cancel(
-    staff_ctx: StaffContext,
-    Path(id): Path<String>,
-    form: Form,
-) -> PageResult {
-    let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let id: BookingId = id.parse().map_err(|_| Failure::NotFound("booking"))?;
-    let version = form.text("version").parse().ok();
-    let keyed = form.write();
-    let service = ctx.service();
-    let call = || service.cancel(caller, &keyed, id, version);
-    let back = form.text("back");
-    let back = links::own(&back).filter(|path| path.starts_with("/admin/bookings"));
-    let back = back.unwrap_or("/admin/bookings");
-    write_and_redirect(ctx, &form, and_done(back, "cancelled"), call).await
-}
-
-/// The same URL, with `success_banner` set to `word`.
-fn and_done(here: &str, word: &str) -> String {
-    let (path, query) = here.split_once('?').unwrap_or((here, ""));
-    let pairs = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name != "done");
-    let mut to = form_urlencoded::Serializer::new(String::new());
-    to.extend_pairs(pairs).append_pair("done", word);
-    format!("{path}?{}", to.finish())
 }

@@ -6,6 +6,7 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_service::{Failure, FieldError, text};
 
+pub(super) use crate::shared::input::choice;
 use crate::shared::{
     context::PageContext,
     errors::{explanation, field, title},
@@ -113,6 +114,10 @@ fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
         "starts_at" => "from-day",
         "ends_at" => "to-day",
         "reason" => "reason",
+        "guest" if rest == "name" => "guest-name",
+        "guest" => "guest-email",
+        "guest_retention_days" => "settings-guest-days",
+        "anonymize_after_days" => "settings-anonymize",
         "notice" => "clear-notice",
         "sure" => "clear-sure",
         "hall" => "clear-hall",
@@ -255,24 +260,6 @@ pub(super) fn first(name: &str) -> String {
 /// Browsers send other line ends than they were given.
 fn is_same(one: &str, other: &str) -> bool {
     one.split_whitespace().eq(other.split_whitespace())
-}
-
-/// A choice of one, without scripts and with them.
-pub(super) fn choice(
-    name: &str,
-    label: &str,
-    options: impl IntoIterator<Item = (String, String)>,
-    chosen: &str,
-) -> Markup {
-    html! {
-        label.field { span { (label) }
-            select name=(name) {
-                @for (value, word) in options {
-                    option value=(value) selected[value == chosen] { (word) }
-                }
-            }
-        }
-    }
 }
 
 /// A whole number of a form, if the field is not blank. Anything outside `range` is noted under the field's name.

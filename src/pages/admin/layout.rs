@@ -12,6 +12,7 @@ use crate::shared::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Section {
     Spaces,
+    Today,
     Bookings,
     Users,
     Emails,
@@ -22,8 +23,9 @@ pub(super) enum Section {
 }
 
 impl Section {
-    const ALL: [Self; 8] = [
+    const ALL: [Self; 9] = [
         Self::Spaces,
+        Self::Today,
         Self::Bookings,
         Self::Users,
         Self::Emails,
@@ -37,7 +39,7 @@ impl Section {
     pub(super) const fn of(role: Role) -> &'static [Self] {
         match role {
             Role::Admin => &Self::ALL,
-            Role::FrontDesk(_) => &[Self::Bookings],
+            Role::FrontDesk(_) => &[Self::Today, Self::Bookings],
             Role::Member => &[],
         }
     }
@@ -45,6 +47,7 @@ impl Section {
     pub(super) const fn path(self) -> &'static str {
         match self {
             Self::Spaces => "/admin/spaces",
+            Self::Today => "/admin/today",
             Self::Bookings => "/admin/bookings",
             Self::Users => "/admin/users",
             Self::Emails => "/admin/letters",
@@ -58,6 +61,7 @@ impl Section {
     const fn name(self) -> &'static str {
         match self {
             Self::Spaces => "admin-spaces",
+            Self::Today => "admin-today",
             Self::Bookings => "admin-bookings",
             Self::Users => "admin-users",
             Self::Emails => "letters",
@@ -102,6 +106,7 @@ pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
         "removed",
         "blocked",
         "booked",
+        "arrived",
         "role",
         "barred",
         "admitted",

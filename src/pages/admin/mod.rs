@@ -9,6 +9,7 @@ mod blocks;
 mod book_for;
 mod bookings;
 mod bulk_cancel;
+mod cancel;
 mod cluster;
 mod context;
 mod desk_codes;
@@ -23,6 +24,7 @@ pub(crate) mod routes;
 mod settings;
 mod spaces;
 mod statistics;
+mod today;
 mod users;
 mod webhooks;
 

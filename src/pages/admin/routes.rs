@@ -11,9 +11,9 @@ use axum::{
 use mesto_api::App;
 
 use super::{
-    audit, blocks, book_for, bookings, bulk_cancel, cluster, context::StaffContext, desk_codes,
-    editor, invites, layout::Section, outbox, removal, settings, spaces, statistics, users,
-    webhooks,
+    audit, blocks, book_for, bookings, bulk_cancel, cancel, cluster, context::StaffContext,
+    desk_codes, editor, invites, layout::Section, outbox, removal, settings, spaces, statistics,
+    today, users, webhooks,
 };
 use crate::shared::layout::redirect;
 
@@ -75,7 +75,13 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         )
         // Everyone's bookings.
         .route("/admin/bookings", get(bookings::list))
-        .route("/admin/bookings/{id}/cancel", post(bookings::cancel))
+        .route(
+            "/admin/bookings/{id}/cancel",
+            get(cancel::ask).post(cancel::submit),
+        )
+        .route("/admin/bookings/{id}/arrival", post(today::record_arrival))
+        .route("/admin/today", get(today::show).post(today::seat_walk_in))
+        .route("/admin/today/day.json", get(today::live))
         .route(
             "/admin/spaces/{space}/book",
             get(book_for::form).post(book_for::create),

@@ -1,4 +1,4 @@
-//! The settings page: registration policy, email verification, common passwords and the language of emails.
+//! The settings page: registration policy, email verification, common passwords, the language of emails and retention.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -8,12 +8,15 @@ use mesto_api::{
     },
     problem::Problem,
 };
-use mesto_booking::settings::Settings;
+use mesto_booking::settings::{
+    ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS, Settings,
+};
+use mesto_service::Failure;
 
 use super::{
     context::AdminContext,
     form_problem,
-    inputs::{Draft, FormField, error_summary, first},
+    inputs::{Draft, FormField, error_summary, first, number, require_valid},
     layout::{Section, page, success_banner},
 };
 use crate::{
@@ -94,6 +97,20 @@ fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Proble
         value: draft.value("registration/domains", &named),
         required: false,
     };
+    let days = |name, label, hint, now: Option<u16>| {
+        let now = now.map(|days| days.to_string()).unwrap_or_default();
+        let field = FormField {
+            name,
+            label: locale.t(label),
+            kind: "number",
+            hint: draft
+                .clash(name, &now, &now)
+                .or_else(|| Some(locale.t(hint))),
+            value: draft.value(name, &now),
+            required: false,
+        };
+        html! { (field.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }
+    };
     html! {
         form.card.stack.settings method="post" action="/admin/settings" data-send {
             (ctx.hidden_fields())
@@ -108,6 +125,8 @@ fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Proble
             label.check { input type="checkbox" name="refuse_common_passwords" value="yes" checked[refuse]; span { (locale.t("settings-common-passwords")) } }
             (draft.shown("refuse_common_passwords", body.refuse_common_passwords.then_some("yes")))
             (draft.choice("language", &locale.t("settings-language"), languages, language.tag()))
+            (days("guest_retention_days", "settings-guest-days", "settings-guest-days-hint", Some(body.guest_retention_days)))
+            (days("anonymize_after_days", "settings-anonymize", "settings-anonymize-hint", body.anonymize_after_days))
             button.main { (locale.t("save")) }
         }
     }
@@ -116,15 +135,16 @@ fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Proble
 /// Changes what is set, under the version that was seen.
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let changed = match patch_of(&form).parse(form.text("version").parse().ok()) {
-        Ok(change) => {
-            let keyed = form.write();
-            let service = ctx.service();
-            let call = || service.change_settings(admin, &keyed, change.clone());
-            write(call).await.0
-        }
-        Err(failure) => Err(failure),
-    };
+    let changed =
+        match patch_of(&form).and_then(|patch| patch.parse(form.text("version").parse().ok())) {
+            Ok(change) => {
+                let keyed = form.write();
+                let service = ctx.service();
+                let call = || service.change_settings(admin, &keyed, change.clone());
+                write(call).await.0
+            }
+            Err(failure) => Err(failure),
+        };
     match changed {
         Ok(_) => Ok(redirect("/admin/settings?done=saved", Vec::new())),
         Err(failure) => {
@@ -135,7 +155,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
 }
 
 /// All of it, since the form shows all of it. Domains count with their policy only.
-fn patch_of(form: &Form) -> SettingsPatch {
+fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     let sent = form.text("policy");
     let policy = POLICIES.iter().find(|(name, _)| *name == sent);
     let registration = policy.map(|(_, policy)| {
@@ -150,7 +170,17 @@ fn patch_of(form: &Form) -> SettingsPatch {
     // A form from before this setting has neither the box nor its first value, and must not turn it off.
     let refuse = "refuse_common_passwords";
     let is_ticked = form.optional(refuse).is_some();
-    SettingsPatch {
+    let mut wrong = Vec::new();
+    let mut days = |name, range| {
+        let is_in_form = !form.all(name).is_empty();
+        is_in_form.then(|| number(form, name, range, &mut wrong))
+    };
+    let guest_days = days("guest_retention_days", GUEST_RETENTION_DAYS);
+    let anonymize_after_days = days("anonymize_after_days", ANONYMIZE_AFTER_DAYS);
+    require_valid(wrong)?;
+    Ok(SettingsPatch {
+        guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),
+        anonymize_after_days,
         refuse_common_passwords: (is_ticked || form.optional(&first(refuse)).is_some())
             .then_some(is_ticked),
         registration,
@@ -159,5 +189,5 @@ fn patch_of(form: &Form) -> SettingsPatch {
             Language::English => LanguageBody::En,
             Language::Russian => LanguageBody::Ru,
         }),
-    }
+    })
 }

@@ -19,7 +19,9 @@ use mesto_booking::{
     spaces::{
         calendar::LocalDate,
         layout::{MAX_DAYS_AHEAD, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES},
-        rules::{MAX_BUFFER_MINUTES, MAX_CHECK_IN_MINUTES, MAX_NOTICE_MINUTES},
+        rules::{
+            MAX_BUFFER_MINUTES, MAX_CHECK_IN_MINUTES, MAX_GUESTS_PER_MEMBER, MAX_NOTICE_MINUTES,
+        },
     },
     text::Slug,
 };
@@ -53,11 +55,12 @@ const PAGE: usize = 100;
 const OUTSIDE_HOURS_DAYS: usize = 10;
 const RUNNING_SLOT: &str = "rules/book_running_slot";
 /// Limits that are always there, and the least that the input takes.
-const LIMITS: [(&str, u32); 4] = [
+const LIMITS: [(&str, u32); 5] = [
     ("days_ahead", 0),
     ("minimum_notice_minutes", 0),
     ("cancel_notice_minutes", 0),
     ("buffer_minutes", 0),
+    ("guests_per_member", 0),
 ];
 /// Limits that may be absent: then there is none.
 const OPTIONAL: [&str; 6] = [
@@ -425,6 +428,8 @@ fn rules_of(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
         longest_slots: limit("rules/longest_slots", 1..=u16::MAX),
         open_bookings_per_user: limit("rules/open_bookings_per_user", 0..=u16::MAX),
         hours_per_week: limit("rules/hours_per_week", 0..=u16::MAX),
+        guests_per_member: limit("rules/guests_per_member", 0..=MAX_GUESTS_PER_MEMBER)
+            .unwrap_or_default(),
         shortest_slots: limit("rules/shortest_slots", 1..=u16::MAX),
         buffer_minutes: limit("rules/buffer_minutes", 0..=MAX_BUFFER_MINUTES).unwrap_or_default(),
         cancel_notice_minutes,

@@ -7,7 +7,10 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::{
-    bookings::wire::booking::{BookingChange, BookingRequest},
+    bookings::wire::{
+        booking::{BookingChange, BookingRequest},
+        info::parse_info,
+    },
     problem::{Code, Problem},
     wire::parse_instant,
 };
@@ -27,7 +30,11 @@ use mesto_service::{
     },
 };
 
-use super::waitlist;
+use super::{
+    guests,
+    title::{book_again, title_input},
+    waitlist,
+};
 use crate::{
     PageError, PageResult,
     shared::{
@@ -246,6 +253,7 @@ pub(crate) fn picture(
         when: None,
         description: String::new(),
         times: String::new(),
+        person: None,
         dim: !shown.contains(&one.id),
         selected: shown.contains(&one.id),
     });
@@ -313,12 +321,14 @@ fn confirm_main(
                         input type="hidden" name="starts_at" value=(links::instant(selection.from));
                         input type="hidden" name="ends_at" value=(links::instant(selection.to));
                         @if let Some(moving) = moving { input type="hidden" name="version" value=(moving.version); }
+                        @if moving.is_none() { (title_input(ctx, "", None)) }
                         button.main autofocus { (icon("check")) span { (locale.t(verb)) } }
                     }
                 }
                 p.links {
                     @if selection.moving.is_none() && refusal_preview.is_none() { a href=(series_link(day, selection)) { (locale.t("series-title")) } }
                     @if let (None, Some(problem)) = (selection.moving, refusal_preview) { (waitlist_button(ctx, &day.space.details.slug, problem, &selection.named())) }
+                    @if moving.is_none() { (guests::link(ctx, &day.space, Some(desk), Some(time))) }
                     a href=(another_desk(&day.space, time, Some(hall.id), selection.moving)) { (locale.t("another-desk")) }
                 }
             }
@@ -370,11 +380,15 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         desk: form.text("desk"),
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
-        user: None,
+        ..BookingRequest::default()
     };
     let wanted = request.parse()?;
+    let info = match parse_info(form.optional("title").as_deref(), None) {
+        Ok(info) => info,
+        Err(failure) => return book_again(&ctx, &form, failure),
+    };
     let keyed = form.write();
-    let call = || ctx.service().book(&caller, &keyed, wanted);
+    let call = || ctx.service().book_with(&caller, &keyed, wanted, &info);
     let (booked, waited) = write(call).await;
     match booked {
         Ok(indexed) => Ok(done(indexed.value.details.booking.id, "booked", waited)),
@@ -390,12 +404,13 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         desk: form.text("desk"),
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
-        user: None,
+        ..BookingRequest::default()
     };
     let change = BookingChange {
         desk: Some(request.desk.clone()),
         starts_at: Some(request.starts_at.clone()),
         ends_at: request.ends_at.clone(),
+        title: None,
     };
     let wanted = change.parse(id, form.text("version").parse().ok())?;
     let keyed = form.write();
@@ -467,7 +482,8 @@ pub(crate) async fn conflict_page(
                                 input type="hidden" name="starts_at" value=(from);
                                 input type="hidden" name="ends_at" value=(to);
                                 @if let Some(version) = form.optional("version") { input type="hidden" name="version" value=(version); }
-                                button { (icon("check")) span { (locale.t_with("book-instead", &[("desk", label.clone().into())])) } }
+                                @if let Some(title) = form.optional("title") { input type="hidden" name="title" value=(title); }
+                            button { (icon("check")) span { (locale.t_with("book-instead", &[("desk", label.clone().into())])) } }
                             }
                         }
                     }
@@ -478,6 +494,7 @@ pub(crate) async fn conflict_page(
                 @if problem.code() == Code::VersionMismatch { a.button.main href="/bookings" { (locale.t("nav-bookings")) } }
                 @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (locale.t("waitlist")) } }
                 @if let (Some((_, space)), None) = (&place, moving) { (waitlist_button(ctx, &space.details.slug, &problem, wanted)) }
+                @if let (Some((desk, space)), Code::UserAlreadyBooked, None) = (&place, problem.code(), moving) { (guests::link(ctx, space, Some(desk), time)) }
                 a.button href=(others) { (locale.t("another-desk")) }
             }
         }

@@ -207,6 +207,8 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 p { strong { (placed.desk.label) } " · " (placed.hall.name)
                     @if let Some(name) = placed.zone_name() { " · " (name) }
                     " · " (placed.space.details.name) }
+                (super::title::lines(ctx, &placed.shown.details))
+                @if let Some(notice) = &placed.shown.details.notice { p.user-text { (notice) } }
                 @if let (Some(hold), true) = (booking.hold, open) { p { (held_until(ctx, placed, hold.until)) } }
                 @if !open { p.fine { (status_label(ctx, placed, now)) } }
             }

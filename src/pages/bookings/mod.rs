@@ -3,8 +3,10 @@
 mod book;
 pub(crate) mod check_in;
 pub(crate) mod groups;
+pub(crate) mod guests;
 mod list;
 pub(crate) mod series;
+pub(crate) mod title;
 pub(crate) mod waitlist;
 
 use axum::extract::{Path, RawQuery};
@@ -29,10 +31,11 @@ use crate::{
 };
 use mesto_booking::{
     Instant, accounts::account::User, bookings::booking::BookingStatus, ids::BookingId,
+    query::BookingDetails,
 };
 use mesto_service::{
-    Caller,
-    bookings::my_bookings::BookingWithPlace,
+    Caller, Failure,
+    bookings::{booking::NewInfo, my_bookings::BookingWithPlace},
     spaces::day::{Day, WhichDay},
 };
 
@@ -57,17 +60,12 @@ pub(super) async fn show(
     let day = ctx.service().days(Some(&caller), local, slug, which, None);
     let day = day.await?.value;
     let query = query.unwrap_or_default();
-    let param = |name: &str| {
-        let mut pairs = form_urlencoded::parse(query.as_bytes());
-        pairs
-            .find(|(own, _)| own == name)
-            .map(|(_, value)| value.into_owned())
-    };
+    let param = |name: &str| links::parameter(&query, name);
     let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
     // Whoever comes back to this URL later is told only what still holds.
     let note = param("done").filter(|what| match what.as_str() {
         "cancelled" => is_cancelled,
-        "booked" | "moved" | "back" | "here" => !is_cancelled,
+        "booked" | "titled" | "moved" | "back" | "here" => !is_cancelled,
         _ => false,
     });
     let related_links = related_links(&ctx, &caller, placed).await;
@@ -162,7 +160,8 @@ fn booking_main(
                 p.eyebrow { (status_label(ctx, placed, day.now)) }
                 h1 { (placed.desk.label) }
                 dl.facts {
-                    @if is_anothers { dt { (locale.t("who")) } dd.who { (whose(holder)) } }
+                    (title::facts(ctx, &placed.shown.details))
+                    @if is_anothers { dt { (locale.t(if booking.is_guest() { "host" } else { "who" })) } dd.who { (whose(holder)) } }
                     dt { (locale.t("when")) }
                     dd { strong { (ctx.interval(booking.interval, zone)) }
                         br; (locale.length(booking.interval.length_ms())) }
@@ -182,8 +181,10 @@ fn booking_main(
                 }
                 @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
                 @if booking.released_at.is_some() { p.fine { (locale.t("released")) } }
-                @if let Some(notice) = &placed.shown.details.notice { p.alert { (notice) } }
+                @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
                 (related_links)
+                @if status == BookingStatus::Active { (title::editor(ctx, &placed.shown.details)) }
+                @if upcoming && !is_anothers { p.links { (guests::link(ctx, &placed.space, None, Some(time))) } }
                 @if upcoming {
                     @if let Some(hold) = booking.hold { p { (waitlist::held_until(ctx, placed, hold.until)) } }
                     div.actions { (actions(ctx, placed))
@@ -208,7 +209,11 @@ fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
         } @else {
             a.button.small href={ "/bookings/" (booking.id) "/move" }
                 aria-label={ (locale.t("move")) " " (placed.desk.label) } { (icon("clock")) (locale.t("move")) }
-            (cancel_form(ctx, booking.id, booking.version))
+            @if is_anothers(ctx, placed) {
+                a.button.quiet href={ "/admin/bookings/" (booking.id) "/cancel?back=/bookings/" (booking.id) } { (locale.t("cancel")) }
+            } @else {
+                (cancel_form(ctx, booking.id, booking.version))
+            }
         }
     }
 }
@@ -239,7 +244,7 @@ pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     let id = booking_id(&id)?;
     let version = form.text("version").parse().ok();
     let keyed = form.write();
-    let call = || ctx.service().cancel(&caller, &keyed, id, version);
+    let call = || ctx.service().cancel(&caller, &keyed, id, version, None);
     match write(call).await {
         (Ok(_), waited) => Ok(done(id, "cancelled", waited)),
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
@@ -254,7 +259,17 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
         .service()
         .booking(&caller, Default::default(), id)
         .await?;
-    let booking = first.value.details.booking;
+    let BookingDetails {
+        booking,
+        title,
+        guest,
+        ..
+    } = first.value.details;
+    if booking.is_guest() && guest.is_none() {
+        return Err(Failure::NotFound("guest").into());
+    }
+    let guest = guest.map(|guest| guest.person);
+    let info = NewInfo { title, guest };
     let wanted = mesto_service::bookings::booking::NewBooking {
         user: (booking.user != caller.user).then_some(booking.user),
         desk: booking.desk,
@@ -262,11 +277,13 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
         ends_at: Some(booking.interval.ends()),
     };
     let keyed = form.write();
-    let call = || ctx.service().book(&caller, &keyed, wanted);
+    let call = || ctx.service().book_with(&caller, &keyed, wanted, &info);
     match write(call).await {
         (Ok(indexed), waited) => Ok(done(indexed.value.details.booking.id, "back", waited)),
         // What is offered instead would be booked for the viewer, and not for whose booking it was.
-        (Err(failure), _) if wanted.user.is_some() => Err(PageError::of_form(failure, &ctx, &form)),
+        (Err(failure), _) if wanted.user.is_some() || booking.is_guest() => {
+            Err(PageError::of_form(failure, &ctx, &form))
+        }
         (Err(failure), _) => {
             let ends = [booking.interval.starts(), booking.interval.ends()].map(links::instant);
             let [from, to] = ends;

@@ -9,7 +9,10 @@ use mesto_booking::{
     spaces::calendar::{DAY_MINUTES, LocalDate},
     text::TimeZoneName,
 };
-use mesto_service::spaces::local_time::{IntervalFormat, LocalTime};
+use mesto_service::spaces::{
+    day::SlotEnd,
+    local_time::{IntervalFormat, LocalTime},
+};
 
 use super::{
     i18n::{FluentValue, translate_if_known},
@@ -95,6 +98,16 @@ impl Locale {
             format!("{shown}\u{a0}{half}")
         } else {
             format!("{shown}:{minute:02}\u{a0}{half}")
+        }
+    }
+
+    /// The end of a booking that starts on `date`, with its own date if that is a later one.
+    #[must_use]
+    pub fn slot_end(&self, date: LocalDate, end: SlotEnd) -> String {
+        let time = self.minute(end.minute);
+        match plus_days(date, end.day.into()) {
+            Some(date) if end.day > 0 => format!("{}, {time}", self.short_date(date)),
+            _ => time,
         }
     }
 

@@ -69,6 +69,24 @@ impl Input<'_> {
     }
 }
 
+/// A choice of one, without scripts and with them.
+pub(crate) fn choice(
+    name: &str,
+    label: &str,
+    options: impl IntoIterator<Item = (String, String)>,
+    chosen: &str,
+) -> Markup {
+    html! {
+        label.field { span { (label) }
+            select name=(name) {
+                @for (value, word) in options {
+                    option value=(value) selected[value == chosen] { (word) }
+                }
+            }
+        }
+    }
+}
+
 /// What went wrong with a form as a whole, above it.
 pub(crate) fn alert(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     let Some(problem) = problem else {

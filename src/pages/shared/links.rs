@@ -27,6 +27,15 @@ pub fn with_query<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, Stri
     }
 }
 
+/// The first value of a parameter in a query.
+#[must_use]
+pub fn parameter(query: &str, name: &str) -> Option<String> {
+    let mut pairs = form_urlencoded::parse(query.as_bytes());
+    pairs
+        .find(|(own, _)| own == name)
+        .map(|(_, value)| value.into_owned())
+}
+
 /// An instant as it stands in URLs and forms.
 #[must_use]
 pub fn instant(at: Instant) -> String {

@@ -43,6 +43,7 @@ use mesto_service::{
 
 use crate::{
     PageError, PageResult,
+    bookings::guests,
     bookings::is_anothers,
     shared::{
         calls::{Read, all_spaces, read},
@@ -444,6 +445,7 @@ impl<'a> View<'a> {
                         ViewMode::Timeline => (timeline::show(self)),
                     }
                     (self.other_actions())
+                    p.links { (guests::link(self.ctx, &self.day.space, None, self.chosen)) }
                 }
             }
         }

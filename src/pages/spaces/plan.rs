@@ -39,6 +39,8 @@ pub(crate) struct DrawnDesk<'a> {
     pub(crate) description: String,
     /// When it is free that day.
     pub(crate) times: String,
+    /// The name that is written at it.
+    pub(crate) person: Option<String>,
     /// Whether the filter leaves it out.
     pub(crate) dim: bool,
     /// Whether it is the one that the page is about.
@@ -66,6 +68,7 @@ impl<'a> View<'a> {
             when: self.bookable_span(cells),
             description: self.describe(desk, cells),
             times: self.free_times(cells),
+            person: None,
             dim: !self.fits(desk),
             selected: false,
         });
@@ -306,6 +309,7 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     let inner = html! {
         (furniture(&features, rotation))
         text.label { (desk.label) }
+        @if let Some(person) = &spot.person { text.person { (person) } }
     };
     if !drawing.live {
         return html! { g class=(class) transform=(place) { (inner) } };

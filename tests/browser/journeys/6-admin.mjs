@@ -451,7 +451,9 @@ const managing = {
     await page.waitForURL(/done=booked/);
     await page.goto(`/admin/bookings?space=nevsky&user=${encodeURIComponent(email)}`);
     assert.equal(await page.locator("table.list tbody tr").count(), 1);
-    await page.locator("table.list tbody form button").click();
+    await page.locator("table.list tbody a.danger").click();
+    await page.fill("[name=reason]", "The hall is closed");
+    await page.click("main form[method=post] button.danger");
     await page.waitForURL(/done=cancelled/);
     await page.goto(`/admin/users?email=${encodeURIComponent(email)}`);
     await page.locator('table.list input[value=disabled] + button').click();
@@ -471,6 +473,7 @@ const pages = {
   book: `/admin/spaces/nevsky/book?date=${day(3)}`,
   clear: "/admin/spaces/nevsky/clear",
   bookings: "/admin/bookings",
+  today: "/admin/today",
   users: "/admin/users",
   statistics: "/admin/spaces/nevsky/statistics",
   audit: "/admin/audit",

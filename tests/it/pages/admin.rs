@@ -20,6 +20,8 @@ const PAGES: &[&str] = &[
     "/admin/spaces/nevsky/book",
     "/admin/spaces/nevsky/clear",
     "/admin/bookings",
+    "/admin/today",
+    "/admin/today/day.json?space=nevsky",
     "/admin/users",
     "/admin/spaces/nevsky/statistics",
     "/admin/spaces/nevsky/statistics.csv?table=hours",
@@ -46,6 +48,8 @@ const ACTIONS: &[&str] = &[
     "/admin/spaces/nevsky/blocks",
     "/admin/spaces/nevsky/blocks/blk_0000000002000/remove",
     "/admin/bookings/bkg_0000000002000/cancel",
+    "/admin/bookings/bkg_0000000002000/arrival",
+    "/admin/today",
     "/admin/spaces/nevsky/book",
     "/admin/spaces/nevsky/clear",
     "/admin/users/anna@example.com",
@@ -361,7 +365,8 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
         .links("/bookings/bkg_")
         .remove(0)
         .replace("/bookings/", "");
-    let cancel = list.form(&format!("/admin/bookings/{id}/cancel"));
+    let action = format!("/admin/bookings/{id}/cancel");
+    let cancel = root.open(&list.links(&action)[0]).await.form(&action);
     let cancelled = root.submit(&cancel).await;
     assert!(
         root.follow(&cancelled)
@@ -405,7 +410,9 @@ async fn who_cancelled_for_somebody_is_offered_nothing_instead_for_themselves() 
     let path = format!("/bookings/{}", booked.body["id"].as_str().expect("an id"));
     app.front_desk("desk@example.com", "nevsky").await;
     let mut staff = Browser::signed_in_as(&app, "desk@example.com").await;
-    let cancel = staff.open(&path).await.form(&format!("{path}/cancel"));
+    let action = format!("/admin{path}/cancel");
+    let question = staff.open(&path).await.links(&action).remove(0);
+    let cancel = staff.open(&question).await.form(&action);
     let cancelled = staff.submit(&cancel).await;
     let undo = staff.follow(&cancelled).await.form(&format!("{path}/undo"));
     let taken = app.book(&boris, &desks[0], "10:00", "12:00").await;
@@ -501,20 +508,14 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
     app.book(&anna, &desks[0], "10:00", "11:00").await;
     let mut desk = Browser::signed_in_as(&app, "desk@example.com").await;
     let home = desk.open("/admin").await;
-    assert_eq!(home.header("location"), "/admin/bookings");
+    assert_eq!(home.header("location"), "/admin/today");
     let list = desk.open("/admin/bookings?order=newest").await;
     assert!(list.text.contains("anna@example.com"), "{}", list.text);
     assert!(!list.text.contains("/admin/users"), "{}", list.text);
-    let action = list
-        .text
-        .split("action=\"/admin/bookings/")
-        .nth(1)
-        .expect("a button that cancels");
-    let action = format!(
-        "/admin/bookings/{}",
-        action.split('"').next().expect("it ends")
-    );
-    let gone = desk.submit(&list.form(&action)).await;
+    let link = list.links("/admin/bookings/bkg_").remove(0);
+    let action = link.split('?').next().expect("a path");
+    let form = desk.open(&link).await.form(action);
+    let gone = desk.submit(&form).await;
     assert!(
         gone.header("location").ends_with("done=cancelled"),
         "{gone:?}"

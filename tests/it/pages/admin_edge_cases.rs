@@ -463,7 +463,8 @@ async fn somebody_elses_booking_is_not_spoken_of_as_ones_own() {
     let plan = staff.follow(&way).await;
     says(&plan, "A-1: Current desk · Quiet");
     says(&plan, "They keep it until the change is confirmed");
-    let form = page.form(&format!("{path}/cancel"));
+    let action = format!("/admin{path}/cancel");
+    let form = staff.open(&page.links(&action)[0]).await.form(&action);
     let cancelled = staff.submit(&form).await;
     let gone = staff.follow(&cancelled).await;
     says(&gone, "Member's booking cancelled");

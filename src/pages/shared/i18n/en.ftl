@@ -201,6 +201,19 @@ check-in-here = Check in
 check-in-here-of-guest = Check in member
 checked-in = You're checked in.
 checked-in-of-guest = Checked in.
+title = Title
+title-optional = Title (optional)
+title-add = Add a title
+title-change = Change the title
+done-titled = Title saved
+guest = Guest
+host = Host
+guest-book = Book for a guest
+guest-name = Guest's name
+guest-email = Guest's email (optional)
+guest-erased = Name erased
+guest-ends-first = The end must be after the start.
+guest-not-emailed = No email was sent: the host's address is not verified, or the daily limit was reached.
 released = The desk was released because no one checked in on time.
 another-desk = Choose another desk
 alternatives = Nearest desks available at this time
@@ -496,6 +509,8 @@ problem-insufficient-scope = Access denied
 problem-insufficient-scope-why = This token doesn't have permission to do this.
 problem-sign-in-too-old = Sign in again to continue
 problem-sign-in-too-old-why = For security, sign out and sign back in, then try again.
+problem-guests-not-allowed = You can't book for guests here
+problem-guests-not-allowed-why = Ask the front desk to book for your guest.
 problem-email-unverified = Your email is not verified
 problem-email-unverified-why = Request a verification email from your profile, then open the link in it.
 problem-invitation-needed = Invitation required
@@ -559,6 +574,7 @@ problem-too-short-why = { $slots ->
 }
 problem-quota-exceeded = Booking limit reached
 problem-quota-exceeded-why = { $kind ->
+    [guests] The limit of upcoming bookings for guests is { $max }.
     [hours_per_week] { $max ->
         [one] You can book up to 1 hour a week in this space.
        *[other] You can book up to { $max } hours a week in this space.
@@ -570,6 +586,7 @@ problem-quota-exceeded-why = { $kind ->
 }
 problem-quota-exceeded-of-guest = This member has reached their booking limit
 problem-quota-exceeded-of-guest-why = { $kind ->
+    [guests] The limit of upcoming bookings for guests is { $max }.
     [hours_per_week] { $max ->
         [one] Each member can book up to 1 hour a week in this space.
        *[other] Each member can book up to { $max } hours a week in this space.

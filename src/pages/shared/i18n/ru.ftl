@@ -209,6 +209,19 @@ check-in-here = Отметиться
 check-in-here-of-guest = Отметить приход
 checked-in = Вы отметились.
 checked-in-of-guest = Приход отмечен.
+title = Название
+title-optional = Название (необязательно)
+title-add = Добавить название
+title-change = Изменить название
+done-titled = Название сохранено
+guest = Гость
+host = Принимает
+guest-book = Забронировать для гостя
+guest-name = Имя гостя
+guest-email = Почта гостя (необязательно)
+guest-erased = Имя удалено
+guest-ends-first = Конец должен быть позже начала.
+guest-not-emailed = Письмо не отправлено: почта принимающего не подтверждена или исчерпан дневной лимит.
 released = Никто не отметился вовремя, и стол освободили.
 another-desk = Другой стол
 alternatives = Свободны в это же время, сначала ближайшие
@@ -522,6 +535,8 @@ problem-insufficient-scope = Нет доступа
 problem-insufficient-scope-why = Этому токену такое не разрешено.
 problem-sign-in-too-old = Войдите ещё раз
 problem-sign-in-too-old-why = Ради безопасности выйдите из аккаунта, войдите снова и повторите.
+problem-guests-not-allowed = Здесь нельзя бронировать для гостей
+problem-guests-not-allowed-why = Попросите ресепшен забронировать место для вашего гостя.
 problem-email-unverified = Почта не подтверждена
 problem-email-unverified-why = Запросите письмо в профиле и откройте ссылку из него.
 problem-invitation-needed = Нужно приглашение
@@ -585,6 +600,7 @@ problem-too-short-why = { $slots ->
 }
 problem-quota-exceeded = Ваш лимит исчерпан
 problem-quota-exceeded-why = { $kind ->
+    [guests] Лимит предстоящих броней для гостей: { $max }.
     [hours_per_week] { $max ->
         [one] Здесь можно бронировать { $max } час в неделю.
         [few] Здесь можно бронировать { $max } часа в неделю.
@@ -597,6 +613,7 @@ problem-quota-exceeded-why = { $kind ->
 }
 problem-quota-exceeded-of-guest = Лимит этого участника исчерпан
 problem-quota-exceeded-of-guest-why = { $kind ->
+    [guests] Лимит предстоящих броней для гостей: { $max }.
     [hours_per_week] { $max ->
         [one] Здесь каждый может бронировать { $max } час в неделю.
         [few] Здесь каждый может бронировать { $max } часа в неделю.

@@ -1,0 +1,153 @@
+//! Staff cancel somebody's booking: the page that asks first and takes a reason.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
+use mesto_booking::bookings::booking::BookingStatus;
+use mesto_service::bookings::booking_list::Listed;
+
+use super::{
+    bookings::{occupant_name, who},
+    context::StaffContext,
+    form_problem,
+    inputs::{FormField, error_summary},
+    layout::{Section, page},
+};
+use crate::{
+    PageResult,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        layout::redirect,
+        links,
+    },
+    spaces::booking_id,
+};
+
+/// The link to the page, which leads `back` afterwards.
+pub(super) fn link(ctx: &PageContext, listed: &Listed, back: &str) -> Markup {
+    let details = &listed.shown.details;
+    let path = format!("/admin/bookings/{}/cancel", details.booking.id);
+    let cancel = ctx.locale.t("cancel");
+    html! {
+        a.button.small.danger href=(links::with_query(&path, [("back", back.to_owned())]))
+            aria-label={ (cancel) ": " (details.desk_label) ", " (occupant_name(ctx, listed)) } { (cancel) }
+    }
+}
+
+pub(crate) async fn ask(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let back = links::parameter(&query.unwrap_or_default(), "back");
+    question(&staff_ctx, &id, &back.unwrap_or_default(), None).await
+}
+
+async fn question(
+    staff_ctx: &StaffContext,
+    id: &str,
+    back: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let (service, id) = (ctx.service(), booking_id(id)?);
+    let read = read(|consistency| service.booking(caller, consistency, id)).await?;
+    let shown = read.indexed.value;
+    let user = service.whose(caller, &shown.details.booking)?;
+    let listed = Listed { shown, user };
+    let (details, locale) = (&listed.shown.details, &ctx.locale);
+    let problem = sent.map(|(_, problem)| problem);
+    let reason = FormField {
+        name: "reason",
+        label: locale.t("cancel-reason"),
+        kind: "text",
+        value: sent
+            .map(|(form, _)| form.text("reason"))
+            .unwrap_or_default(),
+        hint: Some(locale.t("cancel-reason-hint")),
+        required: false,
+    };
+    let main = html! {
+        section.narrow {
+            h1 { (locale.t("cancel-question")) }
+            dl.facts {
+                dt { (locale.t("today-who")) } dd { (who(ctx, &listed)) }
+                dt { (locale.t("desk")) } dd { (details.desk_label) }
+                dt { (locale.t("when")) } dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
+            }
+            (error_summary(ctx, problem))
+            @if listed.shown.status == BookingStatus::Cancelled {
+                p.lead { (locale.t("admin-done-cancelled")) }
+            } @else {
+                form.stack method="post" action={ "/admin/bookings/" (id) "/cancel" } data-send {
+                    (ctx.hidden_fields())
+                    input type="hidden" name="version" value=(details.booking.version);
+                    input type="hidden" name="back" value=(return_page(back));
+                    (reason.show(ctx, problem))
+                    button.danger { (locale.t("cancel-confirm")) }
+                }
+            }
+            p { a href=(return_page(back)) { (locale.t("back")) } }
+        }
+    };
+    let status = problem.map(|problem| problem.code().status());
+    Ok(
+        page(ctx, Section::Bookings, locale.t("cancel-question"), &main)
+            .at_index(read.indexed.index, read.stale)
+            .status(status.unwrap_or_default())
+            .show(ctx),
+    )
+}
+
+pub(crate) async fn submit(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let StaffContext { ctx, caller, .. } = &staff_ctx;
+    let booking = booking_id(&id)?;
+    let cancelled = async {
+        let reason = form.optional("reason");
+        let reason = CancelRequest { reason }.parse()?;
+        let (version, keyed) = (form.text("version").parse().ok(), form.write());
+        let call = || {
+            ctx.service()
+                .cancel(caller, &keyed, booking, version, reason.clone())
+        };
+        write(call).await.0
+    };
+    let back = form.text("back");
+    match cancelled.await {
+        Ok(_) => Ok(redirect(
+            &and_done(return_page(&back), "cancelled"),
+            Vec::new(),
+        )),
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            question(&staff_ctx, &id, &back, Some((&form, &problem))).await
+        }
+    }
+}
+
+/// `back`, if it is a page that shows bookings.
+pub(super) fn return_page(back: &str) -> &str {
+    let shows_bookings = |path: &&str| {
+        ["/admin/bookings", "/admin/today", "/bookings/"]
+            .iter()
+            .any(|it| path.starts_with(it))
+    };
+    links::own(back)
+        .filter(shows_bookings)
+        .unwrap_or("/admin/bookings")
+}
+
+/// The same URL, with the success banner for `word`.
+pub(super) fn and_done(here: &str, word: &str) -> String {
+    let (path, query) = here.split_once('?').unwrap_or((here, ""));
+    let pairs = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name != "done");
+    let mut to = form_urlencoded::Serializer::new(String::new());
+    to.extend_pairs(pairs).append_pair("done", word);
+    format!("{path}?{}", to.finish())
+}

@@ -1,0 +1,115 @@
+//! Seating a walk-in guest: a name, and a desk that is free from now on.
+
+use std::collections::BTreeSet;
+
+use maud::{Markup, html};
+use mesto_api::{bookings::wire::booking::BookingRequest, problem::Problem};
+use mesto_booking::{Instant, Interval, spaces::layout::DeskKind};
+use mesto_service::bookings::today::TodayDesk;
+
+use super::{PATH, Screen, url_of, whole_page};
+use crate::{
+    PageResult,
+    admin::{
+        cancel::and_done,
+        context::StaffContext,
+        form_problem,
+        inputs::{choice, error_summary},
+    },
+    bookings::guests::{guest_inputs, info_of},
+    shared::{calls::write, form::Form, layout::redirect, links},
+};
+
+/// The browser sends it by itself: a refusal is then a page of its own, whose script keeps it live.
+pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
+    let (ctx, locale) = (screen.ctx, &screen.ctx.locale);
+    let problem = sent.map(|(_, problem)| problem);
+    let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    html! {
+        form.card #walk-in method="post" action=(PATH) {
+            h2 { (locale.t("walk-in")) }
+            (ctx.hidden_fields())
+            input type="hidden" name="space" value=(screen.today.space.details.slug);
+            (error_summary(ctx, problem))
+            div.walk-in {
+                (guest_inputs(ctx, &value, problem))
+                div #walk-in-places { (places(screen, &value)) }
+            }
+        }
+    }
+}
+
+/// The choice of a desk and an end, and the button. A desk's value is its id, and the start and end of its free time.
+pub(super) fn places(screen: &Screen<'_>, value: &dyn Fn(&str) -> String) -> Markup {
+    let (locale, zone) = (&screen.ctx.locale, &screen.today.space.details.time_zone);
+    let span = |desk: &TodayDesk| {
+        Interval::new(desk.free.first()?.starts(), desk.free.last()?.ends()).ok()
+    };
+    let mut free = Vec::new();
+    for (hall, desks) in &screen.today.halls {
+        free.extend(
+            desks
+                .iter()
+                .filter_map(|desk| Some((hall, desk, span(desk)?))),
+        );
+    }
+    // The first one is a desk that is free now and for the longest time.
+    let now = screen.today.now;
+    free.sort_by_key(|(_, desk, span)| {
+        (
+            desk.desk.kind() != DeskKind::Desk,
+            span.starts().max(now),
+            std::cmp::Reverse(span.ends()),
+        )
+    });
+    let desks = free.iter().map(|(hall, TodayDesk { desk, .. }, span)| {
+        let [from, to] = [span.starts(), span.ends()].map(links::instant);
+        let word = format!(
+            "{} · {} · {}",
+            desk.label,
+            hall.name,
+            locale.span(*span, zone)
+        );
+        (format!("{} {from} {to}", desk.id), word)
+    });
+    let slots = free.iter().flat_map(|(_, desk, _)| &desk.free);
+    let ends: BTreeSet<Instant> = slots.map(|slot| slot.ends()).collect();
+    let ends = ends
+        .into_iter()
+        .map(|at| (links::instant(at), locale.time(at, zone)));
+    let longest = std::iter::once((String::new(), locale.t("walk-in-longest")));
+    html! {
+        @if free.is_empty() { p { (locale.t("walk-in-full")) } } @else {
+            (choice("place", &locale.t("desk"), desks, &value("place")))
+            (choice("ends_at", &locale.t("walk-in-until"), longest.chain(ends), &value("ends_at")))
+            button.main { (locale.t("walk-in-seat")) }
+        }
+    }
+}
+
+pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageResult {
+    let StaffContext { ctx, caller, .. } = &staff_ctx;
+    let seated = async {
+        let info = info_of(&form)?;
+        let place = form.text("place");
+        let mut parts = place.split(' ').map(str::to_owned);
+        let request = BookingRequest {
+            desk: parts.next().unwrap_or_default(),
+            starts_at: parts.next().unwrap_or_default(),
+            ends_at: form.optional("ends_at").or(parts.next()),
+            ..BookingRequest::default()
+        };
+        let (wanted, keyed) = (request.parse()?, form.write());
+        write(|| ctx.service().book_with(caller, &keyed, wanted, &info))
+            .await
+            .0
+    };
+    let space = form.text("space");
+    match seated.await {
+        Ok(_) => Ok(redirect(&and_done(&url_of(&space), "booked"), Vec::new())),
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            whole_page(&staff_ctx, &space, "", Some((&form, &problem))).await
+        }
+    }
+}

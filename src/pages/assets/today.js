@@ -1,0 +1,58 @@
+// Keeps the Today page live, and searches while one types.
+import { live } from "./live.js";
+
+/** @typedef {{ index: number, live: string, places: string }} Update */
+
+const SEARCH_PAUSE_MS = 150;
+
+const space = /** @type {HTMLElement} */ (document.querySelector(".today")).dataset.space ?? "";
+
+/** The search field. */
+const search = () => /** @type {HTMLInputElement} */ (document.querySelector("#today-search [name=q]"));
+
+/**
+ * Replaces the lists and plans, and keeps the focus and the scroll positions.
+ * @param {string} html
+ */
+function paintLists(html) {
+  const part = document.getElementById("today-live");
+  if (!part || part.querySelector("[data-sending]")) return;
+  const focused = part.contains(document.activeElement) ? document.activeElement : null;
+  const owner = focused?.closest("[id]");
+  const selector = focused?.matches("a") ? `a[href="${CSS.escape(focused.getAttribute("href") ?? "")}"]` : "button";
+  const plans = [...part.querySelectorAll(".plan")].map(({ id, scrollLeft, scrollTop }) => ({ id, scrollLeft, scrollTop }));
+  part.innerHTML = html;
+  for (const { id, scrollLeft, scrollTop } of plans) document.getElementById(id)?.scrollTo(scrollLeft, scrollTop);
+  const again = owner && document.getElementById(owner.id);
+  const next = owner === focused ? again : (again?.querySelector(selector) ?? again?.querySelector("a"));
+  if (next instanceof HTMLElement) next.focus({ preventScroll: true });
+}
+
+/**
+ * Replaces the free desks of the walk-in form, unless one is being chosen. A choice that is still free stays.
+ * @param {string} html
+ */
+function paintPlaces(html) {
+  const part = document.getElementById("walk-in-places");
+  if (!part || part.contains(document.activeElement)) return;
+  const chosen = [...part.querySelectorAll("select")].map(({ value }) => value.split(" ")[0]);
+  part.innerHTML = html;
+  part.querySelectorAll("select").forEach((select, number) => {
+    const same = [...select.options].find(({ value }) => value.split(" ")[0] === chosen[number]);
+    if (same) same.selected = true;
+  });
+}
+
+const ask = live(
+  () => new URLSearchParams({ space, q: search().value }),
+  (/** @type {Update} */ update) => {
+    paintLists(update.live);
+    paintPlaces(update.places);
+  },
+);
+
+let pause = 0;
+search().addEventListener("input", () => {
+  clearTimeout(pause);
+  pause = setTimeout(ask, SEARCH_PAUSE_MS);
+});
