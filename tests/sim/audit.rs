@@ -3,6 +3,7 @@
 //! Nothing here uses the sheets and indexes by which the domain decides; they are what is audited.
 
 mod groups;
+mod guests;
 mod ledger;
 mod reminders;
 mod removal;
@@ -35,6 +36,7 @@ use mesto_raft::NodeId;
 use mesto_storage::{Order, StorageError};
 
 use self::groups::GroupsAndSeries;
+use self::guests::{BOOKING_INFO, GUEST_EXPIRES, GUEST_OF_HOST, Guests};
 use self::ledger::Ledger;
 use self::reminders::Reminders;
 use self::rules::{Blocks, check_zone};
@@ -187,6 +189,7 @@ struct Stored {
     blocks: Blocks,
     ledger: Ledger,
     groups_and_series: GroupsAndSeries,
+    guests: Guests,
     counts: BTreeMap<Place, Counts>,
     timers: Timers,
     waits: Waits,
@@ -264,7 +267,19 @@ impl Stored {
                 );
                 self.counts.insert(place, codec::decode(value)?);
             }
-            TIMER => self.timers.take(key),
+            TIMER => {
+                self.timers.take(key);
+                if key[9] == GUEST_EXPIRES {
+                    self.guests.timers.insert([number(1), number(10)]);
+                }
+            }
+            BOOKING_INFO => {
+                let booking = BookingId::from_number(number(9));
+                self.guests.infos.insert(booking, codec::decode(value)?);
+            }
+            GUEST_OF_HOST => {
+                self.guests.of_hosts.insert([1, 9, 17].map(number));
+            }
             PREFERENCES => {
                 let wanted: Preferences = codec::decode(value)?;
                 let user = UserId::from_number(number(1));
@@ -363,7 +378,10 @@ impl Stored {
         for (number, one) in active.iter().enumerate() {
             for other in &active[number + 1..] {
                 let overlap = one.interval.overlaps(other.interval);
-                if overlap && (one.desk == other.desk || one.user == other.user) {
+                if overlap
+                    && (one.desk == other.desk
+                        || (one.user == other.user && !one.is_guest() && !other.is_guest()))
+                {
                     return Err(format!("{} and {} overlap", one.id, other.id));
                 }
             }
@@ -373,6 +391,7 @@ impl Stored {
 
     /// Sheets and indexes hold exactly what the bookings say.
     fn check_sheets(&self) -> Result<(), String> {
+        self.guests.check(&self.bookings)?;
         let mut desks = BTreeSet::new();
         let mut users = BTreeSet::new();
         for booking in self.active() {
@@ -382,7 +401,9 @@ impl Stored {
             );
             for day in booking.interval.days() {
                 desks.insert((booking.desk, day.number(), from, to, booking.id));
-                users.insert((booking.user, day.number(), from, to, booking.id));
+                if !booking.is_guest() {
+                    users.insert((booking.user, day.number(), from, to, booking.id));
+                }
             }
         }
         let of_users: BTreeSet<_> = self

@@ -7,6 +7,7 @@ mod admin;
 mod bookings;
 mod check_in;
 mod groups;
+mod guests;
 mod identity;
 mod maintenance;
 mod removal;

@@ -37,6 +37,7 @@ kinds! {
         PutSpace PutHall PutDesks PutFloor SetDeskActive Remove Restore ChangeProfile CreateBlock DeleteBlock
         CreateBooking MoveBooking CancelBooking ImportBookings BulkCancel CheckIn CheckInAtDesk
         EndBooking BookAtDesk
+        CreateBookingWithInfo SetTitle CancelBookingWithReason RecordArrival
         JoinWaitlist LeaveWaitlist ConfirmHold ResolveWaitlist
         CreateGroup CancelGroup CreateSeries CancelSeries
     ]

@@ -11,7 +11,7 @@ use mesto_booking::{
     ledger::{EventKind, Head, Record},
 };
 
-use crate::audit::reminders::Reminders;
+use crate::audit::{guests::GUEST_EXPIRES, reminders::Reminders};
 
 /// The kinds of timers, as their keys say.
 const NO_SHOW: u8 = 1;
@@ -71,6 +71,8 @@ impl Timers {
             let held = wait.held.map(|held| held.until.as_ms());
             wanted.extend(held.map(|until_ms| (until_ms, HOLD_EXPIRES, wait.id.number())));
         }
+        // Those that erase guests have an audit of their own.
+        wanted.extend(self.0.iter().filter(|(_, kind, _)| *kind == GUEST_EXPIRES));
         if wanted != self.0 {
             return Err("the timers are not what the bookings ask for".to_owned());
         }
@@ -88,6 +90,10 @@ impl Timers {
 fn check_booking(booking: &Booking) -> Result<(), String> {
     let id = booking.id;
     let (came, released) = (booking.checked_in_at, booking.released_at);
+    // The front desk records a guest's arrival whatever the window says.
+    if booking.is_guest() && came.is_some() && released.is_none() {
+        return Ok(());
+    }
     let Some(window) = booking.check_in else {
         // A user who books by the code of a desk is checked in, whether that is asked or not.
         let is_walk_in = |came: &Instant| *came == booking.created_at;

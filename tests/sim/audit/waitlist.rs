@@ -98,7 +98,7 @@ impl Waits {
                 .values()
                 .filter(|it| it.is_active() && it.interval.overlaps(interval))
         };
-        if overlapping().any(|booking| booking.user == wait.user) {
+        if overlapping().any(|booking| booking.occupant() == wait.user) {
             return Ok(());
         }
         let would_do = |desk: &&Desk| {

@@ -42,7 +42,8 @@ impl Client {
     pub(super) async fn use_check_in_hall(&mut self) {
         match self.rng.below(100) {
             0..8 => self.want_reminders().await,
-            8..38 => self.book_with_check_in().await,
+            8..31 => self.book_with_check_in().await,
+            31..38 => self.receive_guest().await,
             38..56 => self.check_in().await,
             56..66 => self.check_in_at_desk().await,
             66..68 => self.allow_running_slot().await,
