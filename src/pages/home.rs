@@ -1,8 +1,14 @@
 //! The home page: an introduction for anonymous visitors; upcoming bookings and suggested desks for members.
 
+mod shortcuts;
+
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_booking::{Instant, Interval, accounts::account::Role, spaces::layout::Desk};
+use mesto_booking::{
+    Instant, Interval,
+    accounts::account::Role,
+    spaces::layout::{Desk, DeskKind},
+};
 use mesto_service::{
     Failure,
     bookings::{booking::Listing, my_bookings::BookingWithPlace},
@@ -11,7 +17,8 @@ use mesto_service::{
 };
 
 use crate::{
-    PageResult, bookings,
+    PageResult,
+    bookings::{self, running::check_in_due},
     shared::{
         calls::read,
         context::{Member, PageContext},
@@ -21,6 +28,8 @@ use crate::{
     spaces::{DayParams, DeskState, TimeRange, View, draw},
 };
 
+/// So many upcoming bookings are shown, and any other that is running or due for check-in.
+const NEXT: usize = 2;
 /// So many desks are offered at once.
 const OFFERED: usize = 3;
 /// So many spaces are looked at.
@@ -128,17 +137,23 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     let booked: Vec<Interval> = active
         .iter()
         .filter(|placed| !placed.shown.details.booking.is_guest())
+        .filter(|placed| placed.desk.kind() == DeskKind::Desk)
         .map(|placed| placed.shown.details.booking.interval)
         .collect();
     let now = Instant::from_ms(service.now_ms());
+    let needs_attention = |placed: &BookingWithPlace| {
+        placed.running.is_some() || check_in_due(&placed.shown.details.booking, now).is_some()
+    };
+    let shown = active.iter().enumerate();
+    let shown = shown.filter(|(number, placed)| *number < NEXT || needs_attention(placed));
     Ok(html! {
         h1 { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
         div.start {
             section.next {
                 h2 { (locale.t(if active.is_empty() { "nothing-next" } else { "next" })) }
                 @if active.is_empty() { p { (locale.t("nothing-next-why")) } }
-                ol.bookings { @for placed in active.iter().take(2) { (bookings::row(ctx, placed, now)) } }
-                @if active.len() > 2 { p { a href="/bookings" { (locale.t_with("all-upcoming", &[("count", active.len().into())])) } } }
+                ol.bookings { @for (_, placed) in shown { (bookings::row(ctx, placed, now)) } }
+                @if active.len() > NEXT { p { a href="/bookings" { (locale.t_with("all-upcoming", &[("count", active.len().into())])) } } }
             }
             div.offers-of { @for day in days { (offer(ctx, day, &recent, &booked)) } }
             (right_now(ctx, days))
@@ -160,13 +175,27 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
     };
     let name = day.space.details.name.as_str();
     let path = format!("/spaces/{}", day.space.details.slug);
+    let here = recent.iter().filter(|placed| {
+        let booking = &placed.shown.details.booking;
+        booking.space == day.space.id
+            && booking.is_active()
+            && !booking.is_guest()
+            && placed.desk.active
+            && placed.desk.kind() == DeskKind::Desk
+    });
+    // The last one that has started, or else the newest.
+    let last = here
+        .clone()
+        .filter(|placed| placed.shown.details.booking.interval.starts() <= day.now);
+    let last = last.max_by_key(|placed| placed.shown.details.booking.interval);
+    let shortcuts = shortcuts::show(ctx, day, last.or(here.clone().next()), booked);
     let Some(chosen) = view.chosen else {
         let why = if day.slots.is_empty() {
             "shut-why"
         } else {
             "offer-booked"
         };
-        return html! { section.offer { h2 { (name) } p { (locale.t(why)) } a.button href=(path) { (locale.t("to-plan")) } } };
+        return html! { section.offer { h2 { (name) } p { (locale.t(why)) } (shortcuts) a.button href=(path) { (locale.t("to-plan")) } } };
     };
     let rank = |desk: &Desk| {
         let before = recent.iter().filter(|placed| placed.desk.id == desk.id);
@@ -176,6 +205,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
     let mut free: Vec<&(Desk, Vec<Cell>)> = day
         .desks
         .iter()
+        .filter(|(desk, _)| desk.kind() == DeskKind::Desk)
         .filter(|(_, cells)| chosen.state(day, cells) == DeskState::Free)
         .collect();
     let all = free.len();
@@ -200,6 +230,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
                     } }
                 }
             }
+            (shortcuts)
             p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (locale.t("to-plan")) } }
         }
     }

@@ -69,6 +69,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .route("/bookings", get(bookings::list).post(bookings::create))
         .route("/bookings/{id}", get(bookings::show))
         .route("/bookings/{id}/cancel", post(bookings::cancel))
+        .route("/bookings/{id}/end", post(bookings::running::end))
         .route(
             "/bookings/{id}/move",
             get(bookings::find_new_place).post(bookings::change),

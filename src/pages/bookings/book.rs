@@ -32,6 +32,7 @@ use mesto_service::{
 
 use super::{
     guests,
+    running::kept_start,
     title::{book_again, title_input},
     waitlist,
 };
@@ -165,14 +166,16 @@ pub(crate) async fn confirm(
     let (desk, _) = found.ok_or(Failure::NotFound("desk"))?;
     let hall = day.halls.iter().find(|hall| hall.id == desk.hall);
     let hall = hall.ok_or(Failure::NotFound("hall"))?;
-    let refusal_preview = refusal_preview(&ctx, &selection).await;
     let moving = match selection.moving {
         None => None,
         Some(booking) => {
-            let moving = service.booking(&caller, Default::default(), booking);
-            Some(moving.await?.value.details.booking)
+            let moving = service.booking_with_place(&caller, Default::default(), booking);
+            let moving = moving.await?.value;
+            selection.from = kept_start(&moving, selection.desk, selection.from);
+            Some(moving.shown.details.booking)
         }
     };
+    let refusal_preview = refusal_preview(&ctx, &selection).await;
     let main = confirm_main(
         &ctx,
         day,
@@ -412,7 +415,14 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         ends_at: request.ends_at.clone(),
         title: None,
     };
-    let wanted = change.parse(id, form.text("version").parse().ok())?;
+    let mut wanted = change.parse(id, form.text("version").parse().ok())?;
+    let local = mesto_service::Consistency::LOCAL;
+    let known = ctx.service().booking_with_place(&caller, local, id).await;
+    if let (Ok(known), Some(desk)) = (known, wanted.desk) {
+        wanted.starts_at = wanted
+            .starts_at
+            .map(|picked| kept_start(&known.value, desk, picked));
+    }
     let keyed = form.write();
     let call = || ctx.service().move_booking(&caller, &keyed, wanted);
     let (moved, waited) = write(call).await;

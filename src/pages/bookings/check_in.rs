@@ -1,11 +1,15 @@
 //! Check-in: from the page of a booking, or by the code on the desk.
 
 use axum::extract::{Path, RawQuery};
-use maud::html;
+use maud::{Markup, html};
 use mesto_api::bookings::wire::check_in::DeskCheckInRequest;
-use mesto_booking::ids::DeskId;
+use mesto_booking::{Instant, ids::DeskId, instant::HOUR_MS, text::TimeZoneName};
 use mesto_service::Failure;
 
+use super::{
+    running::{check_in_due, move_form},
+    upcoming,
+};
 use crate::{
     PageError, PageResult,
     shared::{
@@ -13,9 +17,13 @@ use crate::{
         context::PageContext,
         form::Form,
         layout::{NavItem, Page, icon, redirect},
+        links,
     },
     spaces::booking_id,
 };
+
+/// For how long a free desk is offered at first.
+const OFFERED_MS: u64 = 4 * HOUR_MS;
 
 /// Checks in to a booking.
 pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
@@ -29,16 +37,29 @@ pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: F
     }
 }
 
-/// Where the code on a desk leads. Looking changes nothing: whoever has come says so by the button.
+/// Where the code on a desk leads. Looking changes nothing: one button checks in, and books the desk if it is free.
 pub(crate) async fn at_desk(
     ctx: PageContext,
     Path(desk): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    ctx.member()?;
-    let desk = desk_id(&desk)?;
-    let label = ctx.service().desk_label(desk).await?;
-    let label = label.ok_or(Failure::NotFound("desk"))?;
+    let caller = ctx.member()?.caller;
+    let service = ctx.service();
+    let place = service.desk_with_space(desk_id(&desk)?).await?;
+    let (desk, space) = place.ok_or(Failure::NotFound("desk"))?;
+    let now = Instant::from_ms(service.now_ms());
+    let mut own = upcoming(&ctx, &caller).await?.indexed.value;
+    own.retain(|placed| !placed.shown.details.booking.is_guest());
+    let mut bookings = own.iter().map(|placed| &placed.shown.details.booking);
+    let is_expected = bookings
+        .any(|it| it.desk == desk.id && (it.is_running(now) || check_in_due(it, now).is_some()));
+    let (mut ends, mut elsewhere) = (Vec::new(), None);
+    if !is_expected {
+        ends = service.walk_in_ends(&caller, desk.id).await?;
+        elsewhere = own.iter().find(|it| {
+            it.running.is_some() && it.space.id == space.id && it.desk.kind() == desk.kind()
+        });
+    }
     let query = query.unwrap_or_default();
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     let code = pairs.find(|(name, _)| name == "code");
@@ -47,15 +68,38 @@ pub(crate) async fn at_desk(
     let main = html! {
         section.narrow {
             p.eyebrow { (locale.t("check-in")) }
-            h1 { (label) }
-            form.stack method="post" action={ "/desks/" (desk) "/check-in" } data-send {
-                (ctx.hidden_fields())
-                input type="hidden" name="code" value=(code);
-                button.main { (icon("check")) (locale.t("check-in-here")) }
+            h1 { (desk.label) }
+            @if let Some(placed) = elsewhere {
+                @let booking = &placed.shown.details.booking;
+                p { (locale.t_with("scan-elsewhere", &[("desk", placed.desk.label.to_string().into())])) }
+                (move_form(&ctx, booking, (desk.id, booking.interval.ends()), &html! {
+                    button.main { (icon("check")) (locale.t("move-here")) }
+                }))
+            } @else {
+                form.stack method="post" action={ "/desks/" (desk.id) "/check-in" } data-send {
+                    (ctx.hidden_fields())
+                    input type="hidden" name="code" value=(code);
+                    @if !ends.is_empty() { (until(&ctx, &ends, now, &space.details.time_zone)) }
+                    button.main { (icon("check")) (locale.t(if ends.is_empty() { "check-in-here" } else { "scan-book" })) }
+                }
             }
         }
     };
     Ok(Page::new(locale.t("check-in"), NavItem::Bookings, main).show(&ctx))
+}
+
+/// The choice of the end for a desk that is free now.
+fn until(ctx: &PageContext, ends: &[Instant], now: Instant, zone: &TimeZoneName) -> Markup {
+    let locale = &ctx.locale;
+    let offered = ends.iter().rfind(|at| at.ms_since(now) <= OFFERED_MS);
+    html! {
+        p { (locale.t("scan-free")) }
+        label.field { span { (locale.t("scan-until")) }
+            select name="ends_at" {
+                @for at in ends { option value=(links::instant(*at)) selected[Some(at) == offered] { (locale.time(*at, zone)) } }
+            }
+        }
+    }
 }
 
 /// Checks in by the code of a desk.

@@ -14,7 +14,7 @@ use mesto_service::{
     bookings::{booking::Listing, my_bookings::BookingWithPlace},
 };
 
-use super::{actions, status_label, waitlist::held_until};
+use super::{actions, running, status_label, waitlist::held_until};
 use crate::{
     PageResult,
     shared::{
@@ -215,6 +215,8 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
             @if open {
                 div.booking-do { (actions(ctx, placed)) }
             }
+            (running::check_in(ctx, placed, now))
+            (running::actions(ctx, placed, now))
         }
     }
 }

@@ -5,9 +5,11 @@ pub(crate) mod check_in;
 pub(crate) mod groups;
 pub(crate) mod guests;
 mod list;
+pub(crate) mod running;
 pub(crate) mod series;
 pub(crate) mod title;
 pub(crate) mod waitlist;
+mod week;
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -65,7 +67,7 @@ pub(super) async fn show(
     // Whoever comes back to this URL later is told only what still holds.
     let note = param("done").filter(|what| match what.as_str() {
         "cancelled" => is_cancelled,
-        "booked" | "titled" | "moved" | "back" | "here" => !is_cancelled,
+        "booked" | "titled" | "moved" | "back" | "here" | "ended" => !is_cancelled,
         _ => false,
     });
     let related_links = related_links(&ctx, &caller, placed).await;
@@ -173,16 +175,12 @@ fn booking_main(
                         dd { (features(ctx, &placed.desk.features).join(", ")) }
                     }
                 }
-                @if booking.check_in.is_some_and(|window| window.contains(day.now)) && booking.checked_in_at.is_none() && status == BookingStatus::Active {
-                    form method="post" action={ "/bookings/" (booking.id) "/check-in" } data-send {
-                        (ctx.hidden_fields())
-                        button.main { (icon("check")) span { (say("check-in-here")) } }
-                    }
-                }
+                (running::check_in(ctx, placed, day.now))
                 @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
                 @if booking.released_at.is_some() { p.fine { (locale.t("released")) } }
                 @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
                 (related_links)
+                (running::actions(ctx, placed, day.now))
                 @if status == BookingStatus::Active { (title::editor(ctx, &placed.shown.details)) }
                 @if upcoming && !is_anothers { p.links { (guests::link(ctx, &placed.space, None, Some(time))) } }
                 @if upcoming {
@@ -308,7 +306,10 @@ pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> 
         read(|consistency| ctx.service().booking_with_place(&caller, consistency, id)).await?;
     let placed = &read.indexed.value;
     let booking = &placed.shown.details.booking;
-    let time = TimeRange::from(booking.interval);
+    let mut time = TimeRange::from(booking.interval);
+    time.from = placed
+        .running
+        .map_or(time.from, |running| running.rest_from);
     let plan = another_desk(&placed.space, time, Some(booking.hall), Some(id));
     Ok(redirect(&plan, Vec::new()))
 }

@@ -20,7 +20,7 @@ use mesto_booking::{
 };
 use mesto_service::{Failure, RefusedPart, bookings::series::ShownSeries};
 
-use super::{groups::is_open, row};
+use super::{groups::is_open, row, week::Week};
 use crate::{
     PageError, PageResult,
     shared::{
@@ -46,12 +46,13 @@ const FREQUENCIES: [(&str, &str, u8); 3] = [
 /// So many days after the first the offered end is.
 const DAYS_OFFERED: i32 = 27;
 
-/// The result of the form that was just submitted.
+/// What fills the form: what was just submitted, with its result, or a working week.
 #[derive(Default)]
 struct Sent<'a> {
     form: Option<&'a Form>,
     problem: Option<&'a Problem>,
     parts: &'a [RefusedPart],
+    week: Option<&'a Week>,
 }
 
 impl Sent<'_> {
@@ -70,7 +71,7 @@ impl Sent<'_> {
     }
 }
 
-/// The page that asks when it repeats.
+/// The page that asks when it repeats. With `week` it offers all day until Friday, and a choice of desks.
 pub(crate) async fn form(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -78,11 +79,25 @@ pub(crate) async fn form(
 ) -> PageResult {
     ctx.member()?;
     let query = query.unwrap_or_default();
-    let when = when(&ctx, &space, &query).await?;
-    let mut pairs = form_urlencoded::parse(query.as_bytes());
-    let desk = pairs.find(|(name, _)| name == "desk");
-    let desk = desk.map(|(_, id)| id.into_owned()).unwrap_or_default();
-    form_page(&ctx, &when, &desk, &Sent::default())
+    let mut when = when(&ctx, &space, &query).await?;
+    let param = |name: &str| {
+        let mut pairs = form_urlencoded::parse(query.as_bytes());
+        let pair = pairs.find(|(own, _)| own == name);
+        pair.map(|(_, value)| value.into_owned())
+    };
+    let mut desk = param("desk").unwrap_or_default();
+    let week = match param("week") {
+        Some(_) => Week::from(&ctx, &when.day, desk.parse().ok()).await?,
+        None => None,
+    };
+    if let Some(week) = &week {
+        (when.time, desk) = (week.time, week.desks[0].id.to_string());
+    }
+    let sent = Sent {
+        week: week.as_ref(),
+        ..Sent::default()
+    };
+    form_page(&ctx, &when, &desk, &sent)
 }
 
 fn form_page(ctx: &PageContext, when: &SelectedTime, desk: &str, sent: &Sent<'_>) -> PageResult {
@@ -104,6 +119,8 @@ fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_
     let (locale, day) = (&ctx.locale, &when.day);
     let until =
         dates::plus_days(day.date, DAYS_OFFERED).map_or(day.last, |date| date.min(day.last));
+    let friday = sent.week.and_then(|week| week.dates.last());
+    let until = friday.copied().unwrap_or(until);
     let until = Input {
         name: "until",
         label: locale.t("series-until"),
@@ -117,13 +134,22 @@ fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_
     html! {
         section.card.series {
             p.eyebrow { (day.space.details.name) }
-            h1 { (desk.label) ", " (when.time.span(locale, day)) }
+            h1 { @if sent.week.is_none() { (desk.label) ", " } (when.time.span(locale, day)) }
             (alert(ctx, sent.problem))
             (in_the_way(ctx, sent.parts))
             form.stack method="post" action="/series" data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="space" value=(day.space.details.slug);
-                input type="hidden" name="desk" value=(desk.id);
+                @if let Some(week) = sent.week {
+                    label.field { span { (locale.t("series-desk")) }
+                        select name="desk" {
+                            @for desk in &week.desks {
+                                option value=(desk.id) { (desk.label)
+                                    @if let Some(hall) = day.halls.iter().find(|hall| hall.id == desk.hall) { " · " (hall.name) } }
+                            }
+                        }
+                    }
+                } @else { input type="hidden" name="desk" value=(desk.id); }
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                 @for date in sent.except() { input type="hidden" name="except" value=(date); }
@@ -142,10 +168,13 @@ fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup 
     let (locale, day) = (&ctx.locale, &when.day);
     let chosen = sent.text("every");
     let chosen = chosen.as_deref().unwrap_or("week");
-    let own = usize::from(day.date.weekday());
+    let own = std::slice::from_ref(&day.date);
+    let dates = sent.week.map_or(own, |week| &week.dates);
     let is_checked = |number: usize, name: &str| match sent.form {
         Some(form) => form.all("weekday").iter().any(|sent| sent == name),
-        None => number == own,
+        None => dates
+            .iter()
+            .any(|date| usize::from(date.weekday()) == number),
     };
     let details = &day.space.details;
     let hours = &details.opening_hours;
@@ -260,6 +289,7 @@ async fn conflicts_page(ctx: &PageContext, form: &Form, failure: Failure) -> Pag
         form: Some(form),
         problem: Some(&problem),
         parts: &parts,
+        week: None,
     };
     form_page(ctx, &when, &form.text("desk"), &sent)
 }

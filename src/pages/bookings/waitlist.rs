@@ -50,7 +50,8 @@ pub(crate) async fn join_form(
 ) -> PageResult {
     ctx.member()?;
     let query = query.unwrap_or_default();
-    let when = when(&ctx, &space, &query).await?;
+    let mut when = when(&ctx, &space, &query).await?;
+    when.time = when.time.not_started(&when.day);
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     let desk = pairs.find(|(name, _)| name == "desk");
     let desk: Option<DeskId> = desk.and_then(|(_, id)| id.parse().ok());

@@ -64,6 +64,8 @@ pub(crate) struct DayParams {
     pub to: Option<u16>,
     /// How many days after the date that end is.
     pub end_day: u8,
+    /// Whether all that is left of the date is wanted, instead of a start and an end.
+    pub all_day: bool,
     /// Which hall, by id.
     pub hall: Option<String>,
     /// Which zone, by id.
@@ -94,6 +96,10 @@ impl DayParams {
                     let days = value.parse().ok().filter(|days| *days <= NIGHTS_MAX);
                     params.end_day = params.ignored.known("end-day", &value, days).unwrap_or(0);
                 }
+                "all_day" => {
+                    let known = (value == "1").then_some(());
+                    params.all_day = params.ignored.known("all-day", &value, known).is_some();
+                }
                 "hall" => params.hall = text(),
                 "zone" => params.zone = text(),
                 "feature" => {
@@ -116,6 +122,9 @@ impl DayParams {
                 "moving" => params.moving = value.parse().ok(),
                 _ => {}
             }
+        }
+        if params.all_day {
+            (params.from, params.to, params.end_day) = (None, None, 0);
         }
         if params.to == Some(0) {
             params.to = Some(DAY_MINUTES);
@@ -228,6 +237,7 @@ impl DayParams {
         pairs.extend(self.date.map(|date| ("date", date.to_string())));
         pairs.extend(self.from.map(|minute| ("from", clock(minute))));
         pairs.extend(self.to.map(|minute| ("to", clock(minute))));
+        pairs.extend(self.all_day.then(|| ("all_day", "1".to_owned())));
         if self.end_day > 0 {
             pairs.push(("end_day", self.end_day.to_string()));
         }
@@ -330,6 +340,10 @@ impl TimeRange {
             return Some(unchanged);
         }
         let from = first.interval.starts();
+        if params.all_day {
+            let to = end_of_day(day, from);
+            return Some(Self { from, to });
+        }
         let ends = || day.ends.iter().filter(|end| end.at > from);
         let asked = ends().find(|end| params.names_end(end));
         let last = || ends().rfind(|end| end.day > 0 && end.day == params.end_day);
@@ -355,6 +369,15 @@ impl TimeRange {
             let is_enough = to > from && to.ms_since(from) >= first.length_ms() * least;
             is_enough.then_some(Self { from, to })
         })
+    }
+
+    /// This time from its first slot that has not started, if it has one.
+    #[must_use]
+    pub(crate) fn not_started(self, day: &Day) -> Self {
+        let starts = day.slots.iter().map(|slot| slot.interval.starts());
+        let next = starts.filter(|at| *at > day.now && *at < self.to).min();
+        let from = next.filter(|_| self.from <= day.now).unwrap_or(self.from);
+        Self { from, ..self }
     }
 
     /// What a desk with these cells is for this time.
@@ -485,6 +508,19 @@ fn offered_end(day: &Day, from: Instant) -> Instant {
         }
     }
     to
+}
+
+/// The end of the date's slots that follow each other from a start, as far as the rules of the space allow.
+fn end_of_day(day: &Day, from: Instant) -> Instant {
+    let longest = day.space.details.rules.longest_slots;
+    let next = |at: &Instant| {
+        let slots = day.first_slots().iter().map(|slot| slot.interval);
+        let starting = slots.filter(|slot| slot.starts() == *at);
+        starting.map(Interval::ends).max()
+    };
+    let ends = std::iter::successors(next(&from), next);
+    let ends = ends.take(longest.map_or(usize::MAX, usize::from));
+    ends.last().unwrap_or(from)
 }
 
 /// The times of a day for which a desk is free, each in one piece.

@@ -537,6 +537,7 @@ impl<'a> View<'a> {
                     }
                 }
                 button.show { (locale.t("show")) }
+                button.small.all-day name="all_day" value="1" { (locale.t("all-day")) }
             }
         }
     }

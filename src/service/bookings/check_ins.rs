@@ -2,7 +2,10 @@
 
 use mesto_booking::{
     Command, Instant, Placement,
-    bookings::{desk_code::DeskCode, dry_run::Question},
+    bookings::{
+        desk_code::DeskCode,
+        dry_run::{DeskFilter, Question},
+    },
     format::Since,
     ids::{BookingId, DeskId},
     query,
@@ -86,12 +89,7 @@ impl Service {
             let requested = Requested {
                 is_guest: false,
                 user: caller.user,
-                question: Question {
-                    actor: caller.actor(),
-                    for_user: None,
-                    desk,
-                    moving: None,
-                },
+                question: walk_in(caller, desk),
             };
             return self.placed(caller, write, requested, prepare).await;
         }
@@ -99,6 +97,34 @@ impl Service {
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
         self.show(proposed).await
+    }
+
+    /// The times of today until which the caller could book a desk from its running slot on, by this node's state.
+    pub async fn walk_in_ends(
+        &self,
+        caller: &Caller,
+        desk: DeskId,
+    ) -> Result<Vec<Instant>, Failure> {
+        let ends = self.read(Some(caller), Consistency::LOCAL, |view| {
+            let first = place_walk_in(view, caller, desk, None).ok()??;
+            let (question, space) = (walk_in(caller, desk), space_at(view, desk).ok()?);
+            let filter = DeskFilter::for_question(
+                view.store,
+                view.now,
+                view.format,
+                &question,
+                first.interval,
+            );
+            let (mut filter, known) = (filter.ok()?, query::desk(view.store, desk)?);
+            let slots = Schedule::of(&space).ok()?.slots(first.local.date);
+            let ends = slots.iter().map(|slot| slot.interval.ends());
+            let passes = |at: &Instant| {
+                let placed = place_walk_in(view, caller, desk, Some(*at));
+                matches!(placed, Ok(Some(placement)) if filter.passes(&known, &placement))
+            };
+            Some(ends.filter(passes).collect())
+        });
+        Ok(ends.await?.value.unwrap_or_default())
     }
 
     /// A desk and its check-in code. For administrators.
@@ -147,4 +173,13 @@ fn place_walk_in(
         ));
     }
     place_on(view, desk, span).map(Some)
+}
+
+fn walk_in(caller: &Caller, desk: DeskId) -> Question {
+    Question {
+        actor: caller.actor(),
+        for_user: None,
+        desk,
+        moving: None,
+    }
 }

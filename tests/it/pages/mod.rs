@@ -12,6 +12,7 @@ mod names;
 mod plus_in_queries;
 mod privacy;
 mod removal;
+mod running;
 mod space_times;
 mod times_and_places;
 mod today;

@@ -162,8 +162,8 @@ async fn the_start_page_offers_desks_for_when_one_has_none() {
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let token = app.access("anna@example.com").await;
     let offered = |page: &Response| {
-        let links = page.links("/spaces/nevsky/book?");
-        links.first().map(|link| {
+        let offer = page.text.split_once("class=\"offer-desk\"");
+        offer.map(|(_, link)| {
             let hour = |name: &str| {
                 let at = link.split_once(&format!("{name}=2026-03-02T"));
                 at.map(|(_, rest)| rest[..2].to_owned()).expect("today")

@@ -1,0 +1,123 @@
+//! What can be done with a booking now: check in, extend it, leave early or change desks.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_booking::{Instant, Interval, bookings::booking::Booking, ids::DeskId};
+use mesto_service::bookings::my_bookings::BookingWithPlace;
+
+use super::{book::done, is_anothers};
+use crate::{
+    PageError, PageResult,
+    shared::{calls::write, context::PageContext, dates, form::Form, layout::icon, links},
+    spaces::booking_id,
+};
+
+/// The deadline of a check-in that is possible now.
+pub(crate) fn check_in_due(booking: &Booking, now: Instant) -> Option<Instant> {
+    let is_awaited = booking.is_active() && booking.checked_in_at.is_none();
+    let window = booking.check_in.filter(|it| is_awaited && it.contains(now));
+    window.map(Interval::ends)
+}
+
+/// The check-in button with its deadline, when it is due.
+pub(super) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+    let (locale, booking) = (&ctx.locale, &placed.shown.details.booking);
+    html! {
+        @if let Some(deadline) = check_in_due(booking, now) {
+            form.check-in-due method="post" action={ "/bookings/" (booking.id) "/check-in" } data-send {
+                (ctx.hidden_fields())
+                button.main { (icon("check")) span { (locale.t_for("check-in-here", is_anothers(ctx, placed))) } }
+                p { (with_time(ctx, placed, "check-in-by", deadline, now)) }
+            }
+        }
+    }
+}
+
+/// The buttons of a running booking.
+pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+    let booking = &placed.shown.details.booking;
+    let leave = if is_anothers(ctx, placed) {
+        "end-at"
+    } else {
+        "leave-at"
+    };
+    html! {
+        @if let Some(running) = placed.running {
+            div.running-do {
+                @if let Some(at) = running.later_end {
+                    (move_form(ctx, booking, (booking.desk, at), &html! {
+                        button.small { (with_time(ctx, placed, "extend-to", at, now)) }
+                    }))
+                }
+                @if let Some(at) = running.early_end {
+                    form method="post" action={ "/bookings/" (booking.id) "/end" } data-send {
+                        (ctx.hidden_fields())
+                        input type="hidden" name="version" value=(booking.version);
+                        button.small { (with_time(ctx, placed, leave, at, now)) }
+                    }
+                }
+                a.button.small href={ "/bookings/" (booking.id) "/move" } { (ctx.locale.t("change-desk")) }
+            }
+        }
+    }
+}
+
+/// A form that gives a running booking this desk and this end.
+pub(super) fn move_form(
+    ctx: &PageContext,
+    booking: &Booking,
+    (desk, ends): (DeskId, Instant),
+    button: &Markup,
+) -> Markup {
+    html! {
+        form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="desk" value=(desk);
+            input type="hidden" name="starts_at" value=(links::instant(booking.interval.starts()));
+            input type="hidden" name="ends_at" value=(links::instant(ends));
+            input type="hidden" name="version" value=(booking.version);
+            (button)
+        }
+    }
+}
+
+/// A message with a time, and with its date unless that is today.
+fn with_time(
+    ctx: &PageContext,
+    placed: &BookingWithPlace,
+    id: &str,
+    at: Instant,
+    now: Instant,
+) -> String {
+    let (locale, zone) = (&ctx.locale, &placed.shown.details.time_zone);
+    let mut time = locale.time(at, zone);
+    if dates::local_date(at.minus_ms(1), zone) != dates::local_date(now, zone) {
+        time = format!("{time}, {}", locale.short_date(dates::local_date(at, zone)));
+    }
+    locale.t_with(id, &[("time", time.into())])
+}
+
+/// The start of a booking that moves to a desk and a time picked on the plan. The plan offers no slot that is over, so a running
+/// booking that stays at its desk keeps its own start.
+pub(super) fn kept_start(placed: &BookingWithPlace, desk: DeskId, picked: Instant) -> Instant {
+    let booking = &placed.shown.details.booking;
+    let goes_on = placed.running.is_some_and(|it| it.rest_from == picked);
+    if goes_on && booking.desk == desk {
+        booking.interval.starts()
+    } else {
+        picked
+    }
+}
+
+/// Ends a booking with its running slot.
+pub(crate) async fn end(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let id = booking_id(&id)?;
+    let version = form.text("version").parse().ok();
+    let keyed = form.write();
+    let call = || ctx.service().end_booking(&caller, &keyed, id, version);
+    match write(call).await {
+        (Ok(_), waited) => Ok(done(id, "ended", waited)),
+        (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
+    }
+}

@@ -1,0 +1,88 @@
+//! A working week at one desk: the days, the hours and the desks that the form of a series offers for it.
+
+use mesto_booking::{
+    ids::DeskId,
+    spaces::{
+        calendar::LocalDate,
+        layout::{Desk, DeskKind},
+    },
+};
+use mesto_service::{
+    Consistency, Failure,
+    spaces::day::{Day, WhichDay},
+};
+
+use crate::{
+    shared::{context::PageContext, dates},
+    spaces::{DayParams, DeskState, TimeRange},
+};
+
+const FRIDAY: u8 = 4;
+
+/// The open days from a date to the Friday of its week.
+pub(super) struct Week {
+    pub(super) dates: Vec<LocalDate>,
+    /// The hours that all these days have, on the first of them.
+    pub(super) time: TimeRange,
+    /// The desks that are free on the most days; the usual one first.
+    pub(super) desks: Vec<Desk>,
+}
+
+impl Week {
+    /// `None` if the space is closed on the first day, or has no desk.
+    pub(super) async fn from(
+        ctx: &PageContext,
+        first: &Day,
+        usual: Option<DeskId>,
+    ) -> Result<Option<Self>, Failure> {
+        let mut days = vec![first.clone()];
+        for later in 1..=FRIDAY.saturating_sub(first.date.weekday()) {
+            let date = dates::plus_days(first.date, later.into());
+            if let Some(date) = date.filter(|date| *date <= first.last) {
+                let (slug, which) = (first.space.details.slug.as_str(), WhichDay::On(date));
+                let day = ctx
+                    .service()
+                    .day(ctx.caller(), Consistency::LOCAL, slug, which, None);
+                days.extend(Some(day.await?.value).filter(|day| !day.slots.is_empty()));
+            }
+        }
+        Ok(Self::of(&days, usual))
+    }
+
+    fn of(days: &[Day], usual: Option<DeskId>) -> Option<Self> {
+        let all_day = DayParams {
+            all_day: true,
+            ..DayParams::default()
+        };
+        let hours = days.iter().filter_map(|day| {
+            let time = TimeRange::of(&all_day, day)?;
+            Some(DayParams::at(time, &day.space.details.time_zone))
+        });
+        let shared = hours.reduce(|one, other| DayParams {
+            from: one.from.max(other.from),
+            to: one.to.min(other.to),
+            ..one
+        })?;
+        let free_days = |desk: &Desk| {
+            let is_free = |day: &&Day| {
+                let row = day.desks.iter().find(|(own, _)| own.id == desk.id);
+                let asked = TimeRange::of(&shared, day).zip(row);
+                asked.is_some_and(|(time, (_, cells))| time.state(day, cells) == DeskState::Free)
+            };
+            days.iter().filter(is_free).count()
+        };
+        let first = days.first()?;
+        let desks = first.desks.iter().map(|(desk, _)| desk);
+        let desks = desks.filter(|desk| desk.active && desk.kind() == DeskKind::Desk);
+        let counted: Vec<(usize, &Desk)> = desks.map(|desk| (free_days(desk), desk)).collect();
+        let most = counted.iter().map(|(free, _)| *free).max()?;
+        let best = counted.into_iter().filter(|(free, _)| *free == most);
+        let mut desks: Vec<Desk> = best.map(|(_, desk)| desk.clone()).collect();
+        desks.sort_by_key(|desk| Some(desk.id) != usual);
+        Some(Self {
+            dates: days.iter().map(|day| day.date).collect(),
+            time: TimeRange::of(&shared, first)?,
+            desks,
+        })
+    }
+}
