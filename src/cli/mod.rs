@@ -28,6 +28,7 @@ mod setup;
 mod status;
 #[cfg(test)]
 mod tests;
+mod tls_flags;
 mod upgrade;
 mod verify;
 
@@ -99,7 +100,7 @@ enum Command {
     /// Set up the first machine of a new cluster
     ///
     /// Writes DIR/cluster.toml and the secrets. `mesto serve` on that configuration is a cluster of one.
-    Init(setup::MachineArgs),
+    Init(setup::InitArgs),
     /// Set up another machine of a cluster, with a token from `mesto cluster token`
     ///
     /// Spends the token, and writes DIR/cluster.toml with the cluster's settings, and the secrets. `mesto serve` on that

@@ -16,7 +16,7 @@ use clap::builder::{PathBufValueParser, TypedValueParser as _};
 use mesto_raft::{App as _, JoinToken, Newcomer, StorageId, Welcome};
 use mesto_storage::{DataDir, DataDirOptions};
 
-use super::{DEFAULT_TIMEOUT_S, output::print_error, say};
+use super::{DEFAULT_TIMEOUT_S, output::print_error, say, tls_flags::TlsFlags};
 use crate::archive::SEEN_FILE;
 use crate::config::{
     Address, Config, NodeSettings, Setup, add_data_keys, create_secret_file, expand_home, generate,
@@ -41,6 +41,14 @@ pub(super) struct MachineArgs {
     /// Where it listens for the other nodes, if not at --peer
     #[arg(long, value_name = "HOST:PORT")]
     peer_listen: Option<Address>,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct InitArgs {
+    #[command(flatten)]
+    machine: MachineArgs,
+    #[command(flatten)]
+    tls: TlsFlags,
 }
 
 #[derive(Debug, Args)]
@@ -128,8 +136,9 @@ impl MachineArgs {
     }
 }
 
-pub(super) fn init(args: &MachineArgs) -> anyhow::Result<ExitCode> {
-    let (text, config) = args.check()?;
+pub(super) fn init(InitArgs { machine: args, tls }: &InitArgs) -> anyhow::Result<ExitCode> {
+    let text = args.check()?.0 + &tls.table()?;
+    let config = Config::parse(&text, &args.config_path().to_string_lossy(), &args.dir)?;
     let node = &config.nodes[0];
     DataDir::check_empty(&config.data_dir(node))
         .context("a new cluster needs an empty data directory")?;

@@ -9,6 +9,7 @@ use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair,
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
+use super::machine::{Machine, joined};
 use super::monitoring::metric_names;
 use super::processes::{Cluster, OPERATOR};
 
@@ -242,4 +243,29 @@ fn unsound_tls_settings_are_named() {
     }
     let config = parse("acme_domains = ['A.test']").expect("it is sound");
     assert_eq!(config.public_url(&config.nodes[0].http), "https://a.test");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn init_writes_the_table_and_a_machine_that_joins_serves_https_too() {
+    let (site, mut first) = (Site::prepare(1, ""), Machine::new());
+    let init = |key: &str| {
+        let (cert, key) = (site.path("cert.pem"), site.path(key));
+        format!("init --cert-file {cert} --key-file {key}")
+    };
+    let said = first.set_up(&init("ca.pem"), 1);
+    assert!(
+        said.contains("ca.pem") && !first.path("").exists(),
+        "{said}"
+    );
+    let said = first.set_up("init --acme-domain https://desks.test", 1);
+    assert!(said.contains("must be a DNS name"), "{said}");
+
+    first.set_up(&init("key.pem"), 0);
+    first.serve();
+    let second = joined(&first.token(""));
+    second.await_members(&[1, 2], &[]);
+    let (ca, http) = (site.path("ca.pem"), &second.http);
+    let server = format!("--server https://{http} --tls-name {NAME} --ca-file {ca}");
+    second.run(&format!("cluster rotate operator-token {server}"), 0);
+    first.await_members(&[1, 2], &[]);
 }
