@@ -174,6 +174,9 @@ def check() -> None:
     assert "attempt=3" in node_logs(), "a new leader forgot the backoff"
     url = ["--server", f"https://127.0.0.1:{HTTPS}", "--tls-name", domain(1), "--ca-file", "root.pem"]
     until("the cluster is healthy by its public certificate", lambda: mesto("cluster", "status", "--check", *url).returncode == 0)
+    # Commands know the nodes by a key that derives from the token, and the certificate's key is wrapped by the data key.
+    for verb in ["operator-token", "data-key"]:
+        done("cluster", "rotate", verb)
 
     dead = leader()
     left = [node for node in NODES if node != dead]
