@@ -20,6 +20,7 @@ pub mod cluster;
 mod docs;
 pub mod extract;
 pub mod mail;
+pub mod memberships;
 pub mod middleware;
 mod openapi;
 pub mod problem;

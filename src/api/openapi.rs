@@ -449,7 +449,8 @@ fn describe(response: &mut Value, code: Code) {
 }
 
 /// Schemas whose responses have an `ETag`.
-const WITH_ETAG: [&str; 7] = [
+const WITH_ETAG: [&str; 8] = [
+    "MembershipPlanBody",
     "BookingBody",
     "UserBody",
     "HallBody",
@@ -460,7 +461,8 @@ const WITH_ETAG: [&str; 7] = [
 ];
 
 /// Schemas whose 201 responses have a `Location`.
-const WITH_LOCATION: [&str; 8] = [
+const WITH_LOCATION: [&str; 9] = [
+    "MembershipPlanBody",
     "BookingBody",
     "GroupBody",
     "SeriesBody",

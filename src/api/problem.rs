@@ -108,8 +108,10 @@ codes! {
     TooFarAhead = "too_far_ahead", UNPROCESSABLE_ENTITY, false, "That is further ahead than the space takes bookings";
     TooLong = "too_long", UNPROCESSABLE_ENTITY, false, "A booking may not be that long";
     TooShort = "too_short", UNPROCESSABLE_ENTITY, false, "A booking may not be that short";
+    NotInPlan = "not_in_plan", CONFLICT, false, "The membership plan does not include this desk";
     QuotaExceeded = "quota_exceeded", CONFLICT, false, "The limit of bookings is used up";
     DeskBlocked = "desk_blocked", CONFLICT, false, "The desk cannot be booked at that time";
+    DeskAssigned = "desk_assigned", CONFLICT, false, "The desk is assigned to somebody else";
     SlotTaken = "slot_taken", CONFLICT, false, "The desk is taken at that time";
     BufferRequired = "buffer_required", CONFLICT, false, "The desk needs a gap between two people's bookings";
     UserAlreadyBooked = "user_already_booked", CONFLICT, false, "There is another booking at that time";
@@ -145,6 +147,9 @@ codes! {
     NameTaken = "name_taken", CONFLICT, false, "Another hall of the space has this name";
     LabelTaken = "label_taken", CONFLICT, false, "Another desk of the hall has this label";
     ZoneInUse = "zone_in_use", CONFLICT, false, "The zone still has desks";
+    PlanNameTaken = "plan_name_taken", CONFLICT, false, "Another membership plan has this name";
+    PlanInUse = "plan_in_use", CONFLICT, false, "The membership plan still has members";
+    DeskNotAssigned = "desk_not_assigned", CONFLICT, false, "The desk is assigned to nobody";
     BookingsInTheWay = "bookings_in_the_way", CONFLICT, false, "Existing bookings overlap the block";
     BookingsAhead = "bookings_ahead", CONFLICT, false, "It has bookings that have not ended";
     Archived = "archived", CONFLICT, false, "The space, hall or desk is archived";

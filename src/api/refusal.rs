@@ -64,7 +64,10 @@ const THEIRS: &str = "the same person has this desk at that time";
 fn suggests(refusal: &Refusal) -> bool {
     matches!(
         refusal,
-        Refusal::SlotTaken { .. } | Refusal::BufferRequired { .. } | Refusal::DeskBlocked { .. }
+        Refusal::SlotTaken { .. }
+            | Refusal::BufferRequired { .. }
+            | Refusal::DeskBlocked { .. }
+            | Refusal::DeskAssigned
     )
 }
 
@@ -73,6 +76,7 @@ pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
     let said = match refusal {
         Refusal::VersionMismatch { current } => json!({"current_version": current}),
         Refusal::Full { max } => json!({"max": max}),
+        Refusal::PlanInUse { members } => json!({"members": members}),
         Refusal::QuotaExceeded(quota) => json!({"quota": quota_json(quota)}),
         Refusal::UserAlreadyBooked { booking } => json!({"booking": booking.to_string()}),
         Refusal::SlotTaken { taken } => json!({"taken": span_json(*taken)}),
@@ -132,6 +136,11 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::TooFarAhead => Code::TooFarAhead,
         Refusal::TooLong => Code::TooLong,
         Refusal::QuotaExceeded(_) => Code::QuotaExceeded,
+        Refusal::NotInPlan => Code::NotInPlan,
+        Refusal::DeskAssigned => Code::DeskAssigned,
+        Refusal::DeskNotAssigned => Code::DeskNotAssigned,
+        Refusal::PlanNameTaken => Code::PlanNameTaken,
+        Refusal::PlanInUse { .. } => Code::PlanInUse,
         Refusal::SlotTaken { .. } => Code::SlotTaken,
         Refusal::UserAlreadyBooked { .. } => Code::UserAlreadyBooked,
         Refusal::NameTaken => Code::NameTaken,
@@ -222,6 +231,7 @@ fn quota_json(quota: &Quota) -> Value {
         Quota::OpenBookings { max } => json!({"kind": "open_bookings", "max": max}),
         Quota::Guests { max } => json!({"kind": "guests", "max": max}),
         Quota::HoursPerWeek { max } => json!({"kind": "hours_per_week", "max": max}),
+        Quota::HoursPerMonth { max } => json!({"kind": "hours_per_month", "max": max}),
     }
 }
 
@@ -265,6 +275,11 @@ mod tests {
             Refusal::TooFarAhead,
             Refusal::TooLong,
             Refusal::QuotaExceeded(Quota::OpenBookings { max: 1 }),
+            Refusal::NotInPlan,
+            Refusal::DeskAssigned,
+            Refusal::DeskNotAssigned,
+            Refusal::PlanNameTaken,
+            Refusal::PlanInUse { members: 1 },
             Refusal::SlotTaken { taken },
             Refusal::UserAlreadyBooked {
                 booking: BookingId::from_number(1),

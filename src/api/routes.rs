@@ -8,7 +8,9 @@ use std::sync::{Arc, LazyLock};
 use axum::Router;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
-use crate::{App, accounts, bookings, cluster, docs, mail, openapi, reports, spaces, webhooks};
+use crate::{
+    App, accounts, bookings, cluster, docs, mail, memberships, openapi, reports, spaces, webhooks,
+};
 
 pub(crate) fn api() -> Router<Arc<App>> {
     ROUTES_AND_DOCUMENT.0.clone()
@@ -45,6 +47,8 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         ))
         .routes(routes!(accounts::me::change_password))
         .routes(routes!(accounts::me::export))
+        .routes(routes!(memberships::plans::mine))
+        .routes(routes!(memberships::assignments::mine))
         .routes(routes!(bookings::feeds::open, bookings::feeds::close))
         .routes(routes!(bookings::feeds::mine))
         .routes(routes!(mail::preferences, mail::set_preferences))
@@ -81,6 +85,9 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(bookings::waitlist::join, bookings::waitlist::list))
         .routes(routes!(bookings::waitlist::show, bookings::waitlist::leave))
         .routes(routes!(bookings::waitlist::confirm))
+        // Assigned desks.
+        .routes(routes!(memberships::assignments::release))
+        .routes(routes!(memberships::assignments::take_back))
         // Groups and series.
         .routes(routes!(bookings::groups::suggest))
         .routes(routes!(bookings::groups::create))
@@ -111,6 +118,16 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(spaces::blocks::remove))
         .routes(routes!(accounts::admin::list))
         .routes(routes!(accounts::admin::show, accounts::admin::change))
+        .routes(routes!(
+            memberships::plans::create,
+            memberships::plans::list
+        ))
+        .routes(routes!(
+            memberships::plans::show,
+            memberships::plans::change,
+            memberships::plans::delete
+        ))
+        .routes(routes!(memberships::usage::show))
         .routes(routes!(bookings::feeds::of_desk))
         .routes(routes!(bookings::check_ins::code))
         .routes(routes!(bookings::check_ins::qr))

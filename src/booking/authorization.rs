@@ -145,11 +145,13 @@ pub(crate) fn user_booked_for(
         (Some(user), _) | (None, Actor::Member(user)) => user,
         (None, Actor::Operator | Actor::System) => return Err(Refusal::BadCommand),
     };
-    let authority = authority(store, actor)?;
-    if !authority.covers(user) && !manages_desk(store, authority, desk) {
+    let account = if actor == Actor::Member(user) {
+        keys::user::get(store, user).ok_or(Refusal::Forbidden)?
+    } else if manages_desk(store, authority(store, actor)?, desk) {
+        existing(store, user)?
+    } else {
         return Err(Refusal::Forbidden);
-    }
-    let account = existing(store, user)?;
+    };
     if !account.is_active() {
         return Err(Refusal::Forbidden);
     }
@@ -182,9 +184,8 @@ pub(crate) fn may_move_to(
     booking: &Booking,
     (desk, interval): (DeskId, Interval),
 ) -> Result<(), Refusal> {
-    let authority = authority(store, actor)?;
-    let stays = desk == booking.desk;
-    if !stays && !authority.covers(booking.user) && !manages_desk(store, authority, desk) {
+    let (stays, is_own) = (desk == booking.desk, actor == Actor::Member(booking.user));
+    if !stays && !is_own && !manages_desk(store, authority(store, actor)?, desk) {
         return Err(Refusal::Forbidden);
     }
     if stays && interval == booking.interval {

@@ -21,11 +21,12 @@ use crate::{
     codec,
     format::{Added, Since},
     ids::{
-        BlockId, BookingId, DeskId, GroupId, HallId, KeyId, SeriesId, SessionId, SpaceId, UserId,
-        WaitId,
+        BlockId, BookingId, DeskId, GroupId, HallId, KeyId, MembershipPlanId, SeriesId, SessionId,
+        SpaceId, UserId, WaitId,
     },
     instant::{Instant, Interval},
     mail::MailCommand,
+    memberships::MembershipCommand,
     rotation::RotationCommand,
     secret::{KeySecret, PasswordHash, Seed, TokenHash},
     spaces::{
@@ -378,13 +379,15 @@ pub enum Command {
     },
     /// Makes the desks of a block bookable again. Operator and admins.
     DeleteBlock { space: SpaceId, block: BlockId },
-    /// Changes a user's role and suspension in one step. Operator and admins.
+    /// Changes a user's role, suspension and membership plan in one step. Operator and admins.
     ChangeUser {
         user: UserId,
         /// The role from now on; `None` stays.
         role: Option<Role>,
         /// Suspension closes the sessions. `None` leaves it unchanged.
         disabled: Option<bool>,
+        /// The plan from now on, or none, if it is to change.
+        plan: Added<7, Option<MembershipPlanId>>,
         /// Refused if the account's version differs.
         expected_version: Option<u32>,
     },
@@ -531,6 +534,11 @@ pub enum Command {
     },
     /// Checks a booking in, whether or not the rules ask for that and outside their window too. Staff of its space.
     RecordArrival { since: Since<7>, booking: BookingId },
+    /// Membership plans and assigned desks.
+    Membership {
+        since: Since<7>,
+        command: MembershipCommand,
+    },
 }
 
 /// Where a booking moves: see [`Command::MoveBooking`].

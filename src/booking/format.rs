@@ -17,6 +17,7 @@
 //! | 7 | a mail outage is stored, and more emails can wait |
 //! | 7 | rooms and parking spaces, with their user sheets; a slot length by zone; amenities that are not slugs |
 //! | 7 | private spaces; users' privacy; archiving and deleting spaces, halls and desks |
+//! | 7 | membership plans and assigned desks |
 //! | 7 | the ACME records |
 //! | 7 | the running slot can be booked; a running booking can be changed and ended |
 //! | 7 | key rotation, and keys that a data key wraps |

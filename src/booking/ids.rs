@@ -141,6 +141,11 @@ id!(
     "wai_"
 );
 id!(
+    /// A membership plan: `pln_…`.
+    MembershipPlanId,
+    "pln_"
+);
+id!(
     /// A session: `ses_…`.
     SessionId,
     "ses_"

@@ -49,6 +49,7 @@ pub mod instant;
 mod keys;
 pub mod ledger;
 pub mod mail;
+pub mod memberships;
 mod named;
 pub mod query;
 mod read_cache;

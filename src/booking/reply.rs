@@ -17,6 +17,7 @@ use crate::{
         BookingId, DeskId, HallId, KeyId, MessageId, SessionId, SpaceId, UserId, WaitId, ZoneId,
     },
     instant::{Instant, Interval},
+    memberships::plan::MembershipPlan,
     settings::Settings,
     spaces::{
         block::{Block, InTheWay},
@@ -164,6 +165,8 @@ pub enum Outcome {
         /// How many bookings this step cancelled.
         bookings_cancelled: u32,
     },
+    /// The membership plan as it is now.
+    MembershipPlan(MembershipPlan),
 }
 
 /// Why nothing was done. In order of precedence: if several hold, the first is the answer. (What was added later stands
@@ -253,7 +256,7 @@ pub enum Refusal {
     #[error("the booking is too long")]
     TooLong,
     /// The user would have more than the space allows (rule 5).
-    #[error("the user has booked as much as the space allows: {0}")]
+    #[error("the user has booked as much as the {by} allows: {0}", by = .0.set_by())]
     QuotaExceeded(Quota),
     /// Someone has the desk (rule 6).
     #[error("the desk is taken")]
@@ -411,6 +414,18 @@ pub enum Refusal {
         "only staff can book for guests here; the rule guests_per_member allows it for members"
     )]
     GuestsNotAllowed,
+    /// The user's plan does not include the desk (rule 5). Comes before [`Self::QuotaExceeded`].
+    #[error("the user's membership plan does not include this space, zone or kind of desk")]
+    NotInPlan,
+    /// The desk has another owner, who has not released it (rule 6). Comes before [`Self::SlotTaken`].
+    #[error("the desk is assigned to somebody else, who has not released it for that time")]
+    DeskAssigned,
+    #[error("the desk is assigned to nobody")]
+    DeskNotAssigned,
+    #[error("another membership plan has this name")]
+    PlanNameTaken,
+    #[error("the plan still has members ({members}); give them another plan or none first")]
+    PlanInUse { members: u32 },
 }
 
 impl Refusal {
@@ -423,11 +438,11 @@ impl Refusal {
         )
     }
 
-    /// Whether it is only because of what the user has booked: [`Rule::OF_PEOPLE`](crate::bookings::judge::Rule::OF_PEOPLE).
+    /// Whether it is only because of the user's bookings or plan: [`Rule::OF_PEOPLE`](crate::bookings::judge::Rule::OF_PEOPLE).
     pub(crate) fn is_about_the_user(&self) -> bool {
         matches!(
             self,
-            Refusal::QuotaExceeded(_) | Refusal::UserAlreadyBooked { .. }
+            Refusal::NotInPlan | Refusal::QuotaExceeded(_) | Refusal::UserAlreadyBooked { .. }
         )
     }
 
@@ -462,6 +477,11 @@ impl Refusal {
             Refusal::TooFarAhead => "too_far_ahead",
             Refusal::TooLong => "too_long",
             Refusal::QuotaExceeded(_) => "quota_exceeded",
+            Refusal::NotInPlan => "not_in_plan",
+            Refusal::DeskAssigned => "desk_assigned",
+            Refusal::DeskNotAssigned => "desk_not_assigned",
+            Refusal::PlanNameTaken => "plan_name_taken",
+            Refusal::PlanInUse { .. } => "plan_in_use",
             Refusal::SlotTaken { .. } => "slot_taken",
             Refusal::UserAlreadyBooked { .. } => "user_already_booked",
             Refusal::NameTaken => "name_taken",
@@ -523,12 +543,14 @@ pub enum Kind {
     Email,
     Webhook,
     Message,
+    MembershipPlan,
 }
 
 impl std::fmt::Display for Kind {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(match self {
             Kind::User => "user",
+            Kind::MembershipPlan => "membership plan",
             Kind::Session => "session",
             Kind::Space => "space",
             Kind::Hall => "hall",
@@ -558,6 +580,17 @@ pub enum Quota {
     HoursPerWeek { max: u16 },
     /// Bookings for guests that have not ended.
     Guests { max: u16 },
+    /// Hours in a local month, by the user's membership plan.
+    HoursPerMonth { max: u16 },
+}
+
+impl Quota {
+    fn set_by(self) -> &'static str {
+        match self {
+            Quota::HoursPerMonth { .. } => "membership plan",
+            _ => "space",
+        }
+    }
 }
 
 impl std::fmt::Display for Quota {
@@ -566,6 +599,7 @@ impl std::fmt::Display for Quota {
             Quota::OpenBookings { max } => write!(f, "{max} open bookings"),
             Quota::HoursPerWeek { max } => write!(f, "{max} hours a week"),
             Quota::Guests { max } => write!(f, "{max} open bookings for guests"),
+            Quota::HoursPerMonth { max } => write!(f, "{max} hours a month"),
         }
     }
 }
@@ -697,6 +731,10 @@ pub enum Invalid {
     /// Not 32 to 3650.
     #[error("bookings are made anonymous after 32 to 3650 days, or with null never")]
     AnonymizeAfter,
+    #[error("a plan lists at most 200 spaces and 200 zones")]
+    PlanPlaces,
+    #[error("a plan has 0 to 9999 hours a month")]
+    HoursPerMonth,
 }
 
 impl Invalid {
@@ -731,6 +769,8 @@ impl Invalid {
             Invalid::BlockLength | Invalid::BulkCancelLength => "ends_at",
             Invalid::FloorDesks | Invalid::BulkCancelDesks => "desks",
             Invalid::Domains => "domains",
+            Invalid::PlanPlaces => "zones",
+            Invalid::HoursPerMonth => "hours_per_month",
             Invalid::InviteTtl | Invalid::ApiTokenTtl => "expires_in_days",
             Invalid::Scopes => "scopes",
             Invalid::RecoveryCodes => "recovery",

@@ -146,8 +146,10 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     };
     let shown = active.iter().enumerate();
     let shown = shown.filter(|(number, placed)| *number < NEXT || needs_attention(placed));
+    let membership = crate::memberships::summary(ctx, None).await?;
     Ok(html! {
         h1 { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
+        (membership)
         div.start {
             section.next {
                 h2 { (locale.t(if active.is_empty() { "nothing-next" } else { "next" })) }

@@ -16,6 +16,7 @@ mod admin;
 pub mod assets;
 mod bookings;
 mod home;
+mod memberships;
 mod routes;
 pub mod shared;
 mod spaces;

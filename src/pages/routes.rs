@@ -13,7 +13,7 @@ use axum::{
 use mesto_api::{App, problem::Problem};
 use mesto_service::mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH};
 
-use crate::{SecureCookies, accounts, admin, assets, bookings, home, shared, spaces};
+use crate::{SecureCookies, accounts, admin, assets, bookings, home, memberships, shared, spaces};
 
 /// The route table of the pages.
 pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Arc<App>> {
@@ -84,6 +84,13 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .route(
             "/desks/{desk}/check-in",
             get(bookings::check_in::at_desk).post(bookings::check_in::by_code),
+        )
+        // The membership plan and assigned desks.
+        .route("/membership", get(memberships::show))
+        .route("/desks/{desk}/release", post(memberships::desks::release))
+        .route(
+            "/desks/{desk}/take-back",
+            post(memberships::desks::take_back),
         )
         // The profile.
         .route("/profile", get(accounts::profile::show))

@@ -3,6 +3,7 @@
 use jiff::{Timestamp, tz::TimeZone};
 use mesto_booking::{
     Instant, Interval,
+    accounts::identity::Identity,
     ids::{BookingId, DeskId, WaitId},
     ledger::EventKind,
     spaces::removal::Target,
@@ -94,6 +95,24 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
             }
         }
         EventKind::Webhook(it) => json!({"webhook": it.webhook.to_string()}),
+        EventKind::Identity(Identity::PlanSaved { plan } | Identity::PlanDeleted { plan }) => {
+            json!({"plan": plan.to_string()})
+        }
+        EventKind::Identity(Identity::PlanSet { plan, .. }) => {
+            json!({"plan": plan.map(|plan| plan.to_string())})
+        }
+        EventKind::Identity(
+            Identity::DeskAssigned { desk, .. } | Identity::DeskUnassigned { desk, .. },
+        ) => {
+            json!({"desk": desk.to_string()})
+        }
+        EventKind::Identity(
+            Identity::DeskReleased { desk, interval, .. }
+            | Identity::DeskTakenBack { desk, interval, .. },
+        ) => {
+            let (from, until) = when(interval);
+            json!({"desk": desk.to_string(), "from": from, "until": until})
+        }
         // What is done to accounts belongs to no space, so nobody who follows one is told.
         EventKind::SpaceChanged
         | EventKind::FeedOpened { .. }

@@ -18,6 +18,7 @@ mod failure;
 pub mod json;
 pub mod limits;
 pub mod mail;
+pub mod memberships;
 pub mod network;
 pub mod rate_limiter;
 mod read;

@@ -116,7 +116,7 @@ pub(crate) async fn show(
 
 /// Change an account
 ///
-/// Changes its role, its status, or both in one step. Suspending an account closes its sessions; its bookings stay.
+/// Changes its role, its status and its membership plan in one step. Suspending an account closes its sessions; its bookings stay.
 #[utoipa::path(patch, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "change_user", request_body = UserChangeRequest,
     params(
         ("user" = String, Path, description = "The user's id or email address"),
@@ -164,6 +164,7 @@ pub(crate) async fn set_role(
             let change = UserChange {
                 role: Some(role),
                 disabled: None,
+                plan: None,
                 expected_version,
             };
             app.service

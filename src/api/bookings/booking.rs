@@ -32,7 +32,7 @@ use crate::{
     (status = 201, description = "The booking", body = BookingBody),
     (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space; `guests_not_allowed`"),
     (status = 404, description = "`not_found`: there is no such desk or user"),
-    (status = 409, description = "`desk_blocked`, `slot_taken` and `buffer_required` with `alternatives`, which this user could book; `slot_taken` with `booking` where the user has the desk already; `user_already_booked`, `quota_exceeded`, `desk_inactive`, `space_closed`"),
+    (status = 409, description = "`desk_blocked`, `desk_assigned`, `slot_taken` and `buffer_required` with `alternatives`, which this user could book; `slot_taken` with `booking` where the user has the desk already; `user_already_booked`, `not_in_plan`, `quota_exceeded`, `desk_inactive`, `space_closed`"),
 ))]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,

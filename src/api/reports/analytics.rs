@@ -63,12 +63,7 @@ impl Parameters for ReportQuery {
             text => Ok(text),
         };
         let (hall, zone) = (name("hall")?, name("zone")?);
-        let csv = match query.one("format").as_deref() {
-            None => None,
-            Some("json") => Some(false),
-            Some("csv") => Some(true),
-            Some(_) => return Err(bad_query("format", "it is json or csv")),
-        };
+        let csv = csv_asked_for(query)?;
         let table = match query.one("table") {
             None => Table::Desks,
             Some(text) => Table::named(&text).ok_or_else(|| {
@@ -135,8 +130,18 @@ pub(crate) async fn show(
     Ok(file.into_response())
 }
 
+/// Whether the query parameter `format` asks for CSV; `None` if it is left out.
+pub(crate) fn csv_asked_for(query: &mut RawQuery) -> Result<Option<bool>, Problem> {
+    match query.one("format").as_deref() {
+        None => Ok(None),
+        Some("json") => Ok(Some(false)),
+        Some("csv") => Ok(Some(true)),
+        Some(_) => Err(bad_query("format", "it is json or csv")),
+    }
+}
+
 /// Whether the client would rather have CSV than JSON.
-fn accepts_csv(headers: &HeaderMap) -> bool {
+pub(crate) fn accepts_csv(headers: &HeaderMap) -> bool {
     let accept = headers.get(header::ACCEPT);
     let accept = accept.and_then(|value| value.to_str().ok()).unwrap_or("");
     // Where no weight is said it is 1.

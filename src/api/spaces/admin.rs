@@ -236,10 +236,10 @@ pub(crate) async fn show_desk(
 ) -> Result<JsonResponse<DeskBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
     let result = app.service.desk(&admin, query.consistency, desk).await?;
-    Ok(JsonResponse::ok(result, |desk| DeskBody::show(&desk)).version(|desk| desk.version))
+    Ok(JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk)).version(|desk| desk.version))
 }
 
-/// Switch a desk on or off
+/// Switch a desk on or off, or assign it
 ///
 /// The bookings that it has stay. Where it stands and what it has is changed with its hall.
 #[utoipa::path(patch, path = "/api/v1/admin/desks/{id}", tag = "admin", operation_id = "change_desk", request_body = DeskSwitch,
@@ -252,11 +252,20 @@ pub(crate) async fn switch_desk(
     request: Json<DeskSwitch>,
 ) -> Result<JsonResponse<DeskBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let result = app
-        .service
-        .switch_desk(&admin, &request.write, desk, request.value.active)
-        .await?;
-    Ok(JsonResponse::ok(result, |desk| DeskBody::show(&desk)).version(|desk| desk.version))
+    let (service, write) = (&app.service, &request.write);
+    let result = match (request.value.assigned_to, request.value.active) {
+        (Some(owner), active) => {
+            service
+                .assign_desk(&admin, write, desk, owner.as_deref(), active)
+                .await?
+        }
+        (None, Some(active)) => service.switch_desk(&admin, write, desk, active).await?,
+        (None, None) => {
+            let why = "send active, assigned_to or both";
+            return Err(Problem::field("/active", "missing_field", why));
+        }
+    };
+    Ok(JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk)).version(|desk| desk.version))
 }
 
 /// Create or replace a space

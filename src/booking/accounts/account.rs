@@ -3,7 +3,7 @@
 use crate::{
     data_key::Wrappable,
     format::Added,
-    ids::{KeyId, SessionId, SpaceId, UserId},
+    ids::{KeyId, MembershipPlanId, SessionId, SpaceId, UserId},
     instant::Instant,
     secret::{KeySecret, PasswordHash, TokenHash},
     text::{ClientLabel, DisplayName, Email},
@@ -58,6 +58,8 @@ pub struct User {
     /// `None` if not given, or erased.
     pub display_name: Option<DisplayName>,
     pub role: Role,
+    /// A user without a plan is limited only by the rules of spaces and zones.
+    pub plan: Added<7, MembershipPlanId>,
     pub status: UserStatus,
     pub created_at: Instant,
     /// Counts changes of this record, from 1.

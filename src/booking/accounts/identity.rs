@@ -1,8 +1,9 @@
-//! Audit log events about accounts, settings and invitations. They hold only ids, never a name or an address.
+//! Audit log events about accounts, memberships, settings and invitations. They hold only ids, never a name or an address.
 
 use super::account::Role;
 use crate::{
-    ids::{ApiTokenId, InviteId, KeyId, SessionId, UserId},
+    ids::{ApiTokenId, DeskId, InviteId, KeyId, MembershipPlanId, SessionId, UserId},
+    instant::Interval,
     named::named,
 };
 use serde::{Deserialize, Serialize};
@@ -101,6 +102,37 @@ pub enum Identity {
     WebhookKeyRotated,
     /// A new data key wraps the keys in the state.
     DataKeyInstalled,
+    /// A membership plan was created or changed.
+    PlanSaved {
+        plan: MembershipPlanId,
+    },
+    PlanDeleted {
+        plan: MembershipPlanId,
+    },
+    /// A user has another membership plan, or none.
+    PlanSet {
+        user: UserId,
+        plan: Option<MembershipPlanId>,
+    },
+    DeskAssigned {
+        user: UserId,
+        desk: DeskId,
+    },
+    DeskUnassigned {
+        user: UserId,
+        desk: DeskId,
+    },
+    /// An assigned desk was released; `user` is its owner.
+    DeskReleased {
+        user: UserId,
+        desk: DeskId,
+        interval: Interval,
+    },
+    DeskTakenBack {
+        user: UserId,
+        desk: DeskId,
+        interval: Interval,
+    },
 }
 
 named! { Identity:
@@ -108,6 +140,13 @@ named! { Identity:
     Identity::Renamed { .. } => "renamed",
     Identity::PrivacyChanged { .. } => "privacy_changed",
     Identity::RoleSet { .. } => "role_set",
+    Identity::PlanSaved { .. } => "plan_saved",
+    Identity::PlanDeleted { .. } => "plan_deleted",
+    Identity::PlanSet { .. } => "plan_set",
+    Identity::DeskAssigned { .. } => "desk_assigned",
+    Identity::DeskUnassigned { .. } => "desk_unassigned",
+    Identity::DeskReleased { .. } => "desk_released",
+    Identity::DeskTakenBack { .. } => "desk_taken_back",
     Identity::Suspended { .. } => "barred",
     Identity::Admitted { .. } => "admitted",
     Identity::PasswordChanged { .. } => "password_changed",
@@ -139,6 +178,11 @@ impl Identity {
             | Identity::Renamed { user }
             | Identity::PrivacyChanged { user }
             | Identity::RoleSet { user, .. }
+            | Identity::PlanSet { user, .. }
+            | Identity::DeskAssigned { user, .. }
+            | Identity::DeskUnassigned { user, .. }
+            | Identity::DeskReleased { user, .. }
+            | Identity::DeskTakenBack { user, .. }
             | Identity::Suspended { user }
             | Identity::Admitted { user }
             | Identity::PasswordChanged { user }
@@ -153,6 +197,8 @@ impl Identity {
             | Identity::Erased { user } => Some(user),
             Identity::SettingsChanged { .. }
             | Identity::InviteMade { .. }
+            | Identity::PlanSaved { .. }
+            | Identity::PlanDeleted { .. }
             | Identity::InviteRemoved { .. }
             | Identity::AccessTokensRevoked
             | Identity::DeskCodesRotated

@@ -116,6 +116,13 @@ impl Entry<'_> {
                 keys::block::put(self.store, &block);
             }
         }
+        if let Some(user) = desk.owner() {
+            keys::desk_of_owner::delete(self.store, user, desk.id);
+            self.note(Identity::DeskUnassigned {
+                user,
+                desk: desk.id,
+            });
+        }
         keys::block_sheet::delete(self.store, desk.space, desk.id);
         keys::desk_of_space::delete(self.store, desk.space, desk.hall, desk.id);
         keys::desk::delete(self.store, desk.id);

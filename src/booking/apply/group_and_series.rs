@@ -202,6 +202,7 @@ impl Entry<'_> {
     ) {
         let (desk, interval) = (&passed.place.desk, passed.placement.interval);
         let booking = self.provisional_id(number);
+        keys::provisional_start::put(scratch, booking, passed.placement.local);
         let taken = Taken { interval, booking };
         keys::desk_sheet::insert(scratch, desk.space, desk.id, taken);
         let stay = Stay {

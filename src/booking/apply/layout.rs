@@ -337,6 +337,7 @@ impl Entry<'_> {
             active: draft.active,
             version: old.as_ref().map_or(0, |old| old.version) + 1,
             archived: Added(None),
+            assignment: Added(old.as_ref().and_then(|old| old.assignment.0.clone())),
         };
         self.save_desk(&desk, old.as_ref());
         id

@@ -33,6 +33,7 @@ mod guests;
 mod layout;
 mod ledger;
 mod mail;
+mod memberships;
 mod reminders;
 mod removal;
 mod running;
@@ -328,8 +329,9 @@ impl Entry<'_> {
                 user,
                 role,
                 disabled,
+                plan,
                 expected_version,
-            } => self.change_user(user, role, disabled, expected_version),
+            } => self.change_user(user, role, disabled, plan.0, expected_version),
             Command::PutFloor {
                 space,
                 hall,
@@ -371,6 +373,7 @@ impl Entry<'_> {
             } => self.create_series(for_user, desk, rule, &occurrences),
             Command::CancelSeries { series, from } => self.cancel_series(series, from),
             Command::Mail(command) => self.decide_mail(command),
+            Command::Membership { command, .. } => self.decide_membership(command),
             Command::Webhook(command) => self.webhook(command),
             Command::PutAcmeRecord { record, .. } => self.put_acme_record(&record),
             Command::Rotate { command, .. } => self.rotate(command),

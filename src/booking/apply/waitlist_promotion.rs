@@ -12,7 +12,7 @@
 //!
 //! A waitlist entry is *passed over* if only its user's own bookings keep it from a desk. That is recorded, and only such an entry
 //! is retried when its user gives up a booking that may have been the reason: one at the same time, or, since quotas are per space,
-//! one in the same space. A search that finds no desk clears the mark. So giving up bookings repeatedly costs no more checks than
+//! one in the same space, or any if the user has a membership plan. A search that finds no desk clears the mark. So giving up bookings repeatedly costs no more checks than
 //! the number of desks freed meanwhile.
 //!
 //! The work of one log entry is bounded by [`MAX_CHECKS_PER_ENTRY`]. The rest is stored, with a timer that is due at once. No
@@ -26,7 +26,7 @@ use crate::{
         waitlist::{HOLD_MS, Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
     },
     command::{Actor, Placement},
-    ids::{DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
+    ids::{DeskId, HallId, MembershipPlanId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     keys::{
         self,
@@ -57,7 +57,7 @@ pub(super) struct Promotion {
     pub(super) freed: Vec<Freed>,
     /// Bookings that users gave up.
     pub(super) given_up: BTreeSet<(UserId, SpaceId, Interval)>,
-    /// Entries that were re-resolved. They were passed over while they rested on an old schedule.
+    /// Entries to retry: they were re-resolved after resting on an old schedule, or their user has another plan.
     pub(super) resolved: Vec<WaitId>,
     /// The timer of the work that is being resumed. Any remainder keeps its place before all later work.
     resumed: Option<Timer>,
@@ -169,7 +169,7 @@ impl Entry<'_> {
         layout: &mut LayoutCache,
     ) -> Search {
         let store = reads.reader(self.store);
-        let mut zones: BTreeMap<Option<ZoneId>, Option<Refusal>> = BTreeMap::new();
+        let mut zones: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
         let mut search = Search {
             free: None,
             may_wait: false,
@@ -182,7 +182,7 @@ impl Entry<'_> {
             let context = self.context(layout, desk);
             let case = self.case_on(&store, user, placements, (desk, &context));
             let broken = zones
-                .entry(desk.zone)
+                .entry((desk.zone, desk.kind(), desk.owner() == Some(user)))
                 .or_insert_with(|| case.broken(Rule::OF_WAITING));
             if let Some(refusal) = broken {
                 search.refusal.get_or_insert_with(|| refusal.clone());
@@ -282,7 +282,7 @@ impl Entry<'_> {
                     let interval = wait.placements.interval();
                     given_up.iter().any(|(whose, space, when)| {
                         *whose == user && (*space == wait.space || when.overlaps(interval))
-                    })
+                    }) || self.plan_of(user).is_some()
                 };
                 retries.extend(wait.filter(may_be_why).map(|wait| wait.id));
             }
@@ -300,12 +300,38 @@ impl Entry<'_> {
                 after,
             }) => self.give(space, freed, after, &mut layout),
             Some(PendingWork::Retry(wait)) => self.retry(wait, &mut layout),
+            Some(PendingWork::PlanChanged { plan, after }) => {
+                self.retry_members(plan, after, &mut layout);
+            }
             None => {}
         }
         self.promotion.resumed = None;
     }
 
-    fn defer(&mut self, pending: &PendingWork) {
+    /// Retries the entries of a plan's members, oldest first.
+    fn retry_members(
+        &mut self,
+        plan: MembershipPlanId,
+        mut after: Option<WaitId>,
+        layout: &mut LayoutCache,
+    ) {
+        while let Some(wait) = keys::wait::first_after(self.store, after) {
+            if self.promotion.is_exhausted() {
+                return self.defer(&PendingWork::PlanChanged { plan, after });
+            }
+            if self.plan_of(wait.user) == Some(plan) {
+                self.retry(wait.id, layout);
+            }
+            self.promotion.spend_checks(1, 0);
+            after = Some(wait.id);
+        }
+    }
+
+    fn plan_of(&self, user: UserId) -> Option<MembershipPlanId> {
+        keys::user::get(self.store, user)?.plan.0
+    }
+
+    pub(super) fn defer(&mut self, pending: &PendingWork) {
         let timer = self.promotion.resumed.unwrap_or_else(|| Timer {
             due: self.now(),
             kind: TimerKind::PendingWork,

@@ -63,6 +63,9 @@
 //! | `0x7a` | [`guest_emails`] | host 8 |
 //! | `0x7b` | [`anonymization`] | |
 //! | `0x86` | [`data_key`] | |
+//! | `0x7c` | [`membership_plan`] | plan 8 |
+//! | `0x7d` | [`desk_of_owner`] | user 8, desk 8 |
+//! | `0x7e` | [`provisional_start`] | booking 8 |
 
 pub(crate) mod acme;
 pub(crate) mod anonymization;
@@ -80,6 +83,7 @@ pub(crate) mod credential;
 pub(crate) mod data_key;
 pub(crate) mod desk;
 pub(crate) mod desk_month;
+pub(crate) mod desk_of_owner;
 pub(crate) mod desk_of_space;
 pub(crate) mod desk_scan;
 pub(crate) mod desk_sheet;
@@ -97,11 +101,13 @@ pub(crate) mod invite;
 pub(crate) mod invite_by_hash;
 pub(crate) mod ledger;
 pub(crate) mod mail_outbox;
+pub(crate) mod membership_plan;
 pub(crate) mod notice;
 pub(crate) mod one_time_token;
 pub(crate) mod one_time_token_of_user;
 pub(crate) mod pending_work;
 pub(crate) mod preferences;
+pub(crate) mod provisional_start;
 pub(crate) mod second_factor;
 pub(crate) mod series;
 pub(crate) mod session;

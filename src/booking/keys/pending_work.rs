@@ -5,7 +5,7 @@
 //! and its waitlist must be re-resolved.
 
 use crate::{
-    ids::{DeskId, SpaceId, WaitId},
+    ids::{DeskId, MembershipPlanId, SpaceId, WaitId},
     instant::Interval,
     store::{Order, Store, StoreMut},
 };
@@ -27,6 +27,12 @@ pub(crate) enum PendingWork {
     },
     /// An entry may get a desk that has been free all the while.
     Retry(WaitId),
+    /// A plan has changed, so its members may get desks that it did not allow. From format 7.
+    PlanChanged {
+        plan: MembershipPlanId,
+        /// The last entry that was looked at.
+        after: Option<WaitId>,
+    },
 }
 
 fn key(kind: u8, id: u64) -> Vec<u8> {

@@ -5,7 +5,7 @@
 use crate::{
     bookings::waitlist::Wait,
     ids::WaitId,
-    store::{Store, StoreMut},
+    store::{Order, Store, StoreMut},
 };
 
 const KIND: u8 = 0x2c;
@@ -16,6 +16,13 @@ fn key(id: WaitId) -> Vec<u8> {
 
 pub(crate) fn get(store: &dyn Store, id: WaitId) -> Option<Wait> {
     super::get(store, &key(id))
+}
+
+/// The oldest entry of all waitlists, or the oldest after `after`.
+pub(crate) fn first_after(store: &dyn Store, after: Option<WaitId>) -> Option<Wait> {
+    let from = after.map_or_else(|| vec![KIND], |id| super::after(&key(id)));
+    let pairs = store.scan(&from, &super::after(&[KIND]), Order::Ascending, 1);
+    pairs.first().map(|(key, value)| super::read(key, value))
 }
 
 pub(crate) fn put(store: &mut dyn StoreMut, wait: &Wait) {

@@ -10,6 +10,7 @@ mod events;
 mod feeds;
 mod listing;
 mod mail;
+mod memberships;
 mod people;
 mod public;
 mod spaces;
@@ -36,6 +37,9 @@ pub use listing::{
     users_filtered,
 };
 pub use mail::{failed_email, failed_emails, mail_outbox, preferences};
+pub use memberships::{
+    booked_in_month_ms, desks_of_owner, membership_plan, membership_plans, plan_of_user,
+};
 pub use people::{Presence, people};
 pub use public::PublicStore;
 pub use spaces::{

@@ -19,6 +19,7 @@ use crate::{
     format::Added,
     ids::{DeskId, HallId, SpaceId, ZoneId},
     instant::Instant,
+    memberships::assignment::Assignment,
     reply::Invalid,
 };
 use serde::{Deserialize, Serialize};
@@ -301,6 +302,8 @@ pub struct Desk {
     /// Counts changes of this record, from 1.
     pub version: u32,
     pub archived: Added<7, Archived>,
+    /// Set if the desk is assigned to a member.
+    pub assignment: Added<7, Assignment>,
 }
 
 /// What an admin sets about a desk.

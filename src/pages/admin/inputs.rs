@@ -108,7 +108,10 @@ fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
             let id = format!("rule-{}", rest.replace(['_', '/'], "-"));
             return i18n::translate_if_known(locale.language, &id);
         }
-        "user" => "who-email",
+        "user" | "assigned_to" => "who-email",
+        "hours_per_month" => "membership-hours",
+        "spaces" => "membership-spaces",
+        "zones" => "membership-zones",
         "email" => "email",
         "desk" | "desks" => "desk",
         "starts_at" => "from-day",

@@ -15,6 +15,7 @@ pub(super) enum Section {
     Today,
     Bookings,
     Users,
+    Plans,
     Emails,
     Webhooks,
     Audit,
@@ -23,11 +24,12 @@ pub(super) enum Section {
 }
 
 impl Section {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::Spaces,
         Self::Today,
         Self::Bookings,
         Self::Users,
+        Self::Plans,
         Self::Emails,
         Self::Webhooks,
         Self::Audit,
@@ -50,6 +52,7 @@ impl Section {
             Self::Today => "/admin/today",
             Self::Bookings => "/admin/bookings",
             Self::Users => "/admin/users",
+            Self::Plans => "/admin/plans",
             Self::Emails => "/admin/letters",
             Self::Webhooks => "/admin/webhooks",
             Self::Settings => "/admin/settings",
@@ -64,6 +67,7 @@ impl Section {
             Self::Today => "admin-today",
             Self::Bookings => "admin-bookings",
             Self::Users => "admin-users",
+            Self::Plans => "admin-plans",
             Self::Emails => "letters",
             Self::Webhooks => "webhooks",
             Self::Settings => "admin-settings",

@@ -18,6 +18,7 @@ mod editor_tools;
 mod inputs;
 mod invites;
 mod layout;
+mod memberships;
 mod outbox;
 mod removal;
 pub(crate) mod routes;

@@ -12,8 +12,8 @@ use mesto_api::App;
 
 use super::{
     audit, blocks, book_for, bookings, bulk_cancel, cancel, cluster, context::StaffContext,
-    desk_codes, editor, invites, layout::Section, outbox, removal, settings, spaces, statistics,
-    today, users, webhooks,
+    desk_codes, editor, invites, layout::Section, memberships, outbox, removal, settings, spaces,
+    statistics, today, users, webhooks,
 };
 use crate::shared::layout::redirect;
 
@@ -99,6 +99,25 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         )
         .route("/admin/invites", get(invites::list).post(invites::create))
         .route("/admin/invites/{id}/remove", post(invites::remove))
+        // Memberships.
+        .route(
+            "/admin/plans",
+            get(memberships::plans::list).post(memberships::plans::create),
+        )
+        .route(
+            "/admin/plans/{plan}",
+            get(memberships::plans::show).post(memberships::plans::change),
+        )
+        .route(
+            "/admin/plans/{plan}/delete",
+            post(memberships::plans::delete),
+        )
+        .route(
+            "/admin/spaces/{space}/assignments",
+            get(memberships::desks::list).post(memberships::desks::assign),
+        )
+        .route("/admin/usage", get(memberships::usage::show))
+        .route("/admin/usage.csv", get(memberships::usage::file))
         // Settings and emails.
         .route(
             "/admin/settings",

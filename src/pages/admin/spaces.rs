@@ -255,6 +255,7 @@ async fn shown(
                 a href={ "/admin/spaces/" (slug) "/book" } { (locale.t("book-for")) }
                 a href={ "/admin/spaces/" (slug) "/statistics" } { (locale.t("statistics")) }
                 a href={ "/admin/spaces/" (slug) "/blocks" } { (locale.t("blocks")) }
+                a href={ "/admin/spaces/" (slug) "/assignments" } { (locale.t("assignments")) }
                 a href={ "/admin/spaces/" (slug) "/codes" } { (locale.t("codes")) }
                 a href={ "/admin/spaces/" (slug) "/clear" } { (locale.t("clear")) }
             }

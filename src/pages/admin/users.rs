@@ -10,6 +10,7 @@ use mesto_api::{
 use mesto_booking::{
     accounts::account::{Role, User, UserStatus},
     ids::UserId,
+    memberships::plan::MembershipPlan,
     query::{UserCursor, UserFilter},
     spaces::layout::Space,
     text::TimeZoneName,
@@ -20,6 +21,7 @@ use super::{
     context::AdminContext,
     inputs::choice,
     layout::{Section, page, success_banner},
+    memberships::plans::user_form,
     write_and_redirect,
 };
 use crate::{
@@ -107,6 +109,9 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let ids: Vec<UserId> = users.items.iter().map(|user| user.id).collect();
     let factors = self::read(|consistency| service.with_second_factor(admin, consistency, &ids));
     let factors = factors.await?.indexed.value;
+    // Read after the users, so that every plan of theirs is in the list.
+    let plans = self::read(|consistency| service.plans(admin, consistency)).await?;
+    let plans = plans.indexed.value;
     let locale = &ctx.locale;
     let main = html! {
         (success_banner(ctx, query.as_deref()))
@@ -122,7 +127,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
                     th scope="col" { (locale.t("user-role")) } th scope="col" { (locale.t("state")) }
                     th scope="col" { (locale.t("user-since")) } th scope="col" { (locale.t("action")) }
                 } }
-                tbody { @for user in &users.items { (row(ctx, user, (user.id == caller.user, factors.contains(&user.id)), &roles)) } }
+                tbody { @for user in &users.items { (row(ctx, user, (user.id == caller.user, factors.contains(&user.id)), &roles, &plans)) } }
             } }
         }
         @if let Some(next) = &users.next { p.actions { a.button href=(params.link(next)) { (locale.t("more")) } } }
@@ -159,6 +164,7 @@ fn row(
     user: &User,
     (is_self, has_factor): (bool, bool),
     roles: &[RoleOption],
+    plans: &[MembershipPlan],
 ) -> Markup {
     let locale = &ctx.locale;
     let name = user.display_name.as_ref().map(ToString::to_string);
@@ -196,6 +202,7 @@ fn row(
                         @else { (suspend_form(ctx, user, &called, "active", "user-admit")) }
                     }
                 }
+                @if user.status != UserStatus::Erased && !plans.is_empty() { div.row-do.second { (user_form(ctx, user, &called, plans)) } }
                 @if has_factor && !is_self { (factor_form(ctx, user, &called)) }
             }
         }
@@ -336,10 +343,12 @@ pub(crate) async fn change(
             "active" => Some(false),
             _ => None,
         },
+        plan: form.all("plan").first().map(|_| form.optional("plan")),
         expected_version: form.text("version").parse().ok(),
     };
     let word = match (&change.role, change.disabled) {
         (Some(_), _) => "role",
+        (None, None) if change.plan.is_some() => "saved",
         (None, Some(true)) => "barred",
         (None, _) => "admitted",
     };

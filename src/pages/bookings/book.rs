@@ -19,6 +19,7 @@ use mesto_booking::{
     bookings::{booking::Booking, judge::Verdict},
     ids::{BookingId, DeskId},
     spaces::layout::{Desk, Hall, Space},
+    statistics::Month,
     text::Slug,
 };
 use mesto_service::{
@@ -183,6 +184,8 @@ pub(crate) async fn confirm(
         &selection,
         (refusal_preview.as_ref(), moving.as_ref()),
     );
+    let membership = crate::memberships::summary(&ctx, Some(Month::of(date))).await?;
+    let main = html! { (main) (membership) };
     let page = Page::new(ctx.locale.t("confirm-title"), NavItem::Find, main);
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
@@ -369,7 +372,7 @@ fn waitlist_button(
     let helps = !has_it
         && matches!(
             problem.code(),
-            Code::SlotTaken | Code::BufferRequired | Code::DeskBlocked
+            Code::SlotTaken | Code::BufferRequired | Code::DeskBlocked | Code::DeskAssigned
         );
     html! {
         @if helps { a.button href=(waitlist::wait_link(slug, desk, from, to)) { (icon("clock")) (ctx.locale.t("wait-title")) } }

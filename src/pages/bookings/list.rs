@@ -122,10 +122,12 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     };
     let now = Instant::from_ms(ctx.service().now_ms());
     let locale = &ctx.locale;
+    let membership = crate::memberships::summary(&ctx, None).await?;
     let (shown, folded) = fold(&placed, params.history.is_none());
     let main = html! {
         div.page-head { h1 { (locale.t("nav-bookings")) } (tabs(&ctx, params.name())) }
         (params.ignored.show(locale))
+        (membership)
         @if placed.is_empty() {
             section.empty {
                 p.lead { (locale.t(if params.history.is_none() { "none-upcoming" } else { "none-there" })) }

@@ -252,6 +252,7 @@ pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
         Refusal::NotFound(Kind::User) => locale.t("user-unknown"),
         Refusal::UserAlreadyBooked { .. }
         | Refusal::QuotaExceeded(_)
+        | Refusal::NotInPlan
         | Refusal::EmailUnverified
             if part.is_anothers =>
         {

@@ -357,6 +357,7 @@ mod tests {
 
     fn desk(x: u16, y: u16, rotation_degrees: u16) -> Desk {
         Desk {
+            assignment: Default::default(),
             id: DeskId::from_number(1),
             space: SpaceId::from_number(1),
             hall: HallId::from_number(1),

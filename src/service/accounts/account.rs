@@ -17,6 +17,7 @@ use mesto_booking::{
     format::Since,
     ids::UserId,
     mail::Preferences,
+    memberships::plan::MembershipPlan,
     query::{self, Waiting},
     secret::{PasswordHash, TokenHash},
     text::{DisplayName, Email},
@@ -29,6 +30,7 @@ use crate::{
     entropy::random,
     failure::unexpected,
     limits::{EXPORT_BOOKINGS_MAX, PAGE_ITEMS_MAX},
+    memberships::assignments::{AssignedDesk, desks_of},
     rate_limiter::too_many,
     write::IdempotencyKey,
 };
@@ -63,6 +65,8 @@ pub struct Export {
     /// When the calendar feed was opened, if it is.
     pub feed_since: Option<Instant>,
     pub waits: Vec<Waiting>,
+    pub plan: Option<MembershipPlan>,
+    pub desks: Vec<AssignedDesk>,
     /// Bookings, newest first.
     pub bookings: Vec<ShownBooking>,
     /// There are more bookings than an export holds.
@@ -422,6 +426,8 @@ fn identity(view: &ReadView<'_>, user: User) -> Export {
         preferences: query::preferences(view.store, user.id),
         feed_since: query::feed(view.store, user.id).map(|feed| feed.created_at),
         waits: query::waits_of_user(view.store, user.id),
+        plan: query::plan_of_user(view.store, user.id),
+        desks: desks_of(view, user.id),
         bookings: Vec::new(),
         truncated: false,
         user,

@@ -3,6 +3,7 @@
 use mesto_booking::{
     Command, Fingerprint, Outcome,
     accounts::account::User,
+    format::Added,
     ids::UserId,
     query::{self, Page, UserCursor, UserFilter},
     text::Email,
@@ -22,6 +23,8 @@ pub struct UserChange {
     pub role: Option<RequestedRole>,
     /// Suspended or not.
     pub disabled: Option<bool>,
+    /// The membership plan from now on, by id or name, or none.
+    pub plan: Option<Option<String>>,
     /// Only if the account still has this version.
     pub expected_version: Option<u32>,
 }
@@ -100,6 +103,7 @@ impl Service {
         let UserChange {
             role,
             disabled,
+            plan,
             expected_version,
         } = change;
         let found = self.user(admin, Consistency::Linearizable, name).await;
@@ -107,12 +111,21 @@ impl Service {
             None => Ok(None),
             Some(requested) => self.role(admin, requested).await.map(Some),
         };
-        let proposed = match found.and_then(|user| Ok((user, role?))) {
-            Ok((user, role)) => {
+        let plan = match &plan {
+            Some(Some(name)) => self
+                .plan_for_user(admin, name)
+                .await
+                .map(|id| Some(Some(id))),
+            Some(None) => Ok(Some(None)),
+            None => Ok(None),
+        };
+        let proposed = match found.and_then(|user| Ok((user, role?, plan?))) {
+            Ok((user, role, plan)) => {
                 let command = Command::ChangeUser {
                     user: user.value.id,
                     role,
                     disabled,
+                    plan: Added(plan),
                     expected_version,
                 };
                 self.propose(admin.actor(), write, command).await?

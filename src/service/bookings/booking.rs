@@ -423,7 +423,10 @@ pub(crate) fn forbidden_first(failure: Failure, caller: &Caller, user: UserId) -
 fn comes_with_alternatives(refusal: &Refusal) -> bool {
     matches!(
         refusal,
-        Refusal::SlotTaken { .. } | Refusal::BufferRequired { .. } | Refusal::DeskBlocked { .. }
+        Refusal::SlotTaken { .. }
+            | Refusal::BufferRequired { .. }
+            | Refusal::DeskBlocked { .. }
+            | Refusal::DeskAssigned
     )
 }
 

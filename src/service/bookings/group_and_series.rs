@@ -190,6 +190,7 @@ fn another_desk_may_do(refusal: &Refusal) -> bool {
         Refusal::SlotTaken { .. }
             | Refusal::BufferRequired { .. }
             | Refusal::DeskBlocked { .. }
+            | Refusal::DeskAssigned
             | Refusal::DeskInactive
     )
 }

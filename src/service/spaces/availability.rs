@@ -408,6 +408,7 @@ fn free_desks<'a>(
             .iter()
             .enumerate()
             .filter(|(_, slot)| variant.slot_state(&sheets, slot) == SlotState::Free)
+            .filter(|(_, slot)| !desk.is_reserved(None, slot.interval))
             .map(|(number, _)| number);
         let mut numbers = Vec::with_capacity(slots.len());
         numbers.extend(free);

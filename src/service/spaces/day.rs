@@ -42,9 +42,9 @@ pub enum Cell {
     Free,
     /// The viewer has it.
     Mine(BookingId),
-    /// Someone else has it.
+    /// Someone else has booked it, or it is assigned to someone else.
     Taken,
-    /// The desk is blocked, or out of service.
+    /// The desk is blocked, out of service, or not in the viewer's membership plan.
     Blocked,
     /// It starts too soon to be booked by the rules, or has started and cannot be booked any more.
     Over,
@@ -352,6 +352,10 @@ fn cells(
         .map(|stay| stay.booking)
         .collect();
     let always_running = may_always_book_running(view, space.id, moving);
+    let viewer = view.caller.map(|caller| caller.user);
+    // Staff also book for others, whose plans differ.
+    let member = view.caller.filter(|caller| !caller.manages(space.id));
+    let plan = member.and_then(|member| query::plan_of_user(view.store, member.user));
     let rows = desks.into_iter().map(|desk| {
         let sheets = Sheets {
             bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),
@@ -361,6 +365,7 @@ fn cells(
         let is_walk_in = |slot: &Slot| {
             (always_running || variant.offers_running) && slot.interval.contains(view.now)
         };
+        let is_in_plan = plan.as_ref().is_none_or(|plan| plan.allows(viewer, &desk));
         let cell = |slot: &Slot| match variant.slot_state(&sheets, slot) {
             SlotState::NotOffered => Cell::Closed,
             SlotState::Taken(booking)
@@ -375,9 +380,10 @@ fn cells(
             {
                 Cell::Over
             }
-            _ if !desk.active || !space.details.open => Cell::Blocked,
+            _ if !desk.active || !space.details.open || !is_in_plan => Cell::Blocked,
             SlotState::Blocked(_) => Cell::Blocked,
             SlotState::Taken(_) => Cell::Taken,
+            SlotState::Free if desk.is_reserved(viewer, slot.interval) => Cell::Taken,
             SlotState::Free => Cell::Free,
         };
         let row = slots.iter().map(cell).collect();

@@ -24,6 +24,7 @@ use super::{
 use crate::{
     bookings::wire::{booking::BookingBody, waitlist::WaitBody},
     mail::wire::NotificationsBody,
+    memberships::wire::{assignment::AssignedDeskBody, plan::PlanTermsBody},
     wire::{Fields, show_utc},
 };
 
@@ -137,6 +138,8 @@ pub struct UserBody {
     pub role: RoleBody,
     /// The id of the space whose front desk it is, with the role `front_desk`.
     pub space: Option<String>,
+    /// The id of the user's membership plan; `null` without one.
+    pub plan: Option<String>,
     /// Whether the address is verified.
     pub email_verified: bool,
     /// Whether other members see the user's name on the plan; `false` at first.
@@ -190,6 +193,10 @@ pub struct ExportBody {
     pub calendar_since: Option<String>,
     /// The user's waitlist entries.
     pub waitlist: Vec<WaitBody>,
+    /// The user's membership plan; `null` without one.
+    pub plan: Option<PlanTermsBody>,
+    /// The desks that are assigned to the user.
+    pub desks: Vec<AssignedDeskBody>,
     /// Bookings, newest first.
     pub bookings: Vec<BookingBody>,
     /// There are more bookings than an export holds; the list of bookings has them all.
@@ -338,6 +345,7 @@ impl UserBody {
             display_name: user.display_name.as_ref().map(ToString::to_string),
             role,
             space,
+            plan: user.plan.0.map(|plan| plan.to_string()),
             email_verified: user.email_verified_at.is_some(),
             show_on_plan: user.privacy().show_on_plan,
             bookable_by_others: user.privacy().bookable_by_others,
@@ -383,6 +391,8 @@ impl ExportBody {
             notifications: NotificationsBody::show(&export.preferences),
             calendar_since: export.feed_since.map(show_utc),
             waitlist: export.waits.iter().map(WaitBody::show).collect(),
+            plan: export.plan.as_ref().map(PlanTermsBody::show),
+            desks: export.desks.iter().map(AssignedDeskBody::show).collect(),
             bookings: export.bookings.iter().map(BookingBody::show).collect(),
             truncated: export.truncated,
         }

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::account::RoleBody;
-use crate::wire::Fields;
+use crate::{spaces::wire::given, wire::Fields};
 
 /// Changes to an account.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -23,13 +23,17 @@ pub struct UserChangeRequest {
     #[serde(default)]
     #[schema(pattern = "^(active|disabled)$")]
     pub status: Option<String>,
+    /// The membership plan from now on, by id or name; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, example = "Flex 40")]
+    pub plan: Option<Option<String>>,
 }
 
 impl UserChangeRequest {
     pub fn parse(&self, expected_version: Option<u32>) -> Result<UserChange, Failure> {
         let mut fields = Fields::new();
-        if self.role.is_none() && self.status.is_none() {
-            fields.refuse("", "empty", "name a role or a status");
+        if self.role.is_none() && self.status.is_none() && self.plan.is_none() {
+            fields.refuse("", "empty", "name a role, a status or a plan");
         }
         let role = fields.role(self.role, self.space.as_ref());
         let disabled = match self.status.as_deref() {
@@ -45,6 +49,7 @@ impl UserChangeRequest {
         fields.finish(disabled.zip(role).map(|(disabled, role)| UserChange {
             role,
             disabled,
+            plan: self.plan.clone(),
             expected_version,
         }))
     }

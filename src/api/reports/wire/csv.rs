@@ -68,13 +68,7 @@ const SHARE_COLUMNS: [&str; 3] = ["minutes", "open_minutes", "occupancy_permille
 /// A table as CSV: RFC 4180, with a header line. The table by desk has all desks.
 #[must_use]
 pub fn csv(analytics: &Analytics, table: Table, dialect: Dialect) -> String {
-    let mut csv = Csv {
-        dialect,
-        ..Csv::default()
-    };
-    if dialect != Dialect::Api {
-        csv.text.push('\u{feff}');
-    }
+    let mut csv = Csv::new(dialect);
     match table {
         Table::Desks if dialect != Dialect::Api => desks_with_names(&mut csv, analytics),
         Table::Desks => {
@@ -131,7 +125,7 @@ pub fn csv(analytics: &Analytics, table: Table, dialect: Dialect) -> String {
             }
         }
     }
-    csv.text
+    csv.finish()
 }
 
 fn desks_with_names(csv: &mut Csv, analytics: &Analytics) {
@@ -198,13 +192,30 @@ fn would_be_converted(name: &str) -> bool {
 
 /// A text in CSV under construction.
 #[derive(Default)]
-struct Csv {
+pub(crate) struct Csv {
     text: String,
     in_line: bool,
     dialect: Dialect,
 }
 
 impl Csv {
+    pub(crate) fn new(dialect: Dialect) -> Self {
+        let mark = if dialect == Dialect::Api {
+            ""
+        } else {
+            "\u{feff}"
+        };
+        Self {
+            text: mark.to_owned(),
+            in_line: false,
+            dialect,
+        }
+    }
+
+    pub(crate) fn finish(self) -> String {
+        self.text
+    }
+
     fn head(&mut self, names: &[&str], more: &[&str]) {
         for name in names.iter().chain(more) {
             self.text(name);
@@ -224,7 +235,7 @@ impl Csv {
     }
 
     /// Writes a name that a user gave.
-    fn name(&mut self, name: &str) {
+    pub(crate) fn name(&mut self, name: &str) {
         if self.dialect != Dialect::Api && would_be_converted(name) {
             self.text(&format!("'{name}"));
         } else {
@@ -233,7 +244,7 @@ impl Csv {
     }
 
     /// Writes text. Text that a spreadsheet would read as a formula gets a leading apostrophe (CSV injection).
-    fn text(&mut self, text: &str) {
+    pub(crate) fn text(&mut self, text: &str) {
         let (guarded, needs_quotes) = match self.dialect {
             Dialect::Api if text.starts_with(['=', '+', '-', '@', '\t', '\r']) => {
                 (format!("'{text}"), ",\"\n\r")
@@ -248,7 +259,7 @@ impl Csv {
         }
     }
 
-    fn number(&mut self, number: u64) {
+    pub(crate) fn number(&mut self, number: u64) {
         self.field(&number.to_string());
     }
 
@@ -275,7 +286,7 @@ impl Csv {
         self.end();
     }
 
-    fn end(&mut self) {
+    pub(crate) fn end(&mut self) {
         self.text.push_str("\r\n");
         self.in_line = false;
     }

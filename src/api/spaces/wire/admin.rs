@@ -4,7 +4,7 @@ use mesto_service::spaces::floors::SpaceCounts;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::SpaceSummary;
+use super::{SpaceSummary, given};
 use crate::wire::show_instant;
 
 /// A space in an administrator's list.
@@ -38,10 +38,15 @@ impl AdminSpaceBody {
     }
 }
 
-/// Whether a desk can be booked.
+/// Whether a desk can be booked, and by whom. A field that is left out stays as it is.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DeskSwitch {
-    /// The new value.
-    pub active: bool,
+    /// Whether it can be booked.
+    #[serde(default)]
+    pub active: Option<bool>,
+    /// Its owner, by id or email address; `null` for nobody. Others can book the desk only while the owner has released it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>)]
+    pub assigned_to: Option<Option<String>>,
 }

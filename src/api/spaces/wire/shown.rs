@@ -128,6 +128,10 @@ pub struct DeskBody {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub archived: bool,
+    /// The id of the member to whom it is assigned, or `null`. Only under `/admin/desks`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub assigned_to: Option<Option<String>>,
     /// Counts its changes.
     pub version: u32,
 }
@@ -200,6 +204,15 @@ impl HallBody {
 }
 
 impl DeskBody {
+    /// The desk with its owner.
+    #[must_use]
+    pub fn for_admin(desk: &Desk) -> Self {
+        Self {
+            assigned_to: Some(desk.owner().map(|owner| owner.to_string())),
+            ..Self::show(desk)
+        }
+    }
+
     #[must_use]
     pub fn show(desk: &Desk) -> Self {
         Self {
@@ -215,6 +228,7 @@ impl DeskBody {
             size: desk.size.0.map(SizeBody::show),
             active: desk.active,
             archived: desk.is_archived(),
+            assigned_to: None,
             version: desk.version,
         }
     }

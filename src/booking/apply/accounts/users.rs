@@ -7,7 +7,7 @@ use crate::{
     },
     apply::{Entry, check_version},
     format::Added,
-    ids::{SessionId, UserId},
+    ids::{MembershipPlanId, SessionId, UserId},
     keys,
     mail::Preferences,
     reply::{Kind, Outcome, Refusal},
@@ -50,6 +50,7 @@ impl Entry<'_> {
             email: Some(email),
             display_name,
             role: invite.as_ref().map_or(Role::Member, |invite| invite.role),
+            plan: Added(None),
             status: UserStatus::Active,
             created_at: self.now(),
             version: 1,
@@ -147,7 +148,7 @@ impl Entry<'_> {
         id: UserId,
         role: Role,
     ) -> Result<Outcome, Refusal> {
-        self.change_user(id, Some(role), None, None)
+        self.change_user(id, Some(role), None, None, None)
     }
 
     /// The space of a front desk must exist, and not be archived.
@@ -167,7 +168,7 @@ impl Entry<'_> {
         id: UserId,
         disabled: bool,
     ) -> Result<Outcome, Refusal> {
-        self.change_user(id, None, Some(disabled), None)
+        self.change_user(id, None, Some(disabled), None, None)
     }
 
     pub(in crate::apply) fn change_user(
@@ -175,6 +176,7 @@ impl Entry<'_> {
         id: UserId,
         role: Option<Role>,
         disabled: Option<bool>,
+        plan: Option<Option<MembershipPlanId>>,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
@@ -189,9 +191,13 @@ impl Entry<'_> {
         if role != user.role {
             self.check_role(role)?;
         }
+        if let Some(Some(plan)) = plan {
+            self.membership_plan(plan)?;
+        }
+        let gets_plan = plan.is_some_and(|plan| self.set_plan(&mut user, plan));
         let (gets_role, gets_status) = (user.role != role, user.status != status);
         let could_invite = user.is_admin();
-        if gets_role || gets_status {
+        if gets_role || gets_status || gets_plan {
             user.role = role;
             user.status = status;
             self.save_user(&mut user);
@@ -255,6 +261,7 @@ impl Entry<'_> {
         self.drop_api_tokens_of(user.id);
         self.withdraw_invitations_by(user.id);
         self.forget_emails_to(user.id);
+        self.end_membership(&mut user);
         // Reminder timers are found through the user's reminder time, so it stays until the last booking is cancelled.
         let left = Preferences {
             reminder_minutes: keys::preferences::get(self.store, user.id).reminder_minutes,

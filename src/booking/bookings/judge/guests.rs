@@ -11,7 +11,8 @@ use crate::{
     store::Store,
 };
 
-/// Whether the caller may seat a guest of `host` at a desk. Staff of its space may; a member needs the rule of its zone or space.
+/// Whether the caller may seat a guest of `host` at a desk. Staff of its space may; a member needs the rule of its zone or space,
+/// and a membership plan that includes the desk, if they have one.
 /// `moving` is a booking that does not count.
 pub(crate) fn may_host(
     store: &dyn Store,
@@ -28,6 +29,10 @@ pub(crate) fn may_host(
         (count < usize::from(max)).then_some(()).ok_or(refusal)
     };
     if !authority(store, actor)?.manages(desk.space) {
+        let plan = crate::query::plan_of_user(store, host);
+        if plan.is_some_and(|plan| !plan.allows(Some(host), &desk)) {
+            return Err(Refusal::NotInPlan);
+        }
         let space = keys::space::get(store, desk.space).expect("a desk's space exists");
         let rules = keys::zone_rules::limits_of_desk(store, &space, &desk);
         let max = rules.guests_per_member.0.filter(|max| *max > 0);

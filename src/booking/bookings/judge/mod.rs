@@ -6,8 +6,8 @@
 //!   (then: placed by the space's present schedule? if not, the proposer places it again)
 //! 3 on the grid, in opening hours, no closure     the proposer's verdict
 //! 4 not started, or in its first slot where that is allowed
-//! 5 notice, days ahead, longest, shortest, open bookings, hours a week
-//! 6 the desk is not blocked, is free, and the buffers around
+//! 5 notice, days ahead, longest, shortest, membership plan, open bookings, hours a week, hours a month
+//! 6 the desk is not blocked, not assigned to another, is free, and the buffers around
 //! 7 the user has no other booking of that kind
 //! ```
 //!
@@ -22,6 +22,7 @@
 //! rules of each zone on them.
 
 pub(crate) mod guests;
+mod memberships;
 mod quotas;
 mod running;
 
@@ -33,10 +34,12 @@ use crate::{
     ids::{BookingId, DeskId, SpaceId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS},
     keys::{self, desk_sheet::Taken},
+    memberships::plan::MembershipPlan,
     reply::{Kind, Refusal},
     spaces::layout::{Desk, Rules, Space, ZoneRules},
     store::Store,
 };
+use std::cell::OnceCell;
 
 /// The shortest booking, in milliseconds: what bounds the length of a sheet. No slot is as short.
 pub(crate) const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
@@ -97,12 +100,18 @@ rules! {
     LongestBooking = "longest_booking";
     /// 5: it is not too short.
     ShortestBooking = "shortest_booking";
+    /// 5: the user's membership plan includes the desk.
+    InPlan = "in_plan";
     /// 5: the user's open bookings.
     OpenBookings = "open_bookings";
     /// 5: the user's hours of the week.
     HoursPerWeek = "hours_per_week";
+    /// 5: the hours a month of the user's membership plan.
+    HoursPerMonth = "hours_per_month";
     /// 6: the desk is not blocked.
     NotBlocked = "not_blocked";
+    /// 6: the desk is not assigned to somebody else, or is released.
+    NotAssigned = "not_assigned";
     /// 6: nobody has the desk.
     DeskFree = "desk_free";
     /// 6: nor does anyone else too shortly before or after.
@@ -118,6 +127,7 @@ impl Rule {
         Rule::DeskActive,
         Rule::Grid,
         Rule::NotBlocked,
+        Rule::NotAssigned,
         Rule::DeskFree,
         Rule::Buffer,
         Rule::UserFree,
@@ -134,20 +144,28 @@ impl Rule {
         Rule::DaysAhead,
         Rule::LongestBooking,
         Rule::ShortestBooking,
+        Rule::InPlan,
         Rule::OpenBookings,
         Rule::HoursPerWeek,
+        Rule::HoursPerMonth,
         Rule::UserFree,
     ];
     /// The rules that a waitlist entry waits for: the desk itself is available.
     pub(crate) const WAITED_FOR: &'static [Rule] = &[
         Rule::DeskActive,
         Rule::NotBlocked,
+        Rule::NotAssigned,
         Rule::DeskFree,
         Rule::Buffer,
     ];
     /// The rules about the user.
-    pub(crate) const OF_PEOPLE: &'static [Rule] =
-        &[Rule::OpenBookings, Rule::HoursPerWeek, Rule::UserFree];
+    pub(crate) const OF_PEOPLE: &'static [Rule] = &[
+        Rule::InPlan,
+        Rule::OpenBookings,
+        Rule::HoursPerWeek,
+        Rule::HoursPerMonth,
+        Rule::UserFree,
+    ];
     /// The rules about the booking that moves, not about its target.
     pub const OF_MOVES: &'static [Rule] =
         &[Rule::NotCancelled, Rule::NotBegun, Rule::CancelDeadline];
@@ -227,6 +245,8 @@ pub(crate) struct Case<'a> {
     rules: Rules,
     /// Who asks, if that is known: staff may book the running slot.
     actor: Option<Actor>,
+    /// The user's membership plan, read on first use.
+    plan: OnceCell<Option<Box<MembershipPlan>>>,
 }
 
 /// What was read for this case, or for several.
@@ -314,6 +334,7 @@ impl<'a> Case<'a> {
             candidate,
             desk: Borrowed::Own(desk),
             context: Borrowed::Own(context),
+            plan: OnceCell::new(),
             rules,
             actor: None,
         })
@@ -334,6 +355,7 @@ impl<'a> Case<'a> {
             candidate,
             desk: Borrowed::Shared(desk),
             context: Borrowed::Shared(context),
+            plan: OnceCell::new(),
             rules: context.limits(),
             actor: None,
         }
@@ -407,6 +429,9 @@ impl<'a> Case<'a> {
             }
             Rule::OpenBookings => self.open_bookings(),
             Rule::HoursPerWeek => self.hours_per_week(),
+            Rule::InPlan => self.in_plan(),
+            Rule::HoursPerMonth => self.hours_per_month(),
+            Rule::NotAssigned => self.not_assigned(),
             Rule::NotBlocked => self.not_blocked(),
             Rule::DeskFree => self.desk_free(),
             Rule::Buffer => self.buffer(),

@@ -443,6 +443,34 @@ token-new = Your new token
 token-once = Copy this token now; it won't be shown again.
 token-until = expires { $date }
 token-revoke = Revoke
+membership = Membership
+membership-no-plan = No plan
+membership-no-plan-why = You can book wherever the rules of a space allow.
+membership-left = Left for { $month }: { $left } of { $total }.
+membership-spaces = Spaces
+membership-zones = Zones
+membership-kinds = Types
+membership-hours = Hours per month
+membership-all = All
+membership-none = None
+membership-unlimited = Unlimited
+membership-desks = Desks
+membership-rooms = Rooms
+membership-parking = Parking
+assigned-desk = Your desk: { $desk }, { $space }
+release = Release desk
+release-why = Release your desk while you're away, so that others can book it. Your own bookings are kept.
+release-from = First day
+release-until = Last day
+release-done = Desk released
+release-tag = Released
+take-back = Take back
+take-back-days = Take back these days
+take-back-done = The desk is reserved for you again
+field-until-before-start = The last day can't be before the first.
+field-from-malformed = Enter a date, e.g. 2027-05-03.
+field-until-malformed = Enter a date, e.g. 2027-05-03.
+
 notices = Notifications
 notices-about = Email me when
 notices-usual = Default
@@ -590,6 +618,10 @@ problem-too-short-why = { $slots ->
 problem-quota-exceeded = Booking limit reached
 problem-quota-exceeded-why = { $kind ->
     [guests] The limit of upcoming bookings for guests is { $max }.
+    [hours_per_month] { $max ->
+        [one] Your plan includes 1 hour a month.
+       *[other] Your plan includes { $max } hours a month.
+    } This booking would exceed that.
     [hours_per_week] { $max ->
         [one] You can book up to 1 hour a week in this space.
        *[other] You can book up to { $max } hours a week in this space.
@@ -602,6 +634,7 @@ problem-quota-exceeded-why = { $kind ->
 problem-quota-exceeded-of-guest = This member has reached their booking limit
 problem-quota-exceeded-of-guest-why = { $kind ->
     [guests] The limit of upcoming bookings for guests is { $max }.
+    [hours_per_month] Their plan's monthly hours ({ $max }) aren't enough for this booking.
     [hours_per_week] { $max ->
         [one] Each member can book up to 1 hour a week in this space.
        *[other] Each member can book up to { $max } hours a week in this space.
@@ -611,6 +644,18 @@ problem-quota-exceeded-of-guest-why = { $kind ->
        *[other] Each member can have up to { $max } upcoming bookings in this space.
     }
 }
+problem-not-in-plan = Not included in your plan
+problem-not-in-plan-why = Your membership plan doesn't include this space, zone or type of desk.
+problem-not-in-plan-of-guest = Not included in this member's plan
+problem-not-in-plan-of-guest-why = Their membership plan doesn't include this space, zone or type of desk.
+problem-desk-assigned = This desk is assigned to someone else
+problem-desk-assigned-why = It can be booked only on days when its owner has released it.
+problem-desk-not-assigned = This desk isn't assigned
+problem-desk-not-assigned-why = Only an assigned desk can be released or taken back.
+problem-plan-name-taken = This name is already in use
+problem-plan-name-taken-why = Another plan uses it. Choose a different one.
+problem-plan-in-use = This plan still has members
+problem-plan-in-use-why = Give them another plan, or none, before you delete it.
 problem-desk-blocked = This desk is blocked
 problem-desk-blocked-why = { $reasons ->
     [0] It can't be booked at this time.

@@ -467,6 +467,34 @@ token-new = Новый токен
 token-once = Скопируйте его сейчас: больше он показан не будет.
 token-until = до { $date }
 token-revoke = Отозвать
+membership = Абонемент
+membership-no-plan = Без тарифа
+membership-no-plan-why = Вы можете бронировать всё, что разрешают правила пространства.
+membership-left = Осталось на { $month }: { $left } из { $total }.
+membership-spaces = Пространства
+membership-zones = Зоны
+membership-kinds = Типы мест
+membership-hours = Часов в месяц
+membership-all = Все
+membership-none = Нет
+membership-unlimited = Без ограничений
+membership-desks = Столы
+membership-rooms = Переговорные
+membership-parking = Парковка
+assigned-desk = Ваш стол: { $desk }, { $space }
+release = Освободить стол
+release-why = Освободите стол на время отсутствия, чтобы его могли забронировать другие. Ваши брони сохранятся.
+release-from = Первый день
+release-until = Последний день
+release-done = Стол освобождён
+release-tag = Освобождён
+take-back = Вернуть себе
+take-back-days = Вернуть себе эти дни
+take-back-done = Стол снова закреплён за вами
+field-until-before-start = Последний день не может быть раньше первого.
+field-from-malformed = Укажите дату, например 2027-05-03.
+field-until-malformed = Укажите дату, например 2027-05-03.
+
 notices = Уведомления
 notices-about = Присылать письмо, когда
 notices-usual = По умолчанию
@@ -616,6 +644,7 @@ problem-too-short-why = { $slots ->
 problem-quota-exceeded = Ваш лимит исчерпан
 problem-quota-exceeded-why = { $kind ->
     [guests] Лимит предстоящих броней для гостей: { $max }.
+    [hours_per_month] В вашем тарифе { $max } ч в месяц. На эту бронь их не хватает.
     [hours_per_week] { $max ->
         [one] Здесь можно бронировать { $max } час в неделю.
         [few] Здесь можно бронировать { $max } часа в неделю.
@@ -629,6 +658,7 @@ problem-quota-exceeded-why = { $kind ->
 problem-quota-exceeded-of-guest = Лимит этого участника исчерпан
 problem-quota-exceeded-of-guest-why = { $kind ->
     [guests] Лимит предстоящих броней для гостей: { $max }.
+    [hours_per_month] В тарифе участника { $max } ч в месяц. На эту бронь их не хватает.
     [hours_per_week] { $max ->
         [one] Здесь каждый может бронировать { $max } час в неделю.
         [few] Здесь каждый может бронировать { $max } часа в неделю.
@@ -639,6 +669,18 @@ problem-quota-exceeded-of-guest-why = { $kind ->
        *[many] Здесь у каждого может быть не больше { $max } действующих броней.
     }
 }
+problem-not-in-plan = Не входит в ваш тариф
+problem-not-in-plan-why = Ваш тариф не включает это пространство, зону или тип места.
+problem-not-in-plan-of-guest = Не входит в тариф участника
+problem-not-in-plan-of-guest-why = Тариф участника не включает это пространство, зону или тип места.
+problem-desk-assigned = Стол закреплён за другим участником
+problem-desk-assigned-why = Его можно забронировать только на дни, когда владелец его освободил.
+problem-desk-not-assigned = Стол ни за кем не закреплён
+problem-desk-not-assigned-why = Освободить или вернуть можно только закреплённый стол.
+problem-plan-name-taken = Это название занято
+problem-plan-name-taken-why = Оно у другого тарифа. Выберите другое.
+problem-plan-in-use = У тарифа ещё есть участники
+problem-plan-in-use-why = Сначала назначьте им другой тариф или снимите этот.
 problem-desk-blocked = В это время стол закрыт
 problem-desk-blocked-why = { $reasons ->
     [0] На это время его нельзя занять.

@@ -9,6 +9,7 @@ mod admin;
 mod check_in_and_waitlist;
 mod guests;
 mod mail_outage;
+mod memberships;
 mod privacy_and_removal;
 mod running;
 

@@ -15,7 +15,10 @@ use serde::{Serialize, de::DeserializeOwned};
 use super::{hex, unhex};
 
 #[track_caller]
-fn check<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(value: T, golden: &str) {
+pub(super) fn check<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(
+    value: T,
+    golden: &str,
+) {
     assert_eq!(hex(&codec::encode(&value)), golden);
     assert_eq!(codec::decode(&unhex(golden)), Ok(value));
 }

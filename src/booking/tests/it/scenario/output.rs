@@ -332,6 +332,7 @@ impl Story {
                 format!("cursor {}", EmailId::from_number(*cursor).origin().0)
             }
             Outcome::Webhook(hook) => self.show_webhook(hook),
+            Outcome::MembershipPlan(plan) => format!("plan {}", plan.name),
             Outcome::Message(message) => format!("message {}", message.origin().0),
             Outcome::Desks(ids) => format!("desks {}", ids.len()),
             Outcome::Booking(booking) => self.show_booking(booking),

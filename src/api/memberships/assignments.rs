@@ -1,0 +1,85 @@
+//! Endpoints for the owners of assigned desks.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use mesto_service::{Caller, memberships::assignments::ReleaseAction};
+
+use super::wire::assignment::{AssignedDeskBody, AssignedDesksBody, ReleaseRequest};
+use crate::{
+    App,
+    extract::{Json, NoParameters, PathText, Query, SignedIn, id_in_path},
+    problem::Problem,
+    response::JsonResponse,
+};
+
+/// My assigned desks
+#[utoipa::path(get, path = "/api/v1/me/desks", tag = "me", operation_id = "list_my_desks",
+    responses((status = 200, description = "The desks with their releases", body = AssignedDesksBody)))]
+pub(crate) async fn mine(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<AssignedDesksBody>, Problem> {
+    let result = app.service.own_desks(&caller, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |desks| AssignedDesksBody {
+        items: desks.iter().map(AssignedDeskBody::show).collect(),
+    }))
+}
+
+/// Release an assigned desk
+///
+/// Others can book it during that time, and the waitlist gets it first. The owner's own bookings of the desk stay. For the owner, and
+/// for staff of the space.
+#[utoipa::path(post, path = "/api/v1/desks/{id}/release", tag = "bookings", operation_id = "release_desk", request_body = ReleaseRequest,
+    params(("id" = String, Path, description = "The desk's id")),
+    responses(
+        (status = 200, description = "The desk with its releases", body = AssignedDeskBody),
+        (status = 403, description = "`forbidden`: the desk is not the caller's"),
+        (status = 409, description = "`desk_not_assigned`; `full`: the desk has 64 separate releases; `upgrade_pending`"),
+        (status = 422, description = "`in_the_past`: the time has ended"),
+))]
+pub(crate) async fn release(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: Json<ReleaseRequest>,
+) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
+    change(&app, &caller, &id, ReleaseAction::Release, &request).await
+}
+
+/// Take a released desk back
+///
+/// For all or part of its releases. Refused if somebody else has booked the desk during that time.
+#[utoipa::path(post, path = "/api/v1/desks/{id}/take-back", tag = "bookings", operation_id = "take_back_desk", request_body = ReleaseRequest,
+    params(("id" = String, Path, description = "The desk's id")),
+    responses(
+        (status = 200, description = "The desk with its remaining releases", body = AssignedDeskBody),
+        (status = 403, description = "`forbidden`: the desk is not the caller's"),
+        (status = 409, description = "`slot_taken` with `taken`; `desk_not_assigned`, `full`, `upgrade_pending`"),
+        (status = 422, description = "`in_the_past`: the time has ended"),
+))]
+pub(crate) async fn take_back(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    request: Json<ReleaseRequest>,
+) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
+    change(&app, &caller, &id, ReleaseAction::TakeBack, &request).await
+}
+
+async fn change(
+    app: &App,
+    caller: &Caller,
+    desk: &str,
+    action: ReleaseAction,
+    request: &Json<ReleaseRequest>,
+) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
+    let (desk, absence) = (id_in_path(desk, "desk")?, request.value.parse()?);
+    let changed = app
+        .service
+        .change_release(caller, &request.write, desk, action, absence);
+    Ok(JsonResponse::ok(changed.await?, |it| {
+        AssignedDeskBody::show(&it)
+    }))
+}

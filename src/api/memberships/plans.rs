@@ -1,0 +1,159 @@
+//! Endpoints for membership plans, and for a member's own allowance.
+
+use std::sync::Arc;
+
+use axum::{extract::State, http::HeaderMap};
+use mesto_booking::{ids::MembershipPlanId, statistics::Month};
+
+use super::wire::plan::{
+    AllowanceBody, MembershipPlanBody, MembershipPlanChange, NewMembershipPlan,
+};
+use crate::{
+    App,
+    extract::{
+        Administrator, Json, NoBody, NoParameters, PageOf, Parameters, PathText, Query, RawQuery,
+        SignedIn, if_match,
+    },
+    problem::Problem,
+    response::{JsonResponse, NoContent},
+    wire::ListBody,
+};
+
+/// Create a membership plan
+///
+/// A member who has the plan can book a desk only if it matches each of `spaces`, `zones` and `kinds`. An empty list matches every desk.
+#[utoipa::path(post, path = "/api/v1/admin/plans", tag = "admin", operation_id = "create_plan", request_body = NewMembershipPlan,
+    responses(
+        (status = 201, description = "The plan", body = MembershipPlanBody),
+        (status = 409, description = "`plan_name_taken`, `full`, `upgrade_pending`"),
+))]
+pub(crate) async fn create(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    request: Json<NewMembershipPlan>,
+) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
+    let wanted = MembershipPlanChange::from(request.value).parse()?;
+    let saved = app
+        .service
+        .save_plan(&admin, &request.write, None, &wanted, None);
+    let response = JsonResponse::created(saved.await?, |plan| MembershipPlanBody::show(&plan));
+    let response = response.at(|plan| format!("/api/v1/admin/plans/{}", plan.id));
+    Ok(response.version(|plan| plan.version))
+}
+
+/// Membership plans
+///
+/// Oldest first.
+#[utoipa::path(get, path = "/api/v1/admin/plans", tag = "admin", operation_id = "list_plans",
+    params(
+        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
+        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+    ),
+    responses((status = 200, description = "A page of plans", body = ListBody<MembershipPlanBody>)))]
+pub(crate) async fn list(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    query: Query<PageOf<MembershipPlanId>>,
+) -> Result<JsonResponse<ListBody<MembershipPlanBody>>, Problem> {
+    let PageOf { cursor, limit } = query.value;
+    let result = app.service.plans(&admin, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |mut plans| {
+        plans.retain(|plan| Some(plan.id) > cursor);
+        let last = (plans.len() > limit).then(|| &plans[limit - 1]);
+        let page = plans.iter().take(limit);
+        ListBody {
+            items: page.map(MembershipPlanBody::show).collect(),
+            next_cursor: last.map(|plan| plan.id.to_string()),
+        }
+    }))
+}
+
+/// A membership plan
+#[utoipa::path(get, path = "/api/v1/admin/plans/{plan}", tag = "admin", operation_id = "show_plan",
+    params(("plan" = String, Path, description = "The plan's id or name")),
+    responses((status = 200, description = "The plan", body = MembershipPlanBody)))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(plan): PathText,
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
+    let result = app.service.plan(&admin, query.consistency, &plan).await?;
+    let response = JsonResponse::ok(result, |plan| MembershipPlanBody::show(&plan));
+    Ok(response.version(|plan| plan.version))
+}
+
+/// Change a membership plan
+///
+/// A field that is left out stays as it is. Existing bookings stay.
+#[utoipa::path(patch, path = "/api/v1/admin/plans/{plan}", tag = "admin", operation_id = "change_plan", request_body = MembershipPlanChange,
+    params(
+        ("plan" = String, Path, description = "The plan's id or name"),
+        ("If-Match" = Option<String>, Header, description = "Only if the plan still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+    ),
+    responses(
+        (status = 200, description = "The plan as it is now", body = MembershipPlanBody),
+        (status = 409, description = "`plan_name_taken`"),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(crate) async fn change(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(plan): PathText,
+    headers: HeaderMap,
+    request: Json<MembershipPlanChange>,
+) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
+    let (wanted, version) = (request.value.parse()?, if_match(&headers)?);
+    let saved = app
+        .service
+        .save_plan(&admin, &request.write, Some(&plan), &wanted, version);
+    let response = JsonResponse::ok(saved.await?, |plan| MembershipPlanBody::show(&plan));
+    Ok(response.version(|plan| plan.version))
+}
+
+/// Delete a membership plan
+#[utoipa::path(delete, path = "/api/v1/admin/plans/{plan}", tag = "admin", operation_id = "delete_plan",
+    params(("plan" = String, Path, description = "The plan's id or name")),
+    responses(
+        (status = 204, description = "The plan is deleted"),
+        (status = 409, description = "`plan_in_use` with `members`, the number of users who have it"),
+))]
+pub(crate) async fn delete(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(plan): PathText,
+    request: NoBody,
+) -> Result<NoContent, Problem> {
+    let deleted = app.service.delete_plan(&admin, &request.write, &plan);
+    let index = deleted.await?;
+    Ok(NoContent { index })
+}
+
+#[derive(Debug)]
+pub(crate) struct MonthQuery(Option<Month>);
+
+impl Parameters for MonthQuery {
+    const NAMES: &'static [(&'static str, bool)] = &[("month", false)];
+
+    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        super::month(query).map(Self)
+    }
+}
+
+/// My membership plan
+///
+/// With the time that is booked and the time that is left in a month.
+#[utoipa::path(get, path = "/api/v1/me/plan", tag = "me", operation_id = "show_my_plan",
+    params(("month" = Option<String>, Query, description = "`YYYY-MM`; the current month if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$")),
+    responses((status = 200, description = "The plan and what is left of it", body = AllowanceBody)))]
+pub(crate) async fn mine(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    query: Query<MonthQuery>,
+) -> Result<JsonResponse<AllowanceBody>, Problem> {
+    let month = query.value.0;
+    let result = app.service.allowance(&caller, query.consistency, month);
+    Ok(JsonResponse::ok(result.await?, |it| {
+        AllowanceBody::show(&it)
+    }))
+}

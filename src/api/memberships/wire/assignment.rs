@@ -1,0 +1,88 @@
+//! Request and response bodies of assigned desks.
+
+use mesto_booking::Interval;
+use mesto_service::{
+    Failure,
+    memberships::assignments::{Absence, AssignedDesk, Edge},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::wire::{Fields, parse_bound, show_instant};
+
+/// The time for which a desk is released or taken back.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReleaseRequest {
+    /// The first local day, or a time in RFC 3339.
+    #[schema(example = "2026-03-09")]
+    pub from: String,
+    /// The last local day, which is included, or a time in RFC 3339.
+    #[schema(example = "2026-03-13")]
+    pub until: String,
+}
+
+/// A time during which others may book an assigned desk.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ReleaseBody {
+    /// From when, in the space's local time.
+    #[schema(format = DateTime)]
+    pub from: String,
+    /// Until when, in the space's local time.
+    #[schema(format = DateTime)]
+    pub until: String,
+}
+
+/// An assigned desk.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AssignedDeskBody {
+    /// The desk's id.
+    pub desk: String,
+    /// Its label.
+    pub label: String,
+    /// The space's id.
+    pub space: String,
+    /// The releases that have not ended, in order. Those that touch are merged.
+    pub releases: Vec<ReleaseBody>,
+}
+
+/// The desks that are assigned to a user.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AssignedDesksBody {
+    /// At most 16.
+    pub items: Vec<AssignedDeskBody>,
+}
+
+impl ReleaseRequest {
+    pub fn parse(&self) -> Result<Absence, Failure> {
+        let mut fields = Fields::new();
+        let mut edge = |pointer, text: &str| {
+            let day = text.parse().ok().map(Edge::Day);
+            let edge = day.or_else(|| parse_bound(text).ok().map(Edge::At));
+            if edge.is_none() {
+                let why = "must be a date such as 2026-03-09, or a time such as 2026-03-09T13:00:00+03:00";
+                fields.refuse(pointer, "malformed", why);
+            }
+            edge
+        };
+        let edges = edge("/from", &self.from).zip(edge("/until", &self.until));
+        fields.finish(edges.map(|(from, until)| Absence { from, until }))
+    }
+}
+
+impl AssignedDeskBody {
+    #[must_use]
+    pub fn show(assigned: &AssignedDesk) -> Self {
+        let zone = &assigned.space.details.time_zone;
+        let release = |release: &Interval| ReleaseBody {
+            from: show_instant(release.starts(), zone),
+            until: show_instant(release.ends(), zone),
+        };
+        Self {
+            desk: assigned.desk.id.to_string(),
+            label: assigned.desk.label.to_string(),
+            space: assigned.space.id.to_string(),
+            releases: assigned.releases.iter().map(release).collect(),
+        }
+    }
+}

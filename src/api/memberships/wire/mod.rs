@@ -1,0 +1,5 @@
+//! Request and response bodies of memberships.
+
+pub mod assignment;
+pub mod plan;
+pub mod usage;

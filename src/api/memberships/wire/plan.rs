@@ -1,0 +1,197 @@
+//! Request and response bodies of membership plans.
+
+use mesto_booking::{
+    instant::MINUTE_MS,
+    memberships::plan::{MAX_HOURS_PER_MONTH, MAX_PLAN_PLACES, MembershipPlan, PlanChange},
+};
+use mesto_service::{
+    Failure,
+    memberships::plans::{Allowance, PlanRequest},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{spaces::wire::given, wire::Fields};
+
+/// A membership plan to create.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewMembershipPlan {
+    /// Unique among plans; letter case does not count.
+    #[schema(min_length = 1, max_length = 60, example = "Flex 40")]
+    pub name: String,
+    /// The spaces that members may book, by id or slug; all if empty or left out.
+    #[serde(default)]
+    #[schema(max_items = 200)]
+    pub spaces: Option<Vec<String>>,
+    /// The zones that members may book, by id, name or kind; all desks if empty or left out.
+    #[serde(default)]
+    #[schema(max_items = 200)]
+    pub zones: Option<Vec<String>>,
+    /// Any of `desk`, `room` and `parking`; all if empty or left out.
+    #[serde(default)]
+    pub kinds: Option<Vec<String>>,
+    /// The hours that a member may book in a local month; unlimited if left out.
+    #[serde(default)]
+    #[schema(maximum = 9999)]
+    pub hours_per_month: Option<u16>,
+}
+
+/// Changes to a membership plan. A field that is left out stays as it is.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct MembershipPlanChange {
+    /// Unique among plans; letter case does not count.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: Option<String>,
+    /// The spaces that members may book, by id or slug; all if empty or `null`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<Vec<String>>, max_items = 200)]
+    pub spaces: Option<Option<Vec<String>>>,
+    /// The zones that members may book, by id, name or kind; all desks if empty or `null`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<Vec<String>>, max_items = 200)]
+    pub zones: Option<Option<Vec<String>>>,
+    /// Any of `desk`, `room` and `parking`; all if empty or `null`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<Vec<String>>)]
+    pub kinds: Option<Option<Vec<String>>>,
+    /// The hours that a member may book in a local month; `null` is unlimited.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<u16>, maximum = 9999)]
+    pub hours_per_month: Option<Option<u16>>,
+}
+
+/// What a membership plan allows. An empty list allows everything.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct PlanTermsBody {
+    /// Its name.
+    pub name: String,
+    /// The ids of its spaces.
+    pub spaces: Vec<String>,
+    /// The ids of its zones.
+    pub zones: Vec<String>,
+    /// Its kinds of desks.
+    pub kinds: Vec<String>,
+    /// The hours in a local month; `null` is unlimited.
+    pub hours_per_month: Option<u16>,
+}
+
+/// A membership plan.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct MembershipPlanBody {
+    /// Its id.
+    #[schema(example = "pln_0000000002000")]
+    pub id: String,
+    /// What it allows.
+    #[serde(flatten)]
+    pub terms: PlanTermsBody,
+    /// How many users have it.
+    pub members: u32,
+    /// Counts its changes; also the `ETag`.
+    pub version: u32,
+}
+
+/// A member's plan, and what is left of it in a month.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AllowanceBody {
+    /// The plan; `null` for a member without one.
+    pub plan: Option<PlanTermsBody>,
+    /// The local month.
+    #[schema(example = "2026-03")]
+    pub month: String,
+    /// The minutes of the member's own bookings in the month, past and upcoming.
+    pub booked_minutes: u64,
+    /// The minutes that can still be booked; `null` if there is no limit.
+    pub left_minutes: Option<u64>,
+}
+
+impl From<NewMembershipPlan> for MembershipPlanChange {
+    fn from(new: NewMembershipPlan) -> Self {
+        Self {
+            name: Some(new.name),
+            spaces: Some(new.spaces),
+            zones: Some(new.zones),
+            kinds: Some(new.kinds),
+            hours_per_month: Some(new.hours_per_month),
+        }
+    }
+}
+
+impl MembershipPlanChange {
+    pub fn parse(self) -> Result<PlanRequest, Failure> {
+        let mut fields = Fields::new();
+        let [spaces, zones, kinds] =
+            [self.spaces, self.zones, self.kinds].map(|list| list.map(Option::unwrap_or_default));
+        let lists = [("/spaces", &spaces), ("/zones", &zones), ("/kinds", &kinds)];
+        for (pointer, list) in lists {
+            if list.as_ref().is_some_and(|it| it.len() > MAX_PLAN_PLACES) {
+                let why = format!("list at most {MAX_PLAN_PLACES}");
+                fields.refuse(pointer, "out_of_range", why);
+            }
+        }
+        let is_empty = lists.iter().all(|(_, list)| list.is_none());
+        if is_empty && self.name.is_none() && self.hours_per_month.is_none() {
+            fields.refuse("", "empty", "name something to change");
+        }
+        if self.hours_per_month.flatten() > Some(MAX_HOURS_PER_MONTH) {
+            let why = format!("it is 0 to {MAX_HOURS_PER_MONTH}, or null for no limit");
+            fields.refuse("/hours_per_month", "out_of_range", why);
+        }
+        let name = self.name.and_then(|name| fields.text("/name", &name));
+        let kinds = kinds.map(|kinds| {
+            let kinds = kinds.iter().enumerate();
+            let kind = |(at, kind): (usize, &String)| fields.parse(&format!("/kinds/{at}"), kind);
+            kinds.filter_map(kind).collect()
+        });
+        let change = PlanChange {
+            name,
+            kinds,
+            hours_per_month: self.hours_per_month,
+            ..PlanChange::default()
+        };
+        fields.finish(Some(PlanRequest {
+            change,
+            spaces,
+            zones,
+        }))
+    }
+}
+
+impl PlanTermsBody {
+    #[must_use]
+    pub fn show(plan: &MembershipPlan) -> Self {
+        Self {
+            name: plan.name.to_string(),
+            spaces: plan.spaces.iter().map(ToString::to_string).collect(),
+            zones: plan.zones.iter().map(ToString::to_string).collect(),
+            kinds: plan.kinds.iter().map(|it| it.name().to_owned()).collect(),
+            hours_per_month: plan.hours_per_month,
+        }
+    }
+}
+
+impl MembershipPlanBody {
+    #[must_use]
+    pub fn show(plan: &MembershipPlan) -> Self {
+        Self {
+            id: plan.id.to_string(),
+            terms: PlanTermsBody::show(plan),
+            members: plan.members,
+            version: plan.version,
+        }
+    }
+}
+
+impl AllowanceBody {
+    #[must_use]
+    pub fn show(allowance: &Allowance) -> Self {
+        Self {
+            plan: allowance.plan.as_ref().map(PlanTermsBody::show),
+            month: allowance.month.to_string(),
+            booked_minutes: allowance.booked_ms / MINUTE_MS,
+            left_minutes: allowance.left_ms().map(|ms| ms / MINUTE_MS),
+        }
+    }
+}

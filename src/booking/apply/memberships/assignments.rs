@@ -1,0 +1,170 @@
+//! Assigning desks, releasing them and taking them back.
+//!
+//! The space's event stream says only that the desk has changed. The owner is named in an audit record that belongs to no space.
+
+use crate::{
+    accounts::identity::Identity,
+    apply::{Entry, full},
+    format::Added,
+    ids::{DeskId, UserId},
+    instant::{Instant, Interval},
+    keys,
+    ledger::EventKind,
+    memberships::assignment::{Assignment, MAX_ASSIGNED_DESKS, MAX_RELEASES},
+    reply::{Kind, Outcome, Refusal},
+    spaces::layout::{Desk, MAX_DAYS_AHEAD},
+};
+
+/// How many days from now a booking can reach: it starts within the booking window and lasts at most a week.
+const BOOKED_DAYS_MAX: usize = MAX_DAYS_AHEAD as usize + 10;
+
+impl Entry<'_> {
+    pub(super) fn assign_desk(
+        &mut self,
+        id: DeskId,
+        owner: Option<UserId>,
+        active: Option<bool>,
+    ) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let read =
+            |entry: &Self| keys::desk::get(entry.store, id).ok_or(Refusal::NotFound(Kind::Desk));
+        let old_owner = read(self)?.owner();
+        if let Some(new) = owner.filter(|_| owner != old_owner) {
+            self.account(new)?;
+            if read(self)?.is_archived() {
+                return Err(Refusal::Archived(Kind::Desk));
+            }
+            if keys::desk_of_owner::all(self.store, new).len() >= MAX_ASSIGNED_DESKS {
+                return Err(full(MAX_ASSIGNED_DESKS));
+            }
+        }
+        if let Some(active) = active {
+            self.set_desk_active(id, active)?;
+        }
+        self.set_owner(read(self)?, owner);
+        Ok(Outcome::Desks(vec![id]))
+    }
+
+    /// Gives a desk another owner, or none. The releases of the old owner end.
+    pub(super) fn set_owner(&mut self, desk: Desk, owner: Option<UserId>) {
+        if desk.owner() == owner {
+            return;
+        }
+        let id = desk.id;
+        if let Some(user) = desk.owner() {
+            keys::desk_of_owner::delete(self.store, user, id);
+            self.note(Identity::DeskUnassigned { user, desk: id });
+        }
+        if let Some(user) = owner {
+            keys::desk_of_owner::put(self.store, user, id);
+            self.note(Identity::DeskAssigned { user, desk: id });
+        }
+        let from_now_on = Interval::new(self.now(), Instant::MAX).into_iter();
+        let freed = from_now_on.map(|interval| (desk.space, id, interval));
+        self.promotion.freed.extend(freed);
+        let releases = Vec::new();
+        self.save_assignment(desk, owner.map(|owner| Assignment { owner, releases }));
+    }
+
+    pub(super) fn release_desk(
+        &mut self,
+        id: DeskId,
+        interval: Interval,
+    ) -> Result<Outcome, Refusal> {
+        let (desk, old) = self.assignment_to_change(id, interval)?;
+        let mut new = old.clone();
+        new.release(interval);
+        if new != old {
+            check_releases(&new)?;
+            self.promotion.freed.push((desk.space, id, interval));
+            self.note(Identity::DeskReleased {
+                user: new.owner,
+                desk: id,
+                interval,
+            });
+            self.save_assignment(desk, Some(new));
+        }
+        Ok(Outcome::Desks(vec![id]))
+    }
+
+    pub(super) fn take_back_desk(
+        &mut self,
+        id: DeskId,
+        interval: Interval,
+    ) -> Result<Outcome, Refusal> {
+        let (desk, old) = self.assignment_to_change(id, interval)?;
+        for release in &old.releases {
+            if let Some(part) = release.intersection(interval) {
+                self.check_unbooked(&desk, part)?;
+            }
+        }
+        let mut new = old.clone();
+        new.take_back(interval);
+        new.drop_ended(self.now());
+        if new != old {
+            check_releases(&new)?;
+            self.note(Identity::DeskTakenBack {
+                user: new.owner,
+                desk: id,
+                interval,
+            });
+            self.save_assignment(desk, Some(new));
+        }
+        Ok(Outcome::Desks(vec![id]))
+    }
+
+    /// A desk and its assignment, if the caller may change its releases during an interval.
+    fn assignment_to_change(
+        &self,
+        id: DeskId,
+        interval: Interval,
+    ) -> Result<(Desk, Assignment), Refusal> {
+        let authority = self.authority()?;
+        let desk = keys::desk::get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let is_owner = desk.owner().is_some_and(|owner| authority.covers(owner));
+        if !is_owner && !authority.manages(desk.space) {
+            return Err(Refusal::Forbidden);
+        }
+        let mut assignment = desk.assignment.0.clone().ok_or(Refusal::DeskNotAssigned)?;
+        if interval.ends() <= self.now() {
+            return Err(Refusal::InThePast);
+        }
+        assignment.drop_ended(self.now());
+        Ok((desk, assignment))
+    }
+
+    /// Refuses if anybody but the owner has the desk during the rest of an interval.
+    fn check_unbooked(&self, desk: &Desk, interval: Interval) -> Result<(), Refusal> {
+        let Ok(rest) = Interval::new(interval.starts().max(self.now()), interval.ends()) else {
+            return Ok(());
+        };
+        let today = self.now().day().number();
+        let days = rest.days();
+        for day in days.take_while(|day| (day.number() - today) as usize <= BOOKED_DAYS_MAX) {
+            let sheet = keys::desk_sheet::get(self.store, desk.space, day, desk.id);
+            for taken in sheet.overlapping(rest) {
+                let booking = keys::booking::get(self.store, taken.booking);
+                if booking.map(|booking| booking.user) != desk.owner() {
+                    let taken = taken.interval;
+                    return Err(Refusal::SlotTaken { taken });
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The hall's version stays: the floor plan editor neither shows nor changes assignments.
+    fn save_assignment(&mut self, mut desk: Desk, assignment: Option<Assignment>) {
+        desk.assignment = Added(assignment);
+        desk.version += 1;
+        keys::desk::put(self.store, &desk);
+        self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
+    }
+}
+
+fn check_releases(assignment: &Assignment) -> Result<(), Refusal> {
+    if assignment.releases.len() > MAX_RELEASES {
+        return Err(full(MAX_RELEASES));
+    }
+    Ok(())
+}

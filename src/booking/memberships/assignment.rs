@@ -1,0 +1,68 @@
+//! Assigned desks: only the owner can book one, except while the owner has released it.
+
+use crate::{
+    ids::UserId,
+    instant::{Instant, Interval},
+    spaces::layout::Desk,
+};
+use serde::{Deserialize, Serialize};
+
+/// The most desks that are assigned to one user.
+pub const MAX_ASSIGNED_DESKS: usize = 16;
+/// The most separate releases of a desk that have not ended.
+pub const MAX_RELEASES: usize = 64;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assignment {
+    pub owner: UserId,
+    /// When others may book the desk, in order. No two overlap or touch.
+    pub releases: Vec<Interval>,
+}
+
+impl Assignment {
+    /// Adds a release, and merges it with those that it overlaps or touches.
+    pub(crate) fn release(&mut self, interval: Interval) {
+        let (mut starts, mut ends) = (interval.starts(), interval.ends());
+        self.releases.retain(|other| {
+            let is_apart = !other.overlaps(interval.widened(1));
+            if !is_apart {
+                (starts, ends) = (starts.min(other.starts()), ends.max(other.ends()));
+            }
+            is_apart
+        });
+        self.releases.extend(Interval::new(starts, ends));
+        self.releases.sort_unstable();
+    }
+
+    /// Cuts an interval out of the releases.
+    pub(crate) fn take_back(&mut self, interval: Interval) {
+        let rest = |old: &Interval| {
+            let before = Interval::new(old.starts(), old.ends().min(interval.starts()));
+            let after = Interval::new(old.starts().max(interval.ends()), old.ends());
+            before.into_iter().chain(after)
+        };
+        self.releases = self.releases.iter().flat_map(rest).collect();
+    }
+
+    /// Drops the releases that have ended.
+    pub fn drop_ended(&mut self, now: Instant) {
+        self.releases.retain(|release| release.ends() > now);
+    }
+}
+
+impl Desk {
+    /// The user to whom the desk is assigned.
+    #[must_use]
+    pub fn owner(&self) -> Option<UserId> {
+        Some(self.assignment.0.as_ref()?.owner)
+    }
+
+    /// Whether the desk is kept for somebody other than `user` during any part of an interval.
+    #[must_use]
+    pub fn is_reserved(&self, user: Option<UserId>, interval: Interval) -> bool {
+        self.assignment.0.as_ref().is_some_and(|assignment| {
+            let mut releases = assignment.releases.iter();
+            Some(assignment.owner) != user && !releases.any(|release| release.covers(interval))
+        })
+    }
+}

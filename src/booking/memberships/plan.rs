@@ -1,0 +1,89 @@
+//! Membership plans: which desks a member may book, and for how many hours a month.
+
+use crate::{
+    ids::{MembershipPlanId, SpaceId, UserId, ZoneId},
+    instant::HOUR_MS,
+    reply::Invalid,
+    spaces::{desk_kind::DeskKind, layout::Desk},
+    text::Name,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The most plans of a cluster. They fit one page of a list.
+pub const MAX_PLANS: usize = 100;
+/// The most spaces that a plan lists, and the most zones.
+pub const MAX_PLAN_PLACES: usize = 200;
+/// The largest monthly allowance.
+pub const MAX_HOURS_PER_MONTH: u16 = 9_999;
+
+/// A membership plan. A desk must match each of its lists; an empty list matches every desk.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MembershipPlan {
+    pub id: MembershipPlanId,
+    /// Unique among plans.
+    pub name: Name,
+    /// A removed space stays in the list, so that a removal never widens a plan. The same holds for zones.
+    pub spaces: BTreeSet<SpaceId>,
+    pub zones: BTreeSet<ZoneId>,
+    pub kinds: BTreeSet<DeskKind>,
+    /// The allowance for all spaces and kinds together; `None` is unlimited.
+    pub hours_per_month: Option<u16>,
+    /// How many users have the plan.
+    pub members: u32,
+    /// Counts changes of everything but `members`, from 1.
+    pub version: u32,
+}
+
+impl MembershipPlan {
+    /// Whether a member with this plan may book a desk. A member's own desk is part of every plan.
+    #[must_use]
+    pub fn allows(&self, member: Option<UserId>, desk: &Desk) -> bool {
+        self.includes(desk) || member.is_some() && desk.owner() == member
+    }
+
+    fn includes(&self, desk: &Desk) -> bool {
+        let in_zones = desk.zone.is_some_and(|zone| self.zones.contains(&zone));
+        (self.spaces.is_empty() || self.spaces.contains(&desk.space))
+            && (self.zones.is_empty() || in_zones)
+            && (self.kinds.is_empty() || self.kinds.contains(&desk.kind()))
+    }
+
+    /// What is left of a month's allowance after `booked_ms`; `None` if there is no limit.
+    #[must_use]
+    pub fn left_ms(&self, booked_ms: u64) -> Option<u64> {
+        let allowance_ms = u64::from(self.hours_per_month?) * HOUR_MS;
+        Some(allowance_ms.saturating_sub(booked_ms))
+    }
+}
+
+/// Changes to a plan. A field that is `None` stays as it is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlanChange {
+    pub name: Option<Name>,
+    pub spaces: Option<BTreeSet<SpaceId>>,
+    pub zones: Option<BTreeSet<ZoneId>>,
+    pub kinds: Option<BTreeSet<DeskKind>>,
+    pub hours_per_month: Option<Option<u16>>,
+}
+
+impl PlanChange {
+    /// The plan after the change, with its old version.
+    pub(crate) fn applied_to(self, plan: MembershipPlan) -> Result<MembershipPlan, Invalid> {
+        let plan = MembershipPlan {
+            name: self.name.unwrap_or(plan.name),
+            spaces: self.spaces.unwrap_or(plan.spaces),
+            zones: self.zones.unwrap_or(plan.zones),
+            kinds: self.kinds.unwrap_or(plan.kinds),
+            hours_per_month: self.hours_per_month.unwrap_or(plan.hours_per_month),
+            ..plan
+        };
+        if plan.spaces.len().max(plan.zones.len()) > MAX_PLAN_PLACES {
+            return Err(Invalid::PlanPlaces);
+        }
+        if plan.hours_per_month > Some(MAX_HOURS_PER_MONTH) {
+            return Err(Invalid::HoursPerMonth);
+        }
+        Ok(plan)
+    }
+}

@@ -1,0 +1,268 @@
+//! The pages that list, create, change and delete membership plans.
+
+use std::{collections::BTreeSet, fmt::Display};
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_api::{memberships::wire::plan::MembershipPlanChange, problem::Problem};
+use mesto_booking::{
+    accounts::account::User,
+    memberships::plan::{MAX_HOURS_PER_MONTH, MembershipPlan},
+    spaces::desk_kind::DeskKind,
+};
+use mesto_service::{Failure, collation::sorted_by_name, memberships::plans::Place};
+
+use crate::{
+    PageResult,
+    admin::{
+        context::AdminContext,
+        form_problem,
+        inputs::{Draft, FormField, error_summary, number, require_valid},
+        layout::{Section, page, success_banner},
+    },
+    memberships::{kind_name, terms, zones},
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        layout::redirect,
+    },
+};
+
+/// A form that was refused, and why.
+type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    list_page(&admin_ctx, query.as_deref(), None).await
+}
+
+async fn list_page(admin_ctx: &AdminContext, query: Option<&str>, sent: Sent<'_>) -> PageResult {
+    let AdminContext { ctx, admin, caller } = admin_ctx;
+    let (service, locale) = (ctx.service(), &ctx.locale);
+    let plans = read(|consistency| service.plans(admin, consistency)).await?;
+    let places = read(|consistency| service.plan_places(caller, consistency)).await?;
+    let places = &places.indexed.value;
+    let main = html! {
+        (success_banner(ctx, query))
+        div.page-head { h1 { (locale.t("membership-plans")) } a.button.small href="/admin/usage" { (locale.t("usage")) } }
+        p.lead { (locale.t("membership-plans-why")) }
+        div.cards {
+            @for plan in sorted_by_name(&plans.indexed.value, |plan| plan.name.as_str()) {
+                section.card {
+                    h2 { a href={ "/admin/plans/" (plan.id) } { (plan.name) } }
+                    (terms(locale, plan, places))
+                    p.fine { (locale.t_with("membership-members", &[("count", plan.members.into())])) }
+                }
+            }
+        }
+        form.card.stack method="post" action="/admin/plans" data-send {
+            h2 { (locale.t("membership-new")) }
+            (fields(ctx, None, places, sent))
+            button.main { (locale.t("membership-create")) }
+        }
+    };
+    let status = sent.map(|(_, problem)| problem.code().status());
+    Ok(
+        page(ctx, Section::Plans, locale.t("membership-plans"), &main)
+            .at_index(plans.indexed.index, plans.stale)
+            .status(status.unwrap_or_default())
+            .show(ctx),
+    )
+}
+
+pub(crate) async fn show(admin_ctx: AdminContext, Path(plan): Path<String>) -> PageResult {
+    plan_page(&admin_ctx, &plan, None, None).await
+}
+
+async fn plan_page(
+    admin_ctx: &AdminContext,
+    name: &str,
+    sent: Sent<'_>,
+    not_deleted: Option<&Problem>,
+) -> PageResult {
+    let AdminContext { ctx, admin, caller } = admin_ctx;
+    let (service, locale) = (ctx.service(), &ctx.locale);
+    let found = read(|consistency| service.plan(admin, consistency, name)).await?;
+    let places = read(|consistency| service.plan_places(caller, consistency)).await?;
+    let plan = &found.indexed.value;
+    let main = html! {
+        div.page-head { h1 { (plan.name) } }
+        (error_summary(ctx, not_deleted))
+        form.card.stack method="post" action={ "/admin/plans/" (plan.id) } data-send {
+            (Draft::new(ctx, sent).version("version", plan.version))
+            (fields(ctx, Some(plan), &places.indexed.value, sent))
+            p.hint { (locale.t("membership-change-hint")) }
+            button.main { (locale.t("save")) }
+        }
+        form.card.stack method="post" action={ "/admin/plans/" (plan.id) "/delete" } data-send {
+            (ctx.hidden_fields())
+            p { (locale.t_with("membership-members", &[("count", plan.members.into())])) }
+            button.danger { (locale.t("membership-delete")) }
+        }
+    };
+    let problem = sent.map(|(_, problem)| problem).or(not_deleted);
+    let status = problem.map(|problem| problem.code().status());
+    Ok(page(ctx, Section::Plans, plan.name.to_string(), &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+fn fields(
+    ctx: &PageContext,
+    plan: Option<&MembershipPlan>,
+    places: &[Place],
+    sent: Sent<'_>,
+) -> Markup {
+    let (locale, draft) = (&ctx.locale, Draft::new(ctx, sent));
+    let problem = sent.map(|(_, problem)| problem);
+    let line = |name, label: &str, kind, now: String, hint: Option<String>| {
+        let field = FormField {
+            name,
+            label: locale.t(label),
+            kind,
+            value: draft.value(name, &now),
+            required: hint.is_none(),
+            hint: draft.clash(name, &now, &now).or(hint),
+        };
+        html! { div { (field.show(ctx, problem)) (draft.shown(name, [now.as_str()])) } }
+    };
+    let name = plan.map(|plan| plan.name.to_string()).unwrap_or_default();
+    let hours = plan.and_then(|plan| plan.hours_per_month);
+    let hours = hours.map(|hours| hours.to_string()).unwrap_or_default();
+    let spaces = places
+        .iter()
+        .map(|(space, _)| (space.id.to_string(), space.details.name.to_string()));
+    let zones = zones(places)
+        .into_iter()
+        .map(|(id, name)| (id.to_string(), name));
+    let kinds = DeskKind::ALL.map(|kind| (kind.name().to_owned(), kind_name(locale, kind)));
+    let own_spaces = texts(plan.iter().flat_map(|plan| &plan.spaces));
+    let own_zones = texts(plan.iter().flat_map(|plan| &plan.zones));
+    let own_kinds = texts(
+        plan.iter()
+            .flat_map(|plan| &plan.kinds)
+            .map(|kind| kind.name()),
+    );
+    html! {
+        (ctx.hidden_fields())
+        (error_summary(ctx, problem))
+        div.columns {
+            (line("name", "place-name", "text", name, None))
+            (line("hours_per_month", "membership-hours", "number", hours, Some(locale.t("membership-hours-hint"))))
+        }
+        p.hint { (locale.t("membership-lists-hint")) }
+        div.columns {
+            (checkboxes(ctx, draft, ("spaces", "membership-spaces"), spaces.collect(), &own_spaces))
+            (checkboxes(ctx, draft, ("zones", "membership-zones"), zones.collect(), &own_zones))
+            (checkboxes(ctx, draft, ("kinds", "membership-kinds"), kinds.into(), &own_kinds))
+        }
+    }
+}
+
+fn texts(items: impl Iterator<Item = impl Display>) -> BTreeSet<String> {
+    items.map(|item| item.to_string()).collect()
+}
+
+fn checkboxes(
+    ctx: &PageContext,
+    draft: Draft<'_>,
+    (name, legend): (&str, &str),
+    mut options: Vec<(String, String)>,
+    chosen: &BTreeSet<String>,
+) -> Markup {
+    // A removed space or zone stays ticked: saving the form must not widen the plan by accident.
+    for value in chosen {
+        if options.iter().all(|(known, _)| known != value) {
+            options.push((value.clone(), ctx.locale.t("membership-removed")));
+        }
+    }
+    html! {
+        @if !options.is_empty() {
+            fieldset {
+                legend { (ctx.locale.t(legend)) }
+                @for (value, word) in &options {
+                    label.check {
+                        input type="checkbox" name=(name) value=(value) checked[draft.ticked(name, value, chosen.contains(value))];
+                        span { (word) }
+                    }
+                }
+                (draft.shown(name, chosen.iter().map(String::as_str)))
+            }
+        }
+    }
+}
+
+async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Result<(), Failure> {
+    let mut wrong = Vec::new();
+    let hours = number(form, "hours_per_month", 0..=MAX_HOURS_PER_MONTH, &mut wrong);
+    require_valid(wrong)?;
+    let list = |name| Some(Some(form.all(name).to_vec()));
+    let request = MembershipPlanChange {
+        name: Some(form.text("name")),
+        spaces: list("spaces"),
+        zones: list("zones"),
+        kinds: list("kinds"),
+        hours_per_month: Some(hours),
+    };
+    let (request, keyed) = (request.parse()?, form.write());
+    let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());
+    let call = || service.save_plan(&admin_ctx.admin, &keyed, plan, &request, version);
+    write(call).await.0.map(|_| ())
+}
+
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
+    let Err(failure) = save(&admin_ctx, None, &form).await else {
+        return Ok(redirect("/admin/plans?done=saved", Vec::new()));
+    };
+    let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+    list_page(&admin_ctx, None, Some((&form, &problem))).await
+}
+
+pub(crate) async fn change(
+    admin_ctx: AdminContext,
+    Path(plan): Path<String>,
+    form: Form,
+) -> PageResult {
+    let Err(failure) = save(&admin_ctx, Some(&plan), &form).await else {
+        return Ok(redirect("/admin/plans?done=saved", Vec::new()));
+    };
+    let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+    plan_page(&admin_ctx, &plan, Some((&form, &problem)), None).await
+}
+
+pub(crate) async fn delete(
+    admin_ctx: AdminContext,
+    Path(plan): Path<String>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let keyed = form.write();
+    let call = || ctx.service().delete_plan(admin, &keyed, &plan);
+    let Err(failure) = write(call).await.0 else {
+        return Ok(redirect("/admin/plans?done=removed", Vec::new()));
+    };
+    let problem = form_problem(failure, ctx, &form)?;
+    plan_page(&admin_ctx, &plan, None, Some(&problem)).await
+}
+
+/// The form in the user list that gives a user a plan.
+pub(in crate::admin) fn user_form(
+    ctx: &PageContext,
+    user: &User,
+    called: &str,
+    plans: &[MembershipPlan],
+) -> Markup {
+    let (locale, own) = (&ctx.locale, user.plan.0);
+    html! {
+        form method="post" action={ "/admin/users/" (user.id) } data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="version" value=(user.version);
+            select name="plan" aria-label={ (locale.t("membership-plan")) ": " (called) } {
+                option value="" selected[own.is_none()] { (locale.t("membership-no-plan")) }
+                @for plan in plans { option value=(plan.id) selected[own == Some(plan.id)] { (plan.name) } }
+            }
+            button.small aria-label={ (locale.t("membership-set")) ": " (called) } { (locale.t("membership-set")) }
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! The page of usage by member and month, and its CSV download.
+
+use axum::{extract::RawQuery, response::IntoResponse};
+use maud::{Markup, html};
+use mesto_api::{memberships::wire::usage::download, reports::wire::csv::Dialect};
+use mesto_booking::{instant::MINUTE_MS, spaces::desk_kind::DeskKind, statistics::Month};
+use mesto_service::{Consistency, memberships::usage::MemberUsage};
+
+use crate::{
+    PageResult,
+    admin::{
+        context::AdminContext,
+        inputs::choice,
+        layout::{Section, page},
+    },
+    memberships::{kind_name, month_name},
+    shared::{
+        calls::{all_spaces, read},
+        ignored_parameters::IgnoredParams,
+        links,
+        locale::{Language, Locale},
+    },
+};
+
+#[derive(Default)]
+struct Params {
+    month: Option<Month>,
+    space: Option<String>,
+    ignored: IgnoredParams,
+}
+
+impl Params {
+    fn parse(query: Option<&str>) -> Self {
+        let mut params = Self::default();
+        for (name, value) in form_urlencoded::parse(query.unwrap_or("").as_bytes()) {
+            match &*name {
+                "month" => {
+                    params.month = params
+                        .ignored
+                        .known("usage-month", &value, value.parse().ok());
+                }
+                "space" if !value.is_empty() => params.space = Some(value.into_owned()),
+                _ => {}
+            }
+        }
+        params
+    }
+}
+
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let (service, locale, params) = (ctx.service(), &ctx.locale, Params::parse(query.as_deref()));
+    let space = params.space.as_deref();
+    let found = read(|consistency| service.usage(admin, consistency, params.month, space)).await?;
+    let usage = &found.indexed.value;
+    let spaces = all_spaces(ctx).await?.indexed.value;
+    let spaces = spaces
+        .iter()
+        .map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
+    let spaces = [(String::new(), locale.t("membership-all"))]
+        .into_iter()
+        .chain(spaces);
+    let space = space.unwrap_or("");
+    let pairs = [
+        ("month", usage.month.to_string()),
+        ("space", space.to_owned()),
+    ];
+    let title = format!("{}: {}", locale.t("usage"), month_name(locale, usage.month));
+    let main = html! {
+        div.page-head {
+            h1 { (title) }
+            a.button.small href=(links::with_query("/admin/usage.csv", pairs)) download { (locale.t("usage-download")) }
+        }
+        form.filter method="get" action="/admin/usage" {
+            label.field { span { (locale.t("usage-month")) } input type="month" name="month" value=(usage.month) required pattern="[0-9]{4}-[0-9]{2}"; }
+            (choice("space", &locale.t("space"), spaces, space))
+            button { (locale.t("show")) }
+        }
+        (params.ignored.show(locale))
+        @if usage.members.is_empty() { p.lead { (locale.t("usage-none")) } }
+        @else {
+            div.scroll tabindex="0" role="region" aria-label=(title) { table.usage {
+                thead { tr {
+                    th scope="col" { (locale.t("role-member")) } th scope="col" { (locale.t("membership-plan")) }
+                    @for kind in DeskKind::ALL { th scope="col" { (kind_name(locale, kind)) } }
+                    th scope="col" { (locale.t("usage-guests")) } th scope="col" { (locale.t("usage-upcoming")) }
+                } }
+                tbody { @for member in &usage.members { (row(locale, member)) } }
+            } }
+        }
+        p.hint { (locale.t("usage-hint")) }
+    };
+    Ok(page(ctx, Section::Plans, locale.t("usage"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .show(ctx))
+}
+
+fn row(locale: &Locale, member: &MemberUsage) -> Markup {
+    let time = |minutes: u64| match minutes {
+        0 => "–".to_owned(),
+        _ => locale.length(minutes * MINUTE_MS),
+    };
+    let used = &member.used;
+    html! {
+        tr {
+            th scope="row" {
+                @if member.email().is_empty() { (locale.t("account-erased")) } @else { (member.email()) }
+                @if !member.name().is_empty() { br; span.fine { (member.name()) } }
+            }
+            td { (member.plan.as_ref().map_or("–", |plan| plan.as_str())) }
+            @for kind in DeskKind::ALL { td { (time(used.own_minutes(kind))) } }
+            td { (time(DeskKind::ALL.map(|kind| used.guest_minutes(kind)).iter().sum())) }
+            td { (time(used.upcoming_minutes())) }
+        }
+    }
+}
+
+pub(crate) async fn file(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let Params { month, space, .. } = Params::parse(query.as_deref());
+    let usage = ctx
+        .service()
+        .usage(admin, Consistency::Linearizable, month, space.as_deref());
+    // Excel splits lines at the list separator of the system's language.
+    let separator = match ctx.locale.language {
+        Language::English => ',',
+        Language::Russian => ';',
+    };
+    Ok(download(&usage.await?, Dialect::Spreadsheet { separator }).into_response())
+}

@@ -1,0 +1,156 @@
+//! Assigned desks on the membership page: releasing one for days of absence, and taking it back.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::{
+    memberships::wire::assignment::ReleaseRequest,
+    problem::{Code, Problem},
+};
+use mesto_booking::{Instant, Interval, ids::DeskId};
+use mesto_service::{
+    Failure,
+    json::show_utc,
+    memberships::assignments::{AssignedDesk, ReleaseAction},
+    spaces::local_time::LocalTime,
+};
+
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::write,
+        context::PageContext,
+        dates,
+        form::Form,
+        input::{Input, alert},
+        layout::redirect,
+        locale::Locale,
+    },
+};
+
+/// A form that was refused.
+pub(super) struct Refused<'a> {
+    desk: DeskId,
+    form: &'a Form,
+    pub(super) problem: Problem,
+}
+
+pub(super) fn title(locale: &Locale, own: &AssignedDesk) -> String {
+    let with = [
+        ("desk", own.desk.label.to_string().into()),
+        ("space", own.space.details.name.to_string().into()),
+    ];
+    locale.t_with("assigned-desk", &with)
+}
+
+pub(super) fn card(ctx: &PageContext, own: &AssignedDesk, refused: Option<&Refused<'_>>) -> Markup {
+    let (locale, desk) = (&ctx.locale, own.desk.id);
+    let refused = refused.filter(|refused| refused.desk == desk);
+    let problem = refused.map(|refused| &refused.problem);
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let today = dates::local_date(now, &own.space.details.time_zone);
+    let typed = |name| refused?.form.text(name).parse().ok();
+    let input = |name, label: &str| Input {
+        name,
+        label: locale.t(label),
+        kind: "date",
+        complete: "off",
+        value: typed(name).unwrap_or(today).to_string(),
+        hint: None,
+        required: true,
+    };
+    html! {
+        section.card {
+            h2 { (title(locale, own)) }
+            (alert(ctx, problem.filter(|problem| problem.code() != Code::InvalidFields)))
+            @for release in &own.releases { (release_row(ctx, own, *release)) }
+            form.stack method="post" action={ "/desks/" (desk) "/release" } data-send {
+                (ctx.hidden_fields())
+                p { (locale.t("release-why")) }
+                (input("from", "release-from").show(ctx, problem))
+                (input("until", "release-until").show(ctx, problem))
+                div.actions {
+                    button.main { (locale.t("release")) }
+                    @if !own.releases.is_empty() {
+                        button formaction={ "/desks/" (desk) "/take-back" } { (locale.t("take-back-days")) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Markup {
+    let (locale, zone) = (&ctx.locale, &own.space.details.time_zone);
+    let from = LocalTime::of(release.starts(), zone);
+    let until = LocalTime::of_end(release.ends(), zone);
+    let when = match (from.minute, until.minute) {
+        (0, 1440) if from.date == until.date => locale.date(from.date),
+        (0, 1440) => format!(
+            "{} – {}",
+            locale.short_date(from.date),
+            locale.short_date(until.date)
+        ),
+        _ => ctx.interval(release, zone),
+    };
+    html! {
+        form.actions method="post" action={ "/desks/" (own.desk.id) "/take-back" } data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="from" value=(show_utc(release.starts()));
+            input type="hidden" name="until" value=(show_utc(release.ends()));
+            span { span.tag.free { (locale.t("release-tag")) } " " (when) }
+            button.small aria-label={ (locale.t("take-back")) ": " (when) } { (locale.t("take-back")) }
+        }
+    }
+}
+
+pub(crate) async fn release(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
+    change(&ctx, &desk, &form, ReleaseAction::Release).await
+}
+
+pub(crate) async fn take_back(
+    ctx: PageContext,
+    Path(desk): Path<String>,
+    form: Form,
+) -> PageResult {
+    change(&ctx, &desk, &form, ReleaseAction::TakeBack).await
+}
+
+async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseAction) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
+    let request = ReleaseRequest {
+        from: form.text("from"),
+        until: form.text("until"),
+    };
+    let changed = async {
+        let (absence, keyed) = (request.parse()?, form.write());
+        let service = ctx.service();
+        let call = || service.change_release(&caller, &keyed, desk, action, absence);
+        write(call).await.0
+    };
+    let failure = match (changed.await, action) {
+        (Ok(_), ReleaseAction::Release) => {
+            return Ok(redirect("/membership?done=released", Vec::new()));
+        }
+        (Ok(_), ReleaseAction::TakeBack) => {
+            return Ok(redirect("/membership?done=taken-back", Vec::new()));
+        }
+        (Err(failure), _) => failure,
+    };
+    let problem = Problem::from(failure.clone());
+    let codes = [
+        Code::InvalidFields,
+        Code::SlotTaken,
+        Code::InThePast,
+        Code::Full,
+    ];
+    if !codes.contains(&problem.code()) {
+        return Err(PageError::of_form(failure, ctx, form));
+    }
+    let refused = Refused {
+        desk,
+        form,
+        problem,
+    };
+    super::page(ctx, None, Some(&refused)).await
+}

@@ -1,0 +1,177 @@
+//! Assigned desks: assigning them, releasing them for days of absence, and taking them back.
+
+use mesto_booking::{
+    Instant, Interval,
+    accounts::account::{User, UserStatus},
+    ids::{DeskId, UserId},
+    memberships::MembershipCommand,
+    query,
+    spaces::{
+        calendar::LocalDate,
+        layout::{Desk, Space},
+    },
+};
+
+use super::command;
+use crate::{
+    Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
+    accounts::user_list::user_named, spaces::schedule::Schedule,
+};
+
+/// An end of a release: a whole local day, or a moment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Edge {
+    Day(LocalDate),
+    At(Instant),
+}
+
+/// The time for which a desk is released or taken back. A day in `until` is included.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Absence {
+    pub from: Edge,
+    pub until: Edge,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ReleaseAction {
+    Release,
+    TakeBack,
+}
+
+/// An assigned desk with its space.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AssignedDesk {
+    pub desk: Desk,
+    pub space: Space,
+    /// The releases that have not ended, in order.
+    pub releases: Vec<Interval>,
+}
+
+impl Service {
+    /// Assigns a desk to the user with this id or email address, or to nobody. Can switch the desk on or off in the same step.
+    ///
+    /// # Errors
+    /// Fails if the desk or the user is unknown, or the user has too many desks.
+    pub async fn assign_desk(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        desk: DeskId,
+        owner: Option<&str>,
+        active: Option<bool>,
+    ) -> Result<Indexed<Desk>, Failure> {
+        let found = self.read_as_admin(admin, |view| {
+            let why = "no account has this id or email address; send null for nobody";
+            let find = |name| {
+                let user = user_named(view, name).filter(|it| it.status != UserStatus::Erased);
+                let unknown = || Failure::field("/assigned_to", "unknown_value", why);
+                user.map(|user| user.id).ok_or_else(unknown)
+            };
+            owner.map(find).transpose()
+        });
+        let proposed = match found.await?.value {
+            Ok(owner) => {
+                let assign = MembershipCommand::AssignDesk {
+                    desk,
+                    owner,
+                    active,
+                };
+                self.propose(admin.actor(), write, command(assign)).await?
+            }
+            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
+        };
+        self.after(&proposed, |view| query::desk(view.store, desk))
+            .await
+    }
+
+    /// The owners of desks, in the same order.
+    pub async fn owners(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        desks: &[&Desk],
+    ) -> Result<Indexed<Vec<Option<User>>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| {
+            let owner = |desk: &&Desk| query::user(view.store, desk.owner()?);
+            desks.iter().map(owner).collect()
+        })
+        .await
+    }
+
+    /// The desks that are assigned to the caller, without the archived ones.
+    pub async fn own_desks(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Indexed<Vec<AssignedDesk>>, Failure> {
+        let reader = |view: &ReadView<'_>| {
+            let mut desks = desks_of(view, caller.user);
+            desks.retain(|own| !own.desk.is_archived() && !own.space.is_archived());
+            desks
+        };
+        self.read(Some(caller), consistency, reader).await
+    }
+
+    /// Releases an assigned desk, or takes it back.
+    ///
+    /// # Errors
+    /// Fails if the caller is neither its owner nor staff, the time has passed, or somebody has booked the time to take back.
+    pub async fn change_release(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        desk: DeskId,
+        action: ReleaseAction,
+        absence: Absence,
+    ) -> Result<Indexed<AssignedDesk>, Failure> {
+        let shown = |view: &ReadView<'_>| assigned(view, query::desk(view.store, desk)?);
+        let found = self.read(Some(caller), Consistency::Linearizable, shown);
+        let found = found.await?.value.ok_or(Failure::NotFound("desk"));
+        let proposed = match found.and_then(|found| absence.in_space(&found.space)) {
+            Ok(interval) => {
+                let command = command(match action {
+                    ReleaseAction::Release => MembershipCommand::ReleaseDesk { desk, interval },
+                    ReleaseAction::TakeBack => MembershipCommand::TakeBackDesk { desk, interval },
+                });
+                self.propose(caller.actor(), write, command).await?
+            }
+            Err(failure) => self.replay_or(caller.actor(), write, failure).await?,
+        };
+        self.after(&proposed, shown).await
+    }
+}
+
+impl Absence {
+    fn in_space(self, space: &Space) -> Result<Interval, Failure> {
+        let schedule = Schedule::of(space)?;
+        let instant = |edge, of_day: fn(Interval) -> Instant, pointer| {
+            let why = "the space's calendar has no such day";
+            let instant = match edge {
+                Edge::At(at) => Some(at),
+                Edge::Day(date) => schedule.day(date).map(of_day),
+            };
+            instant.ok_or_else(|| Failure::field(pointer, "out_of_range", why))
+        };
+        let starts = instant(self.from, Interval::starts, "/from")?;
+        let ends = instant(self.until, Interval::ends, "/until")?;
+        let why = "it must be the day of `from` or a later one, or a time after `from`";
+        Interval::new(starts, ends).map_err(|_| Failure::field("/until", "before_start", why))
+    }
+}
+
+pub(crate) fn desks_of(view: &ReadView<'_>, user: UserId) -> Vec<AssignedDesk> {
+    let desks = query::desks_of_owner(view.store, user).into_iter();
+    desks.filter_map(|desk| assigned(view, desk)).collect()
+}
+
+fn assigned(view: &ReadView<'_>, desk: Desk) -> Option<AssignedDesk> {
+    let releases = desk.assignment.0.iter().flat_map(|it| &it.releases);
+    Some(AssignedDesk {
+        releases: releases
+            .filter(|it| it.ends() > view.now)
+            .copied()
+            .collect(),
+        space: query::space(view.store, desk.space)?,
+        desk,
+    })
+}

@@ -1,0 +1,268 @@
+//! Membership plans: managing them, and showing a member what is left of theirs.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    Outcome,
+    ids::{MembershipPlanId, SpaceId, UserId, ZoneId},
+    memberships::{
+        MembershipCommand,
+        plan::{MembershipPlan, PlanChange},
+    },
+    query,
+    spaces::layout::{Hall, Space},
+    statistics::Month,
+};
+
+use super::{all_spaces, command};
+use crate::{
+    Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
+    failure::unexpected,
+    spaces::{local_time::LocalTime, names::zones_named},
+    text,
+};
+
+/// Changes to a plan, with its spaces and zones as the client named them.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct PlanRequest {
+    /// Everything but the spaces and zones.
+    pub change: PlanChange,
+    /// Ids or slugs.
+    pub spaces: Option<Vec<String>>,
+    /// Ids, names or kinds of zones in the plan's spaces.
+    pub zones: Option<Vec<String>>,
+}
+
+/// A member's plan, and how much of it is booked in one month.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Allowance {
+    pub plan: Option<MembershipPlan>,
+    pub month: Month,
+    pub booked_ms: u64,
+}
+
+impl Allowance {
+    /// What is left; `None` if there is no limit.
+    #[must_use]
+    pub fn left_ms(&self) -> Option<u64> {
+        self.plan.as_ref()?.left_ms(self.booked_ms)
+    }
+}
+
+/// A space with its halls, which hold its zones.
+pub type Place = (Space, Vec<Hall>);
+
+impl Service {
+    /// All plans, oldest first.
+    pub async fn plans(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+    ) -> Result<Indexed<Vec<MembershipPlan>>, Failure> {
+        let reader = |view: &ReadView<'_>| query::membership_plans(view.store);
+        self.read_as_admin_at(admin, consistency, reader).await
+    }
+
+    /// A plan, by id or name.
+    pub async fn plan(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        name: &str,
+    ) -> Result<Indexed<MembershipPlan>, Failure> {
+        let indexed = self.read_as_admin_at(admin, consistency, |view| plan_named(view, name));
+        indexed.await?.found_or(NO_PLAN)
+    }
+
+    /// The spaces and zones that a plan can list, and by which its lists are named.
+    pub async fn plan_places(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Indexed<Vec<Place>>, Failure> {
+        self.read(Some(caller), consistency, places).await
+    }
+
+    /// Creates a plan, or changes the one with this id or name.
+    ///
+    /// # Errors
+    /// Fails if the plan, a space or a zone is unknown, the name is taken, or the plan has another version.
+    pub async fn save_plan(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: Option<&str>,
+        request: &PlanRequest,
+        expected_version: Option<u32>,
+    ) -> Result<Indexed<MembershipPlan>, Failure> {
+        let prepared = self.read_as_admin(admin, |view| {
+            let old = name.map(|name| plan_named(view, name).ok_or(NO_PLAN));
+            let old = old.transpose()?;
+            Ok(command(MembershipCommand::SavePlan {
+                plan: old.as_ref().map(|old| old.id),
+                change: resolve(view, request, old.as_ref())?,
+                expected_version,
+            }))
+        });
+        let proposed = match prepared.await?.value {
+            Ok(command) => self.propose(admin.actor(), write, command).await?,
+            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
+        };
+        let Outcome::MembershipPlan(value) = proposed.outcome else {
+            return Err(unexpected());
+        };
+        let index = proposed.index;
+        Ok(Indexed { value, index })
+    }
+
+    /// Deletes a plan, by id or name.
+    ///
+    /// # Errors
+    /// Fails if there is no such plan, or it has members.
+    pub async fn delete_plan(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+    ) -> Result<u64, Failure> {
+        let proposed = match self.plan(admin, Consistency::Linearizable, name).await {
+            Ok(found) => {
+                let plan = found.value.id;
+                let command = command(MembershipCommand::DeletePlan { plan });
+                self.propose(admin.actor(), write, command).await?
+            }
+            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
+        };
+        Ok(proposed.index)
+    }
+
+    /// The id of the plan that the field `plan` of a request names.
+    pub(crate) async fn plan_for_user(
+        &self,
+        admin: &Admin,
+        name: &str,
+    ) -> Result<MembershipPlanId, Failure> {
+        let found = self.read_as_admin(admin, |view| plan_named(view, name));
+        let why = "no membership plan has this id or name; send null for no plan";
+        let unknown = || Failure::field("/plan", "unknown_value", why);
+        Ok(found.await?.value.ok_or_else(unknown)?.id)
+    }
+
+    /// The caller's allowance in a month, by default the current one.
+    pub async fn allowance(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        month: Option<Month>,
+    ) -> Result<Indexed<Allowance>, Failure> {
+        let reader = |view: &ReadView<'_>| allowance(view, caller.user, month);
+        self.read(Some(caller), consistency, reader).await
+    }
+}
+
+const NO_PLAN: Failure = Failure::NotFound("membership plan");
+
+fn plan_named(view: &ReadView<'_>, name: &str) -> Option<MembershipPlan> {
+    let by_id = name.trim().parse().ok();
+    by_id
+        .and_then(|id| query::membership_plan(view.store, id))
+        .or_else(|| {
+            let plans = query::membership_plans(view.store);
+            let named = text::named(name, plans.iter().map(|plan| (plan.name.as_str(), plan)));
+            named.first().copied().cloned()
+        })
+}
+
+fn places(view: &ReadView<'_>) -> Vec<Place> {
+    let with_halls = |space: Space| {
+        let mut halls = query::halls(view.store, space.id);
+        halls.retain(|hall| !hall.is_archived());
+        (space, halls)
+    };
+    let spaces = all_spaces(view).into_iter();
+    spaces
+        .filter(|space| !space.is_archived())
+        .map(with_halls)
+        .collect()
+}
+
+fn allowance(view: &ReadView<'_>, user: UserId, month: Option<Month>) -> Allowance {
+    let plan = query::plan_of_user(view.store, user);
+    let month = month.unwrap_or_else(|| {
+        let mut spaces = plan.iter().flat_map(|plan| &plan.spaces);
+        current_month(view, spaces.find_map(|id| query::space(view.store, *id)))
+    });
+    let booked_ms = query::booked_in_month_ms(view.store, user, month);
+    Allowance {
+        plan,
+        month,
+        booked_ms,
+    }
+}
+
+/// The month that it is now in a space, by default the oldest one.
+pub(super) fn current_month(view: &ReadView<'_>, space: Option<Space>) -> Month {
+    let space = space.or_else(|| query::spaces_in_use(view.store, None, 1).items.pop());
+    let utc = || "UTC".parse().expect("UTC is the name of a zone");
+    let zone = space.map_or_else(utc, |space| space.details.time_zone);
+    Month::of(LocalTime::of(view.now, &zone).date)
+}
+
+/// Turns names into ids. An id that the plan already lists is kept, even if its space or zone has been removed.
+fn resolve(
+    view: &ReadView<'_>,
+    request: &PlanRequest,
+    old: Option<&MembershipPlan>,
+) -> Result<PlanChange, Failure> {
+    let mut change = request.change.clone();
+    if let Some(name) = &mut change.name {
+        // `apply` compares bytes, so a name that equals another plan's gets that spelling.
+        let mut others = query::membership_plans(view.store);
+        others.retain(|plan| Some(plan.id) != old.map(|old| old.id));
+        let others = others.iter().map(|plan| (plan.name.as_str(), &plan.name));
+        if let Some(taken) = text::named(name.as_str(), others).pop() {
+            name.clone_from(taken);
+        }
+    }
+    if let Some(names) = &request.spaces {
+        let find = |name: &str| {
+            let is_listed = |id: &SpaceId| old.is_some_and(|old| old.spaces.contains(id));
+            let found = query::space_by_id_or_slug(view.store, name).map(|space| space.id);
+            Vec::from_iter(found.or_else(|| name.parse().ok().filter(is_listed)))
+        };
+        change.spaces = Some(ids(names, "/spaces", "no space has this id or slug", find)?);
+    }
+    if let Some(names) = &request.zones {
+        let spaces = change.spaces.as_ref().or(old.map(|old| &old.spaces));
+        let is_included = |id| spaces.is_none_or(|all| all.is_empty() || all.contains(&id));
+        let places = places(view).into_iter();
+        let included = places.filter(|(space, _)| is_included(space.id));
+        let halls: Vec<Hall> = included.flat_map(|(_, halls)| halls).collect();
+        let find = |name: &str| {
+            let is_listed = |id: &ZoneId| old.is_some_and(|old| old.zones.contains(id));
+            let listed = name.parse().ok().filter(is_listed);
+            listed.map_or_else(|| zones_named(&halls, name), |id| vec![id])
+        };
+        let why = "no zone in the plan's spaces has this id, name or kind";
+        change.zones = Some(ids(names, "/zones", why, find)?);
+    }
+    Ok(change)
+}
+
+fn ids<T: Ord>(
+    names: &[String],
+    pointer: &str,
+    why: &str,
+    find: impl Fn(&str) -> Vec<T>,
+) -> Result<BTreeSet<T>, Failure> {
+    let mut ids = BTreeSet::new();
+    for (number, name) in names.iter().enumerate() {
+        let found = find(name);
+        if found.is_empty() {
+            let pointer = format!("{pointer}/{number}");
+            return Err(Failure::field(&pointer, "unknown_value", why));
+        }
+        ids.extend(found);
+    }
+    Ok(ids)
+}
