@@ -5,6 +5,7 @@
 mod groups;
 mod guests;
 mod ledger;
+mod memberships;
 mod reminders;
 mod removal;
 mod rules;
@@ -27,6 +28,7 @@ use mesto_booking::{
     ids::{BookingId, DeskId, SpaceId, UserId, WaitId, ZoneId},
     ledger::Head,
     mail::Preferences,
+    memberships::plan::MembershipPlan,
     query::{Blocked, Stay, Taken},
     spaces::layout::Hall,
     statistics::Counts,
@@ -68,6 +70,7 @@ const HEAD: u8 = 0x50;
 const DESK_MONTH: u8 = 0x51;
 const TIMER: u8 = 0x60;
 const PREFERENCES: u8 = 0x67;
+const MEMBERSHIP_PLAN: u8 = 0x7c;
 const SPACE: u8 = 0x10;
 const HALL: u8 = 0x12;
 const DESK: u8 = 0x14;
@@ -187,6 +190,7 @@ struct Stored {
     desk_sheets: BTreeSet<(DeskId, u32, u64, u64, BookingId)>,
     user_sheets: BTreeSet<(UserId, u32, u64, u64, BookingId)>,
     blocks: Blocks,
+    plans: Vec<MembershipPlan>,
     ledger: Ledger,
     groups_and_series: GroupsAndSeries,
     guests: Guests,
@@ -310,6 +314,7 @@ impl Stored {
                 self.ruled_zones.extend(ruled.map(|zone| zone.id));
             }
             BLOCK => self.blocks.blocks.push(codec::decode(value)?),
+            MEMBERSHIP_PLAN => self.plans.push(codec::decode(value)?),
             BLOCK_SHEET => {
                 let desk = DeskId::from_number(number(9));
                 for blocked in codec::decode::<Vec<Blocked>>(value)? {
@@ -333,6 +338,12 @@ impl Stored {
         let in_zone: Vec<&Booking> = active.iter().copied().filter(is_ruled).collect();
         check_zone(&in_zone)?;
         removal::check(&self.waits, self.bookings.values())?;
+        memberships::check(
+            &self.ledger.records,
+            &self.bookings,
+            &self.users,
+            &self.plans,
+        )?;
         self.blocks.check(&active)
     }
 

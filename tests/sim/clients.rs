@@ -10,6 +10,7 @@ mod groups;
 mod guests;
 mod identity;
 mod maintenance;
+pub(crate) mod memberships;
 mod removal;
 mod requests;
 mod responses;
@@ -116,7 +117,8 @@ impl Client {
                 24..28 => self.group_or_series().await,
                 28..39 => self.cancel().await,
                 39..48 => self.move_booking().await,
-                48..58 => self.look_around().await,
+                48..56 => self.look_around().await,
+                56..58 => self.use_memberships().await,
                 58..65 => self.use_rules_hall().await,
                 65..69 => self.use_check_in_hall().await,
                 69..73 => self.use_waitlist().await,

@@ -35,6 +35,7 @@ kinds! {
         RegisterUser UpdateUser ChangePassword DeleteUser SetRole SetRoleOf ChangeUser
         OpenSession RotateRefreshToken CloseSession CloseAllSessions OpenFeed CloseFeed
         PutSpace PutHall PutDesks PutFloor SetDeskActive Remove Restore ChangeProfile CreateBlock DeleteBlock
+        Membership
         CreateBooking MoveBooking CancelBooking ImportBookings BulkCancel CheckIn CheckInAtDesk
         EndBooking BookAtDesk
         CreateBookingWithInfo SetTitle CancelBookingWithReason RecordArrival

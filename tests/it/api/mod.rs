@@ -12,6 +12,7 @@ pub(crate) mod fixture;
 mod idempotency;
 mod lagging_node;
 mod mail;
+mod memberships;
 mod permissions;
 mod reports;
 mod rotation;

@@ -45,6 +45,8 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("DELETE", "/api/v1/me", "-xxxx----"),
     ("POST", "/api/v1/me/password", "-xxxx----"),
     ("GET", "/api/v1/me/export", "-xxxx-x--"),
+    ("GET", "/api/v1/me/plan", "-xxxx-x--"),
+    ("GET", "/api/v1/me/desks", "-xxxx-x--"),
     ("POST", "/api/v1/me/email/verification", "-xxxx----"),
     ("GET", "/api/v1/me/sessions", "-xxxx-x--"),
     ("DELETE", "/api/v1/me/sessions/{id}", "-xxxx----"),
@@ -83,6 +85,8 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/waitlist/{id}", "-xxxx-x--"),
     ("DELETE", "/api/v1/waitlist/{id}", "-xxxx--x-"),
     ("POST", "/api/v1/waitlist/{id}/confirm", "-xxxx--x-"),
+    ("POST", "/api/v1/desks/{id}/release", "-xxxx--x-"),
+    ("POST", "/api/v1/desks/{id}/take-back", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/group", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/suggest", "-xxxx-x--"),
     ("GET", "/api/v1/bookings/groups/{id}", "-xxxx-x--"),
@@ -139,6 +143,12 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("PUT", "/api/v1/admin/users/{user}/role", "----xx--x"),
     ("PUT", "/api/v1/admin/users/{user}/password", "-----x---"),
     ("DELETE", "/api/v1/admin/users/{user}/totp", "----xx--x"),
+    ("GET", "/api/v1/admin/plans", "----xx--x"),
+    ("POST", "/api/v1/admin/plans", "----xx--x"),
+    ("GET", "/api/v1/admin/plans/{plan}", "----xx--x"),
+    ("PATCH", "/api/v1/admin/plans/{plan}", "----xx--x"),
+    ("DELETE", "/api/v1/admin/plans/{plan}", "----xx--x"),
+    ("GET", "/api/v1/admin/usage", "----xx--x"),
     ("GET", "/api/v1/admin/bookings", "--x-xx--x"),
     ("POST", "/api/v1/admin/bookings/cancel", "--x-xx--x"),
     ("POST", "/api/v1/admin/bookings/import", "----xx--x"),
@@ -333,6 +343,7 @@ impl Users {
             .replace("{space}", "nevsky")
             .replace("{slug}", "nevsky")
             .replace("{hall}", "Main")
+            .replace("{plan}", "Flex")
             .replace("{desk}", "dsk_0000000000000")
             .replace("{user}", "usr_0000000000000")
             .replace("{message}", "msg_0000000000000")

@@ -15,6 +15,7 @@ mod health;
 mod https;
 mod joining;
 mod machine;
+mod memberships;
 mod monitoring;
 pub(crate) mod processes;
 mod read_only;

@@ -31,6 +31,10 @@ const PAGES: &[&str] = &[
     "/admin/settings",
     "/admin/invites",
     "/admin/letters",
+    "/admin/plans",
+    "/admin/usage",
+    "/admin/usage.csv",
+    "/admin/spaces/nevsky/assignments",
     "/admin/webhooks",
 ];
 
@@ -59,6 +63,10 @@ const ACTIONS: &[&str] = &[
     "/admin/settings",
     "/admin/invites",
     "/admin/invites/inv_0000000002000/remove",
+    "/admin/plans",
+    "/admin/plans/pln_0000000002000",
+    "/admin/plans/pln_0000000002000/delete",
+    "/admin/spaces/nevsky/assignments",
     "/admin/letters/ltr_0000000002000/retry",
     "/admin/webhooks",
     "/admin/webhooks/whk_0000000002000",

@@ -8,6 +8,7 @@ mod guests;
 mod intervals;
 mod links;
 mod members;
+mod memberships;
 mod names;
 mod plus_in_queries;
 mod privacy;

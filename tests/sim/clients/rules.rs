@@ -28,7 +28,7 @@ pub(super) const SLOTS: u64 = 14;
 const USERS: u64 = 4;
 const FIRST_USER: u64 = 1_000;
 /// The rules that a new booking is judged by.
-const RULES: usize = 16;
+const RULES: usize = 19;
 
 /// The second hall: two desks in a zone with rules, and one without.
 pub(super) fn hall() -> Value {

@@ -86,9 +86,12 @@ async fn every_rule_is_answered_for_every_interval() {
             "days_ahead",
             "longest_booking",
             "shortest_booking",
+            "in_plan",
             "open_bookings",
             "hours_per_week",
+            "hours_per_month",
             "not_blocked",
+            "not_assigned",
             "desk_free",
             "buffer",
             "user_free",
@@ -102,7 +105,7 @@ async fn every_rule_is_answered_for_every_interval() {
             ("user_free", "fail")
         ])
     );
-    let taken = &intervals[1]["rules"][13];
+    let taken = &intervals[1]["rules"][16];
     assert_eq!(taken["code"], "slot_taken");
     assert_eq!(
         taken["members"]["taken"]["starts_at"],
