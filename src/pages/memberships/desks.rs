@@ -71,7 +71,7 @@ pub(super) fn card(ctx: &PageContext, own: &AssignedDesk, refused: Option<&Refus
                 div.actions {
                     button.main { (locale.t("release")) }
                     @if !own.releases.is_empty() {
-                        button formaction={ "/desks/" (desk) "/take-back" } { (locale.t("take-back-days")) }
+                        button name="take_back" value="yes" { (locale.t("take-back-days")) }
                     }
                 }
             }
@@ -104,7 +104,12 @@ fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Mark
 }
 
 pub(crate) async fn release(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
-    change(&ctx, &desk, &form, ReleaseAction::Release).await
+    // The form's second button takes the same days back.
+    let action = match form.optional("take_back") {
+        Some(_) => ReleaseAction::TakeBack,
+        None => ReleaseAction::Release,
+    };
+    change(&ctx, &desk, &form, action).await
 }
 
 pub(crate) async fn take_back(

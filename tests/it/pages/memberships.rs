@@ -118,7 +118,10 @@ async fn an_owner_releases_a_desk_and_takes_it_back() {
         "{}",
         refused.text
     );
-    let released = anna.submit(&form.fill("until", TOMORROW)).await;
+    let form = form.fill("until", TOMORROW);
+    let same_days = anna.submit(&form.clone().fill("take_back", "yes")).await;
+    assert_eq!(same_days.header("location"), "/membership?done=taken-back");
+    let released = anna.submit(&form).await;
     let take_back = anna
         .follow(&released)
         .await
