@@ -113,8 +113,8 @@ events! {
     BufferRequired = "rules: refused, buffer";
     QuotaExceeded = "rules: refused, quota";
     DeskBlocked = "rules: refused, desk blocked";
-    DeskAssigned = "membership: an assigned desk refused";
-    AllowanceUsedUp = "membership: monthly hours used up";
+    DeskAssigned = "plans: an assigned desk refused";
+    AllowanceUsedUp = "plans: monthly hours used up";
     DeskInactive = "rules: refused, desk switched off";
     Asked = "rules: asked beforehand";
     GroupBooked = "groups, series: group booked";
