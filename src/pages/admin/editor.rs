@@ -329,7 +329,7 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
                     thead { tr {
                         th scope="col" { (locale.t("desk")) } th scope="col" { (locale.t("zone")) }
                         th scope="col" { (locale.t("editor-at")) } th scope="col" { (locale.t("with-features")) }
-                        th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("action")) }
+                        th scope="col" { (locale.t("state")) } th scope="col" colspan="2" { (locale.t("action")) }
                     } }
                     tbody { @for desk in sorted_by_name(&floor.desks, |desk| desk.label.as_str()) { tr {
                         th scope="row" { (desk.label) } td { (zone_of(desk)) }
@@ -341,7 +341,8 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
                             input type="hidden" name="active" value=(if desk.active { "no" } else { "yes" });
                             button.small aria-label={ (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) } {
                                 (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) }
-                        } a href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/remove" } aria-label={ (locale.t("remove-desk")) " " (desk.label) } { (locale.t("remove-desk")) } }
+                        } }
+                        td { a.button.small href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/remove" } aria-label={ (locale.t("remove-desk")) " " (desk.label) } { (locale.t("remove-desk")) } }
                     } } }
                 }
             }
