@@ -33,7 +33,7 @@ pub async fn other_data(client: &Client) -> Result<Option<String>, ClientError> 
             None => "an erased account".to_owned(),
         }));
     }
-    let spaces = first_page(client, "/api/v1/spaces").await?;
+    let spaces = first_page(client, "/api/v1/admin/spaces").await?;
     let is_other = |space: &&Value| space["slug"] != SPACE || space["name"] != SPACE_NAME;
     let other = spaces.iter().find(is_other);
     Ok(other.map(|space| format!("the space {}", space["name"])))
@@ -65,8 +65,13 @@ pub async fn fill(client: &Client) -> Result<Vec<String>, ClientError> {
 }
 
 async fn create_space(client: &Client) -> Result<String, ClientError> {
+    // Unlike the public route, this one also finds an archived space.
     let there = client
-        .send(Method::GET, &format!("/api/v1/spaces/{SPACE}"), None)
+        .send(
+            Method::GET,
+            &format!("/api/v1/admin/spaces/{SPACE}/export"),
+            None,
+        )
         .await?;
     if there.is_success() {
         return Ok(format!("the space {SPACE} exists"));

@@ -166,7 +166,8 @@ impl Entry<'_> {
         may_move_to(self.store, self.actor, &old, to)?;
         check_version(expected_version, old.version)?;
         if placed_from.is_some_and(|version| version != old.version) {
-            let space = keys::space::get(self.store, old.space).expect("spaces are never deleted");
+            let space =
+                keys::space::get(self.store, old.space).expect("a booked space is never deleted");
             let current = space.schedule_revision;
             return Err(Refusal::StaleSchedule { current });
         }

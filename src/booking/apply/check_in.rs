@@ -188,8 +188,10 @@ impl Entry<'_> {
     pub(super) fn release_no_show(&mut self, timer: Timer) {
         let booking = keys::booking::get(self.store, BookingId::from_number(timer.id));
         let mut booking = booking.expect("a timer names a booking that exists");
-        let desk = keys::desk::get(self.store, booking.desk).expect("desks are never deleted");
-        let space = keys::space::get(self.store, booking.space).expect("spaces are never deleted");
+        let desk =
+            keys::desk::get(self.store, booking.desk).expect("a booked desk is never deleted");
+        let space =
+            keys::space::get(self.store, booking.space).expect("a booked space is never deleted");
         let rules = keys::zone_rules::limits_of_desk(self.store, &space, &desk);
         if rules.check_in.is_none() {
             return;

@@ -86,8 +86,8 @@ fn parts(store: &dyn Store, ids: impl Iterator<Item = BookingId>) -> Vec<Booking
 /// The booking's desk or space isn't there, which nothing ever removes.
 #[must_use]
 pub fn booking_details(store: &dyn Store, booking: Booking) -> BookingDetails {
-    let desk = desk(store, booking.desk).expect("desks are never deleted");
-    let space = space(store, booking.space).expect("spaces are never deleted");
+    let desk = desk(store, booking.desk).expect("a booked desk is never deleted");
+    let space = space(store, booking.space).expect("a booked space is never deleted");
     let info = booking_info(store, &booking);
     let of_bulk_cancel = || {
         booking.cancelled_at?;

@@ -208,7 +208,7 @@ pub(super) fn section(ctx: &PageContext, whole: &WholeSpace, parts: &ArchivedPar
     let archived: Vec<_> = halls.chain(desks).collect();
     html! {
         @if !archived.is_empty() {
-            h2 { (locale.t("archived-parts")) }
+            h2.after-card { (locale.t("archived-parts")) }
             ul.people #archived-parts { @for (path, name) in &archived { li.card { strong { (name) } (restore_button(ctx, path, name)) } } }
         }
         @if !whole.space.is_archived() { p.actions { a.button href={ (home) "/remove" } { (locale.t("remove-space")) } } }

@@ -52,6 +52,7 @@ function repaint(next, quietly) {
     element.dataset.times = now.times;
     if (svg) {
       element.setAttribute("aria-label", now.said);
+      writeName(element, now.person);
       for (const name of ["link", "when"]) {
         if (now[name]) element.dataset[name] = now[name];
         else delete element.dataset[name];
@@ -71,6 +72,20 @@ function repaint(next, quietly) {
   if (picked) show(picked);
   performance.measure("repaint", { start: began });
   return changed;
+}
+
+/**
+ * Writes at a desk who sits there.
+ * @param {Element} desk
+ * @param {string | null} name
+ */
+function writeName(desk, name) {
+  desk.querySelector(".person")?.remove();
+  if (!name) return;
+  const label = document.createElementNS(desk.namespaceURI, "text");
+  label.classList.add("person");
+  label.textContent = name;
+  desk.append(label);
 }
 
 function isAsItWas(element, now) {

@@ -55,12 +55,12 @@ pub(super) async fn show(
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
     let date = dates::local_date(booking.interval.starts(), zone);
-    let slug = placed.space.details.slug.as_str();
-    let local = mesto_service::Consistency::LOCAL;
     let nights = DayParams::at(booking.interval.into(), zone).end_day;
     let which = (WhichDay::On(date), nights);
-    let day = ctx.service().days(Some(&caller), local, slug, which, None);
-    let day = day.await?.value;
+    let day = ctx
+        .service()
+        .days_of_booking(&caller, booking.space, which)
+        .await?;
     let query = query.unwrap_or_default();
     let param = |name: &str| links::parameter(&query, name);
     let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
@@ -141,6 +141,7 @@ fn booking_main(
     let status = placed.shown.status;
     let upcoming = status == BookingStatus::Active && booking.interval.starts() > day.now;
     let time = TimeRange::from(booking.interval);
+    let is_archived = placed.space.is_archived() || placed.desk.is_archived();
     html! {
         @if let Some(note) = note {
             div.banner.done role="status" {
@@ -149,7 +150,7 @@ fn booking_main(
                     strong { (say(&format!("done-{note}"))) }
                     @if waited { p { (locale.t("done-waited")) } }
                 }
-                @if note == "cancelled" && booking.interval.starts() > day.now {
+                @if note == "cancelled" && !is_archived && booking.interval.starts() > day.now {
                     form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
                         (ctx.hidden_fields())
                         button.small { (locale.t("undo")) }
@@ -191,7 +192,7 @@ fn booking_main(
                 @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (locale.t("admin-bookings")) } } }
                 @else { p { a href="/bookings" { (locale.t("all-bookings")) } } }
             }
-            (picture(ctx, day, &placed.hall, &[placed.desk.id], time))
+            @if !is_archived { (picture(ctx, day, &placed.hall, &[placed.desk.id], time)) }
         }
     }
 }

@@ -47,7 +47,7 @@ use crate::{
     bookings::is_anothers,
     shared::{
         calls::{Read, all_spaces, read},
-        context::PageContext,
+        context::{PageContext, Visitor},
         dates, i18n,
         layout::{NavItem, Page, icon, redirect},
         links,
@@ -116,7 +116,12 @@ async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Page
             params.moving,
         )
     })
-    .await?;
+    .await
+    .map_err(|failure| match (failure, &ctx.visitor) {
+        // The space may be private, and the visitor a member whose session cannot be checked at present.
+        (Failure::NotFound(_), Visitor::Unknown(cause)) => cause.clone(),
+        (failure, _) => failure,
+    })?;
     let day = &read.indexed.value;
     let hall = hall_of(day, &params, moving.as_ref());
     let params = params.fitted(day, hall);
@@ -189,6 +194,7 @@ pub(super) async fn day(
                 "state": state.name(), "said": view.describe(desk, cells), "word": view.state_label(state),
                 "cells": view.cell_codes(cells), "link": view.book_link(desk, cells), "when": view.bookable_span(cells),
                 "times": view.free_times(cells), "why": view.note(desk, state),
+                "person": view.name_on_plan(desk),
             });
             (desk.id.to_string(), description)
         })
@@ -326,6 +332,11 @@ impl<'a> View<'a> {
         let mut names: Vec<&str> = here.map(|presence| presence.name.as_str()).collect();
         names.dedup();
         (!names.is_empty()).then(|| names.join(", "))
+    }
+
+    /// Those names, cut to fit at the desk.
+    pub(super) fn name_on_plan(&self, desk: &Desk) -> Option<String> {
+        self.people_at(desk).map(|names| shortened(&names))
     }
 
     /// What follows a desk's state: why it is blocked, or who is there.
@@ -661,6 +672,16 @@ impl<'a> View<'a> {
             }
         }
     }
+}
+
+/// A name, cut to fit at a desk of the plan.
+pub(super) fn shortened(name: &str) -> String {
+    const NAME_CHARS_MAX: usize = 11;
+    if name.chars().count() <= NAME_CHARS_MAX {
+        return name.to_owned();
+    }
+    let start: String = name.chars().take(NAME_CHARS_MAX - 1).collect();
+    format!("{}…", start.trim_end())
 }
 
 /// What a feature is called; one that has no word of ours is called by its name.

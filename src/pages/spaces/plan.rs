@@ -68,7 +68,7 @@ impl<'a> View<'a> {
             when: self.bookable_span(cells),
             description: self.describe(desk, cells),
             times: self.free_times(cells),
-            person: None,
+            person: self.name_on_plan(desk),
             dim: !self.fits(desk),
             selected: false,
         });

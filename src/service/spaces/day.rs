@@ -154,6 +154,22 @@ impl Service {
             index: indexed.index,
         })
     }
+
+    /// As [`Self::days`] from this node's state, for the page of a booking. Its space may be archived by now.
+    pub async fn days_of_booking(
+        &self,
+        caller: &Caller,
+        space: SpaceId,
+        which: (WhichDay, u8),
+    ) -> Result<Day, Failure> {
+        let indexed = self.read(Some(caller), Consistency::LOCAL, |view| {
+            let archived =
+                || Some(super::layout::whole(view.store, query::space(view.store, space)?).into());
+            let whole = self.whole_space(view, space).or_else(archived)?;
+            Some(day(view, &whole, which, None))
+        });
+        indexed.await?.value.ok_or(Failure::NotFound("space"))?
+    }
 }
 
 fn day(

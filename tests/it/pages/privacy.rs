@@ -91,6 +91,13 @@ async fn a_colleague_who_agreed_is_found_and_the_nearest_desk_is_offered() {
             "{plan}"
         );
     }
+    let plan = boris
+        .open(&format!("/spaces/nevsky?date={TOMORROW}&from=10:00"))
+        .await;
+    assert!(
+        plan.text
+            .contains("<text class=\"person\">Анна &lt;b&gt;</text>")
+    );
     let near = boris.open(&found.links("/spaces/nevsky/near")[0]).await;
     let form = boris.follow(&near).await.form("/bookings");
     assert_eq!(form.value("desk"), desks[2]);

@@ -303,8 +303,8 @@ pub(crate) fn may_give_up(
         // The hold is unconfirmed, and the next entry is waiting.
         return Ok(());
     }
-    let desk = keys::desk::get(store, booking.desk).expect("desks are never deleted");
-    let space = keys::space::get(store, booking.space).expect("spaces are never deleted");
+    let desk = keys::desk::get(store, booking.desk).expect("a booked desk is never deleted");
+    let space = keys::space::get(store, booking.space).expect("a booked space is never deleted");
     let minutes = keys::zone_rules::limits_of_desk(store, &space, &desk).cancel_notice_minutes;
     let left_ms = booking.interval.starts().ms_since(now);
     if left_ms < u64::from(minutes) * MINUTE_MS {

@@ -15,9 +15,6 @@ use crate::{
     spaces::{DeskState, Drawing, DrawnDesk, draw},
 };
 
-/// The most characters of a name that fit at a desk.
-const NAME_CHARS_MAX: usize = 11;
-
 pub(super) fn halls(screen: &Screen<'_>) -> Markup {
     let locale = &screen.ctx.locale;
     // Each desk shows its present or next booking among those that the search finds.
@@ -62,16 +59,8 @@ fn spot<'a>(screen: &Screen<'_>, desk: &'a TodayDesk, next: Option<&Listed>) -> 
         when: None,
         description: String::new(),
         times: String::new(),
-        person: next.map(|listed| shortened(&occupant_name(screen.ctx, listed))),
+        person: next.map(|listed| crate::spaces::shortened(&occupant_name(screen.ctx, listed))),
         dim: next.is_none() && !screen.typed.is_empty(),
         selected: false,
     }
-}
-
-fn shortened(name: &str) -> String {
-    if name.chars().count() <= NAME_CHARS_MAX {
-        return name.to_owned();
-    }
-    let start: String = name.chars().take(NAME_CHARS_MAX - 1).collect();
-    format!("{}…", start.trim_end())
 }

@@ -552,7 +552,7 @@ fn request_heads(setup: &Setup) -> Vec<Case> {
         ),
         query(
             "a feature that is no name",
-            free("date=2026-03-03&feature=%3Cscript%3E"),
+            free(&format!("date=2026-03-03&feature={}", "x".repeat(200))),
         ),
         query("a hall without a name", free("date=2026-03-03&hall=")),
         case(

@@ -77,6 +77,21 @@ async fn members_use_a_private_space_like_any_other() {
         .await;
     assert!(feed.text.contains("Nevsky"), "{feed:?}");
 
+    app.clock.advance_ms(25 * 3_600_000);
+    let anna = app.access("anna@example.com").await;
+    let running = app.send(get("/api/v1/bookings").token(&anna)).await.body;
+    let running = format!(
+        "/api/v1/bookings/{}",
+        running["items"][0]["id"].as_str().expect("an id")
+    );
+    for call in [
+        patch(&running).json(&json!({"ends_at": at("12:00")})),
+        post(&format!("{running}/end")),
+    ] {
+        let changed = app.send(call.token(&anna)).await;
+        assert_eq!(changed.status, StatusCode::OK, "{changed:?}");
+    }
+
     for (scope, status) in [("read", 200), ("book", 404)] {
         let wanted = json!({"name": scope, "scopes": [scope]});
         let made = app

@@ -7,7 +7,7 @@ use crate::{
     api::fixture::{
         Call, Fixture, OPERATOR, Response, TOMORROW, at, delete, get, nevsky, patch, post, put,
     },
-    pages::admin::admin,
+    pages::{admin::admin, browser::Browser},
 };
 
 const SPACE: &str = "/api/v1/admin/spaces/nevsky";
@@ -159,7 +159,7 @@ async fn an_archived_space_keeps_its_history_and_statistics() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let anna = app.member("anna@example.com").await;
-    app.book(&anna, &desks[0], "10:00", "12:00").await;
+    let booking = app.book(&anna, &desks[0], "10:00", "12:00").await.body;
     app.clock.advance_ms(48 * 3_600_000);
     let anna = app.access("anna@example.com").await;
     let reads = || async {
@@ -210,6 +210,12 @@ async fn an_archived_space_keeps_its_history_and_statistics() {
         );
     }
 
+    let mut browser = Browser::signed_in_as(&app, "anna@example.com").await;
+    let id = booking["id"].as_str().expect("an id");
+    for page in ["/", "/find", "/bookings", &format!("/bookings/{id}")] {
+        assert_eq!(browser.open(page).await.status, StatusCode::OK, "{page}");
+    }
+
     operate(
         &app,
         post(&format!("/api/v1/admin/desks/{}/restore", desks[0])),
@@ -250,4 +256,27 @@ async fn names_of_deleted_halls_and_desks_are_free_but_a_desk_that_was_left_is_a
         operate(&app, delete(&desk(0))).await.body,
         removed("archived", 0)
     );
+}
+
+#[tokio::test]
+async fn a_running_booking_at_an_archived_desk_runs_on_but_no_longer() {
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let anna = app.member("anna@example.com").await;
+    let booking = app.book(&anna, &desks[0], "10:00", "13:00").await;
+    app.clock.advance_ms(25 * 3_600_000);
+    let anna = app.access("anna@example.com").await;
+    let desk = delete(&format!("/api/v1/admin/desks/{}", desks[0]));
+    operate(&app, desk.clone())
+        .await
+        .is_problem(409, "bookings_ahead");
+    let told = desk.json(&json!({"cancel_bookings": true}));
+    assert_eq!(operate(&app, told).await.body, removed("archived", 0));
+    let change = patch(booking.header("location")).token(&anna);
+    let longer = app
+        .send(change.clone().json(&json!({"ends_at": at("14:00")})))
+        .await;
+    longer.is_problem(409, "desk_inactive");
+    let moved = app.send(change.json(&json!({"desk": desks[1]}))).await;
+    assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
 }
