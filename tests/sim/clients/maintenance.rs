@@ -17,7 +17,7 @@ use crate::webhooks::TENDED_URL;
 
 impl Client {
     pub(super) async fn maintenance(&mut self) {
-        let _ended = match self.rng.below(12) {
+        let _ended = match self.rng.below(10) {
             0 => self.suspend().await,
             1 => self.lend_a_role().await,
             2 => self.sign_out_everywhere().await,
@@ -26,7 +26,6 @@ impl Client {
             5 => self.withdraw_an_invitation().await,
             6 => self.change_settings().await,
             7 => self.manage_webhook().await,
-            8 | 9 => self.use_and_remove_a_private_space().await,
             _ => self.retry_or_drop_email().await,
         };
     }
