@@ -52,7 +52,7 @@ async fn settings_are_read_changed_and_checked() {
         .await;
     assert_eq!(
         changed.body,
-        json!({"registration": {"policy": "domains", "domains": ["example.net", "example.org"]}, "verify_email": false, "language": "ru", "refuse_common_passwords": true, "version": 1})
+        json!({"registration": {"policy": "domains", "domains": ["example.net", "example.org"]}, "verify_email": false, "language": "ru", "refuse_common_passwords": true, "guest_retention_days": 30, "anonymize_after_days": null, "version": 1})
     );
     app.send(
         patch(SETTINGS)
