@@ -199,6 +199,7 @@ fn halls(
             .take(rules.longest_slots.unwrap_or(u16::MAX).into())
         {
             let is_free = is_in_use
+                && !desk.is_reserved(None, *slot)
                 && free.last().is_none_or(|last| last.ends() == slot.starts())
                 && !taken
                     .iter()
