@@ -9,6 +9,7 @@ use mesto_booking::{
     ledger::{EndOfWait, Event, EventKind},
     mail::{FailedEmail, MAX_AGE_MS, Notification, Subject, Topic, notification_of_any_age},
     query,
+    spaces::layout::DeskKind,
 };
 
 use super::BookingEmail;
@@ -256,6 +257,7 @@ fn due_email(
             by_another: event.actor != Actor::Member(notification.user),
             at: event.at,
             desk: about.place,
+            kind: about.kind,
             hall: about.hall,
             space: space.details.name.to_string(),
             time_zone: space.details.time_zone,
@@ -290,6 +292,7 @@ struct About {
     space: SpaceId,
     /// The label of a desk, or what else was waited for.
     place: String,
+    kind: DeskKind,
     hall: String,
     interval: Interval,
     /// What an administrator said who cancelled it.
@@ -331,6 +334,7 @@ fn about_booking(
     Some(About {
         space: desk.space,
         place: desk.label.to_string(),
+        kind: desk.kind(),
         hall: query::hall(view.store, desk.hall)?.name.to_string(),
         interval,
         notice: details.notice.map(|notice| notice.to_string()),
@@ -431,6 +435,7 @@ fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
     Some(About {
         space: hall.space,
         place: desk.or(zone).unwrap_or_else(|| hall.name.to_string()),
+        kind: wanted.kind(),
         hall: hall.name.to_string(),
         interval,
         notice: None,

@@ -9,6 +9,7 @@ use mesto_booking::{
     mail::Topic,
     settings::Language,
     spaces::calendar::LocalDate,
+    spaces::layout::DeskKind,
     text::{self, TimeZoneName},
 };
 
@@ -86,6 +87,7 @@ pub struct BookingEmail {
     pub at: Instant,
     /// The label of the desk, or the zone or hall of a waitlist entry.
     pub desk: String,
+    pub kind: DeskKind,
     pub hall: String,
     pub space: String,
     pub time_zone: TimeZoneName,
@@ -109,8 +111,9 @@ impl BookingEmail {
     pub fn render(&self) -> Email {
         let texts = Texts::of(self.language);
         let (topic, variant) = self.fluent_id();
-        let title = texts.get(&format!("{topic}-subject"));
-        let summary = texts.get(&format!("{topic}{variant}"));
+        let of_kind = |id: &str| texts.format(id, [("kind", self.kind.name().into())]);
+        let title = of_kind(&format!("{topic}-subject"));
+        let summary = of_kind(&format!("{topic}{variant}"));
         let footer = texts.get(if self.to_guest {
             "footer-to-guest"
         } else {
@@ -133,7 +136,7 @@ impl BookingEmail {
         ];
         let rows = rows
             .into_iter()
-            .filter_map(|(id, value)| Some((texts.get(id), value?)));
+            .filter_map(|(id, value)| Some((of_kind(id), value?)));
         let rows: Vec<_> = rows.collect();
         let listed: String = rows
             .iter()
@@ -290,6 +293,7 @@ mod tests {
             by_another: true,
             at: from,
             desk: "A-1".to_owned(),
+            kind: DeskKind::Desk,
             hall: "Main".to_owned(),
             space: "Nevsky & Co".to_owned(),
             time_zone: "Europe/Moscow".parse().expect("a zone"),
@@ -311,6 +315,23 @@ mod tests {
                 parties: None,
             }),
             from: "mesto@example.com".to_owned(),
+        }
+    }
+
+    #[test]
+    fn a_room_is_not_called_a_desk() {
+        let topics = [Topic::Booked, Topic::NoShow, Topic::HoldExpired];
+        for (language, desk, room) in [
+            (Language::English, "desk", "room"),
+            (Language::Russian, "стол", "переговорн"),
+        ] {
+            for topic in topics {
+                let mut email = booking_email(topic, language, Status::Confirmed);
+                email.kind = DeskKind::Room;
+                let Email { subject, text, .. } = email.render();
+                let all = format!("{subject} {text}").to_lowercase();
+                assert!(all.contains(room) && !all.contains(desk), "{all}");
+            }
         }
     }
 

@@ -4,7 +4,11 @@
 
 greeting = Hello,
 greeting-by-name = Hello { $name },
-row-desk = Desk
+row-desk = { $kind ->
+    [room] Room
+    [parking] Parking space
+   *[desk] Desk
+}
 row-title = Title
 row-guest = Guest
 row-hall = Hall
@@ -17,7 +21,11 @@ footer-to-guest = You get this email because you were named as a guest. If you e
 
 booked-subject = Booking confirmed
 booked = Your booking is confirmed.
-booked-by-another = A desk has been booked for you.
+booked-by-another = { $kind ->
+    [room] A room has been booked for you.
+    [parking] A parking space has been booked for you.
+   *[desk] A desk has been booked for you.
+}
 booked-to-guest = You are expected as a guest. Your booking:
 booked-to-host = The booking for your guest is confirmed.
 
@@ -33,24 +41,56 @@ cancelled-by-another = Your booking has been cancelled.
 cancelled-to-guest = The booking for your visit has been cancelled.
 cancelled-to-host = The booking for your guest has been cancelled.
 
-no-show-subject = Desk released
-no-show = Your desk was released because you did not check in on time.
+no-show-subject = { $kind ->
+    [room] Room released
+    [parking] Parking space released
+   *[desk] Desk released
+}
+no-show = { $kind ->
+    [room] Your room was released because you did not check in on time.
+    [parking] Your parking space was released because you did not check in on time.
+   *[desk] Your desk was released because you did not check in on time.
+}
 
 promoted-subject = Booked from waitlist
-promoted = A desk from your waitlist became available and has been booked for you.
+promoted = { $kind ->
+    [room] A room from your waitlist became available and has been booked for you.
+    [parking] A parking space from your waitlist became available and has been booked for you.
+   *[desk] A desk from your waitlist became available and has been booked for you.
+}
 
-held-subject = Confirm your desk
-held = A desk from your waitlist is on hold for you. Confirm it in My bookings before the time below.
+held-subject = { $kind ->
+    [room] Confirm your room
+    [parking] Confirm your parking space
+   *[desk] Confirm your desk
+}
+held = { $kind ->
+    [room] A room from your waitlist is on hold for you. Confirm it in My bookings before the time below.
+    [parking] A parking space from your waitlist is on hold for you. Confirm it in My bookings before the time below.
+   *[desk] A desk from your waitlist is on hold for you. Confirm it in My bookings before the time below.
+}
 
 hold-expired-subject = Hold expired
-hold-expired = Your hold on this desk expired because it was not confirmed in time.
+hold-expired = { $kind ->
+    [room] Your hold on this room expired because it was not confirmed in time.
+    [parking] Your hold on this parking space expired because it was not confirmed in time.
+   *[desk] Your hold on this desk expired because it was not confirmed in time.
+}
 
 reminder-subject = Reminder
 reminder = Your booking starts soon.
 
 wait-ended-subject = Waitlist request ended
-wait-ended-displaced = The opening hours or floor plan changed, so the desk or time you requested is no longer offered. You have been removed from the waitlist.
-wait-ended = No desk became available before your requested start time. You have been removed from the waitlist.
+wait-ended-displaced = { $kind ->
+    [room] The opening hours or floor plan changed, so the room or time you requested is no longer offered. You have been removed from the waitlist.
+    [parking] The opening hours or floor plan changed, so the parking space or time you requested is no longer offered. You have been removed from the waitlist.
+   *[desk] The opening hours or floor plan changed, so the desk or time you requested is no longer offered. You have been removed from the waitlist.
+}
+wait-ended = { $kind ->
+    [room] No room became available before your requested start time. You have been removed from the waitlist.
+    [parking] No parking space became available before your requested start time. You have been removed from the waitlist.
+   *[desk] No desk became available before your requested start time. You have been removed from the waitlist.
+}
 
 date = { $day } { $month ->
     [1] January
