@@ -197,6 +197,7 @@ fn analytics(criterion: &mut Criterion) {
         to: to.parse().expect("a month"),
         hall: None,
         zone: None,
+        kind: None,
     };
     for (name, from, to) in [
         ("analytics/month_of_1000_desks", "2025-06", "2025-06"),

@@ -35,6 +35,7 @@ impl Parameters for ReportQuery {
         ("to", false),
         ("hall", false),
         ("zone", false),
+        ("kind", false),
         ("format", false),
         ("table", false),
     ];
@@ -63,6 +64,8 @@ impl Parameters for ReportQuery {
             text => Ok(text),
         };
         let (hall, zone) = (name("hall")?, name("zone")?);
+        let kind = query.one("kind").map(|kind| kind.parse()).transpose();
+        let kind = kind.map_err(|error| bad_query("kind", &format!("it {error}")))?;
         let csv = csv_asked_for(query)?;
         let table = match query.one("table") {
             None => Table::Desks,
@@ -77,6 +80,7 @@ impl Parameters for ReportQuery {
                 to,
                 hall,
                 zone,
+                kind,
             },
             csv,
             table,
@@ -96,6 +100,7 @@ impl Parameters for ReportQuery {
         ("to" = String, Query, description = "The last month, `YYYY-MM`; at most 24 with the first", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
         ("hall" = Option<String>, Query, description = "Only this hall, by id or name", min_length = 1),
         ("zone" = Option<String>, Query, description = "Only this zone, by id, name or kind", min_length = 1),
+        ("kind" = Option<String>, Query, description = "Only this kind: `desk`, `room` or `parking`", pattern = "^(desk|room|parking)$"),
         ("format" = Option<String>, Query, description = "`json` or `csv`; by `Accept` if left out", pattern = "^(json|csv)$"),
         ("table" = Option<String>, Query, description = "Which table, as CSV: `desks`, also if left out, `zones`, `months`, `weekdays`, `hours` or `lead_times`", pattern = "^(desks|zones|months|weekdays|hours|lead_times)$"),
     ),

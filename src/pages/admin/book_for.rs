@@ -81,8 +81,9 @@ async fn on_behalf(
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let service = ctx.service();
     let which = values.date.map_or(WhichDay::Next, WhichDay::On);
-    let read =
+    let mut read =
         read(|consistency| service.day(Some(caller), consistency, space, which, None)).await?;
+    read.indexed.value.offer_times_of(|_| true);
     let day = &read.indexed.value;
     if !staff_ctx.manages(&day.space) {
         return Err(Failure::Forbidden.into());
@@ -119,13 +120,16 @@ fn booking_form(
     let free = |cells: &[Cell]| cells.iter().filter(|cell| **cell == Cell::Free).count();
     let desks = day.desks.iter().filter(|(_, cells)| free(cells) > 0);
     let desks = desks.map(|(desk, cells)| {
-        let with = [("free", free(cells).into()), ("all", cells.len().into())];
+        let all = day.slots_of(desk).count();
+        let with = [("free", free(cells).into()), ("all", all.into())];
         let free = locale.t_with("desk-free-slots", &with);
         (desk.id.to_string(), format!("{} · {free}", desk.label))
     });
+    // Slots of different lengths may start together.
     let coming = day
         .slots
-        .iter()
+        .chunk_by(|one, next| one.interval.starts() == next.interval.starts())
+        .map(|together| &together[0])
         .filter(|slot| slot.interval.starts() > day.now || day.is_bookable(slot));
     let starts = coming.clone().map(|slot| {
         (

@@ -5,7 +5,9 @@
 //! session is in a cookie that the browser sends by itself, so a save must also carry the token of this browser's forms, in
 //! a header that no other site can make it send.
 //!
-//! Without scripts the desks stand in a table, where each can be taken out of service and back.
+//! Without scripts the desks stand in a table, where each can be taken out of service and back, or changed in a form (`editor/forms.rs`).
+
+pub(super) mod forms;
 
 use axum::{
     Json,
@@ -39,7 +41,7 @@ use crate::{
         calls::read, context::PageContext, csrf::check_script_request, errors, form::Form,
         links::encoded,
     },
-    spaces::feature_name,
+    spaces::traits,
 };
 
 /// The messages that the editor's scripts show; they fill in the words in brackets.
@@ -332,9 +334,10 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
                         th scope="col" { (locale.t("state")) } th scope="col" colspan="2" { (locale.t("action")) }
                     } }
                     tbody { @for desk in sorted_by_name(&floor.desks, |desk| desk.label.as_str()) { tr {
-                        th scope="row" { (desk.label) } td { (zone_of(desk)) }
+                        th scope="row" { a href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/edit" } title=(locale.t("editor-desk-edit")) { (desk.label) } }
+                        td { (zone_of(desk)) }
                         td { (desk.at.x) ", " (desk.at.y) @if desk.rotation_degrees > 0 { ", " (desk.rotation_degrees) "°" } }
-                        td { (desk.features.iter().map(|feature| feature_name(ctx, feature)).collect::<Vec<_>>().join(", ")) }
+                        td { (traits(ctx, desk).join(", ")) }
                         td { (locale.t(if desk.active { "desk-on" } else { "desk-off" })) }
                         td { form method="post" action={ (hall_path(space, &hall)) "/desks/" (desk.id) } data-send {
                             (ctx.hidden_fields())
@@ -346,6 +349,7 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
                     } } }
                 }
             }
+            (forms::below_table(ctx, space, floor))
         }
     }
 }

@@ -5,7 +5,13 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_booking::text::Amenity;
+use mesto_booking::{
+    spaces::{
+        desk_kind::{MAX_CAPACITY, MIN_DESK_SIDE},
+        layout::{DeskKind, MAX_PLAN_SIDE, MAX_SLOT_MINUTES, ZoneRules},
+    },
+    text::Amenity,
+};
 use mesto_service::spaces::floors::Floor;
 
 use crate::{
@@ -76,7 +82,7 @@ pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]
     let locale = &ctx.locale;
     html! {
         aside.inspector aria-label=(locale.t("editor-panel")) {
-            (of_hall(locale))
+            (of_hall(locale, floor))
             (of_desks(ctx, floor, known))
             (of_wall(locale))
             (of_word(locale))
@@ -92,7 +98,31 @@ fn button(act: &str, label: &str) -> Markup {
     html! { button.small type="button" data-act=(act) { (label) } }
 }
 
-fn of_hall(locale: &Locale) -> Markup {
+/// The kinds of desks, as values with their words.
+pub(super) fn kind_options(locale: &Locale) -> [(String, String); 3] {
+    let name = |kind| locale.t_of("desk-kind-name", kind, &[]);
+    DeskKind::ALL.map(|kind| (kind.name().to_owned(), name(kind)))
+}
+
+/// The usual slot lengths of a zone and those that are in use, as values with their words. The first is the space's.
+pub(super) fn slot_options(
+    locale: &Locale,
+    in_use: impl IntoIterator<Item = u16>,
+) -> Vec<(String, String)> {
+    let usual = [15, 30, 60, 120, 240, MAX_SLOT_MINUTES];
+    let lengths: BTreeSet<u16> = usual.into_iter().chain(in_use).collect();
+    let name = |minutes: u16| match minutes {
+        MAX_SLOT_MINUTES => locale.t("editor-zone-slot-day"),
+        _ => locale.t_with("editor-zone-slot-minutes", &[("count", minutes.into())]),
+    };
+    let own = lengths.into_iter().map(|it| (it.to_string(), name(it)));
+    let of_space = (String::new(), locale.t("editor-zone-slot-space"));
+    std::iter::once(of_space).chain(own).collect()
+}
+
+fn of_hall(locale: &Locale, floor: Option<&Floor>) -> Markup {
+    let rules = floor.into_iter().flat_map(|it| it.zone_rules.values());
+    let slots = slot_options(locale, rules.filter_map(ZoneRules::own_slot_minutes));
     html! {
         div data-of="hall" {
             h2 { (locale.t("editor-hall")) }
@@ -112,6 +142,7 @@ fn of_hall(locale: &Locale) -> Markup {
                 input.zone-name autocomplete="off" aria-label=(locale.t("editor-zone-name"));
                 input.zone-kind autocomplete="off" aria-label=(locale.t("editor-zone-kind"));
                 button.small type="button" aria-label=(locale.t("editor-zone-remove")) { (icon("cross")) }
+                select.zone-slot aria-label=(locale.t("editor-zone-slot")) { @for (value, word) in &slots { option value=(value) { (word) } } }
             } }
             (button("zone", &locale.t("editor-zone-add")))
             h3 { (locale.t("editor-picture")) }
@@ -154,10 +185,23 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
                 }
             }
             label.field { span { (locale.t("zone")) } select #desk-zone {} }
-            fieldset.chips { legend { (locale.t("with-features")) }
+            div.pair {
+                label.field { span { (locale.t("desk-kind")) }
+                    select #desk-kind { @for (value, word) in kind_options(locale) { option value=(value) { (word) } } } }
+                (number("desk-capacity", &locale.t("editor-capacity"), 1, MAX_CAPACITY))
+            }
+            div.pair {
+                (number("desk-width", &locale.t("editor-width"), MIN_DESK_SIDE, MAX_PLAN_SIDE))
+                (number("desk-height", &locale.t("editor-height"), MIN_DESK_SIDE, MAX_PLAN_SIDE))
+            }
+            fieldset.chips #amenities { legend { (locale.t("with-features")) }
                 @for feature in &features {
                     label.chip { input type="checkbox" data-feature=(feature); span { (icon(feature.as_str())) (feature_name(ctx, feature)) } }
                 }
+            }
+            div.pair {
+                label.field { span { (locale.t("editor-amenity-new")) } input #amenity-new maxlength=(Amenity::MAX_CHARS) autocomplete="off"; }
+                (button("amenity", &locale.t("editor-amenity-add")))
             }
             label.check { input #desk-active type="checkbox"; span { (locale.t("editor-active")) } }
             div.buttons {

@@ -39,6 +39,14 @@ pub(crate) fn routes() -> Router<Arc<App>> {
             post(editor::switch),
         )
         .route(
+            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/edit",
+            get(editor::forms::show_desk).post(editor::forms::save_desk),
+        )
+        .route(
+            "/admin/spaces/{space}/halls/{hall}/zones/{zone}",
+            post(editor::forms::save_zone),
+        )
+        .route(
             "/admin/spaces/{space}/blocks",
             get(blocks::list).post(blocks::create),
         )

@@ -51,11 +51,12 @@ struct Bar {
 /// Which months a URL asks for; what makes no sense is the last half year.
 fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
     let (mut from, mut to, mut table) = (None, None, Table::Desks);
-    let mut ignored = IgnoredParams::default();
+    let (mut kind, mut ignored) = (None, IgnoredParams::default());
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
         match &*name {
             "from" => from = ignored.known("month-from", &value, value.parse().ok()),
             "to" => to = ignored.known("month-to", &value, value.parse().ok()),
+            "kind" => kind = ignored.known("desk-kind", &value, value.parse().ok()),
             "table" => table = Table::named(&value).unwrap_or(Table::Desks),
             _ => {}
         }
@@ -74,6 +75,7 @@ fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
         to,
         hall: None,
         zone: None,
+        kind,
     };
     (wanted, table, ignored)
 }
@@ -112,6 +114,16 @@ pub(crate) async fn show(
         form.filter method="get" action=(path) {
             label.field { span { (locale.t("month-from")) } input type="month" name="from" value=(wanted.from) required pattern="[0-9]{4}-[0-9]{2}"; }
             label.field { span { (locale.t("month-to")) } input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}"; }
+            @if analytics.kinds.len() > 1 {
+                label.field { span { (locale.t("desk-kind")) }
+                    select name="kind" {
+                        option value="" { (locale.t("desk-kinds-all")) }
+                        @for kind in &analytics.kinds {
+                            option value=(kind.name()) selected[wanted.kind == Some(*kind)] { (locale.t_of("desk-kinds", *kind, &[])) }
+                        }
+                    }
+                }
+            }
             button { (locale.t("show")) }
         }
         (ignored.show(locale))
@@ -231,7 +243,8 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
             ("to", analytics.to.to_string()),
             ("table", table.to_owned()),
         ];
-        links::with_query(&format!("{path}.csv"), pairs)
+        let kind = analytics.kind.map(|kind| ("kind", kind.name().to_owned()));
+        links::with_query(&format!("{path}.csv"), pairs.into_iter().chain(kind))
     };
     html! {
         div.cards.charts {

@@ -1,6 +1,6 @@
 // The editor of floor plans. The hall is held in floor.js; this draws it, takes what mouse, finger and keyboard do, and
 // saves. Nothing leaves the browser before it is saved, and a picture to trace never does.
-import { History, after, freeLabel, goneOn, inReadingOrder, isAsIn, merged, opened, tableScale, toSave } from "./floor.js";
+import { History, after, freeLabel, goneOn, inReadingOrder, isAsIn, merged, opened, sizeOf, tableScale, toSave } from "./floor.js";
 import { definitions, drawDesk, drawWall, drawWord, drawZones, el } from "./furniture.js";
 import { say as tell } from "./send.js";
 
@@ -62,7 +62,7 @@ function drawOver() {
   if (tool === "select" && chosen.size === 1 && kindOf(only) === "desk") {
     const turn = (only.rotation * Math.PI) / 180;
     const away = (far) => [only.x + Math.sin(turn) * far, only.y - Math.cos(turn) * far];
-    const [[x1, y1], [x2, y2]] = [away(44), away(112 * scale)];
+    const [[x1, y1], [x2, y2]] = [away(44), away((sizeOf(only).height / 2 + 76) * (only.size ? 1 : scale))];
     layer.append(el("line", { class: "arm", x1, y1, x2, y2 }), el("circle", { class: "handle", "data-turn": "", cx: x2, cy: y2, r: 14 }));
   }
   if (tool !== "select" && document.activeElement === svg) {
@@ -149,6 +149,7 @@ function panelOfHall() {
       const input = line.querySelector(`.${name}`);
       if (input !== document.activeElement) input.value = value;
     }
+    line.querySelector(".zone-slot").value = zone.rules.slot_minutes ?? "";
   });
 }
 
@@ -165,6 +166,13 @@ function panelOfDesks(desks) {
   const inZone = common(desks, (desk) => desk.zone ?? "");
   if (inZone === undefined) zone.prepend(option("mixed", "…"));
   zone.value = inZone === undefined ? "mixed" : inZone;
+  $("desk-kind").value = common(desks, (desk) => desk.kind) ?? "";
+  put("desk-capacity", common(desks, (desk) => desk.capacity) ?? "");
+  for (const side of ["width", "height"]) {
+    put(`desk-${side}`, common(desks, (desk) => desk.size?.[side]) ?? "");
+    $(`desk-${side}`).placeholder = common(desks, (desk) => sizeOf(desk)[side]) ?? "";
+  }
+  offerAmenities();
   for (const box of root.querySelectorAll("[data-feature]")) {
     const have = desks.filter((desk) => desk.features.includes(box.dataset.feature)).length;
     box.checked = have === desks.length;
@@ -173,6 +181,28 @@ function panelOfDesks(desks) {
   const active = common(desks, (desk) => desk.active);
   $("desk-active").checked = active ?? false;
   $("desk-active").indeterminate = active === undefined;
+}
+
+/** Adds a chip for each amenity of the hall that has none yet. */
+function offerAmenities() {
+  const offered = new Set([...root.querySelectorAll("[data-feature]")].map((box) => box.dataset.feature));
+  for (const name of new Set(floor().desks.flatMap((desk) => desk.features))) {
+    if (offered.has(name)) continue;
+    const chip = $("amenities").querySelector(".chip").cloneNode(true);
+    chip.querySelector("input").dataset.feature = name;
+    chip.querySelector("span").textContent = name;
+    $("amenities").append(chip);
+  }
+}
+
+/** Gives the chosen desks the amenities that were typed. */
+function addAmenity() {
+  const names = $("amenity-new").value.split(/[,;]/).map((name) => name.trim()).filter(Boolean);
+  if (!names.length) return $("amenity-new").focus();
+  history.change();
+  for (const desk of desksChosen()) desk.features = [...new Set([...desk.features, ...names])].sort();
+  $("amenity-new").value = "";
+  refresh();
 }
 
 function refresh() {
@@ -241,6 +271,7 @@ function placeDesk(at) {
   const last = now.desks.at(-1);
   const label = last ? freeLabel(now.desks, after(last.label)) : "A-1";
   const desk = { key: fresh(), label, ...point(at), rotation: last?.rotation ?? 0, zone: last?.zone ?? null, features: [...(last?.features ?? [])], active: true };
+  Object.assign(desk, { kind: last?.kind ?? "desk", capacity: last?.capacity ?? null, size: structuredClone(last?.size ?? null) });
   now.desks.push(desk);
   refresh();
   announce(worded("placed", { label, x: desk.x, y: desk.y }));
@@ -591,6 +622,25 @@ $("desk-zone").addEventListener("change", (event) => {
   for (const desk of desksChosen()) desk.zone = Number(event.target.value) || null;
   refresh();
 });
+$("desk-kind").addEventListener("change", (event) => {
+  history.change();
+  for (const desk of desksChosen()) desk.kind = event.target.value;
+  refresh();
+});
+// A blank field removes the capacity, or restores the usual size.
+for (const name of ["capacity", "width", "height"]) {
+  $(`desk-${name}`).addEventListener("change", ({ target }) => {
+    const value = whole(target, Number(target.min), Number(target.max));
+    history.change();
+    for (const desk of desksChosen()) {
+      if (name === "capacity") desk.capacity = value;
+      else desk.size = value === null ? null : { ...sizeOf(desk), [name]: value };
+    }
+    if (value !== null) showUsed(target, value);
+    refresh();
+  });
+}
+$("amenity-new").addEventListener("keydown", (event) => event.key === "Enter" && addAmenity());
 $("desk-active").addEventListener("change", (event) => {
   history.change();
   for (const desk of desksChosen()) desk.active = event.target.checked;
@@ -609,9 +659,10 @@ root.addEventListener("change", (event) => {
 
 $("zones").addEventListener("input", (event) => {
   const key = Number(event.target.closest("li").dataset.key);
-  const field = event.target.classList.contains("zone-name") ? "name" : "kind";
-  history.change(`zone ${key} ${field}`);
-  floor().zones.find((zone) => zone.key === key)[field] = event.target.value.trim();
+  const field = event.target.className.replace("zone-", "");
+  const zone = history.change(`zone ${key} ${field}`).zones.find((zone) => zone.key === key);
+  if (field === "slot") zone.rules = { ...zone.rules, slot_minutes: Number(event.target.value) || null };
+  else zone[field] = event.target.value.trim();
   refresh();
 });
 $("zones").addEventListener("click", (event) => {
@@ -625,7 +676,7 @@ $("zones").addEventListener("click", (event) => {
 
 const acts = {
   undo: () => back("undo"), redo: () => back("redo"), larger: () => enlarge(1.25), smaller: () => enlarge(0.8), save: () => save(),
-  remove, double, number, row: () => align("row"), column: () => align("column"), spread: () => align("spread"),
+  remove, double, number, amenity: addAmenity, row: () => align("row"), column: () => align("column"), spread: () => align("spread"),
   "turn-left": () => turn(-90), "turn-right": () => turn(90), "picture-off": () => showPicture(null), merge: () => settle(true), theirs: () => settle(false),
   zone() {
     const now = history.change();

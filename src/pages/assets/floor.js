@@ -1,8 +1,14 @@
 // A hall as the editor holds it: what can be reckoned about it without a page. Numbers are plan units.
 
-export const HALF_WIDTH = 60;
-export const HALF_DEPTH = 36;
-export const REACH = 86;
+const HALF_DEPTH = 36;
+const CHAIR_DEPTH = 50;
+const USUAL_SIZES = { desk: { width: 120, height: 72 }, room: { width: 240, height: 180 }, parking: { width: 130, height: 260 } };
+
+/**
+ * The size of a desk before it is rotated: its own, or the usual one of its kind.
+ * @param {{ kind?: "desk" | "room" | "parking", size?: { width: number, height: number } | null }} desk
+ */
+export const sizeOf = (desk) => desk.size ?? USUAL_SIZES[desk.kind ?? "desk"];
 
 let keys = 0;
 const keyed = (thing) => ({ key: (keys += 1), ...thing });
@@ -38,6 +44,9 @@ export function opened(body, before = nothing) {
       rotation: desk.rotation,
       zone: keyOf.get(desk.zone) ?? null,
       features: [...desk.features].sort(),
+      kind: desk.kind ?? "desk",
+      capacity: desk.capacity ?? null,
+      size: desk.size ?? null,
       active: desk.active,
     }))
     .map(keyedAs(before.desks, byName("label")));
@@ -168,7 +177,8 @@ export function inReadingOrder(desks) {
 }
 
 /** How large desks are drawn so that no two touch: as the plan that members see has it. */
-export function tableScale(desks) {
+export function tableScale(all) {
+  const desks = all.filter((desk) => !desk.size);
   let scale = 1;
   for (let one = 0; one < desks.length; one += 1) {
     const a = desks[one];
@@ -176,7 +186,8 @@ export function tableScale(desks) {
     for (let other = one + 1; other < desks.length; other += 1) {
       const [dx, dy] = [Math.abs(a.x - desks[other].x), Math.abs(a.y - desks[other].y)];
       const [along, across] = upright ? [dy, dx] : [dx, dy];
-      const room = Math.max(along / (2 * HALF_WIDTH + 8), across / (2 * HALF_DEPTH + 8));
+      const [own, others] = [sizeOf(a), sizeOf(desks[other])];
+      const room = Math.max(along / ((own.width + others.width) / 2 + 8), across / ((own.height + others.height) / 2 + 8));
       if (room < scale) scale = Math.max(room, 0.2);
     }
   }
@@ -185,7 +196,9 @@ export function tableScale(desks) {
 
 /** What a desk with its chair covers: left, top, right, bottom. */
 export function footprint(desk, scale) {
-  const [side, front, back] = [HALF_WIDTH * scale, HALF_DEPTH * scale, REACH * scale];
+  const { width, height } = sizeOf(desk);
+  const chair = desk.kind === "desk" ? CHAIR_DEPTH : 0;
+  const [side, front, back] = [width / 2, height / 2, height / 2 + chair].map((length) => (desk.size ? length : length * scale));
   const { x, y } = desk;
   switch (Math.floor((desk.rotation + 45) / 90) % 4) {
     case 0:

@@ -1,5 +1,8 @@
 // What stands in a hall, drawn for the editor.
-import { footprint } from "./floor.js";
+import { footprint, sizeOf } from "./floor.js";
+
+/** The average width of a letter of a label, in plan units. */
+const LETTER_WIDTH = 18;
 
 /** An element of a drawing. */
 export function el(name, attributes = {}, ...children) {
@@ -11,20 +14,21 @@ export function el(name, attributes = {}, ...children) {
 
 /** A desk with its chair, as the plan of members has it. */
 export function drawDesk(desk, isChosen, scale) {
-  const has = (feature) => desk.features.includes(feature);
-  const body = el(
-    "g",
-    { transform: `rotate(${desk.rotation})` },
-    el("rect", { class: "ring", x: -68, y: -44, width: 136, height: 88, rx: 16 }),
-    el("path", { class: "chair", d: "M-24-50h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z" }),
-    el("rect", { class: "top", x: -60, y: -36, width: 120, height: 72, rx: 10 }),
-  );
-  if (has("monitor")) body.append(el("path", { class: "thing", d: "M-22 26h44" }));
-  if (has("lamp")) body.append(el("circle", { class: "thing", cx: 46, cy: 22, r: 5 }));
-  const label = el("text", { class: "label" });
+  const isDesk = desk.kind === "desk";
+  const has = (feature) => isDesk && desk.features.includes(feature);
+  const { width, height } = sizeOf(desk);
+  const [x, y] = [width / 2, height / 2];
+  const body = el("g", { transform: `rotate(${desk.rotation})` }, el("rect", { class: "ring", x: -x - 8, y: -y - 8, width: width + 16, height: height + 16, rx: 16 }));
+  if (isDesk) body.append(el("path", { class: "chair", d: `M-24${-y - 14}h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z` }));
+  body.append(el("rect", { class: "top", x: -x, y: -y, width, height, rx: 10 }));
+  if (has("monitor")) body.append(el("path", { class: "thing", d: `M-22 ${y - 10}h44` }));
+  if (has("lamp")) body.append(el("circle", { class: "thing", cx: x - 14, cy: y - 14, r: 5 }));
+  const across = Math.floor((desk.rotation + 45) / 90) % 2 === 1 ? height : width;
+  const fit = Math.min(isDesk ? 1 : 1.8, (0.92 * across) / (LETTER_WIDTH * (desk.label.length || 1)));
+  const label = el("text", { class: "label", transform: `scale(${fit.toFixed(2)})` });
   label.textContent = desk.label;
-  const state = `desk ${desk.active ? "free" : "shut"}${isChosen ? " chosen" : ""}`;
-  return el("g", { class: state, "data-key": desk.key, transform: `translate(${desk.x} ${desk.y}) scale(${scale.toFixed(3)})` }, body, label);
+  const state = `desk ${desk.active ? "free" : "shut"}${isDesk ? "" : ` ${desk.kind}`}${isChosen ? " chosen" : ""}`;
+  return el("g", { class: state, "data-key": desk.key, transform: `translate(${desk.x} ${desk.y}) scale(${desk.size ? 1 : scale.toFixed(3)})` }, body, label);
 }
 
 /** A wall; where it alone is chosen, with handles at its ends. */

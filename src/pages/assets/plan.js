@@ -15,7 +15,7 @@ for (const element of document.querySelectorAll(".hall a.desk, table.desks tbody
 
 let picked = null;
 let day = null;
-const slots = plan ? plan.dataset.slots.split("|") : [];
+const slots = plan ? JSON.parse(plan.dataset.slots) : {};
 const text = (id, value) => {
   const element = document.getElementById(id);
   if (element) element.textContent = value;
@@ -149,11 +149,12 @@ function sift() {
   const began = performance.now();
   const wanted = query();
   const zone = wanted.get("zone");
+  const kind = wanted.get("kind");
   const features = wanted.getAll("feature");
   for (const element of desks.values()) {
     if (element.localName !== "a") continue;
-    const own = (element.dataset.features ?? "").split(" ");
-    const fits = (!zone || element.dataset.zone === zone) && features.every((one) => own.includes(one));
+    const own = (element.dataset.features ?? "").split(",");
+    const fits = (!kind || (element.dataset.kind ?? "desk") === kind) && (!zone || element.dataset.zone === zone) && features.every((one) => own.includes(one));
     if (element.classList.contains("dim") === !fits) continue;
     element.classList.toggle("dim", !fits);
     // It stays a link, of no use for now: links that come and go cost the browser more than all the rest of this.
@@ -193,8 +194,8 @@ function takeAlong() {
     const value = new URL(link.href).searchParams.get(own);
     pairs.delete(own);
     if (value) pairs.set(own, value);
-    // A zone is of its hall.
-    if (own === "hall") pairs.delete("zone");
+    // Another hall has other zones, and may have other kinds.
+    if (own === "hall") for (const name of ["zone", "kind"]) pairs.delete(name);
     link.href = `${path}?${pairs}`;
   }
   for (const field of document.querySelectorAll("input[name=page], input[name=back]")) field.value = here;
@@ -278,7 +279,7 @@ function bar(element) {
   const row = letters.map((letter, at) => {
     const cell = document.createElement("i");
     cell.className = letter;
-    cell.title = slots[at] ?? "";
+    cell.title = (slots[element.dataset.zone] ?? slots[""])[at] ?? "";
     return cell;
   });
   document.getElementById("desk-bar").replaceChildren(...row);

@@ -10,7 +10,7 @@ sendsItself(document.getElementById("filter"));
 if (form) {
   const picked = document.getElementById("picked");
   const boxes = () => [...form.querySelectorAll("input[type=checkbox]")];
-  const name = (box) => box.closest("tr").querySelector("th").textContent;
+  const name = (box) => box.closest("tr").querySelector("th").firstChild.textContent;
   const time = (box) => form.querySelector(`#${box.getAttribute("aria-labelledby").split(" ")[1]}`).textContent;
 
   const tell = () => {
@@ -81,5 +81,10 @@ if (form) {
     query.set("date", form.elements.date.value);
     return query;
   }, repaint);
+  // Today's table starts where time is left.
+  for (const region of form.querySelectorAll(".scroll")) {
+    const first = region.querySelector("td.o + td:not(.o)");
+    if (first) region.scrollLeft = first.offsetLeft - region.querySelector("tbody th").offsetWidth - first.offsetWidth;
+  }
   tell();
 }

@@ -43,14 +43,14 @@ use crate::{
         calls::{read, write},
         context::PageContext,
         dates,
-        errors::{explanation, title},
+        errors::explanation,
         form::Form,
         layout::{NavItem, Page, icon, redirect},
         links,
     },
     spaces::{
         DayParams, DeskState, Drawing, DrawnDesk, TimeRange, ViewMode, another_desk, booking_id,
-        draw, features,
+        draw, refusal_title, traits,
     },
 };
 
@@ -127,9 +127,13 @@ impl Selection {
     /// Ends a choice of slots where the last of them does, if each begins where the one before ends. Zones with hours of their own
     /// have slots of their own, so others may begin in between.
     fn complete(&mut self, day: &Day) -> Result<(), BadChoice> {
+        let desk = day.desks.iter().find(|(desk, _)| desk.id == self.desk);
+        let Some((desk, _)) = desk else {
+            return Ok(());
+        };
         for starts in &self.picked {
             let begins = |slot: &&Slot| slot.interval.starts() == *starts;
-            let slot = day.slots.iter().find(begins);
+            let slot = day.slots_of(desk).find(begins);
             let next = slot.filter(|_| *starts == self.to);
             self.to = next.ok_or(BadChoice("picked-gap"))?.interval.ends();
         }
@@ -186,7 +190,11 @@ pub(crate) async fn confirm(
     );
     let membership = crate::memberships::summary(&ctx, Some(Month::of(date))).await?;
     let main = html! { (main) (membership) };
-    let page = Page::new(ctx.locale.t("confirm-title"), NavItem::Find, main);
+    let page = Page::new(
+        ctx.locale.t_of("confirm-title", desk.kind(), &[]),
+        NavItem::Find,
+        main,
+    );
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
@@ -221,6 +229,7 @@ fn bad_choice(ctx: &PageContext, space: &str, query: &str, bad: &BadChoice) -> R
     let locale = &ctx.locale;
     let timeline = DayParams {
         shape: ViewMode::Timeline,
+        names_shape: true,
         ..DayParams::parse(query)
     };
     let main = html! {
@@ -249,7 +258,7 @@ pub(crate) fn picture(
         state: if shown.contains(&one.id) {
             DeskState::Free
         } else {
-            match time.state(day, cells) {
+            match time.widened_for(day, one).state(day, cells) {
                 DeskState::Free | DeskState::Partly => DeskState::Free,
                 other => other,
             }
@@ -281,7 +290,7 @@ fn confirm_main(
 ) -> Markup {
     let locale = &ctx.locale;
     let question = match moving {
-        None => locale.t("confirm-title"),
+        None => locale.t_of("confirm-title", desk.kind(), &[]),
         Some(booking) => {
             let caller = ctx.caller().map(|caller| caller.user);
             locale.t_for("confirm-move-title", caller != Some(booking.user))
@@ -309,14 +318,15 @@ fn confirm_main(
                     dt { (locale.t("where")) }
                     dd { (day.space.details.name) ", " (hall.name)
                         @if let Some(name) = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone) { ", " (name.name) } }
-                    @if !desk.features.is_empty() {
+                    @let traits = traits(ctx, desk);
+                    @if !traits.is_empty() {
                         dt { (locale.t("has")) }
-                        dd { (features(ctx, &desk.features).join(", ")) }
+                        dd { (traits.join(", ")) }
                     }
                 }
                 @if let Some(problem) = refusal_preview {
                     div.alert role="alert" {
-                        strong { (title(locale, problem)) }
+                        strong { (refusal_title(locale, problem, desk.kind())) }
                         p { (explanation(locale, problem)) }
                         @if let Some(own) = own_booking(problem) { p { a href={ "/bookings/" (own) } { (locale.t("see-that-booking")) } } }
                     }
@@ -335,7 +345,7 @@ fn confirm_main(
                     @if selection.moving.is_none() && refusal_preview.is_none() { a href=(series_link(day, selection)) { (locale.t("series-title")) } }
                     @if let (None, Some(problem)) = (selection.moving, refusal_preview) { (waitlist_button(ctx, &day.space.details.slug, problem, &selection.named())) }
                     @if moving.is_none() { (guests::link(ctx, &day.space, Some(desk), Some(time))) }
-                    a href=(another_desk(&day.space, time, Some(hall.id), selection.moving)) { (locale.t("another-desk")) }
+                    a href=(another_desk(&day.space, time, Some(hall.id), selection.moving)) { (locale.t_of("another-desk", desk.kind(), &[])) }
                 }
             }
             (picture(ctx, day, hall, &[desk.id], time))
@@ -463,6 +473,9 @@ pub(crate) async fn conflict_page(
     let locale = &ctx.locale;
     let free = problem.member("desk").and_then(serde_json::Value::as_str);
     let place = place_of(ctx, free.unwrap_or(desk)).await;
+    let kind = place.as_ref().map(|(desk, _)| desk.kind());
+    let kind = kind.unwrap_or_default();
+    let title = refusal_title(locale, &problem, kind);
     let stay = own_booking(&problem);
     let time = parse_instant(from).ok().zip(parse_instant(to).ok());
     let time = time.map(|(from, to)| TimeRange { from, to });
@@ -473,7 +486,7 @@ pub(crate) async fn conflict_page(
     let main = html! {
         section.conflict {
             p.eyebrow { @if let Some((desk, _)) = &place { (desk.label) } }
-            h1 { (title(locale, &problem)) }
+            h1 { (title) }
             p.lead { (explanation(locale, &problem)) }
             @if let Some(free) = free {
                 form method="post" action="/bookings" data-send {
@@ -508,11 +521,11 @@ pub(crate) async fn conflict_page(
                 @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (locale.t("waitlist")) } }
                 @if let (Some((_, space)), None) = (&place, moving) { (waitlist_button(ctx, &space.details.slug, &problem, wanted)) }
                 @if let (Some((desk, space)), Code::UserAlreadyBooked, None) = (&place, problem.code(), moving) { (guests::link(ctx, space, Some(desk), time)) }
-                a.button href=(others) { (locale.t("another-desk")) }
+                a.button href=(others) { (locale.t_of("another-desk", kind, &[])) }
             }
         }
     };
-    let page = Page::new(title(locale, &problem), NavItem::Find, main);
+    let page = Page::new(title, NavItem::Find, main);
     let page = page.status(problem.code().status()).at_index(index, false);
     Ok(page.show(ctx))
 }

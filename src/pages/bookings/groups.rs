@@ -20,6 +20,7 @@ use mesto_booking::{
     bookings::{booking::BookingStatus, group_and_series::MAX_SEATS},
     ids::{DeskId, GroupId},
     spaces::layout::Desk,
+    spaces::layout::DeskKind,
 };
 use mesto_service::{
     Failure,
@@ -207,6 +208,7 @@ fn pick_form(ctx: &PageContext, when: &SelectedTime) -> Markup {
     let day = &when.day;
     let is_free = |cells: &[_]| when.time.state(day, cells) == DeskState::Free;
     let free = day.desks.iter().filter(|(_, cells)| is_free(cells));
+    let free = free.filter(|(desk, _)| desk.kind() == DeskKind::Desk);
     let free: Vec<&Desk> = free.map(|(desk, _)| desk).collect();
     html! {
         @if !free.is_empty() {
@@ -262,7 +264,7 @@ fn seats_page(
                     @for (number, seat) in seats.iter().enumerate() { (seat_line(ctx, number, seat)) }
                     button.main { (icon("check")) (locale.t_with("together-book", &count)) }
                 }
-                p { a href={ (others) "&seats=" (seats.len()) } { (locale.t("another-desk")) } }
+                p { a href={ (others) "&seats=" (seats.len()) } { (locale.t_of("another-desk", DeskKind::Desk, &[])) } }
             }
             @if let Some(hall) = hall { (picture(ctx, day, hall, &ids, when.time)) }
         }

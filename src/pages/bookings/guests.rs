@@ -106,7 +106,8 @@ async fn page(
     let (service, caller) = (ctx.service(), ctx.member()?.caller);
     let which = value("date").parse().map_or(WhichDay::Next, WhichDay::On);
     let read = read(|consistency| service.day(Some(&caller), consistency, space, which, None));
-    let read = read.await?;
+    let mut read = read.await?;
+    read.indexed.value.offer_times_of(|_| true);
     let day = &read.indexed.value;
     let locale = &ctx.locale;
     let main = html! {
@@ -145,7 +146,8 @@ fn booking_form(
     };
     let desks = day.desks.iter().filter_map(|(desk, cells)| {
         let free = cells.iter().filter(|cell| **cell == Cell::Free).count();
-        let with = [("free", free.into()), ("all", cells.len().into())];
+        let all = day.slots_of(desk).count();
+        let with = [("free", free.into()), ("all", all.into())];
         let word = format!(
             "{} · {}",
             desk.label,

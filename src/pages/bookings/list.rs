@@ -206,7 +206,8 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
             div.booking-what {
                 h2 { a href={ "/bookings/" (booking.id) } {
                     (ctx.interval(booking.interval, zone)) } }
-                p { strong { (placed.desk.label) } " · " (placed.hall.name)
+                p { @if let Some(kind) = placed.desk.kind.0 { (locale.t_of("desk-kind-name", kind, &[])) " " }
+                    strong { (placed.desk.label) } " · " (placed.hall.name)
                     @if let Some(name) = placed.zone_name() { " · " (name) }
                     " · " (placed.space.details.name) }
                 (super::title::lines(ctx, &placed.shown.details))

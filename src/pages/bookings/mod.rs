@@ -29,7 +29,7 @@ use crate::{
         layout::{NavItem, Page, icon, redirect},
         links,
     },
-    spaces::{DayParams, TimeRange, another_desk, booking_id, features},
+    spaces::{DayParams, TimeRange, another_desk, booking_id, traits},
 };
 use mesto_booking::{
     Instant, accounts::account::User, bookings::booking::BookingStatus, ids::BookingId,
@@ -81,8 +81,9 @@ pub(super) async fn show(
             ctx.service().whose(&caller, booking)?.as_ref(),
         ),
     );
-    let title = ctx.locale.t_with(
+    let title = ctx.locale.t_of(
         "booking-title",
+        placed.desk.kind(),
         &[("desk", placed.desk.label.to_string().into())],
     );
     let page = Page::new(title, NavItem::Bookings, main);
@@ -171,14 +172,15 @@ fn booking_main(
                     dt { (locale.t("where")) }
                     dd { (placed.space.details.name) ", " (placed.hall.name)
                         @if let Some(name) = placed.zone_name() { ", " (name) } }
-                    @if !placed.desk.features.is_empty() {
+                    @let traits = traits(ctx, &placed.desk);
+                    @if !traits.is_empty() {
                         dt { (locale.t("has")) }
-                        dd { (features(ctx, &placed.desk.features).join(", ")) }
+                        dd { (traits.join(", ")) }
                     }
                 }
                 (running::check_in(ctx, placed, day.now))
                 @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
-                @if booking.released_at.is_some() { p.fine { (locale.t("released")) } }
+                @if booking.released_at.is_some() { p.fine { (locale.t_of("released", placed.desk.kind(), &[])) } }
                 @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
                 (related_links)
                 (running::actions(ctx, placed, day.now))

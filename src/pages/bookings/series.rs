@@ -158,7 +158,7 @@ fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_
                 (until.show(ctx, sent.problem))
                 button.main { (icon("check")) (locale.t(if is_refused { "series-without" } else { "series-book" })) }
             }
-            p { a href=(another_desk(&day.space, when.time, Some(desk.hall), None)) { (locale.t("another-desk")) } }
+            p { a href=(another_desk(&day.space, when.time, Some(desk.hall), None)) { (locale.t_of("another-desk", desk.kind(), &[])) } }
         }
     }
 }

@@ -12,6 +12,7 @@ use mesto_api::bookings::wire::waitlist::WaitRequest;
 use mesto_booking::{
     Instant, Interval,
     ids::{DeskId, WaitId},
+    spaces::layout::DeskKind,
     spaces::layout::{Desk, Hall},
     text::{Amenity, Slug},
 };
@@ -67,6 +68,10 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
     let details = &day.space.details;
     let hall = desk.map(|desk| desk.hall);
     let hall = hall.or_else(|| when.params.hall.as_ref()?.parse().ok());
+    let here = day.desks.iter().map(|(desk, _)| desk);
+    let here = here.filter(|desk| hall.is_none_or(|hall| hall == desk.hall));
+    let kind = desk.map(Desk::kind).or(when.params.kind);
+    let kind = kind.or(here.map(Desk::kind).min()).unwrap_or_default();
     html! {
         section.narrow {
             h1 { (locale.t("wait-title")) }
@@ -82,34 +87,42 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
                 input type="hidden" name="space" value=(details.slug);
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
+                input type="hidden" name="kind" value=(kind.name());
                 label.field { span { (locale.t("wait-which")) }
                     select name="where" {
                         @if let Some(desk) = desk {
-                            option value={ "desk:" (desk.id) } selected { (locale.t_with("wait-desk", &[("desk", desk.label.to_string().into())])) }
+                            option value={ "desk:" (desk.id) } selected { (locale.t_of("wait-desk", kind, &[("desk", desk.label.to_string().into())])) }
                         }
-                        @for hall in &day.halls { (places(ctx, when, hall)) }
+                        @for hall in &day.halls { (places(ctx, when, hall, kind)) }
                     }
                 }
-                (with_features(ctx, when, desk))
+                (with_features(ctx, when, desk, kind))
                 fieldset { legend { (locale.t("wait-how")) }
                     label.check { input type="radio" name="how" value="book" checked; span { (locale.t("wait-book")) } }
                     label.check { input type="radio" name="how" value="hold"; span { (locale.t("wait-hold")) } }
                 }
                 button.main { (icon("clock")) (locale.t("wait-join")) }
             }
-            p { a href=(another_desk(&day.space, when.time, hall, None)) { (locale.t("another-desk")) } }
+            p { a href=(another_desk(&day.space, when.time, hall, None)) { (locale.t_of("another-desk", kind, &[])) } }
         }
     }
 }
 
-/// A hall and its zones, as what may be waited for.
-fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall) -> Markup {
+/// A hall and its zones, as far as they have the kind that is waited for.
+fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall, kind: DeskKind) -> Markup {
     let locale = &ctx.locale;
+    let desks = when.day.desks.iter().map(|(desk, _)| desk);
+    let desks = desks.filter(|desk| desk.hall == hall.id && desk.kind() == kind);
+    let zones: BTreeSet<_> = desks.map(|desk| desk.zone).collect();
+    if zones.is_empty() {
+        return html! {};
+    }
+    let own = hall.zones.iter().filter(|it| zones.contains(&Some(it.id)));
     let is_asked = |asked: &Option<String>, id: String| asked.as_deref() == Some(id.as_str());
-    let any = |place: &str| locale.t_with("wait-any", &[("place", place.to_owned().into())]);
+    let any = |place: &str| locale.t_of("wait-any", kind, &[("place", place.to_owned().into())]);
     html! {
         option value={ "hall:" (hall.id) } selected[is_asked(&when.params.hall, hall.id.to_string())] { (any(hall.name.as_str())) }
-        @for zone in sorted_by_name(&hall.zones, |zone| zone.name.as_str()) {
+        @for zone in sorted_by_name(own, |zone| zone.name.as_str()) {
             option value={ "zone:" (zone.id) } selected[is_asked(&when.params.zone, zone.id.to_string())] {
                 (any(&format!("{}, {}", zone.name, hall.name)))
             }
@@ -118,8 +131,14 @@ fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall) -> Markup {
 }
 
 /// What a desk must have; of one desk that is settled.
-fn with_features(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Markup {
+fn with_features(
+    ctx: &PageContext,
+    when: &SelectedTime,
+    desk: Option<&Desk>,
+    kind: DeskKind,
+) -> Markup {
     let desks = when.day.desks.iter().map(|(desk, _)| desk);
+    let desks = desks.filter(|desk| desk.kind() == kind);
     let all: BTreeSet<&Amenity> = desks.flat_map(|desk| &desk.features).collect();
     html! {
         @if desk.is_none() && !all.is_empty() {
@@ -149,7 +168,7 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
         zone: of_kind("zone"),
         hall: of_kind("hall"),
         features: form.all("feature").to_vec(),
-        kind: None,
+        kind: form.optional("kind"),
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
         hold: form.text("how") == "hold",
@@ -244,7 +263,9 @@ fn place(ctx: &PageContext, placed: &WaitWithPlace) -> String {
     let place = own
         .next()
         .map_or(hall.to_owned(), |zone| format!("{}, {hall}", zone.name));
-    ctx.locale.t_with("wait-any", &[("place", place.into())])
+    let kind = placed.waiting.wait.wanted.kind();
+    ctx.locale
+        .t_of("wait-any", kind, &[("place", place.into())])
 }
 
 /// Which desk is held, and until when.

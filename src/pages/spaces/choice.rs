@@ -5,18 +5,19 @@ use std::collections::BTreeSet;
 use mesto_api::spaces::wire::parse_minute;
 use mesto_booking::{
     Instant, Interval,
-    ids::BookingId,
+    ids::{BookingId, HallId},
     spaces::{
         calendar::{DAY_MINUTES, LocalDate},
-        layout::{Desk, Hall},
+        layout::{Desk, DeskKind, Hall},
     },
-    text::TimeZoneName,
+    text::{Amenity, TimeZoneName},
 };
 use mesto_service::spaces::{
     day::{Cell, Day, SlotEnd},
     local_time::LocalTime,
     schedule::NIGHTS_MAX,
 };
+use mesto_service::text::stored_amenity;
 
 use crate::shared::{dates, ignored_parameters::IgnoredParams, links, locale::Locale};
 
@@ -41,6 +42,15 @@ pub(crate) enum ViewMode {
 
 impl ViewMode {
     pub(crate) const ALL: [Self; 3] = [Self::Plan, Self::Table, Self::Timeline];
+
+    /// The view of a kind, unless the reader chooses another.
+    #[must_use]
+    pub(crate) const fn usual_for(kind: DeskKind) -> Self {
+        match kind {
+            DeskKind::Room => Self::Timeline,
+            DeskKind::Desk | DeskKind::Parking => Self::Plan,
+        }
+    }
 
     /// The name in URLs.
     #[must_use]
@@ -72,7 +82,11 @@ pub(crate) struct DayParams {
     pub zone: Option<String>,
     /// Which features a desk must have.
     pub features: Vec<String>,
+    /// Which kind of desk.
+    pub kind: Option<DeskKind>,
     pub shape: ViewMode,
+    /// Whether the URL names the view; otherwise it follows the kind that is shown.
+    pub names_shape: bool,
     /// The booking that is to be moved.
     pub moving: Option<BookingId>,
     /// Parameters that were not understood.
@@ -112,11 +126,17 @@ impl DayParams {
                             .map(String::from),
                     );
                 }
+                "kind" => {
+                    params.kind = params
+                        .ignored
+                        .known("desk-kind", &value, value.parse().ok());
+                }
                 "view" => {
                     let known = ViewMode::ALL
                         .into_iter()
                         .find(|shape| shape.name() == value);
                     let known = params.ignored.known("shapes", &value, known);
+                    params.names_shape = known.is_some();
                     params.shape = known.unwrap_or_default();
                 }
                 "moving" => params.moving = value.parse().ok(),
@@ -154,6 +174,16 @@ impl DayParams {
         (asked == (own.date, own.from, own.to, own.end_day)).then_some(time)
     }
 
+    /// Has the day offer the times of the kind that is looked for in a hall. A time that only another kind has adds that kind's.
+    pub(super) fn offer_times(&self, day: &mut Day, hall: HallId, kind: DeskKind) {
+        day.offer_times_of(|desk| desk.hall == hall && desk.kind() == kind);
+        let has_start = |from| day.first_slots().iter().any(|it| it.local_minute == from);
+        let has_end = self.to.is_none() || day.ends.iter().any(|end| self.names_end(end));
+        if self.kind.is_none() && !(self.from.is_none_or(has_start) && has_end) {
+            day.offer_times_of(|desk| desk.hall == hall);
+        }
+    }
+
     /// Drops the filters that this day and the shown hall do not have, and notes them for the reader.
     #[must_use]
     pub(crate) fn fitted(mut self, day: &Day, hall: Option<&Hall>) -> Self {
@@ -168,14 +198,23 @@ impl DayParams {
             let known = zones.find(|zone| zone.id.to_string() == *wanted);
             ignored.known("zone", wanted, known).is_some()
         });
-        self.features.retain(|wanted| {
-            let here = |desk: &&Desk| hall.is_some_and(|hall| hall.id == desk.hall);
-            let mut desks = day.desks.iter().map(|(desk, _)| desk).filter(here);
-            let has = |desk: &Desk| desk.features.iter().any(|own| own.as_str() == wanted);
-            ignored
-                .known("features", wanted, desks.find(|desk| has(desk)))
-                .is_some()
+        let here = |desk: &&Desk| hall.is_some_and(|hall| hall.id == desk.hall);
+        let desks = || day.desks.iter().map(|(desk, _)| desk).filter(here);
+        let stored = |wanted: &String| {
+            let amenities = desks().flat_map(|desk| &desk.features);
+            let parsed = wanted.parse::<Amenity>().ok();
+            let known = parsed.and_then(|wanted| stored_amenity(amenities, &wanted));
+            ignored.known("features", wanted, known.map(ToString::to_string))
+        };
+        self.features = self.features.iter().filter_map(stored).collect();
+        self.kind = self.kind.filter(|kind| {
+            let known = desks().find(|desk| desk.kind() == *kind);
+            ignored.known("desk-kind", kind.name(), known).is_some()
         });
+        if !self.names_shape {
+            let kind = self.kind.or_else(|| desks().map(Desk::kind).min());
+            self.shape = ViewMode::usual_for(kind.unwrap_or_default());
+        }
         if day.slots.is_empty() || self.unchanged(day).is_some() {
             return self;
         }
@@ -244,8 +283,9 @@ impl DayParams {
         pairs.extend(self.hall.clone().map(|hall| ("hall", hall)));
         pairs.extend(self.zone.clone().map(|zone| ("zone", zone)));
         pairs.extend(self.features.iter().map(|one| ("feature", one.clone())));
+        pairs.extend(self.kind.map(|kind| ("kind", kind.name().to_owned())));
         pairs.extend(self.moving.map(|id| ("moving", id.to_string())));
-        if self.shape != ViewMode::default() {
+        if self.names_shape {
             pairs.push(("view", self.shape.name().to_owned()));
         }
         links::with_query(path, pairs)
@@ -374,10 +414,29 @@ impl TimeRange {
     /// This time from its first slot that has not started, if it has one.
     #[must_use]
     pub(crate) fn not_started(self, day: &Day) -> Self {
-        let starts = day.slots.iter().map(|slot| slot.interval.starts());
+        let starts = day
+            .grids
+            .offered()
+            .iter()
+            .map(|slot| slot.interval.starts());
         let next = starts.filter(|at| *at > day.now && *at < self.to).min();
         let from = next.filter(|_| self.from <= day.now).unwrap_or(self.from);
         Self { from, ..self }
+    }
+
+    /// This time in whole slots of a desk, where slot lengths differ: an hour at a desk that is booked by the day is that day.
+    #[must_use]
+    pub(crate) fn widened_for(self, day: &Day, desk: &Desk) -> Self {
+        if !day.grids.are_mixed() || day.moving.map(Self::from) == Some(self) {
+            return self;
+        }
+        let slots = || day.slots_of(desk).map(|slot| slot.interval);
+        let first = slots().rfind(|slot| slot.contains(self.from));
+        let last = slots().find(|slot| slot.contains(self.to.minus_ms(1)));
+        Self {
+            from: first.map_or(self.from, Interval::starts),
+            to: last.map_or(self.to, Interval::ends),
+        }
     }
 
     /// What a desk with these cells is for this time.
@@ -498,7 +557,8 @@ fn offered_end(day: &Day, from: Instant) -> Instant {
     let mut to = from;
     let mut taken = 0;
     for slot in day
-        .slots
+        .grids
+        .offered()
         .iter()
         .filter(|slot| slot.interval.starts() >= from)
     {

@@ -6,6 +6,8 @@
 
 mod choice;
 pub(crate) mod events;
+mod furniture;
+mod kinds;
 pub(crate) mod people;
 mod plan;
 mod table;
@@ -23,12 +25,13 @@ use maud::{Markup, html};
 use serde_json::json;
 
 pub(super) use self::choice::{DayParams, DeskState, TimeRange, ViewMode, cell_code};
+pub(super) use self::kinds::{refusal_title, traits};
 pub(super) use self::plan::{Drawing, DrawnDesk, draw};
 pub(super) use self::when::{SelectedTime, another_desk, when};
 use mesto_booking::{
     Interval,
     ids::{BookingId, ZoneId},
-    spaces::layout::{Desk, Hall, Zone},
+    spaces::layout::{Desk, DeskKind, Hall, Zone},
     text::Amenity,
 };
 use mesto_service::{
@@ -122,6 +125,7 @@ async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Page
         (Failure::NotFound(_), Visitor::Unknown(cause)) => cause.clone(),
         (failure, _) => failure,
     })?;
+    offer_times(&mut read.indexed.value, &params, moving.as_ref());
     let day = &read.indexed.value;
     let hall = hall_of(day, &params, moving.as_ref());
     let params = params.fitted(day, hall);
@@ -163,7 +167,7 @@ pub(super) async fn show(
     let (read, view) = (&found.read, found.view(&ctx));
     let title = format!(
         "{} · {}",
-        ctx.locale.t("find-title"),
+        ctx.locale.t_of("desk-kind-find", view.kind(), &[]),
         view.day.space.details.name
     );
     let scripts: &[&str] = match view.params.shape {
@@ -192,7 +196,7 @@ pub(super) async fn day(
             let state = view.state(desk, cells);
             let description = json!({
                 "state": state.name(), "said": view.describe(desk, cells), "word": view.state_label(state),
-                "cells": view.cell_codes(cells), "link": view.book_link(desk, cells), "when": view.bookable_span(cells),
+                "cells": view.cell_codes(desk, cells), "link": view.book_link(desk, cells), "when": view.bookable_span(desk, cells),
                 "times": view.free_times(cells), "why": view.note(desk, state),
                 "person": view.name_on_plan(desk),
             });
@@ -226,7 +230,21 @@ async fn moving(
     }
 }
 
-/// The hall that is wanted, or that of the booking that is to be moved, or the first.
+/// Has the day offer the times of the desks that are looked for.
+fn offer_times(day: &mut Day, params: &DayParams, moving: Option<&BookingWithPlace>) {
+    let Some(hall) = hall_of(day, params, moving).map(|hall| hall.id) else {
+        return;
+    };
+    let here = day.desks.iter().filter(|(desk, _)| desk.hall == hall);
+    let kinds: BTreeSet<_> = here.map(|(desk, _)| desk.kind()).collect();
+    let wanted = params.kind.or(moving.map(|moving| moving.desk.kind()));
+    let wanted = wanted.filter(|kind| kinds.contains(kind));
+    if let Some(kind) = wanted.or(kinds.first().copied()) {
+        params.offer_times(day, hall, kind);
+    }
+}
+
+/// The hall that is wanted, or that of the booking that is to be moved, or the oldest that has the wanted kind.
 fn hall_of<'a>(
     day: &'a Day,
     params: &DayParams,
@@ -238,6 +256,12 @@ fn hall_of<'a>(
     let own = moving.and_then(|moving| day.halls.iter().find(|hall| hall.id == moving.hall.id));
     named
         .or(own)
+        .or_else(|| {
+            let desks = day.desks.iter().map(|(desk, _)| desk);
+            let of_kind = desks.filter(|desk| Some(desk.kind()) == params.kind);
+            let oldest = of_kind.map(|desk| desk.hall).min()?;
+            day.halls.iter().find(|hall| hall.id == oldest)
+        })
         .or_else(|| day.halls.iter().min_by_key(|hall| hall.id))
 }
 
@@ -264,14 +288,25 @@ impl<'a> View<'a> {
                 let is_shown = |slot: &Slot| slot.interval.starts() < last.at;
                 &day.slots[..day.slots.partition_point(is_shown)]
             }
-            _ => day.first_slots(),
+            _ => &day.slots[..day.slots_of_date],
         }
     }
 
-    /// A desk's cells in the shown slots, a letter each.
-    pub(super) fn cell_codes(&self, cells: &[Cell]) -> String {
-        let shown = cells.iter().take(self.shown_slots().len());
-        shown.map(|cell| cell_code(*cell)).collect()
+    /// The positions of the shown slots that have a zone's slot length.
+    pub(super) fn columns(&self, zone: Option<ZoneId>) -> &'a [usize] {
+        let (columns, shown) = (self.day.grids.columns(zone), self.shown_slots().len());
+        &columns[..columns.partition_point(|at| *at < shown)]
+    }
+
+    /// A desk's cells in its shown slots, a letter each.
+    pub(super) fn cell_codes(&self, desk: &Desk, cells: &[Cell]) -> String {
+        let columns = self.columns(desk.zone).iter();
+        columns.map(|at| cell_code(cells[*at])).collect()
+    }
+
+    /// The wanted time, in whole slots of a desk.
+    fn chosen_for(&self, desk: &Desk) -> Option<TimeRange> {
+        Some(self.chosen?.widened_for(self.day, desk))
     }
 
     /// Whether a desk passes the filter.
@@ -279,7 +314,8 @@ impl<'a> View<'a> {
         let zone = desk.zone.map(|zone| zone.to_string());
         let in_zone = self.params.zone.is_none() || self.params.zone == zone;
         let has = |feature: &String| desk.features.iter().any(|own| own.as_str() == feature);
-        in_zone && self.params.features.iter().all(has)
+        let is_of_kind = self.params.kind.is_none_or(|kind| kind == desk.kind());
+        in_zone && is_of_kind && self.params.features.iter().all(has)
     }
 
     /// Whether it is somebody else's booking that is to be moved.
@@ -290,7 +326,7 @@ impl<'a> View<'a> {
 
     /// What a desk is for the chosen time. That of the booking that is to be moved can be had, and is its holder's all the same.
     pub(super) fn state(&self, desk: &Desk, cells: &[Cell]) -> DeskState {
-        let Some(chosen) = self.chosen else {
+        let Some(chosen) = self.chosen_for(desk) else {
             return DeskState::Closed;
         };
         let is_present = self.moving.is_some_and(|moving| {
@@ -360,7 +396,7 @@ impl<'a> View<'a> {
         let why = self.note(desk, state);
         let state = self.state_label(state);
         let zone = self.zone_name(desk.zone).map(|name| format!(" · {name}"));
-        let features = features(self.ctx, &desk.features).join(", ");
+        let features = traits(self.ctx, desk).join(", ").replace(" · ", " ");
         let features = if features.is_empty() {
             features
         } else {
@@ -383,7 +419,7 @@ impl<'a> View<'a> {
 
     /// Where a desk can be booked, or a booking moved to it: for as much of the chosen time as is free in one piece.
     pub(super) fn book_link(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
-        let part = self.chosen?.free_part(self.day, cells)?;
+        let part = self.chosen_for(desk)?.free_part(self.day, cells)?;
         let mut pairs = vec![
             ("desk", desk.id.to_string()),
             ("starts_at", links::instant(part.starts())),
@@ -395,8 +431,8 @@ impl<'a> View<'a> {
     }
 
     /// From when to when that link books it, by the clock.
-    pub(super) fn bookable_span(&self, cells: &[Cell]) -> Option<String> {
-        let part = self.chosen?.free_part(self.day, cells)?;
+    pub(super) fn bookable_span(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
+        let part = self.chosen_for(desk)?.free_part(self.day, cells)?;
         let zone = &self.day.space.details.time_zone;
         Some(self.ctx.locale.span(part, zone))
     }
@@ -419,6 +455,9 @@ impl<'a> View<'a> {
             .iter()
             .filter(|(desk, cells)| self.state(desk, cells) == DeskState::Free)
             .count();
+        if free == 0 {
+            return self.ctx.locale.t_of("desk-kind-none", self.kind(), &[]);
+        }
         self.ctx.locale.t_with(
             "find-summary",
             &[("free", free.into()), ("all", fitting.len().into())],
@@ -436,7 +475,7 @@ impl<'a> View<'a> {
             @if let Some(moving) = self.moving { (self.moving_banner(moving)) }
             div.find data-space=(self.day.space.details.slug) data-index=(index) data-path=(self.path()) {
                 div.find-head {
-                    h1 { (locale.t("find-title")) " " small { (name) } }
+                    h1 { (locale.t_of("desk-kind-find", self.kind(), &[])) " " small { (name) } }
                     (self.days())
                 }
                 (self.filter())
@@ -447,6 +486,7 @@ impl<'a> View<'a> {
                 } @else {
                     div.find-bar {
                         (self.halls())
+                        (self.kind_tabs())
                         p.summary #summary role="status" { (self.summary()) }
                         (self.shapes())
                     }
@@ -522,27 +562,35 @@ impl<'a> View<'a> {
         html! {
             form.filter #filter method="get" action=(self.path()) {
                 @if let Some(moving) = params.moving { input type="hidden" name="moving" value=(moving); }
-                @if params.shape != ViewMode::Plan { input type="hidden" name="view" value=(params.shape.name()); }
+                @if let Some(kind) = params.kind { input type="hidden" name="kind" value=(kind.name()); }
+                @if params.names_shape { input type="hidden" name="view" value=(params.shape.name()); }
                 @if let Some(hall) = &params.hall { input type="hidden" name="hall" value=(hall); }
-                label.field { span { (locale.t("date")) }
+                label.field.date { span { (locale.t("date")) }
                     input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
                 (self.times())
-                @if !zones.is_empty() {
-                    label.field { span { (locale.t("zone")) }
-                        select name="zone" {
-                            option value="" { (locale.t("zone-any")) }
-                            @for zone in zones {
-                                option value=(zone.id) selected[params.zone.as_deref() == Some(zone.id.to_string().as_str())] { (zone.name) }
+                @if !zones.is_empty() || !features.is_empty() {
+                    details.more-filters open[params.zone.is_some() || !params.features.is_empty()] {
+                        summary { (locale.t("more-filters")) }
+                        div {
+                            @if !zones.is_empty() {
+                                label.field { span { (locale.t("zone")) }
+                                    select name="zone" {
+                                        option value="" { (locale.t("zone-any")) }
+                                        @for zone in zones {
+                                            option value=(zone.id) selected[params.zone.as_deref() == Some(zone.id.to_string().as_str())] { (zone.name) }
+                                        }
+                                    }
+                                }
                             }
-                        }
-                    }
-                }
-                @if !features.is_empty() {
-                    fieldset.chips { legend { (locale.t("features")) }
-                        @for feature in features {
-                            label.chip {
-                                input type="checkbox" name="feature" value=(feature) checked[params.features.contains(&feature.to_string())];
-                                span { (icon(feature.as_str())) (feature_name(self.ctx, feature)) }
+                            @if !features.is_empty() {
+                                fieldset.chips { legend { (locale.t("features")) }
+                                    @for feature in features {
+                                        label.chip {
+                                            input type="checkbox" name="feature" value=(feature) checked[params.features.contains(&feature.to_string())];
+                                            span { (icon(feature.as_str())) (feature_name(self.ctx, feature)) }
+                                        }
+                                    }
+                                }
                             }
                         }
                     }
@@ -590,7 +638,9 @@ impl<'a> View<'a> {
         html! {
             @if self.moving.is_none() {
                 div.ways {
-                    button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (locale.t("together")) }
+                    @if self.kind() == DeskKind::Desk {
+                        button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (locale.t("together")) }
+                    }
                     button.small form="filter" formaction={ (path) "/wait" } { (icon("clock")) (locale.t("wait-title")) }
                     @if self.ctx.caller().is_some() {
                         button.small form="filter" formaction={ (path) "/people" } { (icon("people")) (locale.t("people")) }
@@ -618,7 +668,7 @@ impl<'a> View<'a> {
         let named = |hall: &Hall| {
             let mut params = self.params.clone();
             params.hall = Some(hall.id.to_string());
-            params.zone = None;
+            (params.zone, params.kind) = (None, None);
             params.link(&self.path())
         };
         html! {
@@ -639,6 +689,7 @@ impl<'a> View<'a> {
         let to = |shape: ViewMode| {
             let mut params = self.params.clone();
             params.shape = shape;
+            params.names_shape = shape != ViewMode::usual_for(self.kind());
             params.link(&self.path())
         };
         html! {
@@ -646,7 +697,7 @@ impl<'a> View<'a> {
                 @for shape in ViewMode::ALL {
                     a href=(to(shape)) data-own="view" aria-current=[(shape == self.params.shape).then_some("true")] {
                         (icon(match shape { ViewMode::Plan => "plan", ViewMode::Table => "list", ViewMode::Timeline => "grid" }))
-                        (locale.t(&format!("shape-{}", shape.name())))
+                        span { (locale.t(&format!("shape-{}", shape.name()))) }
                     }
                 }
             }
@@ -686,6 +737,9 @@ pub(super) fn shortened(name: &str) -> String {
 
 /// What a feature is called; one that has no word of ours is called by its name.
 pub(super) fn feature_name(ctx: &PageContext, feature: &Amenity) -> String {
+    if !feature.is_slug() {
+        return feature.to_string();
+    }
     let id = format!("feature-{feature}");
     i18n::translate_if_known(ctx.locale.language, &id)
         .unwrap_or_else(|| feature.as_str().replace('-', " "))

@@ -4,26 +4,26 @@
 //! the top is hatched; one's own has a tick; a blocked one is crossed out; one that is free for a part of the time has a
 //! clock. Each desk says the same in words. Without scripts a desk that can be had is a link to the page that books it.
 //!
-//! Coordinates are the plan's own. Desks are as large as the closest two of the hall allow, up to a real table.
+//! Coordinates are the plan's own. The plan is fitted to the screen; "Zoom in" draws it large enough to read, and it scrolls.
 
 use maud::{Markup, html};
 use mesto_booking::{
-    spaces::layout::{Desk, Hall, Wall},
+    spaces::layout::{Desk, DeskKind, Hall, Wall},
     text::Amenity,
 };
 
-use super::{DeskState, View};
+use super::{
+    DeskState, View,
+    furniture::{Shape, footprint, label, scale_of, table_scale},
+};
 use crate::shared::{layout::icon, links};
 
-/// Half a table: 120 by 72 centimetres, where a plan unit is one.
-const HALF_WIDTH: f64 = 60.0;
-const HALF_DEPTH: f64 = 36.0;
-/// From the middle of a desk to the far edge of its chair.
-const REACH: f64 = 86.0;
 /// The room around the plan, so that walls are drawn whole.
 const MARGIN: i32 = 24;
 /// Pixels of a plan unit on the smallest screen: a desk is then 24 pixels deep, and its label can be read.
 const LEAST_SCALE: f64 = 0.42;
+/// The width and height in pixels up to which a readable plan fits a desktop screen without zoom.
+const FITS_PX: (i32, i32) = (800, 520);
 
 /// A desk on a drawing.
 pub(crate) struct DrawnDesk<'a> {
@@ -63,9 +63,9 @@ impl<'a> View<'a> {
         let spots = self.desks().map(|(desk, cells)| DrawnDesk {
             desk,
             state: self.state(desk, cells),
-            cells: self.cell_codes(cells),
+            cells: self.cell_codes(desk, cells),
             link: self.book_link(desk, cells),
-            when: self.bookable_span(cells),
+            when: self.bookable_span(desk, cells),
             description: self.describe(desk, cells),
             times: self.free_times(cells),
             person: self.name_on_plan(desk),
@@ -90,18 +90,32 @@ pub(super) fn show(view: &View<'_>) -> Markup {
     let Some(hall) = view.hall() else {
         return html! { p.lead { (locale.t("no-halls")) } };
     };
-    let slots: Vec<String> = view
-        .shown_slots()
-        .iter()
-        .map(|slot| locale.minute(slot.local_minute))
-        .collect();
+    // The names of the slots, for the space and for each zone with another slot length.
+    let (grids, slots) = (&view.day.grids, view.shown_slots());
+    let zones = hall.zones.iter().map(|zone| Some(zone.id));
+    let zones = zones.filter(|zone| grids.slot_minutes(*zone) != grids.slot_minutes(None));
+    let names = zones.chain([None]).map(|zone| {
+        let columns = view.columns(zone).iter();
+        let names = columns.map(|at| locale.minute(slots[*at].local_minute));
+        let zone = zone.map(|zone| zone.to_string());
+        (
+            zone.unwrap_or_default(),
+            names.collect::<serde_json::Value>(),
+        )
+    });
+    let names = serde_json::Value::Object(names.collect());
+    let drawing = view.drawing(hall);
+    let (width, height) = readable_size(&drawing, drawing.scale());
     html! {
         div.plan-and-desk {
-            div.plan #plan data-slots=(slots.join("|")) { (draw(&view.drawing(hall))) }
+            div.plan-frame.large[width > FITS_PX.0 || height > FITS_PX.1] {
+                div.plan #plan data-slots=(names.to_string()) { (draw(&drawing)) }
+                label.check.zoom { input #zoom type="checkbox"; span { (locale.t("plan-zoom")) } }
+            }
             aside.desk-card #desk aria-label=(locale.t("desk-card")) {
                 div #desk-none {
-                    h2 { (locale.t("pick-title")) }
-                    p { (locale.t("pick-why")) }
+                    h2 { (locale.t_of("pick-title", view.kind(), &[])) }
+                    p { (locale.t_of("pick-why", view.kind(), &[])) }
                     (legend(view))
                 }
                 (card(view))
@@ -123,7 +137,7 @@ fn legend(view: &View<'_>) -> Markup {
         ul.legend {
             @for state in states {
                 li {
-                    svg viewBox="-78 -98 156 148" aria-hidden="true" class={ "desk " (state.name()) } { (furniture(&[], 0)) }
+                    svg viewBox="-78 -98 156 148" aria-hidden="true" class={ "desk " (state.name()) } { (Shape::usual(DeskKind::Desk).draw(&[], 0)) }
                     span { (view.state_label(state)) }
                 }
             }
@@ -171,18 +185,32 @@ fn card(view: &View<'_>) -> Markup {
     }
 }
 
-pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
+impl Drawing<'_> {
+    fn scale(&self) -> f64 {
+        table_scale(self.spots.iter().map(|spot| spot.desk))
+    }
+}
+
+/// The width and height in pixels from which labels can be read.
+fn readable_size(drawing: &Drawing<'_>, scale: f64) -> (i32, i32) {
     let plan = &drawing.hall.plan;
-    let (width, height) = (i32::from(plan.width), i32::from(plan.height));
-    let (full_width, full_height) = (width + 2 * MARGIN, height + 2 * MARGIN);
-    let scale = table_scale(drawing.spots.iter().map(|spot| spot.desk));
     #[expect(
         clippy::cast_possible_truncation,
         reason = "a plan's side is at most ten thousand"
     )]
-    let least = (f64::from(full_width) * LEAST_SCALE / scale.max(0.3)) as i32;
+    let pixels =
+        |side: u16| (f64::from(i32::from(side) + 2 * MARGIN) * LEAST_SCALE / scale.max(0.3)) as i32;
+    (pixels(plan.width), pixels(plan.height))
+}
+
+pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
+    let plan = &drawing.hall.plan;
+    let (width, height) = (i32::from(plan.width), i32::from(plan.height));
+    let (full_width, full_height) = (width + 2 * MARGIN, height + 2 * MARGIN);
+    let scale = drawing.scale();
+    let least = readable_size(drawing, scale);
     html! {
-        svg.hall width=(least) height=(least * full_height / full_width)
+        svg.hall width=(least.0) height=(least.1)
             viewBox=(format!("{} {} {full_width} {full_height}", -MARGIN, -MARGIN))
             role=(if drawing.live { "group" } else { "img" }) aria-label=(drawing.label) {
             (definitions())
@@ -261,40 +289,14 @@ fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
     }
 }
 
-/// What a desk with its chair covers: left, top, right, bottom.
-fn footprint(desk: &Desk, scale: f64) -> (f64, f64, f64, f64) {
-    let (x, y) = (f64::from(desk.at.x), f64::from(desk.at.y));
-    let (side, front, back) = (HALF_WIDTH * scale, HALF_DEPTH * scale, REACH * scale);
-    match (desk.rotation_degrees + 45) / 90 % 4 {
-        0 => (x - side, y - back, x + side, y + front),
-        1 => (x - front, y - side, x + back, y + side),
-        2 => (x - side, y - front, x + side, y + back),
-        _ => (x - back, y - side, x + front, y + side),
-    }
-}
-
-/// How large desks can be so that no two of them touch, at most a real table.
-fn table_scale<'a>(desks: impl Iterator<Item = &'a Desk>) -> f64 {
-    let desks: Vec<&Desk> = desks.collect();
-    let mut scale = 1.0_f64;
-    for (number, one) in desks.iter().enumerate() {
-        for other in &desks[number + 1..] {
-            let dx = f64::from(one.at.x.abs_diff(other.at.x));
-            let dy = f64::from(one.at.y.abs_diff(other.at.y));
-            let upright = (one.rotation_degrees + 45) / 90 % 2 == 1;
-            let (along, across) = if upright { (dy, dx) } else { (dx, dy) };
-            let room = (along / (2.0 * HALF_WIDTH + 8.0)).max(across / (2.0 * HALF_DEPTH + 8.0));
-            // Two that stand on one another do not make all others vanish.
-            scale = scale.min(room.max(0.2));
-        }
-    }
-    scale
-}
-
 fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     let desk = spot.desk;
     let rotation = desk.rotation_degrees;
+    let scale = scale_of(desk, scale);
     let mut class = format!("desk {}", spot.state.name());
+    if let Some(kind) = desk.kind.0 {
+        class = format!("{class} {}", kind.name());
+    }
     for (word, holds) in [(" dim", spot.dim), (" chosen", spot.selected)] {
         if holds {
             class.push_str(word);
@@ -307,8 +309,8 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     };
     let features: Vec<&str> = desk.features.iter().map(Amenity::as_str).collect();
     let inner = html! {
-        (furniture(&features, rotation))
-        text.label { (desk.label) }
+        (Shape::of(desk).draw(&features, rotation))
+        (label(desk))
         @if let Some(person) = &spot.person { text.person { (person) } }
     };
     if !drawing.live {
@@ -318,83 +320,9 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     let role = link.is_none().then_some("img");
     html! {
         a class=(class) transform=(place) id=(desk.id) href=[link] role=[role] aria-label=(spot.description)
-            data-zone=[desk.zone.map(|zone| zone.to_string())] data-features=(features.join(" "))
+            data-kind=[desk.kind.0.map(DeskKind::name)] data-zone=[desk.zone.map(|zone| zone.to_string())] data-features=(features.join(","))
             data-cells=(spot.cells) data-times=(spot.times) data-link=[spot.link.as_deref()] data-when=[spot.when.as_deref()] {
             (inner)
         }
-    }
-}
-
-/// Chair, whoever sits on it, table, what stands on that, and the signs of all states: the style shows those of its own.
-fn furniture(features: &[&str], rotation: u16) -> Markup {
-    let turn = (rotation != 0).then(|| format!("rotate({rotation})"));
-    let back = (rotation != 0).then(|| format!("rotate(-{rotation})"));
-    html! {
-        g transform=[turn] {
-            rect.ring x="-68" y="-44" width="136" height="88" rx="16" {}
-            path.chair d="M-24-50h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z" {}
-            g.sitting { ellipse cx="0" cy="-62" rx="30" ry="15" {} circle cx="0" cy="-56" r="13.5" {} }
-            rect.top x="-60" y="-36" width="120" height="72" rx="10" {}
-            @if features.contains(&"monitor") { path.thing d="M-22 26h44" {} }
-            @if features.contains(&"lamp") { circle.thing cx="46" cy="22" r="5" {} }
-            g.sign transform="translate(46 -24)" { g transform=[back] {
-                circle r="15" {}
-                path.tick d="M-6.5 .5l4.5 4.5L7-5" {}
-                path.cross d="M-5.5-5.5l11 11M5.5-5.5l-11 11" {}
-                path.clock d="M0-7.5V0l5 3.5" {}
-            } }
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use mesto_booking::{
-        ids::{DeskId, HallId, SpaceId},
-        spaces::layout::Point,
-    };
-
-    fn desk(x: u16, y: u16, rotation_degrees: u16) -> Desk {
-        Desk {
-            assignment: Default::default(),
-            id: DeskId::from_number(1),
-            space: SpaceId::from_number(1),
-            hall: HallId::from_number(1),
-            zone: None,
-            label: "A-1".parse().expect("a label"),
-            at: Point { x, y },
-            rotation_degrees,
-            features: Vec::new(),
-            kind: Default::default(),
-            capacity: Default::default(),
-            size: Default::default(),
-            active: true,
-            version: 1,
-            archived: mesto_booking::format::Added(None),
-        }
-    }
-
-    #[test]
-    fn desks_shrink_until_they_do_not_touch() {
-        let scale = |desks: &[Desk]| table_scale(desks.iter());
-        assert!(
-            (scale(&[desk(0, 0, 0)]) - 1.0).abs() < 1e-9,
-            "alone it is a real table"
-        );
-        assert!((scale(&[desk(0, 0, 0), desk(150, 0, 0), desk(0, 110, 180)]) - 1.0).abs() < 1e-9);
-        let close = scale(&[desk(0, 0, 0), desk(64, 0, 0)]);
-        assert!((close - 0.5).abs() < 1e-9, "{close}");
-        let upright = scale(&[desk(0, 0, 90), desk(40, 0, 90)]);
-        assert!((upright - 0.5).abs() < 1e-9, "{upright}");
-        assert!(scale(&[desk(0, 0, 0), desk(0, 0, 0)]) >= 0.2);
-    }
-
-    #[test]
-    fn the_chair_turns_with_its_desk() {
-        let bottom = |rotation| footprint(&desk(500, 500, rotation), 1.0).3;
-        assert!(bottom(180) > bottom(0));
-        let (left, _, right, _) = footprint(&desk(500, 500, 90), 1.0);
-        assert!(right - 500.0 > 500.0 - left);
     }
 }

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use mesto_booking::spaces::layout::Desk;
 use mesto_service::spaces::day::Cell;
 
-use super::{DeskState, View, features};
+use super::{DeskState, View, traits};
 use crate::{bookings::waitlist::wait_link, shared::links};
 
 pub(super) fn show(view: &View<'_>) -> Markup {
@@ -19,7 +19,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
             table.desks data-book=(locale.t(verb(view))) data-part=(locale.t("book-part")) data-wait=[wait] {
                 caption { (caption) }
                 thead { tr {
-                    th scope="col" { (locale.t("desk")) }
+                    th scope="col" { (locale.t_of("desk-kind-name", view.kind(), &[])) }
                     th scope="col" { (locale.t("state")) }
                     th scope="col" { (locale.t("zone")) }
                     th scope="col" { (locale.t("features")) }
@@ -34,7 +34,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
                             td { span class={ "tag " (state.name()) } data-state { (view.state_label(state)) }
                                 span.fine data-why { (view.note(desk, state).unwrap_or_default()) } }
                             td { (view.zone_name(desk.zone).unwrap_or("")) }
-                            td { (features(view.ctx, &desk.features).join(", ")) }
+                            td { (traits(view.ctx, desk).join(", ")) }
                             td data-times { (view.free_times(cells)) }
                             td { (way(view, desk, cells)) }
                         }
@@ -56,7 +56,7 @@ fn verb(view: &View<'_>) -> &'static str {
 /// the script that keeps the table live can fill it in.
 fn way(view: &View<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
     let state = view.state(desk, cells);
-    let (link, class, word) = match (view.book_link(desk, cells), view.chosen) {
+    let (link, class, word) = match (view.book_link(desk, cells), view.chosen_for(desk)) {
         (Some(link), _) if state == DeskState::Partly => (Some(link), "button small", "book-part"),
         (Some(link), _) => (Some(link), "button small", verb(view)),
         (None, Some(time)) if state == DeskState::Taken && view.params.moving.is_none() => {

@@ -46,7 +46,8 @@ pub(crate) async fn when(
     );
     let read =
         read(|consistency| service.days(ctx.caller(), consistency, space, which, None)).await?;
-    let day = read.indexed.value;
+    let mut day = read.indexed.value;
+    super::offer_times(&mut day, &params, None);
     let Some(time) = ends.or_else(|| TimeRange::of(&params, &day)) else {
         let plan = format!("/spaces/{}", day.space.details.slug);
         return Err(PageError::Redirect(params.link(&plan)));

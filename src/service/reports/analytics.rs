@@ -5,7 +5,7 @@
 //! and closures of today, for every desk that is in service today or was booked in these months, and from the
 //! space's first day on: what the hours were then, when a desk came or went, and blocks are not taken off.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant, Interval, Store,
@@ -13,7 +13,7 @@ use mesto_booking::{
     query::{self, BookingFilter},
     spaces::{
         calendar::{Closure, LocalDate, OpeningHours},
-        layout::{Desk, Hall, Space, ZoneRules},
+        layout::{Desk, DeskKind, Hall, Space, ZoneRules},
     },
     statistics::{Counts, Month},
     text::Name,
@@ -38,6 +38,8 @@ pub struct AnalyticsQuery {
     pub hall: Option<String>,
     /// Only this zone, by id, name or kind.
     pub zone: Option<String>,
+    /// Only desks that are of this kind today.
+    pub kind: Option<DeskKind>,
 }
 
 /// What was booked, of what could have been.
@@ -72,6 +74,9 @@ pub struct Analytics {
     pub space: Space,
     pub from: Month,
     pub to: Month,
+    /// The kind that was asked for, and all that the space has.
+    pub kind: Option<DeskKind>,
+    pub kinds: BTreeSet<DeskKind>,
     pub total: Usage,
     pub months: Vec<(Month, Usage)>,
     /// By zone: halls in order of age, zones in order of theirs, what is in none last.
@@ -215,8 +220,10 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
             .0
             .map(|it| crate::spaces::local_time::LocalTime::of(it.at, &space.details.time_zone));
         let was_in_use = desk.active && archived.is_none_or(|at| Month::of(at.date) >= wanted.from);
-        in_hall && in_zone && (was_in_use || of_desk.contains_key(&desk.id))
+        let is_of_kind = wanted.kind.is_none_or(|kind| kind == desk.kind());
+        in_hall && in_zone && is_of_kind && (was_in_use || of_desk.contains_key(&desk.id))
     };
+    let kinds = desks.iter().map(Desk::kind).collect();
     let desks: BTreeMap<DeskId, Desk> = desks
         .into_iter()
         .filter(is_wanted)
@@ -271,6 +278,8 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
         space,
         from: wanted.from,
         to: wanted.to,
+        kind: wanted.kind,
+        kinds,
         total,
         months: of_months,
         zones,

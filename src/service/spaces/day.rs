@@ -19,6 +19,7 @@ use mesto_booking::{
 
 use super::{
     availability::{Sheets, SlotState, Variant, span, variant},
+    grids::Grids,
     layout::WholeSpace,
     local_time::LocalTime,
     schedule::{Schedule, Slot},
@@ -86,13 +87,14 @@ pub struct Day {
     pub blocks: Vec<(DeskId, Interval, Reason)>,
     /// Who has agreed to be shown, in order of desk. Empty until [`Service::add_people`] fills it.
     pub people: Vec<query::Presence>,
-    /// The slots in order of start: the space's, and those of zones that open at times of their own. If nights were
+    /// The slots in order of start: the space's, and those of zones with their own hours or slot length. If nights were
     /// asked for, the slots of the later days follow, as far as a booking can run into them.
     pub slots: Vec<Slot>,
     /// How many of the slots lie on the date itself.
     pub slots_of_date: usize,
     /// Where bookings that start on the date can end, in order; also on later days, whether their slots were asked for or not.
     pub ends: Vec<SlotEnd>,
+    pub grids: Grids,
     /// The present time of the booking that is being moved.
     pub moving: Option<Interval>,
     /// Every desk with its slots, in natural order of hall and label.
@@ -100,10 +102,11 @@ pub struct Day {
 }
 
 impl Day {
-    /// The slots in which a booking can start.
+    /// The slots in which a booking can start: those of plain desks, unless [`Self::offer_times_of`] has named others.
     #[must_use]
     pub fn first_slots(&self) -> &[Slot] {
-        &self.slots[..self.slots_of_date]
+        let (offered, later) = (self.grids.offered(), self.slots.get(self.slots_of_date));
+        &offered[..offered.partition_point(|slot| later.is_none_or(|later| slot < later))]
     }
 
     /// Whether a slot starts late enough to be booked somewhere in the space.
@@ -206,16 +209,17 @@ fn day(
         .map(|closure| closure.reason.clone());
     let Cells {
         slots,
-        ends,
+        grids,
         desks,
         opens,
         blocks,
     } = cells(view, whole, (date, nights), moving)?;
     let is_of_date = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= Some(date);
     let moving = moving.and_then(|id| query::booking(view.store, id));
-    Ok(Day {
+    let day = Day {
         slots_of_date: slots.partition_point(is_of_date),
-        ends,
+        ends: Vec::new(),
+        grids,
         moving: moving.map(|booking| booking.interval),
         halls: halls_by_name(whole)
             .iter()
@@ -234,7 +238,8 @@ fn day(
         slots,
         desks,
         space: space.clone(),
-    })
+    };
+    Ok(day.offering_desks())
 }
 
 fn halls_by_name(whole: &WholeSpace) -> Vec<&(Hall, Vec<Desk>)> {
@@ -274,7 +279,7 @@ fn may_always_book_running(view: &ReadView<'_>, space: SpaceId, moving: Option<B
 /// What there is on a day, as [`Day`] has it; `opens` may have passed.
 struct Cells {
     slots: Vec<Slot>,
-    ends: Vec<SlotEnd>,
+    grids: Grids,
     desks: Vec<(Desk, Vec<Cell>)>,
     opens: Option<Instant>,
     blocks: Vec<(DeskId, Interval, Reason)>,
@@ -336,11 +341,12 @@ fn cells(
         .copied()
         .collect();
     let slots: Vec<Slot> = slots.into_iter().collect();
-    let ends: BTreeSet<&Instant> = used.iter().flat_map(|zone| &of_zone(*zone).1).collect();
-    let ends = ends
-        .into_iter()
-        .filter_map(|at| slot_end(space, days.0, *at));
-    let ends = ends.collect();
+    let zones = used.iter().map(|zone| {
+        let (variant, ends) = of_zone(*zone);
+        let ends = ends.iter().filter_map(|at| slot_end(space, days.0, *at));
+        (*zone, &variant.slots, ends.collect())
+    });
+    let grids = Grids::of(whole, &slots, zones);
     let opens = used
         .iter()
         .filter_map(|zone| of_zone(*zone).0.bookable_from);
@@ -349,7 +355,7 @@ fn cells(
         let none = desks.into_iter().map(|desk| (desk, Vec::new()));
         return Ok(Cells {
             slots,
-            ends,
+            grids,
             desks: none.collect(),
             opens,
             blocks: Vec::new(),
@@ -412,7 +418,7 @@ fn cells(
     };
     Ok(Cells {
         slots,
-        ends,
+        grids,
         desks: rows,
         opens,
         blocks,

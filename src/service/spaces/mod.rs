@@ -5,6 +5,7 @@ pub mod blocks;
 pub mod day;
 pub mod events;
 pub mod floors;
+pub mod grids;
 pub mod layout;
 pub mod local_time;
 pub(crate) mod names;

@@ -16,7 +16,7 @@ async fn removing_a_desk_with_bookings_asks_twice_and_can_be_undone() {
     let links = hall.links("/admin/spaces/nevsky/halls/");
     let path = links
         .iter()
-        .find(|link| link.contains(&desks[0]))
+        .find(|link| link.ends_with(&format!("{}/remove", desks[0])))
         .expect("a link");
 
     let form = root.open(path).await.form(path);

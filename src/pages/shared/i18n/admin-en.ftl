@@ -210,7 +210,7 @@ account-disabled = Suspended
 account-erased = Deleted
 
 ## The editor of plans
-editor-noscript = The editor needs JavaScript, which is turned off in this browser. You can still take desks out of service below, or upload a whole space as a file through the API.
+editor-noscript = The editor needs JavaScript, which is turned off in this browser. You can still add and edit desks below, or upload a whole space as a file through the API.
 editor-tools = Tools
 editor-several = Multi-select
 editor-canvas = Floor plan
@@ -233,6 +233,18 @@ editor-picture-width = Scale
 editor-picture-x = Horizontal offset
 editor-picture-y = Vertical offset
 editor-picture-off = Remove image
+editor-capacity = Capacity (people)
+editor-size-usual = Leave width and depth blank for the usual size.
+editor-amenity-new = New amenity
+editor-amenity-add = Add
+editor-amenities-hint = Separate them with commas, e.g. monitor, large screen.
+field-features-too-many = Enter at most 12 amenities.
+editor-zone-slot = Slot length
+editor-zone-slot-space = Same slots as the space
+editor-zone-slot-minutes = { $count }-minute slots
+editor-zone-slot-day = Whole days
+editor-desk-new = Add a desk, room or parking space
+editor-desk-edit = Edit
 editor-label = Label
 editor-turn = Rotation (°)
 editor-number = Numbering

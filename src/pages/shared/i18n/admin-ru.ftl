@@ -216,7 +216,7 @@ account-disabled = Доступ закрыт
 account-erased = Удалён
 
 ## Редактор плана
-editor-noscript = Чтобы рисовать, нужны скрипты, а в этом браузере они выключены. Выводить столы из работы можно и без них, в таблице ниже; пространство целиком можно загрузить файлом через API.
+editor-noscript = Чтобы рисовать, нужны скрипты, а в этом браузере они выключены. Добавлять и изменять столы можно и без них, в таблице ниже; пространство целиком можно загрузить файлом через API.
 editor-tools = Инструменты
 editor-several = Выбирать несколько
 editor-canvas = План зала
@@ -239,6 +239,18 @@ editor-picture-width = Масштаб
 editor-picture-x = Сдвиг вправо
 editor-picture-y = Сдвиг вниз
 editor-picture-off = Убрать изображение
+editor-capacity = Вместимость, человек
+editor-size-usual = Для обычного размера оставьте ширину и глубину пустыми.
+editor-amenity-new = Новое оснащение
+editor-amenity-add = Добавить
+editor-amenities-hint = Через запятую, например: монитор, большой экран.
+field-features-too-many = Укажите не больше 12 пунктов.
+editor-zone-slot = Длина слота
+editor-zone-slot-space = Слоты как в пространстве
+editor-zone-slot-minutes = Слоты по { $count } мин
+editor-zone-slot-day = Целые дни
+editor-desk-new = Добавить стол, переговорную или парковочное место
+editor-desk-edit = Изменить
 editor-label = Номер
 editor-turn = Поворот, °
 editor-number = Нумерация

@@ -109,9 +109,16 @@ done-erased = Your account has been deleted.
 
 ## Finding a desk
 find-title = Find a desk
-find-summary = { $free ->
-    [0] No desks available
-   *[other] { $free } of { $all } available
+find-summary = { $free } of { $all } available
+desk-kind-none = { $kind ->
+    [room] No rooms available
+    [parking] No parking available
+   *[desk] No desks available
+}
+desk-kind-find = { $kind ->
+    [room] Find a room
+    [parking] Find parking
+   *[desk] Find a desk
 }
 no-spaces = No spaces yet. An administrator needs to create one.
 sign-in-to-see = Some spaces are visible only to members. Sign in to see them.
@@ -131,6 +138,24 @@ same-day = Same day
 zone = Zone
 zone-any = All zones
 features = Amenities
+more-filters = Filters
+desk-kind = Type
+desk-kinds-all = All
+desk-kinds = { $kind ->
+    [room] Rooms
+    [parking] Parking
+   *[desk] Desks
+}
+desk-kind-name = { $kind ->
+    [room] Room
+    [parking] Parking space
+   *[desk] Desk
+}
+capacity = { $count ->
+    [one] 1 person
+   *[other] { $count } people
+}
+plan-zoom = Zoom in
 show = Apply
 halls = Halls
 shapes = View
@@ -142,8 +167,16 @@ day-after = Next day
 plan-label = Floor plan of { $hall }
 picture-label = Desk location on the floor plan
 desk-card = Selected desk
-pick-title = Select a desk
-pick-why = Select an available desk to see its details.
+pick-title = { $kind ->
+    [room] Select a room
+    [parking] Select a parking space
+   *[desk] Select a desk
+}
+pick-why = { $kind ->
+    [room] Select an available room to see its details.
+    [parking] Select an available parking space to see its details.
+   *[desk] Select an available desk to see its details.
+}
 free-times = Available
 free-never = Not available on this date
 free-not-yet = Not open for booking yet
@@ -171,7 +204,11 @@ shut-title = Closed on this date
 shut-why = The space is closed.
 shut-because = The space is closed: { $reason }.
 shut-next = Go to next open day
-timeline-how = Click or drag to select a time at one desk.
+timeline-how = { $kind ->
+    [room] Click or drag to select a time at one room.
+    [parking] Click or drag to select a time at one parking space.
+   *[desk] Click or drag to select a time at one desk.
+}
 timeline-more = { $count ->
     [one] 1 more desk is not shown. Filter by zone or amenity.
    *[other] { $count } more desks are not shown. Filter by zone or amenity.
@@ -188,10 +225,15 @@ feature-lamp = Lamp
 feature-whiteboard = Whiteboard
 feature-quiet = Quiet
 feature-phone = Phone
+feature-charger = EV charger
 feature-dock = Docking station
 
 ## Booking
-confirm-title = Book this desk?
+confirm-title = { $kind ->
+    [room] Book this room?
+    [parking] Book this parking space?
+   *[desk] Book this desk?
+}
 confirm-move-title = Change your booking?
 confirm-move-title-of-guest = Change this booking?
 book-confirm = Confirm booking
@@ -210,6 +252,17 @@ scan-book = Book and check in
 scan-elsewhere = You're booked at { $desk } now.
 checked-in = You're checked in.
 checked-in-of-guest = Checked in.
+released = { $kind ->
+    [room] The room was released because no one checked in on time.
+    [parking] The parking space was released because no one checked in on time.
+   *[desk] The desk was released because no one checked in on time.
+}
+another-desk = { $kind ->
+    [room] Choose another room
+    [parking] Choose another parking space
+   *[desk] Choose another desk
+}
+alternatives = Available nearby at this time
 title = Title
 title-optional = Title (optional)
 title-add = Add a title
@@ -223,9 +276,6 @@ guest-email = Guest's email (optional)
 guest-erased = Name erased
 guest-ends-first = The end must be after the start.
 guest-not-emailed = No email was sent: the host's address is not verified, or the daily limit was reached.
-released = The desk was released because no one checked in on time.
-another-desk = Choose another desk
-alternatives = Nearest desks available at this time
 book-instead = Book { $desk }
 see-that-booking = View booking
 move = Change booking
@@ -239,7 +289,11 @@ moving-banner-of-guest = You're changing a member's booking: { $desk }, { $when 
 moving-leave = Keep current booking
 cancel = Cancel
 undo = Undo
-booking-title = Desk { $desk }
+booking-title = { $kind ->
+    [room] Room { $desk }
+    [parking] Parking space { $desk }
+   *[desk] Desk { $desk }
+}
 all-bookings = View my bookings
 done-here = Welcome! You're checked in.
 done-here-of-guest = Checked in.
@@ -268,11 +322,19 @@ none-there = Nothing to show.
 waitlist = Waitlist
 waitlist-empty = You're not on any waitlist. If a desk is booked, you can join its waitlist.
 wait-title = Join waitlist
-wait-why = First come, first served: when a desk becomes available, it goes to the first person on the waitlist.
-wait-which = Desk preference
-wait-desk = Desk { $desk }
-wait-any = Any desk in { $place }
-wait-how = When a desk becomes available
+wait-why = First come, first served: a place that becomes available goes to the first person on the waitlist.
+wait-which = Preference
+wait-desk = { $kind ->
+    [room] Room { $desk }
+    [parking] Parking space { $desk }
+   *[desk] Desk { $desk }
+}
+wait-any = { $kind ->
+    [room] Any room in { $place }
+    [parking] Any parking space in { $place }
+   *[desk] Any desk in { $place }
+}
+wait-how = When it becomes available
 wait-book = Book it automatically
 wait-hold = Hold it for 15 minutes so I can confirm
 wait-will-book = will be booked automatically
@@ -593,7 +655,7 @@ problem-header-too-large-why = The request headers are too long. Try clearing th
 problem-space-closed = Closed for bookings
 problem-space-closed-why = This space isn't accepting bookings right now.
 problem-desk-inactive = Out of service
-problem-desk-inactive-why = This desk can't be booked right now.
+problem-desk-inactive-why = It can't be booked right now.
 problem-stale-schedule = The schedule has changed
 problem-stale-schedule-why = The opening hours or booking rules changed while you were booking. Check the times and try again.
 problem-off-grid = Invalid start or end time
@@ -664,18 +726,28 @@ problem-desk-blocked-why = { $reasons ->
 problem-slot-taken = This desk is no longer available
 problem-slot-taken-why = { $others ->
     [0] Someone else has booked it for this time.
-   *[other] Someone else has booked it for this time. Other desks are available.
+   *[other] Someone else has booked it for this time. Others are available.
+}
+problem-slot-taken-of-kind = { $kind ->
+    [room] This room is no longer available
+    [parking] This parking space is no longer available
+   *[desk] This desk is no longer available
+}
+problem-desk-blocked-of-kind = { $kind ->
+    [room] This room is blocked
+    [parking] This parking space is blocked
+   *[desk] This desk is blocked
 }
 problem-slot-taken-own = You've already booked this desk
 problem-slot-taken-own-why = Your booking for this time is confirmed. You don't need to do anything else.
 problem-slot-taken-own-of-guest = This member has already booked this desk
 problem-slot-taken-own-of-guest-why = Their booking for this time is confirmed. You don't need to do anything else.
 problem-buffer-required = Too close to another booking
-problem-buffer-required-why = This desk needs a buffer of { $time } between different people's bookings.
+problem-buffer-required-why = It needs a buffer of { $time } between different people's bookings.
 problem-user-already-booked = You already have a booking at this time
-problem-user-already-booked-why = You can only book one desk at a time. Change or cancel your other booking first.
+problem-user-already-booked-why = You can book one desk, one room and one parking space at a time. Change or cancel your other booking first.
 problem-user-already-booked-of-guest = This member already has a booking at this time
-problem-user-already-booked-of-guest-why = Members can only book one desk at a time. Change or cancel their other booking first.
+problem-user-already-booked-of-guest-why = Members can book one desk, one room and one parking space at a time. Change or cancel their other booking first.
 problem-already-started = This booking has already started
 problem-already-started-why = It can't be cancelled or start at another time. While it's in progress, you can extend it, leave early or change desks.
 problem-not-running = This booking isn't in progress

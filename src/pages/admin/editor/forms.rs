@@ -1,0 +1,282 @@
+//! The floor plan editor without scripts: forms that add or change one desk, and set the slot length of a zone.
+
+use std::collections::BTreeSet;
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::problem::Problem;
+use mesto_booking::{
+    format::Added,
+    spaces::{
+        desk_kind::{MAX_CAPACITY, MIN_DESK_SIDE},
+        layout::{
+            Desk, DeskKind, DeskSpec, FloorDesk, FloorDraft, HallDraft, MAX_FEATURES,
+            MAX_PLAN_SIDE, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, Point, Size, ZoneDraft, ZoneRules,
+        },
+    },
+};
+use mesto_service::{Failure, FieldError, spaces::floors::Floor, text};
+
+use super::hall_path;
+use crate::{
+    PageResult,
+    admin::{
+        context::AdminContext,
+        editor_tools::{kind_options, slot_options},
+        form_problem,
+        inputs::{Draft, FormField, choice, error_summary, number, require_valid},
+        layout::{Section, page},
+        write_and_redirect,
+    },
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        layout::redirect,
+    },
+};
+
+/// Stands in a path for a desk that is to be added.
+const NEW: &str = "new";
+
+/// The form of a desk.
+pub(crate) async fn show_desk(
+    admin_ctx: AdminContext,
+    Path(place): Path<(String, String, String)>,
+) -> PageResult {
+    desk_page(&admin_ctx, &place, None).await
+}
+
+/// Adds or changes a desk.
+pub(crate) async fn save_desk(
+    admin_ctx: AdminContext,
+    Path(place): Path<(String, String, String)>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let ((space, hall, desk), service) = (&place, ctx.service());
+    let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
+    let floor = &found.indexed.value;
+    let saved = match parse_desk(&form, floor, find(floor, desk)?) {
+        Ok(desk) => {
+            let (draft, keyed) = (draft_of(floor, vec![desk]), form.write());
+            let version = form.text("version").parse().ok();
+            let at = (space.as_str(), Some(hall.as_str()));
+            let call = || service.put_floor(admin, &keyed, at, draft.clone(), version);
+            write(call).await.0
+        }
+        Err(failure) => Err(failure),
+    };
+    match saved {
+        Ok(_) => Ok(redirect(&saved_path(space, hall), Vec::new())),
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            desk_page(&admin_ctx, &place, Some((&form, &problem))).await
+        }
+    }
+}
+
+/// Sets the slot length of a zone.
+pub(crate) async fn save_zone(
+    admin_ctx: AdminContext,
+    Path((space, hall, zone)): Path<(String, String, String)>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let service = ctx.service();
+    let found = read(|consistency| service.floor(admin, consistency, &space, &hall)).await?;
+    let floor = &found.indexed.value;
+    let mut wrong = Vec::new();
+    let range = MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES;
+    let minutes = number(&form, "slot_minutes", range, &mut wrong);
+    require_valid(wrong)?;
+    let mut draft = draft_of(floor, Vec::new());
+    let mut zones = draft.hall.zones.iter_mut();
+    let zone = zones.find(|own| own.id.is_some_and(|id| id.to_string() == zone));
+    zone.ok_or(Failure::NotFound("zone"))?.rules.slot_minutes = Added(Some(minutes));
+    let (keyed, at) = (form.write(), (space.as_str(), Some(hall.as_str())));
+    let version = Some(floor.hall.version);
+    let call = || service.put_floor(admin, &keyed, at, draft.clone(), version);
+    write_and_redirect(ctx, &form, saved_path(&space, &hall), call).await
+}
+
+/// The link that adds a desk and, for browsers without scripts, a form for each zone.
+pub(super) fn below_table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
+    let locale = &ctx.locale;
+    let path = hall_path(space, &floor.hall.id.to_string());
+    html! {
+        p { a href={ (path) "/desks/" (NEW) "/edit" } { (locale.t("editor-desk-new")) } }
+        noscript {
+            @for zone in &floor.hall.zones {
+                @let own = floor.zone_rules.get(&zone.id).and_then(ZoneRules::own_slot_minutes);
+                @let label = format!("{}: {}", zone.name, locale.t("editor-zone-slot"));
+                form.filter method="post" action={ (path) "/zones/" (zone.id) } {
+                    (ctx.hidden_fields())
+                    (choice("slot_minutes", &label, slot_options(locale, own), &text_of(own)))
+                    button { (locale.t("save")) }
+                }
+            }
+        }
+    }
+}
+
+fn saved_path(space: &str, hall: &str) -> String {
+    format!("{}?done=saved", hall_path(space, hall))
+}
+
+fn text_of(value: Option<impl ToString>) -> String {
+    value.map(|it| it.to_string()).unwrap_or_default()
+}
+
+/// The desk that a path names; `None` for a new one.
+fn find<'a>(floor: &'a Floor, name: &str) -> Result<Option<&'a Desk>, Failure> {
+    let desk = floor.desks.iter().find(|desk| desk.id.to_string() == name);
+    if desk.is_none() && name != NEW {
+        return Err(Failure::NotFound("desk"));
+    }
+    Ok(desk)
+}
+
+/// The hall as it is, with these desks to save.
+fn draft_of(floor: &Floor, desks: Vec<FloorDesk>) -> FloorDraft {
+    let zones = floor.hall.zones.iter().map(|zone| ZoneDraft {
+        id: Some(zone.id),
+        name: zone.name.clone(),
+        kind: zone.kind.clone(),
+        rules: floor.zone_rules.get(&zone.id).cloned().unwrap_or_default(),
+    });
+    let hall = HallDraft {
+        name: floor.hall.name.clone(),
+        plan: floor.hall.plan.clone(),
+        zones: zones.collect(),
+    };
+    FloorDraft { hall, desks }
+}
+
+fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDesk, Failure> {
+    let (plan, mut wrong) = (&floor.hall.plan, Vec::new());
+    let label = text::parse_name(&form.text("label"));
+    let label = label.map_err(|error| wrong.push(error.at("/label"))).ok();
+    let kind = form.text("kind").parse::<DeskKind>();
+    let malformed = |error| FieldError::new("/kind", "malformed", format!("{error}"));
+    let kind = kind.map_err(|error| wrong.push(malformed(error))).ok();
+    let capacity = number(form, "capacity", 1..=MAX_CAPACITY, &mut wrong);
+    let rotation = number(form, "rotation", 0..=359, &mut wrong);
+    let mut required = |name: &str, range| {
+        let parsed = text::parse_number::<u16>(&form.text(name), range);
+        let noted = parsed.map_err(|error| wrong.push(error.at(&format!("/{name}"))));
+        noted.unwrap_or_default()
+    };
+    let at = Point {
+        x: required("x", 0..=plan.width),
+        y: required("y", 0..=plan.height),
+    };
+    let has_size = form.optional("width").or(form.optional("height")).is_some();
+    let size = has_size.then(|| Size {
+        width: required("width", MIN_DESK_SIDE..=MAX_PLAN_SIDE),
+        height: required("height", MIN_DESK_SIDE..=MAX_PLAN_SIDE),
+    });
+    let mut features = BTreeSet::new();
+    let typed = form.text("features");
+    for name in typed.split([',', ';']).filter(|it| !it.trim().is_empty()) {
+        let amenity = text::parse_amenity(name);
+        features.extend(amenity.map_err(|error| wrong.push(error.at("/features"))));
+    }
+    if features.len() > MAX_FEATURES {
+        let why = format!("a desk has at most {MAX_FEATURES} amenities");
+        wrong.push(FieldError::new("/features", "too_many", why));
+    }
+    let zone = form.optional("zone").map(|id| {
+        let mut zones = floor.hall.zones.iter().zip(0..);
+        let found = zones.find(|(zone, _)| zone.id.to_string() == id);
+        found.map(|(_, number)| number)
+    });
+    if zone == Some(None) {
+        let why = "the hall has no such zone";
+        wrong.push(FieldError::new("/zone", "unknown_zone", why));
+    }
+    let Some(label) = label.filter(|_| wrong.is_empty()) else {
+        return Err(Failure::Fields(wrong));
+    };
+    Ok(FloorDesk {
+        id: old.map(|desk| desk.id),
+        zone: zone.flatten(),
+        label,
+        at,
+        rotation_degrees: rotation.unwrap_or(0),
+        features,
+        spec: DeskSpec {
+            kind: Added(kind),
+            capacity: Added(Some(capacity)),
+            size: Added(Some(size)),
+        },
+        active: old.is_none_or(|desk| desk.active),
+    })
+}
+
+async fn desk_page(
+    admin_ctx: &AdminContext,
+    (space, hall, name): &(String, String, String),
+    sent: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let (locale, service) = (&ctx.locale, ctx.service());
+    let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
+    let floor = &found.indexed.value;
+    let desk = find(floor, name)?;
+    let (draft, problem) = (Draft::new(ctx, sent), sent.map(|(_, problem)| problem));
+    let line = |name: &str, label: String, now: String, hint: Option<&str>| {
+        let field = FormField {
+            name,
+            label,
+            kind: "text",
+            value: draft.value(name, &now),
+            hint: draft
+                .clash(name, &now, &now)
+                .or(hint.map(|id| locale.t(id))),
+            required: matches!(name, "label" | "x" | "y"),
+        };
+        html! { (field.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }
+    };
+    let plan = &floor.hall.plan;
+    let middle = (plan.width / 2, plan.height / 2);
+    let (x, y) = desk.map_or(middle, |desk| (desk.at.x, desk.at.y));
+    let size = desk.and_then(|desk| desk.size.0);
+    let features = desk.iter().flat_map(|desk| &desk.features);
+    let features: Vec<String> = features.map(ToString::to_string).collect();
+    let zones = floor.hall.zones.iter();
+    let zones = zones.map(|zone| (zone.id.to_string(), zone.name.to_string()));
+    let zones = std::iter::once((String::new(), locale.t("ed-no-zone"))).chain(zones);
+    let title = desk.map_or_else(|| locale.t("editor-desk-new"), |it| it.label.to_string());
+    let path = hall_path(space, hall);
+    let main = html! {
+        div.page-head { h1 { (title) " " small { a href=(path) { (floor.hall.name) } } } }
+        form.card.stack method="post" action={ (path) "/desks/" (name) "/edit" } data-send {
+            (ctx.hidden_fields())
+            (error_summary(ctx, problem))
+            (draft.version("version", floor.hall.version))
+            div.columns {
+                (line("label", locale.t("editor-label"), text_of(desk.map(|it| &it.label)), None))
+                (draft.choice("kind", &locale.t("desk-kind"), kind_options(locale), desk.map(Desk::kind).unwrap_or_default().name()))
+                (draft.choice("zone", &locale.t("zone"), zones, &text_of(desk.and_then(|it| it.zone))))
+            }
+            div.columns {
+                (line("x", "x".to_owned(), x.to_string(), None))
+                (line("y", "y".to_owned(), y.to_string(), None))
+                (line("rotation", locale.t("editor-turn"), text_of(desk.map(|it| it.rotation_degrees)), None))
+            }
+            div.columns {
+                (line("width", locale.t("editor-width"), text_of(size.map(|it| it.width)), Some("editor-size-usual")))
+                (line("height", locale.t("editor-height"), text_of(size.map(|it| it.height)), None))
+                (line("capacity", locale.t("editor-capacity"), text_of(desk.and_then(|it| it.capacity.0)), None))
+            }
+            (line("features", locale.t("with-features"), features.join(", "), Some("editor-amenities-hint")))
+            button.main { (locale.t("save")) }
+        }
+    };
+    let status = problem.map(|problem| problem.code().status());
+    Ok(page(ctx, Section::Spaces, title, &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}

@@ -1,0 +1,78 @@
+//! Rooms and parking spaces on the pages: their words, and the tabs that choose a kind.
+
+use std::collections::BTreeSet;
+
+use fluent_bundle::FluentValue;
+use maud::{Markup, html};
+use mesto_api::problem::{Code, Problem};
+use mesto_booking::spaces::layout::{Desk, DeskKind};
+
+use super::{View, features};
+use crate::shared::{context::PageContext, errors::title, locale::Locale};
+
+impl Locale {
+    /// A message whose words depend on the kind of desk.
+    pub(crate) fn t_of(
+        &self,
+        id: &str,
+        kind: DeskKind,
+        with: &[(&str, FluentValue<'_>)],
+    ) -> String {
+        let mut with = with.to_vec();
+        with.push(("kind", kind.name().into()));
+        self.t_with(id, &with)
+    }
+}
+
+/// What is said of a desk beside its label: its kind unless it is a plain desk, its capacity and its amenities.
+pub(crate) fn traits(ctx: &PageContext, desk: &Desk) -> Vec<String> {
+    let locale = &ctx.locale;
+    let kind = desk.kind.0.map(|it| locale.t_of("desk-kind-name", it, &[]));
+    let known = kind.into_iter().chain(capacity(locale, desk));
+    known.chain(features(ctx, &desk.features)).collect()
+}
+
+pub(super) fn capacity(locale: &Locale, desk: &Desk) -> Option<String> {
+    let people = desk.capacity.0?;
+    Some(locale.t_with("capacity", &[("count", people.into())]))
+}
+
+/// The title of a refusal, which does not call a room a desk.
+pub(crate) fn refusal_title(locale: &Locale, problem: &Problem, kind: DeskKind) -> String {
+    match problem.code() {
+        _ if kind == DeskKind::Desk => title(locale, problem),
+        Code::SlotTaken => locale.t_of("problem-slot-taken-of-kind", kind, &[]),
+        Code::DeskBlocked => locale.t_of("problem-desk-blocked-of-kind", kind, &[]),
+        _ => title(locale, problem),
+    }
+}
+
+impl View<'_> {
+    fn kinds(&self) -> BTreeSet<DeskKind> {
+        self.desks().map(|(desk, _)| desk.kind()).collect()
+    }
+
+    /// The kind that the page is about: the one that was asked for, or the first of the hall.
+    pub(super) fn kind(&self) -> DeskKind {
+        let first = || self.kinds().first().copied();
+        self.params.kind.or_else(first).unwrap_or_default()
+    }
+
+    /// The choice of a kind, in a hall that has several.
+    pub(super) fn kind_tabs(&self) -> Markup {
+        let (locale, kinds) = (&self.ctx.locale, self.kinds());
+        let tab = |kind: Option<DeskKind>, name: String| {
+            let mut params = self.params.clone();
+            params.kind = kind;
+            html! { a href=(params.link(&self.path())) data-own="kind" aria-current=[(kind == self.params.kind).then_some("true")] { (name) } }
+        };
+        html! {
+            @if kinds.len() > 1 {
+                nav.tabs aria-label=(locale.t("desk-kind")) {
+                    (tab(None, locale.t("desk-kinds-all")))
+                    @for kind in kinds { (tab(Some(kind), locale.t_of("desk-kinds", kind, &[]))) }
+                }
+            }
+        }
+    }
+}
