@@ -77,8 +77,16 @@ async fn create_space(client: &Client) -> Result<String, ClientError> {
         return Ok(format!("the space {SPACE} exists"));
     }
     let path = format!("/api/v1/admin/spaces/{SPACE}");
-    client.expect(Method::PUT, &path, Some(&space())).await?;
-    Ok(format!("the space {SPACE} is created"))
+    match client.expect(Method::PUT, &path, Some(&space())).await {
+        Err(ClientError::Refused { code, .. }) if code == "upgrade_pending" => {
+            let desks_only = space_of_desks();
+            client.expect(Method::PUT, &path, Some(&desks_only)).await?;
+            Ok(format!(
+                "the space {SPACE} is created with desks only; the rest needs `mesto cluster upgrade`"
+            ))
+        }
+        put => put.map(|_| format!("the space {SPACE} is created")),
+    }
 }
 
 /// Whether this very address has an account.
@@ -106,9 +114,18 @@ async fn create_account(
     ))
 }
 
-/// The example space: two halls with 44 desks, as `PUT /admin/spaces/{slug}` takes it. It has no holidays, so that every example of
-/// the guides, most of which book for tomorrow, works on every day of the year.
+/// The example space, as `PUT /admin/spaces/{slug}` takes it: 44 desks, three meeting rooms and a car park.
 pub fn space() -> Value {
+    let mut space = space_of_desks();
+    space["rules"]["book_running_slot"] = true.into();
+    space["rules"]["guests_per_member"] = 2.into();
+    space["halls"] = json!([main_hall(), garden_hall(), meeting_rooms(), car_park()]);
+    space
+}
+
+/// The part of the example that format 6 can hold. It has no holidays, so that every example of the guides, most of which book for
+/// tomorrow, works on every day of the year.
+fn space_of_desks() -> Value {
     json!({
         "slug": SPACE,
         "name": SPACE_NAME,
@@ -116,7 +133,7 @@ pub fn space() -> Value {
         "slot_minutes": 60,
         "opening_hours": opening_hours(),
         "closures": [],
-        "rules": { "days_ahead": 30, "book_running_slot": true },
+        "rules": { "days_ahead": 30 },
         "halls": [main_hall(), garden_hall()],
     })
 }
@@ -244,6 +261,58 @@ fn garden_hall() -> Value {
     })
 }
 
+/// Three rooms that are booked by the quarter hour.
+fn meeting_rooms() -> Value {
+    let room = |label: &str,
+                (x, y): (u32, u32),
+                (width, height): (u32, u32),
+                people: u32,
+                features: &[&str]| {
+        json!({
+            "label": label, "x": x, "y": y, "zone": "Rooms", "kind": "room", "capacity": people,
+            "size": { "width": width, "height": height }, "features": features,
+        })
+    };
+    json!({
+        "name": "Meeting rooms",
+        "plan": {
+            "width": 1_200,
+            "height": 680,
+            "walls": [
+                wall(0, 0, 1_200, 0), wall(1_200, 0, 1_200, 680), wall(0, 680, 1_200, 680), wall(0, 0, 0, 520),
+            ],
+            "labels": [label(600, 600, "Corridor")],
+        },
+        "zones": [{ "name": "Rooms", "kind": "meeting", "rules": { "slot_minutes": 15 } }],
+        "desks": [
+            room("Neva", (300, 250), (520, 420), 12, &["whiteboard", "4K screen", "Самовар"]),
+            room("Fontanka", (760, 250), (340, 420), 6, &["whiteboard", "4K screen"]),
+            room("Moika", (1_060, 250), (200, 420), 2, &["phone"]),
+        ],
+    })
+}
+
+/// Four parking spaces that are booked by the day.
+fn car_park() -> Value {
+    let place = |number: u32| {
+        json!({
+            "label": format!("P-{number}"), "x": 280 * number - 100, "y": 290, "zone": "Courtyard", "kind": "parking",
+            "size": { "width": 250, "height": 500 }, "features": Vec::from_iter((number == 1).then_some("charger")),
+        })
+    };
+    json!({
+        "name": "Parking",
+        "plan": {
+            "width": 1_200,
+            "height": 760,
+            "walls": [wall(0, 0, 1_200, 0), wall(1_200, 0, 1_200, 760), wall(0, 0, 0, 760)],
+            "labels": [label(600, 700, "Gate")],
+        },
+        "zones": [{ "name": "Courtyard", "kind": "parking", "rules": { "slot_minutes": 1_440 } }],
+        "desks": Vec::from_iter((1..=4).map(place)),
+    })
+}
+
 /// Desks side by side from left to right, numbered on from `first`.
 fn row(
     hall: &str,
@@ -304,21 +373,21 @@ mod tests {
     }
 
     #[test]
-    fn there_are_two_halls_with_forty_four_desks_of_different_labels() {
+    fn all_desks_rooms_and_parking_spaces_have_different_labels() {
         let halls = halls();
         assert_eq!(
             halls
                 .iter()
                 .map(|hall| desks(hall).len())
                 .collect::<Vec<_>>(),
-            [28, 16]
+            [28, 16, 3, 4]
         );
         let labels: BTreeSet<&str> = halls
             .iter()
             .flat_map(desks)
             .map(|desk| desk["label"].as_str().expect("a label"))
             .collect();
-        assert_eq!(labels.len(), 44);
+        assert_eq!(labels.len(), 51);
     }
 
     #[test]

@@ -120,7 +120,7 @@ enum Command {
     Admin(admin::AdminCommand),
     /// Fill an example space and example accounts; doing it twice changes nothing
     ///
-    /// Creates the space `nevsky` with two halls and 44 desks, and the accounts admin@example.com
+    /// Creates the space `nevsky` with desks, rooms and parking, and the accounts admin@example.com
     /// and member@example.com with well-known passwords. Never do this in a cluster that others can
     /// reach. A cluster that has any other account or space is refused.
     Demo(DemoArgs),
