@@ -30,6 +30,7 @@ use mesto_booking::{
     mail::Preferences,
     memberships::plan::MembershipPlan,
     query::{Blocked, Stay, Taken},
+    spaces::layout::DeskKind,
     spaces::layout::Hall,
     statistics::Counts,
     text::Email,
@@ -61,6 +62,8 @@ const BOOKING: u8 = 0x20;
 const BOOKING_OF_USER: u8 = 0x21;
 const DESK_SHEET: u8 = 0x22;
 const USER_SHEET: u8 = 0x23;
+const USER_SHEET_OF_ROOMS: u8 = 0x74;
+const USER_SHEET_OF_PARKING: u8 = 0x75;
 const BLOCK: u8 = 0x24;
 const BLOCK_SHEET: u8 = 0x25;
 const GROUP: u8 = 0x27;
@@ -188,7 +191,7 @@ struct Stored {
     bookings: BTreeMap<BookingId, Booking>,
     of_users: BTreeSet<(UserId, BookingId)>,
     desk_sheets: BTreeSet<(DeskId, u32, u64, u64, BookingId)>,
-    user_sheets: BTreeSet<(UserId, u32, u64, u64, BookingId)>,
+    user_sheets: BTreeSet<(UserId, u8, u32, u64, u64, BookingId)>,
     blocks: Blocks,
     plans: Vec<MembershipPlan>,
     ledger: Ledger,
@@ -247,11 +250,12 @@ impl Stored {
                         .insert((desk, day, from, to, taken.booking));
                 }
             }
-            USER_SHEET => {
+            USER_SHEET | USER_SHEET_OF_ROOMS | USER_SHEET_OF_PARKING => {
                 let (user, day) = (UserId::from_number(number(1)), day(9));
                 for stay in Sheet::<Stay>::decode(value.to_vec())?.lines() {
                     let (from, to) = (stay.interval.starts().as_ms(), stay.interval.ends().as_ms());
-                    self.user_sheets.insert((user, day, from, to, stay.booking));
+                    self.user_sheets
+                        .insert((user, key[0], day, from, to, stay.booking));
                 }
             }
             GROUP => {
@@ -383,7 +387,7 @@ impl Stored {
         bookings.filter(|booking| booking.is_active())
     }
 
-    /// No two bookings of one desk, nor of one user, overlap.
+    /// No two bookings of one desk, nor of one user and kind, overlap.
     fn check_overlaps(&self) -> Result<(), String> {
         let active: Vec<_> = self.active().collect();
         for (number, one) in active.iter().enumerate() {
@@ -391,7 +395,9 @@ impl Stored {
                 let overlap = one.interval.overlaps(other.interval);
                 if overlap
                     && (one.desk == other.desk
-                        || (one.user == other.user && !one.is_guest() && !other.is_guest()))
+                        || ((one.user, one.kind()) == (other.user, other.kind())
+                            && !one.is_guest()
+                            && !other.is_guest()))
                 {
                     return Err(format!("{} and {} overlap", one.id, other.id));
                 }
@@ -410,10 +416,15 @@ impl Stored {
                 booking.interval.starts().as_ms(),
                 booking.interval.ends().as_ms(),
             );
+            let sheet = match booking.kind() {
+                DeskKind::Desk => USER_SHEET,
+                DeskKind::Room => USER_SHEET_OF_ROOMS,
+                DeskKind::Parking => USER_SHEET_OF_PARKING,
+            };
             for day in booking.interval.days() {
                 desks.insert((booking.desk, day.number(), from, to, booking.id));
                 if !booking.is_guest() {
-                    users.insert((booking.user, day.number(), from, to, booking.id));
+                    users.insert((booking.user, sheet, day.number(), from, to, booking.id));
                 }
             }
         }

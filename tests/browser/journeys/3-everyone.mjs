@@ -10,6 +10,8 @@ const members = {
   picked: plan(day(3)),
   table: `${plan(day(3))}&view=table`,
   timeline: `${plan(day(3))}&view=timeline`,
+  rooms: `/spaces/nevsky?date=${day(3)}&kind=room`,
+  parking: `/spaces/nevsky?date=${day(3)}&kind=parking`,
   closed: `/spaces/nevsky?date=${CLOSED}`,
   bookings: "/bookings",
   history: "/bookings?show=all",
@@ -121,6 +123,18 @@ export const journeys = {
       },
     ]),
   ),
+
+  async "the whole plan is on the first screen"() {
+    for (const phone of [true, false]) {
+      const page = await person({ phone, language: "ru" });
+      await page.goto(plan(day(3)));
+      const { x, y, width, height } = await page.locator("#plan .hall").boundingBox();
+      const screen = page.viewportSize();
+      const bottom = phone ? (await page.locator(".about").boundingBox()).y : screen.height;
+      assert.ok(x >= 0 && x + width <= screen.width && y + height <= bottom, `it ends at ${x + width}, ${y + height}`);
+      clean(page);
+    }
+  },
 
   async "the keyboard alone"() {
     const page = await person();

@@ -13,6 +13,7 @@ mod names;
 mod plus_in_queries;
 mod privacy;
 mod removal;
+mod rooms;
 mod running;
 mod space_times;
 mod times_and_places;

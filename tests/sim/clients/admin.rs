@@ -54,7 +54,8 @@ impl Client {
         }
     }
 
-    /// Turns the hall's desks by a degree, if nobody has changed the hall since it was looked at.
+    /// Turns the hall's desks by a degree, if nobody has changed the hall since it was looked at. The desk outside the zone may
+    /// become another kind, whatever bookings it has.
     pub(super) async fn redraw_there(&mut self) {
         let uri = format!("/api/v1/admin/spaces/{SPACE}/halls/Ruled");
         let look = Request::new("GET", uri.clone()).token(OPERATOR);
@@ -75,6 +76,9 @@ impl Client {
                 .as_u64()
                 .map_or(0, |degrees| (degrees + 1) % 360);
             desk["rotation"] = turned.into();
+            if desk["zone"].is_null() && self.rng.chance(0.5) {
+                desk["kind"] = (*self.rng.pick(&["desk", "room", "parking"])).into();
+            }
             if let Some(members) = desk.as_object_mut() {
                 members.remove("version");
             }

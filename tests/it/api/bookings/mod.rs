@@ -8,6 +8,7 @@ mod groups;
 pub(crate) mod guests;
 pub(crate) mod intervals;
 mod odd_zones;
+pub(crate) mod rooms;
 mod rules;
 pub(crate) mod running;
 mod series;

@@ -11,6 +11,7 @@ mod guests;
 mod mail_outage;
 mod memberships;
 mod privacy_and_removal;
+mod rooms;
 mod running;
 
 use mesto_booking::{
