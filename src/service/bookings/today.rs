@@ -73,7 +73,7 @@ pub struct Today {
 #[derive(Debug, Clone)]
 pub struct TodayDesk {
     pub desk: Desk,
-    /// Whether it is blocked or out of service now.
+    /// Whether it is blocked, out of service or kept for its owner now.
     pub is_blocked: bool,
     /// The free slots in a row from the running one on, or from the next if the desk's zone is closed now. At most as many as one
     /// booking can have.
@@ -215,7 +215,10 @@ fn halls(
         }
         TodayDesk {
             desk: desk.clone(),
-            is_blocked: !is_in_use || blocks.iter().any(|it| it.interval.contains(view.now)),
+            is_blocked: !is_in_use
+                || Interval::new(view.now, view.now.plus_ms(1))
+                    .is_ok_and(|now| desk.is_reserved(None, now))
+                || blocks.iter().any(|it| it.interval.contains(view.now)),
             free,
         }
     };
