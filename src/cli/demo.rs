@@ -19,6 +19,9 @@ pub const ADMIN: (&str, &str) = ("admin@example.com", "admin-example-password");
 /// The example member: email address and password.
 pub const MEMBER: (&str, &str) = ("member@example.com", "member-example-password");
 
+const PLAN: &str = "Flex 200";
+const ASSIGNED_DESK: &str = "B-16";
+
 /// How far apart two desks of a row stand, in plan units (centimetres).
 const ROW_STEP: u32 = 150;
 
@@ -46,7 +49,8 @@ async fn first_page(client: &Client, path: &str) -> Result<Vec<Value>, ClientErr
 
 /// Creates what does not exist yet; answers what was done, in lines for people.
 pub async fn fill(client: &Client) -> Result<Vec<String>, ClientError> {
-    let mut lines = vec![create_space(client).await?];
+    let (line, created) = create_space(client).await?;
+    let mut lines = vec![line];
     for (account, name) in [(ADMIN, "Anna Admin"), (MEMBER, "Mikhail Member")] {
         if exists(client, account.0).await? {
             lines.push(format!("the account {} exists", account.0));
@@ -61,10 +65,58 @@ pub async fn fill(client: &Client) -> Result<Vec<String>, ClientError> {
             lines.push(format!("{} has the role admin", ADMIN.0));
         }
     }
+    if let Some(space) = created {
+        lines.extend(add_memberships(client, &space).await?);
+    }
     Ok(lines)
 }
 
-async fn create_space(client: &Client) -> Result<String, ClientError> {
+/// Gives the member a plan, and the administrator a desk of her own and her name on the floor plan.
+async fn add_memberships(client: &Client, space: &Value) -> Result<Vec<String>, ClientError> {
+    let plan = json!({ "name": PLAN, "hours_per_month": 200 });
+    let path = "/api/v1/admin/plans";
+    match client.expect(Method::POST, path, Some(&plan)).await {
+        // The space was removed since an earlier run, and the plan was not.
+        Err(ClientError::Refused { code, .. }) if code == "plan_name_taken" => {}
+        created => drop(created?),
+    }
+    let path = format!("/api/v1/admin/users/{}", MEMBER.0);
+    let body = json!({ "plan": PLAN });
+    client.expect(Method::PATCH, &path, Some(&body)).await?;
+
+    let halls = space["halls"].as_array().into_iter().flatten();
+    let mut desks = halls.flat_map(|hall| hall["desks"].as_array()).flatten();
+    let desk = desks.find(|desk| desk["label"] == ASSIGNED_DESK);
+    let id = desk
+        .and_then(|desk| desk["id"].as_str())
+        .unwrap_or_default();
+    let path = format!("/api/v1/admin/desks/{id}");
+    let body = json!({ "assigned_to": ADMIN.0 });
+    client.expect(Method::PATCH, &path, Some(&body)).await?;
+    let mut lines = vec![
+        format!("{} has the plan {PLAN}", MEMBER.0),
+        format!("the desk {ASSIGNED_DESK} is assigned to {}", ADMIN.0),
+    ];
+
+    // Only she can agree to be shown. Her password may have been changed since an earlier run.
+    let anonymous = client.clone().without_token();
+    let body = json!({ "email": ADMIN.0, "password": ADMIN.1 });
+    let session = anonymous.send(Method::POST, "/api/v1/sessions", Some(&body));
+    if let Some(token) = session.await?.body["access_token"].as_str() {
+        let admin = anonymous.with_token(token);
+        let body = json!({ "show_on_plan": true });
+        admin
+            .expect(Method::PATCH, "/api/v1/me", Some(&body))
+            .await?;
+        let path = "/api/v1/sessions/current";
+        admin.expect(Method::DELETE, path, None).await?;
+        lines.push(format!("{} is shown on the plan when she books", ADMIN.0));
+    }
+    Ok(lines)
+}
+
+/// Returns what was done, and the space if all of it was created now.
+async fn create_space(client: &Client) -> Result<(String, Option<Value>), ClientError> {
     // Unlike the public route, this one also finds an archived space.
     let there = client
         .send(
@@ -74,18 +126,17 @@ async fn create_space(client: &Client) -> Result<String, ClientError> {
         )
         .await?;
     if there.is_success() {
-        return Ok(format!("the space {SPACE} exists"));
+        return Ok((format!("the space {SPACE} exists"), None));
     }
     let path = format!("/api/v1/admin/spaces/{SPACE}");
     match client.expect(Method::PUT, &path, Some(&space())).await {
         Err(ClientError::Refused { code, .. }) if code == "upgrade_pending" => {
             let desks_only = space_of_desks();
             client.expect(Method::PUT, &path, Some(&desks_only)).await?;
-            Ok(format!(
-                "the space {SPACE} is created with desks only; the rest needs `mesto cluster upgrade`"
-            ))
+            let line = format!("the space {SPACE} is created, with desks only in this format");
+            Ok((line, None))
         }
-        put => put.map(|_| format!("the space {SPACE} is created")),
+        put => Ok((format!("the space {SPACE} is created"), Some(put?))),
     }
 }
 

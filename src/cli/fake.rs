@@ -15,7 +15,7 @@ use axum::extract::{Path as Segment, Request, State};
 use axum::http::{HeaderMap, StatusCode};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse as _, Response};
-use axum::routing::{delete, get, post, put};
+use axum::routing::{any, delete, get, post, put};
 use futures_util::{StreamExt as _, stream};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
@@ -176,6 +176,11 @@ fn router(memory: Shared) -> Router {
         .route("/api/v1/admin/users/{email}/role", put(set_role))
         .route("/api/v1/admin/bookings/import", post(import))
         .route("/api/v1/admin/users", get(users))
+        .route("/api/v1/admin/users/{email}", any(accept))
+        .route("/api/v1/admin/plans", post(accept))
+        .route("/api/v1/admin/desks/{id}", any(accept))
+        .route("/api/v1/me", any(accept))
+        .route("/api/v1/sessions/current", delete(accept))
         .route("/api/v1/users", post(register))
         .route(
             "/api/v1/me/notifications",
@@ -190,6 +195,10 @@ fn router(memory: Shared) -> Router {
         .route("/api/v1/bookings/{id}/cancel", post(cancel))
         .layer(from_fn_with_state(Arc::clone(&memory), remember))
         .with_state(memory)
+}
+
+async fn accept() -> Answer {
+    done(json!({}))
 }
 
 async fn remember(State(memory): State<Shared>, request: Request, next: Next) -> Response {
@@ -334,8 +343,8 @@ async fn put_space(
             desk["id"] = name("dsk");
         }
     }
-    memory.lock().spaces.insert(slug, space);
-    done(json!({}))
+    memory.lock().spaces.insert(slug, space.clone());
+    done(space)
 }
 
 async fn set_role(
