@@ -4,14 +4,12 @@ use std::fmt;
 
 use mesto_booking::data_key::{DataKeyId, KeyBytes, Wrappable, Wrapped};
 use parking_lot::RwLock;
-use rustls::{crypto::ring::cipher_suite::TLS13_CHACHA20_POLY1305_SHA256, quic::PacketKey};
+use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 
 use crate::{
     Failure,
     entropy::{Entropy, random},
 };
-
-const NONCE_BYTES: usize = 12;
 
 /// The data keys of one node, oldest first. The state says which one is active.
 #[derive(Default)]
@@ -58,7 +56,8 @@ impl DataKeys {
         let secret = self.secret(wrapped.key)?;
         let opened = wrapped.bytes.split_first_chunk().and_then(|(nonce, rest)| {
             let mut bytes = rest.to_vec();
-            let clear = cipher(secret, *nonce).decrypt_in_place(0, &[], &mut bytes);
+            let nonce = Nonce::assume_unique_for_key(*nonce);
+            let clear = cipher(secret).open_in_place(nonce, Aad::empty(), &mut bytes);
             T::from_bytes(clear.ok()?)
         });
         opened.ok_or(Failure::Internal("a wrapped key in the state is damaged"))
@@ -70,10 +69,12 @@ impl DataKeys {
         clear: &impl KeyBytes,
         entropy: &dyn Entropy,
     ) -> Result<Wrapped, Failure> {
-        let (nonce, mut body) = (random(entropy), clear.as_bytes().to_vec());
-        let tag = cipher(self.secret(key)?, nonce).encrypt_in_place(0, &[], &mut body);
-        let tag = tag.map_err(|_| Failure::Internal("a key could not be wrapped"))?;
-        let bytes = [&nonce[..], &body, tag.as_ref()].concat();
+        let (nonce, mut body): ([u8; NONCE_LEN], _) = (random(entropy), clear.as_bytes().to_vec());
+        let unique = Nonce::assume_unique_for_key(nonce);
+        let sealed =
+            cipher(self.secret(key)?).seal_in_place_append_tag(unique, Aad::empty(), &mut body);
+        sealed.map_err(|_| Failure::Internal("a key could not be wrapped"))?;
+        let bytes = [&nonce[..], &body].concat();
         Ok(Wrapped { key, bytes })
     }
 
@@ -103,10 +104,6 @@ impl fmt::Debug for DataKeys {
     }
 }
 
-/// ring's ChaCha20-Poly1305 (RFC 8439), as rustls exposes it. With packet number 0, the IV is the nonce.
-fn cipher(secret: [u8; 32], nonce: [u8; NONCE_BYTES]) -> Box<dyn PacketKey> {
-    let suite = TLS13_CHACHA20_POLY1305_SHA256.tls13();
-    let algorithm = suite.and_then(|suite| suite.quic);
-    let algorithm = algorithm.expect("ring's provider has this algorithm");
-    algorithm.packet_key(secret.into(), nonce.into())
+fn cipher(secret: [u8; 32]) -> LessSafeKey {
+    LessSafeKey::new(UnboundKey::new(&CHACHA20_POLY1305, &secret).expect("its keys have 32 bytes"))
 }
