@@ -106,8 +106,10 @@ impl JoinReceiver {
             http: newcomer.http,
             storage: newcomer.storage,
         };
+        let hash_now = || hash_secret(&self.node.inner.peers.keys.own(), secret);
+        let hash = hash_now();
         let request = ControlRequest::Join {
-            hash: hash_secret(&self.node.inner.peers.keys.own(), secret),
+            hash,
             member: member.clone(),
             formats: newcomer.formats,
         };
@@ -118,6 +120,13 @@ impl JoinReceiver {
         let record = self.node.inner.progress.record.lock().clone();
         let found = record.members().nodes.iter().find(|(_, it)| **it == member);
         let node = *found.ok_or(ControlError::Unknown)?.0;
+        // The request may have waited for a rotation, which ends every token.
+        if hash_now() != hash {
+            self.node.remove_node(node).await?;
+            return refuse(
+                "the cluster secret was rotated meanwhile; `mesto cluster token` prints a new token",
+            );
+        }
         let setup = Arc::clone(&self.setup);
         let setup = tokio::task::spawn_blocking(move || setup()).await;
         let setup = setup.map_err(|_| ControlError::Unknown)?.map_err(|error| {
