@@ -61,13 +61,17 @@ fn remove_durably(path: &Path) -> anyhow::Result<()> {
 
 impl RotatingSecret {
     fn load(variable: &'static str, path: &Path) -> Result<Self, SecretError> {
-        let (in_use, accepted) = match Secret::from_environment(variable)? {
+        let (in_use, mut accepted) = match Secret::from_environment(variable)? {
             Some(secret) => (secret, Vec::new()),
             None => (
                 Secret::load(variable, path)?,
                 Secret::read_list(variable, &list_path(path))?,
             ),
         };
+        // A rotation always lists the value in use. This one was replaced by hand, perhaps because the listed ones have leaked.
+        if accepted.iter().all(|it| it.expose() != in_use.expose()) {
+            accepted.clear();
+        }
         Ok(Self {
             variable,
             path: path.to_owned(),
@@ -154,5 +158,9 @@ mod tests {
         load().finish().expect("it is removed");
         stored(&[&c]);
         assert_eq!(fs::read_dir(&folder).expect("a folder").count(), 1);
+
+        load().accept(&b).expect("it is written");
+        write_secret_files(&path, a.expose(), &[]).expect("it is replaced by hand");
+        stored(&[&a]);
     }
 }

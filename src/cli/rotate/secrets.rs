@@ -41,19 +41,19 @@ pub(super) async fn operator_token(args: &ClusterArgs) -> anyhow::Result<()> {
     let body = json!({ "token": new.expose() });
     match post(&args.client()?, TOKEN_PATH, &body).await {
         Ok(()) => {}
-        // An attempt whose response was lost may have ended the old token, and the HTTPS key that derives from it.
-        Err(first @ (ClientError::Refused { status: 401, .. } | ClientError::NoAnswer { .. })) => {
+        Err(error @ ClientError::Refused { status: 404, .. }) => bail!(explain(error)),
+        // An attempt that failed late, or whose response was lost, may have ended the old token.
+        Err(first) => {
             let client = args.client()?.with_token(new.expose());
             match post(&client, TOKEN_PATH, &body).await {
                 Ok(()) => {}
                 Err(ClientError::Refused { status: 401, .. }) => bail!(explain(first)),
                 Err(second) => bail!(
-                    "{}. The token file of any node holds a valid token",
+                    "{}. If the old token is refused, take the one in any node's token file",
                     explain(second)
                 ),
             }
         }
-        Err(error) => bail!(explain(error)),
     }
     let done = "every member has stored a new operator token and refuses the old one";
     if Secret::from_environment(OPERATOR_TOKEN_VARIABLE)?.is_some() {
