@@ -274,11 +274,13 @@ fn write_setup(machine: &MachineArgs, welcome: &Welcome) -> anyhow::Result<()> {
     write_private_file(&machine.config_path(), &text)
 }
 
-/// Keeps the directory itself, which may be a mount point.
+/// Keeps the directory itself, which may be a mount point, and its `lost+found`.
 pub(super) fn empty_dir(dir: &Path) -> io::Result<()> {
     fs::read_dir(dir)?.try_for_each(|entry| {
         let entry = entry?;
-        if entry.file_type()?.is_dir() {
+        if entry.file_name() == "lost+found" {
+            Ok(())
+        } else if entry.file_type()?.is_dir() {
             fs::remove_dir_all(entry.path())
         } else {
             fs::remove_file(entry.path())

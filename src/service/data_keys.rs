@@ -40,7 +40,8 @@ impl DataKeys {
         self.secret(id).is_ok()
     }
 
-    pub(crate) fn newest(&self) -> Option<DataKeyId> {
+    #[must_use]
+    pub fn newest(&self) -> Option<DataKeyId> {
         self.0.read().last().map(|(id, _)| *id)
     }
 

@@ -9,7 +9,7 @@ use mesto_service::data_keys::DataKeys;
 use mesto_storage::Transaction;
 use parking_lot::Mutex;
 
-use crate::config::{Config, read_data_keys};
+use crate::config::{Config, Secret, add_data_keys, read_data_keys};
 use crate::node::BookingApp;
 
 /// The booking application, which also removes unreadable keys from the restored state.
@@ -27,6 +27,14 @@ impl Restoring {
         }
         let lost = Mutex::default();
         Ok(Self { file, keys, lost })
+    }
+
+    /// The new cluster activates the last key in the file. The keys there were retired, perhaps after a leak, so it gets a new one.
+    pub(super) fn add_fresh_key(&self) -> anyhow::Result<()> {
+        if self.file.exists() {
+            add_data_keys(&self.file, &[Secret::random().expose().to_owned()])?;
+        }
+        Ok(())
     }
 
     /// Which key is missing and what that costs; `None` if the restore lost nothing.

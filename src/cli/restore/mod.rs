@@ -219,7 +219,10 @@ impl Targets {
             .context("no cluster was created; empty the directories before you try again")?;
         match app.loss() {
             None => {}
-            Some(loss) if args.without_data_key => say(&loss),
+            Some(loss) if args.without_data_key => {
+                app.add_fresh_key()?;
+                say(&loss);
+            }
             Some(loss) => {
                 // Only the whole state tells which keys it needs. The directories were empty before.
                 for (_, path, data) in self.nodes.drain(..) {
@@ -273,6 +276,9 @@ fn print_summary(restored: &Restored, targets: &Targets) {
     for (settings, path, _) in &targets.nodes {
         say(&format!("node {:<8}{}", settings.id, shown(path)));
     }
+    say(
+        "keys         as they were then: repeat any `mesto cluster rotate` of a key that came later",
+    );
     say("start these nodes; nothing has to be initialized");
     if targets.nodes.len() == 1 {
         say("a single node tolerates no failure: add empty nodes with mesto cluster add-node");

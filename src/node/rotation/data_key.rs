@@ -90,6 +90,8 @@ impl DataKeyFile {
     /// Keeps checking that this node has the active key. A node that was added by hand, or during a rotation, gets it from the others.
     pub(in crate::node) async fn watch(self: Arc<Self>, node: Node, service: Arc<Service>) {
         let mut logged = None;
+        // Only a file that the node starts with counts: a rotation stores its key before it uses it.
+        let mut may_warn = self.keys.newest().is_some();
         loop {
             if self.is_requested.swap(false, Ordering::Relaxed)
                 && let Err(error) = self.share(&node).await
@@ -98,6 +100,10 @@ impl DataKeyFile {
             }
             let active = service.read_local(|view| query::data_key(view.store));
             let active = active.ok().and_then(|active| Some(active.value?.id));
+            if may_warn && has_clear_keys(&service) {
+                may_warn = false;
+                tracing::warn!(file = %self.path.display(), "the keys in the state are not encrypted with this file's data key, as after the restore of an older backup: run `mesto cluster rotate data-key`");
+            }
             let missing = active.filter(|id| !self.keys.contains(*id));
             *self.missing.lock() = missing;
             if let Some(id) = missing {
@@ -130,6 +136,13 @@ impl DataKeyFile {
         let keys = tokio::task::block_in_place(|| self.load())?;
         Ok(run(node, &[Step::StoreDataKeys(keys)]).await?)
     }
+}
+
+fn has_clear_keys(service: &Service) -> bool {
+    let is_clear = service.read_local(|view| {
+        query::data_key(view.store).is_none() && query::newest_signing_key(view.store).is_some()
+    });
+    is_clear.is_ok_and(|is_clear| is_clear.value)
 }
 
 /// Makes a data key and has every member, this node included, store it.
