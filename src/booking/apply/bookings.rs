@@ -122,11 +122,7 @@ impl Entry<'_> {
 
     pub(super) fn occupy(&mut self, booking: &Booking) {
         keys::desk_sheet::insert(self.store, booking.space, booking.desk, taken(booking));
-        if booking.is_guest() {
-            keys::guest_of_host::put(self.store, booking);
-        } else {
-            keys::user_sheet::insert(self.store, booking.user, booking.kind(), stay(booking));
-        }
+        self.add_to_user(booking);
         self.await_check_in(booking);
         self.schedule_reminder(booking);
     }
@@ -143,8 +139,23 @@ impl Entry<'_> {
         self.promotion.given_up.insert(given_up);
     }
 
+    /// An anonymous booking is on nobody's sheets. It can still change after the cluster's time was set back.
+    fn add_to_user(&mut self, booking: &Booking) {
+        if booking.is_anonymous() {
+            return;
+        }
+        if booking.is_guest() {
+            keys::guest_of_host::put(self.store, booking);
+        } else {
+            keys::user_sheet::insert(self.store, booking.user, booking.kind(), stay(booking));
+        }
+    }
+
     /// Takes a booking that holds a desk off its user's sheets, or off its host's list.
     pub(super) fn remove_from_user(&mut self, booking: &Booking) {
+        if booking.is_anonymous() {
+            return;
+        }
         if booking.is_guest() {
             keys::guest_of_host::delete(self.store, booking);
         } else {
@@ -172,7 +183,7 @@ impl Entry<'_> {
             return Err(Refusal::StaleSchedule { current });
         }
         may_move(&old, self.now(), self.stamp.format)?;
-        may_move_guest(self.store, self.now(), self.actor, &old, to.0)?;
+        may_move_guest(self.store, self.now(), self.actor, &old, to)?;
         let moving = Moving {
             booking: &old,
             at_any_time: authority.manages(old.space),

@@ -188,7 +188,13 @@ pub fn check(
     check_coherent(placement)?;
     let occupant = Occupant::of(store, question, placement.interval)?;
     if let Some(booking) = &occupant.booking {
-        may_move_guest(store, now, question.actor, booking, question.desk)?;
+        may_move_guest(
+            store,
+            now,
+            question.actor,
+            booking,
+            (question.desk, placement.interval),
+        )?;
     }
     let (candidate, booking) = (
         occupant.candidate(question.desk, placement),

@@ -5,7 +5,7 @@ use crate::{
     bookings::{booking::Booking, info::MAX_OPEN_GUESTS},
     command::Actor,
     ids::{BookingId, DeskId, UserId},
-    instant::Instant,
+    instant::{Instant, Interval},
     keys,
     reply::{Kind, Quota, Refusal},
     store::Store,
@@ -42,15 +42,15 @@ pub(crate) fn may_host(
     within(open.len(), MAX_OPEN_GUESTS)
 }
 
-/// As [`may_host`], for a booking that moves to `desk`. A guest who has a desk may keep it at another time.
+/// As [`may_host`], for a booking that moves to this desk and interval. Anybody may shorten it.
 pub(crate) fn may_move_guest(
     store: &dyn Store,
     now: Instant,
     actor: Actor,
     booking: &Booking,
-    desk: DeskId,
+    (desk, interval): (DeskId, Interval),
 ) -> Result<(), Refusal> {
-    if !booking.is_guest() || booking.desk == desk {
+    if !booking.is_guest() || (booking.desk == desk && booking.interval.covers(interval)) {
         return Ok(());
     }
     may_host(store, now, actor, (booking.user, Some(booking.id)), desk)

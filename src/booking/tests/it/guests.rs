@@ -196,3 +196,26 @@ fn suspending_a_host_cancels_their_guests_and_erasing_leaves_no_text() {
     assert_eq!((active(&world, anna), traces(&world)), (0, 0));
     assert_eq!(query::head(&world.store).next_due, None);
 }
+
+#[test]
+fn a_host_who_may_have_no_guests_can_only_shorten_their_booking() {
+    let (mut world, desks, anna) = office(None);
+    let role = Role::FrontDesk(query::desk(&world.store, desks[0]).unwrap().space);
+    world.must(Actor::Operator, Command::SetRoleOf { user: anna, role });
+    let two_hours = Interval::new(moment(2, 600), moment(2, 720)).unwrap();
+    let booking = book(&mut world, anna, (desks[0], two_hours), true).unwrap();
+    let role = Role::Member;
+    world.must(Actor::Operator, Command::SetRoleOf { user: anna, role });
+    let mut move_to = |interval| {
+        let command = Command::MoveBooking {
+            booking: booking.id,
+            desk: None,
+            placement: world.place(desks[0], interval),
+            expected_version: None,
+            placed_from: None,
+        };
+        world.submit(Actor::Member(anna), command).result.map(drop)
+    };
+    assert_eq!(move_to(hour(3, 10)), Err(Refusal::GuestsNotAllowed));
+    assert_eq!(move_to(hour(2, 10)), Ok(()));
+}

@@ -89,3 +89,24 @@ fn old_bookings_lose_their_user_in_bounded_steps_and_statistics_stay() {
     pass_until(&mut world, moment(120, 0));
     assert_eq!(own(&world, anna), 1);
 }
+
+#[test]
+fn an_anonymous_booking_can_be_cancelled_after_the_time_is_set_back() {
+    let (mut world, desks, anna) = office(Some(1));
+    let now = world.now;
+    let bookings = [(desks[0], false), (desks[1], true)]
+        .map(|(desk, is_guest)| book(&mut world, anna, (desk, hour(2, 10)), is_guest).unwrap());
+    keep_for(&mut world, None, Some(32));
+    pass_until(&mut world, moment(48, 0));
+    mesto_booking::reset_time(&mut world.store, now);
+    world.now = now;
+    for Booking { id, desk, .. } in bookings {
+        assert!(query::booking(&world.store, id).unwrap().is_anonymous());
+        let cancel = Command::CancelBooking {
+            booking: id,
+            expected_version: None,
+        };
+        world.must(Actor::Operator, cancel);
+        book(&mut world, anna, (desk, hour(2, 10)), desk == desks[1]).unwrap();
+    }
+}
