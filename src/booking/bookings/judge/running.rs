@@ -56,13 +56,18 @@ impl<'a> Case<'a> {
     }
 
     /// Whether the candidate continues a running booking without a break: from its start at its desk, or from the running slot at
-    /// another desk of its space.
+    /// another desk of its space and kind.
     pub(super) fn continues(&self, booking: &Booking) -> bool {
         let starts = self.interval().starts();
         if booking.desk == self.desk.id {
             starts == booking.interval.starts()
         } else {
-            booking.space == self.desk.space && starts <= self.now
+            // Where slots are longer, the running one may have begun hours ago, and those hours were spent at the old desk.
+            let rewritten_ms = self.now.ms_since(starts.max(booking.interval.starts()));
+            let slot_ms = booking.interval.length_ms() / u64::from(booking.slots.max(1));
+            let keeps_history = booking.zone == self.desk.zone || rewritten_ms < slot_ms;
+            let is_alike = booking.space == self.desk.space && booking.kind() == self.desk.kind();
+            is_alike && starts <= self.now && keeps_history
         }
     }
 

@@ -233,3 +233,21 @@ async fn format_6_knows_nothing_of_running_bookings() {
     app.replica.set_format(7);
     assert_eq!(app.send(longer()).await.status, 200);
 }
+
+#[tokio::test]
+async fn a_running_booking_keeps_its_kind_and_the_slots_that_it_has_used() {
+    let (app, mut space) = (Fixture::new(), super::rooms::with_rooms());
+    space["rules"]["book_running_slot"] = json!(true);
+    let desks = space["halls"][0]["desks"].as_array_mut().expect("desks");
+    desks.push(json!({"label": "Day", "x": 350, "y": 200, "zone": "Yard"}));
+    let [a1, neva, by_day] = super::rooms::set_up(&app, &space, ["A-1", "Neva", "Day"]).await;
+    let anna = app.member("anna@example.com").await;
+    let booked = book(&app, &anna, &a1, "09:00", "22:00").await;
+    pass(&app, 120).await;
+    let anna = app.access("anna@example.com").await;
+    for desk in [neva, by_day] {
+        let change = patch(&path(&booked)).token(&anna);
+        let refused = app.send(change.json(&json!({"desk": desk}))).await;
+        assert_eq!(refused.body["code"], "already_started", "{refused:?}");
+    }
+}
