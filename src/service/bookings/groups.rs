@@ -100,7 +100,9 @@ impl Service {
                 |caller: &Caller| caller.user == group.organiser || caller.manages(group.space);
             let caller = view.caller.filter(sees)?;
             bookings.retain(|booking| may_see(&caller, group.organiser, booking));
-            shown_group(view, group, &bookings)
+            let mut shown = shown_group(view, group, &bookings)?;
+            hide_others_text(&caller, &mut shown.bookings);
+            Some(shown)
         });
         indexed.await?.found_or(Failure::NotFound("group"))
     }
@@ -139,12 +141,25 @@ impl Service {
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
         bookings.retain(|shown| may_see(caller, group.organiser, &shown.details.booking));
+        hide_others_text(caller, &mut bookings);
         let value = ShownGroup {
             group,
             time_zone,
             bookings,
         };
         Ok(Indexed { value, index })
+    }
+}
+
+/// A seat's title and the reason for its cancellation are for its user and for staff, not for the organiser.
+fn hide_others_text(caller: &Caller, bookings: &mut [ShownBooking]) {
+    for details in bookings.iter_mut().map(|shown| &mut shown.details) {
+        let booking = &details.booking;
+        if booking.user != caller.user && !caller.manages(booking.space) {
+            details.title = None;
+            // The notice of a bulk cancel is for everybody.
+            details.notice.take_if(|_| booking.info.0.is_some());
+        }
     }
 }
 

@@ -94,6 +94,14 @@ async fn all_seats_are_booked_and_each_is_its_own_users() {
         .await;
     assert_eq!(local.body, made.body);
 
+    let title = json!({"title": "Interview"});
+    let titled = app.send(patch(&one).token(&boris).json(&title)).await;
+    assert_eq!(titled.body["title"], "Interview");
+    for (token, title) in [(&anna, Value::Null), (&admin, json!("Interview"))] {
+        let shown = app.send(get(&uri).token(token)).await;
+        assert_eq!(shown.body["bookings"][1]["title"], title);
+    }
+
     // An end that is left out is that of the slot.
     let body = json!({"starts_at": at("15:00"), "seats": [{"desk": desks[3]}]});
     let short = app.send(group(&anna, &body)).await;
