@@ -35,6 +35,10 @@ impl Service {
 
     /// The key that signs now. To be had before a session is opened or continued, since it can take long or fail.
     pub(crate) async fn newest_key(&self, context: &Context) -> Result<Signer, Failure> {
+        // A node that is behind would sign with a key that has been revoked.
+        if self.replica.format() >= data_key::FORMAT {
+            self.replica.read_barrier(self.read_deadline()).await?;
+        }
         let newest = self.read_local(|view| query::newest_signing_key(view.store))?;
         let key = match newest.value {
             Some(key) => key,
