@@ -25,14 +25,9 @@ const REFRESH_EVERY: Duration = Duration::from_secs(20);
 /// Sends for the given time and sums up.
 pub(super) async fn run(args: &LoadArgs, fixture: Fixture) -> anyhow::Result<Summary> {
     check(args)?;
-    let client = Client::over(
-        fixture.transport.clone(),
-        fixture.nodes.clone(),
-        Duration::from_secs(args.cluster.timeout_s),
-    )?;
     let work = Arc::new(Work::new(args, fixture, SystemClock.now_ms())?);
     let inflight = Arc::new(AtomicU64::new(0));
-    let refresher = refresh_tokens(Arc::clone(&work), client);
+    let refresher = refresh_tokens(Arc::clone(&work));
     let view = View::start(args, Arc::clone(&work), Arc::clone(&inflight));
     let operator = args.cluster.client()?;
     let before = read_counters_when_warm(args, &work, operator.clone());
@@ -182,13 +177,13 @@ async fn closed_loop(
     tasks.join_all().await.into_iter().sum()
 }
 
-fn refresh_tokens(work: Arc<Work>, client: Client) -> JoinHandle<()> {
+fn refresh_tokens(work: Arc<Work>) -> JoinHandle<()> {
     tokio::spawn(async move {
         loop {
             tokio::time::sleep(REFRESH_EVERY).await;
             for user in &work.fixture.users {
                 // A token that could not be refreshed shows as an unexpected 401 when it expires.
-                drop(user.refresh_if_due(&client).await);
+                drop(user.refresh_if_due(&work.client).await);
             }
         }
     })

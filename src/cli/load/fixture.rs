@@ -52,6 +52,7 @@ pub(super) struct Fixture {
 pub(super) struct User {
     pub(super) id: String,
     tokens: Mutex<Tokens>,
+    refreshing: tokio::sync::Mutex<()>,
     /// The next slot that this user books, counted from the first one of the run.
     next_slot: Mutex<i64>,
     /// Bookings that this user holds, oldest first: id, desk, slot.
@@ -86,9 +87,28 @@ impl User {
 
     /// Gets new tokens when half of their life is over.
     pub(super) async fn refresh_if_due(&self, client: &Client) -> anyhow::Result<()> {
+        self.refresh_if(client, |tokens| {
+            tokens.since.elapsed() >= tokens.lifetime / 2
+        })
+        .await
+    }
+
+    /// Gets new tokens after `refused` was revoked, unless another request has got them already.
+    pub(super) async fn refresh_after(&self, client: &Client, refused: &str) -> anyhow::Result<()> {
+        self.refresh_if(client, |tokens| tokens.access == refused)
+            .await
+    }
+
+    async fn refresh_if(
+        &self,
+        client: &Client,
+        is_due: impl FnOnce(&Tokens) -> bool,
+    ) -> anyhow::Result<()> {
+        // A refresh token that is used twice ends its session.
+        let _turn = self.refreshing.lock().await;
         let refresh = {
             let tokens = self.tokens.lock();
-            if tokens.since.elapsed() < tokens.lifetime / 2 {
+            if !is_due(&tokens) {
                 return Ok(());
             }
             tokens.refresh.clone()
@@ -332,6 +352,7 @@ async fn sign_in(
     Ok(User {
         id,
         tokens: Mutex::new(tokens),
+        refreshing: tokio::sync::Mutex::default(),
         next_slot: Mutex::new(next_slot),
         held: Mutex::default(),
     })

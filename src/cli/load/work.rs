@@ -1,6 +1,6 @@
 //! One load request: choosing it, sending it and recording its result.
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use rand::RngExt as _;
 use rand::rngs::StdRng;
@@ -11,6 +11,7 @@ use super::fixture::{Fixture, SLOT_S, SLOTS, rfc3339};
 use super::mix::{Kind, Mix};
 use super::tally::{Outcome, Sample, Tally};
 use super::{LoadArgs, Pattern};
+use crate::cli::Client;
 
 /// How many desks everyone wants in the hot pattern.
 const HOT_DESKS: usize = 20;
@@ -23,6 +24,8 @@ const DAY_S: i64 = 24 * 3_600;
 pub(super) struct Work {
     pub(super) fixture: Fixture,
     pub(super) nodes: Nodes,
+    /// For refreshing tokens.
+    pub(super) client: Client,
     pub(super) tally: Tally,
     mix: Mix,
     pattern: Pattern,
@@ -57,6 +60,8 @@ struct Booked {
 impl Work {
     pub(super) fn new(args: &LoadArgs, fixture: Fixture, run: u64) -> anyhow::Result<Self> {
         let nodes = Nodes::new(&fixture.transport, &fixture.nodes)?;
+        let timeout = Duration::from_secs(args.cluster.timeout_s);
+        let client = Client::over(fixture.transport.clone(), fixture.nodes.clone(), timeout)?;
         let (mix, pattern) = (args.mix.clone(), args.pattern);
         let hot_start = i64::try_from(run % SLOTS.unsigned_abs())?;
         let started = Instant::now();
@@ -64,6 +69,7 @@ impl Work {
         Ok(Self {
             fixture,
             nodes,
+            client,
             tally: Tally::new(),
             mix,
             pattern,
@@ -129,7 +135,15 @@ impl Work {
         if let Target::Held { desk, slot, .. } = &plan.target {
             self.tally.release(*desk, self.fixture.starts_at_s(*slot));
         }
-        let reply = self.nodes.send(&self.call(&plan)).await;
+        let call = self.call(&plan);
+        let mut reply = self.nodes.send(&call).await;
+        if matches!(&reply.outcome, Outcome::Unexpected(what) if what == "401 token_expired") {
+            let refresh = self.fixture.users[plan.user].refresh_after(&self.client, &call.token);
+            if Box::pin(refresh).await.is_ok() {
+                reply = self.nodes.send(&self.call(&plan)).await;
+                reply.retried = true;
+            }
+        }
         let latency = intended.elapsed();
         let mut outcome = reply.outcome;
         if let (Target::Desk { desk, slot }, Outcome::Done) = (&plan.target, &outcome) {

@@ -23,10 +23,14 @@ fn both_secrets_are_rotated_under_load_and_the_old_ones_end() {
     let mut loading = machines[0].mesto(load);
     let loading = loading.stdout(Stdio::piped()).stderr(Stdio::null());
     let mut loading = loading.spawn().expect("mesto starts");
+    let mut is_revoked = false;
     while loading.try_wait().expect("our own child").is_none() {
         machines[1].run("cluster rotate secret", 0);
-        if machines[0].read("log").contains("/bookings") {
+        if machines[0].read("log").contains("/availability") {
             machines[2].run("cluster rotate operator-token", 0);
+            if !std::mem::replace(&mut is_revoked, true) {
+                machines[2].run("cluster rotate signing-key --revoke", 0);
+            }
         }
     }
     let loaded = loading.wait_with_output().expect("our own child");
