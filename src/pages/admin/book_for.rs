@@ -19,6 +19,7 @@ use super::{
 };
 use crate::{
     PageResult,
+    bookings::one_kind,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -33,6 +34,7 @@ use crate::{
 struct FormValues {
     user: String,
     date: Option<LocalDate>,
+    kind: String,
     desk: String,
     starts_at: String,
     ends_at: String,
@@ -45,6 +47,7 @@ impl FormValues {
             match &*name {
                 "user" => values.user = address_in_query(value.trim()),
                 "date" => values.date = value.parse().ok(),
+                "kind" => values.kind = value.into_owned(),
                 _ => {}
             }
         }
@@ -55,6 +58,7 @@ impl FormValues {
         Self {
             user: form.text("user").trim().to_owned(),
             date: form.text("date").parse().ok(),
+            kind: String::new(),
             desk: form.text("desk"),
             starts_at: form.text("starts_at"),
             ends_at: form.text("ends_at"),
@@ -83,7 +87,7 @@ async fn on_behalf(
     let which = values.date.map_or(WhichDay::Next, WhichDay::On);
     let mut read =
         read(|consistency| service.day(Some(caller), consistency, space, which, None)).await?;
-    read.indexed.value.offer_times_of(|_| true);
+    let kinds = one_kind::narrow(ctx, &mut read.indexed.value, &values.kind, &values.desk);
     let day = &read.indexed.value;
     if !staff_ctx.manages(&day.space) {
         return Err(Failure::Forbidden.into());
@@ -97,6 +101,7 @@ async fn on_behalf(
         form.filter method="get" action=(path) {
             input type="hidden" name="user" value=(values.user);
             label.field { span { (locale.t("date")) } input type="date" name="date" value=(day.date) min=(day.today); }
+            (kinds)
             button { (locale.t("show")) }
         }
         @if day.slots.is_empty() { p.lead { (locale.t("shut-why")) } }
@@ -125,11 +130,8 @@ fn booking_form(
         let free = locale.t_with("desk-free-slots", &with);
         (desk.id.to_string(), format!("{} · {free}", desk.label))
     });
-    // Slots of different lengths may start together.
-    let coming = day
-        .slots
-        .chunk_by(|one, next| one.interval.starts() == next.interval.starts())
-        .map(|together| &together[0])
+    let coming = one_kind::starting_slots(day)
+        .into_iter()
         .filter(|slot| slot.interval.starts() > day.now || day.is_bookable(slot));
     let starts = coming.clone().map(|slot| {
         (

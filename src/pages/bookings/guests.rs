@@ -16,7 +16,7 @@ use mesto_service::{
     spaces::day::{Cell, Day, WhichDay},
 };
 
-use super::{book::done, title::title_input};
+use super::{book::done, one_kind, title::title_input};
 use crate::{
     PageError, PageResult,
     shared::{
@@ -107,7 +107,7 @@ async fn page(
     let which = value("date").parse().map_or(WhichDay::Next, WhichDay::On);
     let read = read(|consistency| service.day(Some(&caller), consistency, space, which, None));
     let mut read = read.await?;
-    read.indexed.value.offer_times_of(|_| true);
+    let kinds = one_kind::narrow(ctx, &mut read.indexed.value, &value("kind"), &value("desk"));
     let day = &read.indexed.value;
     let locale = &ctx.locale;
     let main = html! {
@@ -117,6 +117,7 @@ async fn page(
             @if service.may_host_in(&caller, day.space.id) {
                 form.filter method="get" action=(path(&day.space)) {
                     label.field { span { (locale.t("date")) } input type="date" name="date" value=(day.date) min=(day.today); }
+                    (kinds)
                     button { (locale.t("show")) }
                 }
                 (alert(ctx, problem))
@@ -140,7 +141,9 @@ fn booking_form(
     problem: Option<&Problem>,
 ) -> Markup {
     let locale = &ctx.locale;
-    let slots = day.slots.iter().filter(|slot| day.is_bookable(slot));
+    let slots = one_kind::starting_slots(day)
+        .into_iter()
+        .filter(|slot| day.is_bookable(slot));
     let Some(first) = slots.clone().next() else {
         return html! { p.lead { (locale.t("shut-why")) } };
     };
@@ -155,7 +158,7 @@ fn booking_form(
         );
         (free > 0).then(|| (desk.id.to_string(), word))
     });
-    let mut starts: Vec<_> = slots
+    let starts: Vec<_> = slots
         .map(|slot| {
             (
                 links::instant(slot.interval.starts()),
@@ -163,7 +166,6 @@ fn booking_form(
             )
         })
         .collect();
-    starts.dedup();
     let ends = day
         .ends
         .iter()

@@ -5,6 +5,7 @@ pub(crate) mod check_in;
 pub(crate) mod groups;
 pub(crate) mod guests;
 mod list;
+pub(crate) mod one_kind;
 pub(crate) mod running;
 pub(crate) mod series;
 pub(crate) mod title;

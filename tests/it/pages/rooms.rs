@@ -111,3 +111,20 @@ async fn an_administrator_adds_a_room_and_sets_its_slots_without_scripts() {
         json!(["room", 6, {"width": 300, "height": 200}, ["standing-desk", "Монитор"]])
     );
 }
+
+#[tokio::test]
+async fn the_forms_of_staff_offer_only_the_times_of_the_chosen_kind() {
+    let app = Fixture::new();
+    set_up(&app, &with_rooms(), []).await;
+    app.admin("root@example.com").await;
+    let mut root = Browser::signed_in_as(&app, "root@example.com").await;
+    for path in ["/admin/spaces/nevsky/book", "/spaces/nevsky/guest"] {
+        for (kind, is_room) in [("", false), ("room", true)] {
+            let page = root
+                .open(&format!("{path}?date={TOMORROW}&kind={kind}"))
+                .await;
+            let offered = ["T07:15", ">Neva ·", ">A-1 ·"].map(|text| page.text.contains(text));
+            assert_eq!(offered, [is_room, is_room, !is_room], "{path} {kind}");
+        }
+    }
+}
