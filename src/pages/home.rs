@@ -177,12 +177,18 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
     };
     let name = day.space.details.name.as_str();
     let path = format!("/spaces/{}", day.space.details.slug);
+    let viewer = ctx.caller().map(|caller| caller.user);
     let here = recent.iter().filter(|placed| {
         let booking = &placed.shown.details.booking;
         booking.space == day.space.id
             && booking.is_active()
             && !booking.is_guest()
             && placed.desk.active
+            && !placed.desk.is_archived()
+            && placed
+                .desk
+                .owner()
+                .is_none_or(|owner| Some(owner) == viewer)
             && placed.desk.kind() == DeskKind::Desk
     });
     // The last one that has started, or else the newest.
@@ -200,8 +206,8 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         return html! { section.offer { h2 { (name) } p { (locale.t(why)) } (shortcuts) a.button href=(path) { (locale.t("to-plan")) } } };
     };
     let rank = |desk: &Desk| {
-        let before = recent.iter().filter(|placed| placed.desk.id == desk.id);
-        std::cmp::Reverse(before.count())
+        let before = here.clone().filter(|placed| placed.desk.id == desk.id);
+        std::cmp::Reverse((desk.owner() == viewer, before.count()))
     };
     let free_count = |cells: &[Cell]| cells.iter().filter(|cell| **cell == Cell::Free).count();
     let mut free: Vec<&(Desk, Vec<Cell>)> = day
@@ -221,7 +227,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
             }
             ul.offers {
                 @for (desk, cells) in free.iter().take(OFFERED) {
-                    @let usual = recent.iter().any(|placed| placed.desk.id == desk.id).then(|| locale.t("usual"));
+                    @let usual = here.clone().any(|placed| placed.desk.id == desk.id).then(|| locale.t("usual"));
                     @let zone = view.zone_name(desk.zone).map(str::to_owned);
                     @let description: Vec<String> = usual.into_iter().chain(zone).collect();
                     li { a.offer-desk href=[view.book_link(desk, cells)] {

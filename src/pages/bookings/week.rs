@@ -1,7 +1,7 @@
 //! A working week at one desk: the days, the hours and the desks that the form of a series offers for it.
 
 use mesto_booking::{
-    ids::DeskId,
+    ids::{DeskId, UserId},
     spaces::{
         calendar::LocalDate,
         layout::{Desk, DeskKind},
@@ -24,7 +24,7 @@ pub(super) struct Week {
     pub(super) dates: Vec<LocalDate>,
     /// The hours that all these days have, on the first of them.
     pub(super) time: TimeRange,
-    /// The desks that are free on the most days; the usual one first.
+    /// The desks that are free on the most days; the viewer's own first, then the usual one.
     pub(super) desks: Vec<Desk>,
 }
 
@@ -46,10 +46,10 @@ impl Week {
                 days.extend(Some(day.await?.value).filter(|day| !day.slots.is_empty()));
             }
         }
-        Ok(Self::of(&days, usual))
+        Ok(Self::of(&days, usual, ctx.caller().map(|it| it.user)))
     }
 
-    fn of(days: &[Day], usual: Option<DeskId>) -> Option<Self> {
+    fn of(days: &[Day], usual: Option<DeskId>, viewer: Option<UserId>) -> Option<Self> {
         let all_day = DayParams {
             all_day: true,
             ..DayParams::default()
@@ -78,7 +78,7 @@ impl Week {
         let most = counted.iter().map(|(free, _)| *free).max()?;
         let best = counted.into_iter().filter(|(free, _)| *free == most);
         let mut desks: Vec<Desk> = best.map(|(_, desk)| desk.clone()).collect();
-        desks.sort_by_key(|desk| Some(desk.id) != usual);
+        desks.sort_by_key(|desk| (desk.owner() != viewer, Some(desk.id) != usual));
         Some(Self {
             dates: days.iter().map(|day| day.date).collect(),
             time: TimeRange::of(&shared, first)?,

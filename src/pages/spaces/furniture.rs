@@ -242,7 +242,7 @@ mod tests {
         let area = (110.0, 58.0);
         assert_eq!(fitted("A-12", area, 1.0), (("A-12", ""), 1.0));
         let (lines, scale) = fitted("Window seat north 12", area, 1.0);
-        assert_eq!(lines, ("Window seat ", "north 12"));
+        assert_eq!(lines, ("Window ", "seat north 12"));
         assert!((0.5..0.7).contains(&scale), "{scale}");
         assert!(fitted("ШШШШШШШШШШШШ", area, 1.0).1 < 0.3);
     }

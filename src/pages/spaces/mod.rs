@@ -490,6 +490,7 @@ impl<'a> View<'a> {
                         p.summary #summary role="status" { (self.summary()) }
                         (self.shapes())
                     }
+                    @if self.hall().is_some_and(|hall| self.day.halls_outside_plan.contains(&hall.id)) { p.alert { (locale.t("hall-outside-plan")) } }
                     @match self.params.shape {
                         ViewMode::Plan => (plan::show(self)),
                         ViewMode::Table => (table::show(self)),

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant, Interval,
-    ids::{BlockId, BookingId, DeskId, SpaceId, ZoneId},
+    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, ZoneId},
     instant::MINUTE_MS,
     query::{self, Blocked},
     spaces::{
@@ -79,6 +79,8 @@ pub struct Day {
     pub bookable: Instant,
     /// Whether the viewer can book the running slot somewhere in the space.
     pub books_running: bool,
+    /// The halls with a desk that the viewer's membership plan does not include.
+    pub halls_outside_plan: BTreeSet<HallId>,
     /// Why the space does not open, if this is a closure.
     pub closure: Option<Option<Reason>>,
     /// When that day can first be booked somewhere in the space, if it cannot be yet.
@@ -213,6 +215,7 @@ fn day(
         desks,
         opens,
         blocks,
+        halls_outside_plan,
     } = cells(view, whole, (date, nights), moving)?;
     let is_of_date = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= Some(date);
     let moving = moving.and_then(|id| query::booking(view.store, id));
@@ -231,6 +234,7 @@ fn day(
         now: view.now,
         bookable,
         books_running,
+        halls_outside_plan,
         closure,
         opens: opens.filter(|from| *from > view.now),
         blocks,
@@ -283,6 +287,7 @@ struct Cells {
     desks: Vec<(Desk, Vec<Cell>)>,
     opens: Option<Instant>,
     blocks: Vec<(DeskId, Interval, Reason)>,
+    halls_outside_plan: BTreeSet<HallId>,
 }
 
 /// A space, as a zone has it, on a date and over so many midnights; and the ends of all slots that a booking from that date can
@@ -359,6 +364,7 @@ fn cells(
             desks: none.collect(),
             opens,
             blocks: Vec::new(),
+            halls_outside_plan: BTreeSet::new(),
         });
     };
     let around = span.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
@@ -378,6 +384,9 @@ fn cells(
     // Staff also book for others, whose plans differ.
     let member = view.caller.filter(|caller| !caller.manages(space.id));
     let plan = member.and_then(|member| query::plan_of_user(view.store, member.user));
+    let is_in_plan = |desk: &Desk| plan.as_ref().is_none_or(|plan| plan.allows(viewer, desk));
+    let outside = desks.iter().filter(|desk| !is_in_plan(desk));
+    let halls_outside_plan = outside.map(|desk| desk.hall).collect();
     let rows = desks.into_iter().map(|desk| {
         let sheets = Sheets {
             bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),
@@ -387,7 +396,7 @@ fn cells(
         let is_walk_in = |slot: &Slot| {
             (always_running || variant.offers_running) && slot.interval.contains(view.now)
         };
-        let is_in_plan = plan.as_ref().is_none_or(|plan| plan.allows(viewer, &desk));
+        let is_in_plan = is_in_plan(&desk);
         let cell = |slot: &Slot| match variant.slot_state(&sheets, slot) {
             SlotState::NotOffered => Cell::Closed,
             SlotState::Taken(booking)
@@ -422,6 +431,7 @@ fn cells(
         desks: rows,
         opens,
         blocks,
+        halls_outside_plan,
     })
 }
 

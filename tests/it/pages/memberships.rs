@@ -87,6 +87,8 @@ async fn desks_outside_the_plan_are_not_offered() {
     app.give_plan(ANNA, &json!({"name": "Calm", "zones": ["Quiet"]}))
         .await;
     assert!(offers(&mut anna, "A-1").await && !offers(&mut anna, "A-3").await);
+    let page = anna.open(&format!("/spaces/nevsky?date={TOMORROW}")).await;
+    assert!(page.text.contains("are shown as blocked"));
 }
 
 #[tokio::test]

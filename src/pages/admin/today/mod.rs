@@ -247,7 +247,7 @@ impl<'a> Screen<'a> {
                         form method="post" action={ "/admin/bookings/" (booking.id) "/arrival" } data-send {
                             (ctx.hidden_fields())
                             input type="hidden" name="back" value=(self.url());
-                            button.small.main aria-label={ (locale.t("check-in")) ": " (occupant_name(ctx, listed)) } { (locale.t("check-in")) }
+                            button.small.main aria-label={ (locale.t("today-check-in")) ": " (occupant_name(ctx, listed)) } { (locale.t("today-check-in")) }
                         }
                     }
                     @if booking.interval.starts() > self.today.now { (cancel::link(ctx, listed, &self.url())) }

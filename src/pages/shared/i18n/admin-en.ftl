@@ -153,6 +153,7 @@ today-no-match = No booking today matches this search.
 today-incomplete = There is too much activity today to show everything. See Bookings for the full list.
 today-arrived-at = Arrived at { $time }
 today-held-until = Held until { $time }
+today-check-in = Check in
 today-check-in-by = Check in by { $time }
 today-plan-hint = A seated figure marks someone who has arrived; a clock marks someone who is expected.
 walk-in = Walk-in guest

@@ -158,6 +158,7 @@ today-no-match = Среди сегодняшних броней ничего н�
 today-incomplete = Сегодня слишком много событий, чтобы показать все. Полный список — в разделе броней.
 today-arrived-at = Приход в { $time }
 today-held-until = Придержано до { $time }
+today-check-in = Отметить приход
 today-check-in-by = Отметиться до { $time }
 today-plan-hint = Фигура за столом — человек пришёл; часы — его ещё ждут.
 walk-in = Гость без брони
