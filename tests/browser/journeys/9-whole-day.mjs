@@ -1,0 +1,115 @@
+// One day in the example space, with a member, guests and the front desk. It changes the space's hours, so it runs last.
+import assert from "node:assert/strict";
+import { ADMIN, api, clean, cluster, kill, leader, looked, person, register, signIn, somebody, token } from "../lib.mjs";
+
+/** The example space on the start page, where other journeys have added spaces. */
+const OFFER = 'section.offer:has-text("Nevsky 28")';
+
+/**
+ * Moves the example space to where it is about noon now, and opens it every day so that a slot has just begun.
+ * @param {string} admin
+ * @returns {Promise<string[]>} When it opens and closes tomorrow, in local time.
+ */
+async function makeItNoon(admin) {
+  const now = new Date();
+  const ahead = 12 - now.getUTCHours();
+  const hours = ["09", "18"].map((hour) => `${hour}:${String(now.getUTCMinutes() - (now.getUTCMinutes() % 15)).padStart(2, "0")}`);
+  const time_zone = `Etc/GMT${ahead > 0 ? "-" : "+"}${Math.abs(ahead)}`;
+  const opening_hours = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, hours.join("-")]));
+  const rules = { days_ahead: 60, guests_per_member: 2, check_in: { opens_minutes_before: 15, release_minutes_after: 30 } };
+  await api("PATCH", "/admin/spaces/nevsky", { token: admin, body: { time_zone, opening_hours, rules } });
+  const tomorrow = new Date(now.getTime() + (ahead + 24) * 3600 * 1000).toISOString().slice(0, 10);
+  return hours.map((time) => `${tomorrow}T${time}`);
+}
+
+/**
+ * From the start page, clicks these elements in turn, and expects the result `done`.
+ * @param {import("playwright-core").Page} page
+ * @param {string[]} selectors
+ * @param {string} done
+ * @returns {Promise<void>}
+ */
+async function clicks(page, selectors, done) {
+  await page.goto("/");
+  for (const selector of selectors) await page.locator(selector).first().click();
+  await page.waitForURL(new RegExp(`done=${done}`));
+}
+
+export const alone = {
+  async "a member, guests and the front desk, while the leader is killed"() {
+    const [admin, lead] = [await token(ADMIN), await leader()];
+    const tomorrow = await makeItNoon(admin);
+    const phone = { language: "en", phone: true, at: (lead % 3) + 1 };
+    const desktop = { language: "en", phone: false, at: ((lead + 1) % 3) + 1 };
+
+    const staff = await somebody();
+    await api("PATCH", `/admin/users/${staff[0]}`, { token: admin, body: { role: "front_desk", space: "nevsky" } });
+    const desk = await person(desktop);
+    await signIn(desk, staff);
+    await desk.waitForURL(/\/admin\/today/);
+    await desk.locator("[data-live=yes]").waitFor();
+
+    // The member takes a desk for now, and checks in. The front desk sees both without reloading.
+    const member = await person(phone);
+    const bearer = await token(await register(member));
+    const bookings = async () => (await api("GET", "/bookings?status=active", { token: bearer, at: phone.at })).items;
+    await clicks(member, [`${OFFER} a.offer-desk`, ".ticket button.main"], "booked");
+    const [first] = await bookings();
+    assert.ok(Date.parse(first.starts_at) < Date.now(), "the running slot is booked");
+    await desk.locator(`#today-expected [id="${first.id}"]`).waitFor();
+    await member.goto("/");
+    await looked(member, phone, "day-check-in");
+    await clicks(member, ["form.check-in-due button"], "here");
+    await desk.locator(`#today-arrived [id="${first.id}"]`).waitFor();
+
+    // The leader dies while a walk-in is seated.
+    await desk.fill("[name='guest/name']", "Walk-in <Guest>");
+    kill(lead);
+    await desk.click("#walk-in button.main");
+    await desk.waitForURL(/done=booked/);
+    assert.equal(await desk.locator("#today-arrived tr", { hasText: "Walk-in <Guest>" }).count(), 1);
+    await clicks(member, ['.running-do form[action$="/move"] button'], "moved");
+    assert.equal(Date.parse((await bookings())[0].ends_at), Date.parse(first.ends_at) + 3600 * 1000, "one more hour");
+    await cluster("start", String(lead));
+
+    // A room beside the desk, and a guest of the member.
+    await member.goto("/spaces/nevsky?kind=room");
+    await member.locator("#timeline tr[data-desk] input[name=c]:enabled").last().check();
+    await looked(member, phone, "day-rooms");
+    await member.getByRole("button", { name: "Continue" }).click();
+    await member.fill("[name=title]", "Planning");
+    await member.click(".ticket button.main");
+    await member.waitForURL(/done=booked/);
+    const room = new URL(member.url()).pathname;
+    await member.goto("/spaces/nevsky/guest");
+    await member.fill("[name='guest/name']", "Invited Guest");
+    await member.selectOption("[name=starts_at]", { index: 2 });
+    await member.selectOption("[name=ends_at]", { index: 3 });
+    await looked(member, phone, "day-guest");
+    await member.click("main button.main");
+    await member.waitForURL(/done=booked/);
+
+    // The front desk finds the guest and checks them in, and cancels the room with a reason.
+    await desk.goto("/admin/today?space=nevsky&q=invit");
+    assert.equal(await desk.locator("#today-live tbody tr").count(), 1);
+    await desk.locator("#today-expected button.main").click();
+    await desk.waitForURL(/done=arrived/);
+    await looked(desk, desktop, "day-today");
+    await desk.locator(`[id="${room.split("/").pop()}"] a.danger`).click();
+    await desk.fill("[name=reason]", "The heating has failed");
+    await desk.click("button.danger");
+    await desk.waitForURL(/done=/);
+    await member.goto(room);
+    assert.match(await member.innerText("main"), /The heating has failed/);
+
+    // The member leaves early, and books tomorrow.
+    await clicks(member, [`form[action$="${first.id}/end"] button`], "ended");
+    const ended = (await bookings()).find((booking) => booking.id === first.id);
+    assert.equal(Date.parse(ended.ends_at), Date.parse(first.starts_at) + 3600 * 1000, "it ends with the running slot");
+    await clicks(member, [`${OFFER} .shortcuts a:has-text("All day")`, "a.desk.free", "#desk-form button"], "booked");
+    const [next] = await bookings();
+    assert.deepEqual([next.starts_at.slice(0, 16), next.ends_at.slice(0, 16)], tomorrow);
+    clean(member);
+    clean(desk);
+  },
+};
