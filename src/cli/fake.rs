@@ -172,6 +172,8 @@ fn router(memory: Shared) -> Router {
             "/api/v1/spaces/{slug}/availability",
             get(|| async { Json(json!({ "slots": [], "desks": [] })) }),
         )
+        .route("/api/v1/admin/spaces", get(spaces))
+        .route("/api/v1/admin/spaces/{slug}/export", get(space))
         .route("/api/v1/admin/spaces/{slug}", put(put_space))
         .route("/api/v1/admin/users/{email}/role", put(set_role))
         .route("/api/v1/admin/bookings/import", post(import))

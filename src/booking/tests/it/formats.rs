@@ -140,7 +140,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
         assert_eq!(
             hex(&bytes),
             if refuses {
-                "030701000000000101"
+                "0307010000000001010000"
             } else {
                 "0100000000"
             }
@@ -155,7 +155,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
         expected_version: None,
         refuse_common_passwords: Added(Some(false)),
     };
-    assert_eq!(hex(&codec::encode(&change)), "03070100000000000100");
+    assert_eq!(hex(&codec::encode(&change)), "0307010000000000010000");
 }
 
 #[test]

@@ -118,7 +118,7 @@ async fn the_rules_of_a_space_are_shown_as_they_were_put() {
     let rules = json!({
         "minimum_notice_minutes": 5, "days_ahead": 10, "longest_slots": 8, "shortest_slots": 2,
         "open_bookings_per_user": 3, "hours_per_week": 20, "buffer_minutes": 15, "cancel_notice_minutes": 90,
-        "book_running_slot": true,
+        "book_running_slot": true, "guests_per_member": 2,
         "check_in": {"opens_minutes_before": 15, "release_minutes_after": 20}
     });
     let app = with_rules(rules.clone()).await;
@@ -235,11 +235,7 @@ async fn bad_rules_of_a_zone_are_named() {
             "/buffer_minutes",
             "wrong_type",
         ),
-        (
-            json!({"slot_minutes": 30}),
-            "/slot_minutes",
-            "unknown_field",
-        ),
+        (json!({"slot_hours": 30}), "/slot_hours", "unknown_field"),
         (
             json!({"opening_hours": {"tue": [["nine", "10:00"]]}}),
             "/opening_hours/tue/0",

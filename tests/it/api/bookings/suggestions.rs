@@ -148,7 +148,7 @@ async fn suggesting_is_a_read_and_names_invalid_fields() {
             "out_of_range",
         ),
         (
-            asking(2, &json!({"features": ["Monitor!"]})),
+            asking(2, &json!({"features": ["monitor, lamp"]})),
             "/features/0",
             "malformed",
         ),

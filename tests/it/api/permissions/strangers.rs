@@ -196,6 +196,8 @@ fn request(
         ("{user}", "x"),
         ("{message}", "x"),
         ("{block}", "x"),
+        ("{plan}", "x"),
+        ("{zone}", "x"),
         ("{action}", "x"),
     ] {
         uri = uri.replace(parameter, value);
