@@ -81,7 +81,7 @@ impl Inner {
         let down: Vec<String> = down.collect();
         if !down.is_empty() {
             return Err(ControlError::Refused(format!(
-                "nothing was changed: {}. Every member must be up; remove one that is gone for good",
+                "this attempt changed nothing: {}. Every member must be up; remove one that is gone for good",
                 down.join("; ")
             )));
         }

@@ -68,6 +68,9 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     ));
     print_summary(&info, print);
     print("it holds password hashes and the keys that sign access tokens: store it securely");
+    print(
+        "if the cluster has a data key, those keys are encrypted, and a restore needs the key file too",
+    );
     Ok(ExitCode::SUCCESS)
 }
 

@@ -222,6 +222,9 @@ impl Targets {
             Some(loss) if args.without_data_key => {
                 app.add_fresh_key()?;
                 say(&loss);
+                say(
+                    "if this machine has a data key file, it now ends with a new key: copy it to a safe place",
+                );
             }
             Some(loss) => {
                 // Only the whole state tells which keys it needs. The directories were empty before.
@@ -281,7 +284,9 @@ fn print_summary(restored: &Restored, targets: &Targets) {
     );
     say("start these nodes; nothing has to be initialized");
     if targets.nodes.len() == 1 {
-        say("a single node tolerates no failure: add empty nodes with mesto cluster add-node");
+        say(
+            "a single node tolerates no failure: add nodes with mesto cluster token and mesto join, or with mesto cluster add-node",
+        );
     }
 }
 

@@ -22,7 +22,7 @@ fn explain(error: ClientError) -> anyhow::Error {
         ),
         ClientError::Refused { status: 401, .. } => error.into(),
         _ => anyhow!(
-            "{error}\nThe old value may still be valid. Run the command again when the cause is fixed"
+            "{error}\nAn earlier attempt may have begun, so the old and the new value may both be valid. Run the command again when the cause is fixed"
         ),
     }
 }
