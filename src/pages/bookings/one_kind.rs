@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
-use mesto_booking::spaces::layout::DeskKind;
+use mesto_booking::spaces::layout::{Desk, DeskKind};
 use mesto_service::spaces::{day::Day, schedule::Slot};
 
 use crate::shared::{context::PageContext, input::choice};
@@ -11,10 +11,10 @@ use crate::shared::{context::PageContext, input::choice};
 /// Keeps the desks of one kind: that of `desk`, else the one named `kind`, else the first. Returns the field that picks another.
 pub(crate) fn narrow(ctx: &PageContext, day: &mut Day, kind: &str, desk: &str) -> Markup {
     let desks = day.desks.iter().map(|(desk, _)| desk);
-    let kinds: BTreeSet<DeskKind> = desks.clone().map(|desk| desk.kind()).collect();
+    let kinds: BTreeSet<DeskKind> = desks.clone().map(Desk::kind).collect();
     let of_desk = desks.clone().find(|it| it.id.to_string() == desk);
     let named = kinds.iter().find(|it| it.name() == kind).or(kinds.first());
-    let Some(kind) = of_desk.map(|desk| desk.kind()).or(named.copied()) else {
+    let Some(kind) = of_desk.map(Desk::kind).or(named.copied()) else {
         return html! {};
     };
     day.desks.retain(|(desk, _)| desk.kind() == kind);
