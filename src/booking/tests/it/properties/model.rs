@@ -261,7 +261,11 @@ impl Model {
             let goes_on = if booking.desk == desk {
                 interval.starts() == booking.interval.starts()
             } else {
-                booking.space == self.spaces[*space].0 && !is_later
+                // Another zone must not take over an hour that has been used.
+                let taken_from = interval.starts().max(booking.interval.starts());
+                let keeps_history = booking.zone == self.zone_of.get(&desk).copied()
+                    || self.now < taken_from.plus_ms(HOUR_MS);
+                booking.space == self.spaces[*space].0 && !is_later && keeps_history
             };
             if !goes_on {
                 return Err(Refusal::AlreadyStarted);
