@@ -54,6 +54,9 @@ use crate::{Entry, Order, StorageError, Tree, Value, sync_repair};
 pub(crate) const SEGMENT_BYTES: u32 = 16 << 20;
 /// How far ahead of its end a segment is filled with zeros, in bytes.
 const ZEROS_AHEAD_BYTES: u32 = 512 << 10;
+/// The most zeros in one write. Linux caches a write in a folio of its size, and every later sync of a few bytes there goes
+/// through the whole folio and counts it as written.
+const ZEROS_PIECE_BYTES: u32 = 8 << 10;
 /// Writes are handed to the kernel when this many bytes wait, even without a flush.
 const BUFFER_BYTES: usize = 256 << 10;
 const RETIRED: &str = "retired";
@@ -400,8 +403,13 @@ impl Inner {
             let ahead = end
                 .saturating_add(ZEROS_AHEAD_BYTES)
                 .min(self.segment_bytes);
-            let zeros = vec![0; usize::try_from(ahead - end).unwrap_or_default()];
-            file.write_all_at(&zeros, end.into()).map_err(failed)?;
+            let mut at = end;
+            while at < ahead {
+                let next = (at + 1).next_multiple_of(ZEROS_PIECE_BYTES).min(ahead);
+                let zeros = &[0; ZEROS_PIECE_BYTES as usize][..(next - at) as usize];
+                file.write_all_at(zeros, at.into()).map_err(failed)?;
+                at = next;
+            }
             self.filled_to = ahead;
         }
         file.write_all_at(&self.buffer, self.buffer_at.into())
