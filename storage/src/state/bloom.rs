@@ -1,4 +1,4 @@
-//! Bloom filters for memtables and tables.
+//! The Bloom filter of a table.
 //!
 //! All bits of a key lie in one word, so a lookup costs one memory access (Putze, Sanders and Singler, "Cache-, hash- and
 //! space-efficient Bloom filters", 2007).

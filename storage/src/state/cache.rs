@@ -3,7 +3,7 @@
 use std::hash::Hash;
 
 use quick_cache::sync::DefaultLifecycle;
-use quick_cache::{OptionsBuilder, Weighter};
+use quick_cache::{Equivalent, OptionsBuilder, Weighter};
 use rustc_hash::FxBuildHasher;
 
 use crate::StorageError;
@@ -55,18 +55,32 @@ impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
         key: &K,
         read: impl FnOnce() -> Result<V, StorageError>,
     ) -> Result<V, StorageError> {
-        if let Some(known) = self.0.get(key) {
+        if let Some(known) = self.find(key) {
             return Ok(known);
         }
         let value = read()?;
-        self.0.insert(key.clone(), value.clone());
+        self.insert(key.clone(), value.clone());
         Ok(value)
     }
 
-    /// Replaces what is kept under `key`, if anything is.
-    pub(super) fn refresh(&self, key: &K, value: &V) {
-        if self.0.contains_key(key) {
-            self.0.insert(key.clone(), value.clone());
+    pub(super) fn find(&self, key: &(impl Hash + Equivalent<K>)) -> Option<V> {
+        self.0.get(key)
+    }
+
+    pub(super) fn insert(&self, key: K, value: V) {
+        self.0.insert(key, value);
+    }
+
+    /// Removes what is kept under `key`, if anything is, and keeps what `value` gives instead.
+    pub(super) fn refresh(
+        &self,
+        key: &(impl Hash + Equivalent<K>),
+        value: impl FnOnce() -> Option<V>,
+    ) {
+        if let Some((key, _)) = self.0.remove(key)
+            && let Some(value) = value()
+        {
+            self.insert(key, value);
         }
     }
 }

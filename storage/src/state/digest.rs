@@ -8,6 +8,8 @@
 
 use std::fmt;
 
+use super::key::hash;
+
 /// A digest of a set of entries. Two replicas that applied the same index have the same.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Hash)]
 pub struct Digest([u8; 16]);
@@ -27,29 +29,30 @@ impl Digest {
     }
 
     pub fn add(&mut self, key: &[u8], value: &[u8]) {
-        self.combine(key, value, u64::wrapping_add);
+        self.combine(hash(key), value, u64::wrapping_add);
     }
 
     /// Takes an entry away that was added before.
     pub fn subtract(&mut self, key: &[u8], value: &[u8]) {
-        self.combine(key, value, u64::wrapping_sub);
+        self.combine(hash(key), value, u64::wrapping_sub);
     }
 
-    fn combine(&mut self, key: &[u8], value: &[u8], operation: fn(u64, u64) -> u64) {
-        let hash = entry_hash(key, value);
-        for (half, part) in self.0.chunks_exact_mut(8).zip(hash.chunks_exact(8)) {
-            let sum = operation(number(half), number(part));
-            half.copy_from_slice(&sum.to_le_bytes());
+    /// Counts the key with this hash as having the value `after` instead of `before`.
+    pub(super) fn replace(&mut self, key_hash: u64, before: Option<&[u8]>, after: Option<&[u8]>) {
+        if let Some(before) = before {
+            self.combine(key_hash, before, u64::wrapping_sub);
+        }
+        if let Some(after) = after {
+            self.combine(key_hash, after, u64::wrapping_add);
         }
     }
-}
 
-fn number(half: &[u8]) -> u64 {
-    u64::from_le_bytes(half.try_into().expect("chunks of eight bytes"))
-}
-
-fn entry_hash(key: &[u8], value: &[u8]) -> [u8; 16] {
-    xxhash_rust::xxh3::xxh3_128_with_seed(value, super::key::hash(key)).to_le_bytes()
+    fn combine(&mut self, key_hash: u64, value: &[u8], operation: impl Fn(u64, u64) -> u64) {
+        let hash = xxhash_rust::xxh3::xxh3_128_with_seed(value, key_hash).to_le_bytes();
+        for (half, part) in self.0.as_chunks_mut().0.iter_mut().zip(hash.as_chunks().0) {
+            *half = operation(u64::from_le_bytes(*half), u64::from_le_bytes(*part)).to_le_bytes();
+        }
+    }
 }
 
 /// 32 hexadecimal digits.

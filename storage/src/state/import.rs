@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use super::head::{self, Head, StoredHead};
-use super::memtable::Live;
+use super::live::Live;
 use super::tables::{PartitionWriter, Tables};
 use super::writer::answer;
 use super::{Applied, Digest, Inner, WakeOnDrop, check_change};

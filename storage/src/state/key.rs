@@ -4,6 +4,8 @@ use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 
+use quick_cache::Equivalent;
+
 /// The longest key that is held in place. With its length and the variant's tag it takes 32 bytes.
 const SHORT_BYTES: usize = 30;
 
@@ -16,6 +18,7 @@ pub(super) enum Key {
 }
 
 impl From<&[u8]> for Key {
+    #[inline]
     fn from(bytes: &[u8]) -> Key {
         if bytes.len() > SHORT_BYTES {
             return Key::Long(Box::from(bytes));
@@ -57,6 +60,32 @@ impl PartialOrd for Key {
 impl Hash for Key {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         hasher.write_u64(hash(self));
+    }
+}
+
+/// A borrowed key with its [`hash`], which a lookup computes once for memtables, cache and filters.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Hashed<'a> {
+    pub(super) hash: u64,
+    pub(super) bytes: &'a [u8],
+}
+
+impl Hashed<'_> {
+    pub(super) fn new(bytes: &[u8]) -> Hashed<'_> {
+        let hash = hash(bytes);
+        Hashed { hash, bytes }
+    }
+}
+
+impl Hash for Hashed<'_> {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        hasher.write_u64(self.hash);
+    }
+}
+
+impl Equivalent<Key> for Hashed<'_> {
+    fn equivalent(&self, key: &Key) -> bool {
+        self.bytes == &**key
     }
 }
 

@@ -1,202 +1,157 @@
-//! Memtables: sorted changes in memory that are not flushed to tables yet.
+//! The memtable: sorted changes in memory that are not flushed to tables yet.
 //!
-//! ```text
-//!   commit ──► active ──(full, or asked for)──► frozen, frozen ──► tables
-//!   get:       active, then frozen from the newest to the oldest, then the entry cache and the tables
-//! ```
-//!
-//! Only the active memtable changes. A frozen one never does, so that a writer and a read snapshot share it.
-//!
-//! # The entry cache
-//! A decision reads some twenty keys, and most are the same from one to the next, so entries that were read are kept. What is kept
-//! of a key is what the tables say, for every key that no memtable holds. Only such keys are asked for, by readers that hold the live
-//! state shared, so nothing changes between their look into the tables and their note. And only keys of a memtable change in the
-//! tables: the writer refreshes each before it lets go of the memtable.
+//! Keys and values lie in one arena. A value is overwritten in place where it fits, and all are freed at once, so a commit
+//! seldom calls the allocator. A hash table finds one key; only a scan or a new key needs the B-tree.
 
-use std::collections::{BTreeMap, VecDeque};
-use std::sync::Arc;
+use std::collections::BTreeMap;
 
-use super::StateOptions;
-use super::bloom::BloomFilter;
-use super::cache::{Cache, Weight};
-use super::change_tracker::ChangeTracker;
-use super::head::Head;
-use super::key::{Key, hash};
+use hashbrown::HashTable;
+
+use super::key::{Hashed, Key};
 use super::merge::{Changes, Range};
-use super::tables::{BlobStore, Tables};
-use crate::{Entry, StorageError};
 
-/// What an entry in a sorted map costs besides its bytes: its place in a node that is two thirds
-/// full, and the allocation of its value.
-const ENTRY_OVERHEAD_BYTES: usize = 80;
-/// What an entry is taken to cost where room for many is laid out.
-const TYPICAL_ENTRY_BYTES: usize = 192;
+/// What an entry costs besides its bytes: its slot, and its places in the hash table and in a node of the B-tree.
+const ENTRY_OVERHEAD_BYTES: usize = 100;
 
-/// The most memtables that wait for the writer before commits wait, too.
-const MAX_FROZEN: usize = 4;
-
-pub(super) type MaybeValue = Option<Arc<[u8]>>;
-
-impl Weight<Key> for MaybeValue {
-    fn weight(&self, key: &Key) -> usize {
-        key.len() + self.as_deref().map_or(0, <[u8]>::len)
-    }
+/// Keys with their values, or with `None` where they were removed.
+#[derive(Default)]
+pub(super) struct Memtable {
+    arena: Vec<u8>,
+    slots: Vec<Slot>,
+    /// Positions in `slots`, like the values of `sorted`.
+    by_hash: HashTable<u32>,
+    sorted: BTreeMap<Key, u32>,
 }
 
-/// Keys with their values; `None`: removed.
-pub(super) struct Memtable {
-    entries: BTreeMap<Key, MaybeValue>,
-    filter: BloomFilter,
-    bytes: usize,
+/// Where an entry lies in the arena.
+struct Slot {
+    hash: u64,
+    key_at: u32,
+    key_len: u16,
+    value_at: u32,
+    /// `None` for a tombstone.
+    value_len: Option<u16>,
+    /// The longest value that fits at `value_at`.
+    capacity: u16,
 }
 
 impl Memtable {
-    fn new(max_bytes: usize) -> Memtable {
-        Memtable {
-            entries: BTreeMap::new(),
-            filter: BloomFilter::with_capacity(max_bytes / TYPICAL_ENTRY_BYTES),
-            bytes: 0,
+    pub(super) fn set(&mut self, key: Hashed<'_>, value: Option<&[u8]>) {
+        let position = self.find(key).unwrap_or_else(|| self.add(key));
+        let slot = &mut self.slots[position as usize];
+        slot.value_len = value.map(|value| short(value.len()));
+        let value = value.unwrap_or_default();
+        if value.len() <= usize::from(slot.capacity) {
+            self.arena[slot.value_at as usize..][..value.len()].copy_from_slice(value);
+            return;
         }
+        // A value that has grown tends to grow again. Spare room keeps the garbage in proportion to its last length.
+        let spare = usize::from(slot.capacity / 2);
+        (slot.value_at, slot.capacity) = (offset(self.arena.len()), short(value.len() + spare));
+        self.arena.extend_from_slice(value);
+        self.arena.resize(self.arena.len() + spare, 0);
     }
 
-    pub(super) fn set(&mut self, key: &Key, value: MaybeValue) {
-        self.filter.add(hash(key));
-        self.bytes += value.weight(key);
-        match self.entries.insert(key.clone(), value) {
-            Some(old) => self.bytes -= old.weight(key),
-            None => self.bytes += ENTRY_OVERHEAD_BYTES,
-        }
-    }
-
-    /// What the memtable says of a key with this hash, if anything.
-    fn get(&self, key: &Key, hash: u64) -> Option<&MaybeValue> {
-        self.filter.may_hold(hash).then(|| self.entries.get(key))?
+    /// What the memtable says of a key, if anything.
+    pub(super) fn get(&self, key: Hashed<'_>) -> Option<Option<&[u8]>> {
+        let position = self.find(key)?;
+        Some(self.value(&self.slots[position as usize]))
     }
 
     pub(super) fn changes<'a>(&'a self, range: Range<'_>) -> Changes<'a> {
-        range.of(&self.entries, Option::as_deref)
+        range.of(&self.sorted, |position| {
+            self.value(&self.slots[*position as usize])
+        })
     }
 
-    pub(super) fn entries(&self) -> impl ExactSizeIterator<Item = (&Key, &MaybeValue)> {
-        self.entries.iter()
-    }
-}
-
-/// A memtable that no longer changes, and what is true of the state once it is flushed.
-pub(super) struct FrozenMemtable {
-    pub(super) memtable: Memtable,
-    pub(super) head: Head,
-}
-
-/// The state as it is: its head, its tables, and what is not in them yet.
-pub(super) struct Live {
-    pub(super) head: Head,
-    /// Whether anything was ever applied.
-    pub(super) begun: bool,
-    /// Grows with each commit and import; a transaction must have seen the last.
-    pub(super) commits: u64,
-    /// What the engine would come back with: the index of its head.
-    pub(super) persisted: Option<u64>,
-    pub(super) active: Memtable,
-    /// The oldest first.
-    pub(super) frozen: VecDeque<Arc<FrozenMemtable>>,
-    max_memtable_bytes: usize,
-    /// Those that the engine's head names.
-    pub(super) tables: Arc<Tables>,
-    /// What the tables say, as far as it was read lately.
-    pub(super) entry_cache: Arc<Cache<Key, MaybeValue>>,
-    /// When groups of keys last changed.
-    pub(super) tracker: ChangeTracker,
-    /// The failure that ended the writer.
-    pub(super) failed: Option<StorageError>,
-}
-
-impl Live {
-    /// The state that the engine has; without a head, one to which nothing was applied.
-    pub(super) fn new(head: Option<Head>, tables: Tables, options: &StateOptions) -> Live {
-        let persisted = head.as_ref().map(|head| head.applied.index);
-        Live {
-            head: head.unwrap_or_default(),
-            begun: persisted.is_some(),
-            commits: 0,
-            persisted,
-            active: Memtable::new(options.max_memtable_bytes),
-            frozen: VecDeque::new(),
-            max_memtable_bytes: options.max_memtable_bytes,
-            tables: Arc::new(tables),
-            entry_cache: Arc::new(Cache::new(options.entry_cache_bytes(), TYPICAL_ENTRY_BYTES)),
-            tracker: ChangeTracker::new(options.mark, persisted.unwrap_or(0)),
-            failed: None,
-        }
+    /// All entries, in no order.
+    pub(super) fn entries(&self) -> impl ExactSizeIterator<Item = (Hashed<'_>, Option<&[u8]>)> {
+        let slots = self.slots.iter();
+        slots.map(|slot| (self.key(slot), self.value(slot)))
     }
 
-    pub(super) fn get(&self, blobs: &BlobStore, key: &Key) -> Result<MaybeValue, StorageError> {
-        let hash = hash(key);
-        match self
-            .memtables()
-            .find_map(|memtable| memtable.get(key, hash))
-        {
-            Some(value) => Ok(value.clone()),
-            None => self
-                .entry_cache
-                .get(key, || self.tables.get(blobs, key, hash)),
-        }
-    }
-
-    /// The first `limit` entries in `range`, with the changes `above` the last commit.
-    pub(super) fn scan<'a>(
-        &'a self,
-        blobs: &BlobStore,
-        above: Option<Changes<'a>>,
-        range: Range<'_>,
-        limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
-        let memtables = self.memtables().map(|memtable| memtable.changes(range));
-        let above = above.into_iter().chain(memtables).collect();
-        self.tables.scan(blobs, above, range, limit)
-    }
-
-    /// Every memtable, the newest first.
-    fn memtables(&self) -> impl Iterator<Item = &Memtable> {
-        let frozen = self.frozen.iter().rev().map(|frozen| &frozen.memtable);
-        std::iter::once(&self.active).chain(frozen)
-    }
-
-    /// Closes the active memtable, if anything was committed since the last one was closed.
-    pub(super) fn freeze(&mut self) {
-        let newest = self.frozen.back().map(|frozen| frozen.head.applied.index);
-        let closed = newest.or(self.persisted);
-        if !self.begun || closed == Some(self.head.applied.index) {
-            return;
-        }
-        self.frozen.push_back(Arc::new(FrozenMemtable {
-            memtable: std::mem::replace(&mut self.active, Memtable::new(self.max_memtable_bytes)),
-            head: self.head.clone(),
-        }));
-    }
-
-    /// Closes the active memtable if it is full and nothing waits for the writer.
-    pub(super) fn freeze_if_full(&mut self) -> bool {
-        let full = self.active.bytes >= self.max_memtable_bytes && self.frozen.is_empty();
-        if full {
-            self.freeze();
-        }
-        full
-    }
-
-    /// Whether commits may go on.
-    pub(super) fn has_room(&self) -> bool {
-        self.frozen.len() < MAX_FROZEN && self.bytes() < 2 * self.max_memtable_bytes
-    }
-
+    /// The memory that it takes, with the values that were outgrown.
     pub(super) fn bytes(&self) -> usize {
-        self.memtables().map(|memtable| memtable.bytes).sum()
+        self.arena.len() + self.slots.len() * ENTRY_OVERHEAD_BYTES
     }
 
-    /// Makes way for what was imported, and gives what was here: to let go of that takes a while.
-    pub(super) fn replace(&mut self, mut imported: Live) -> Live {
-        imported.commits = self.commits + 1;
-        imported.failed = self.failed.take();
-        std::mem::replace(self, imported)
+    fn find(&self, key: Hashed<'_>) -> Option<u32> {
+        let is_it = |position: &u32| self.key(&self.slots[*position as usize]) == key;
+        self.by_hash.find(key.hash, is_it).copied()
+    }
+
+    /// Adds a tombstone for a key that is not there yet.
+    fn add(&mut self, key: Hashed<'_>) -> u32 {
+        let position = offset(self.slots.len());
+        self.slots.push(Slot {
+            hash: key.hash,
+            key_at: offset(self.arena.len()),
+            key_len: short(key.bytes.len()),
+            value_at: 0,
+            value_len: None,
+            capacity: 0,
+        });
+        self.arena.extend_from_slice(key.bytes);
+        let hash_of = |position: &u32| self.slots[*position as usize].hash;
+        self.by_hash.insert_unique(key.hash, position, hash_of);
+        self.sorted.insert(Key::from(key.bytes), position);
+        position
+    }
+
+    fn key(&self, slot: &Slot) -> Hashed<'_> {
+        Hashed {
+            hash: slot.hash,
+            bytes: &self.arena[slot.key_at as usize..][..slot.key_len.into()],
+        }
+    }
+
+    fn value(&self, slot: &Slot) -> Option<&[u8]> {
+        Some(&self.arena[slot.value_at as usize..][..slot.value_len?.into()])
+    }
+}
+
+fn offset(number: usize) -> u32 {
+    u32::try_from(number).expect("commits wait for room long before a memtable has 4 GiB")
+}
+
+fn short(length: usize) -> u16 {
+    u16::try_from(length).expect("a transaction refuses long keys and values")
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::collection::vec;
+    use proptest::prelude::*;
+
+    use super::*;
+    use crate::MAX_VALUE_BYTES;
+
+    proptest! {
+        /// All keys of one length have the same hash.
+        #[test]
+        fn it_agrees_with_a_map_when_hashes_collide(
+            writes in vec((vec(0..3_u8, 0..3), prop::option::of(vec(any::<u8>(), 0..40))), 0..80),
+        ) {
+            let (mut memtable, mut model) = (Memtable::default(), BTreeMap::new());
+            let hashed = |bytes| Hashed { hash: <[u8]>::len(bytes) as u64, bytes };
+            for (key, value) in &writes {
+                memtable.set(hashed(key), value.as_deref());
+                model.insert(key.as_slice(), value.as_deref());
+            }
+            for (key, value) in &model {
+                prop_assert_eq!(memtable.get(hashed(key)), Some(*value));
+            }
+            prop_assert_eq!(memtable.get(hashed(&[9])), None);
+            prop_assert!(memtable.changes(Range::upwards(&[])).eq(model));
+        }
+    }
+
+    #[test]
+    fn a_value_that_grows_byte_by_byte_leaves_little_garbage() {
+        let mut memtable = Memtable::default();
+        for length in 0..=MAX_VALUE_BYTES {
+            memtable.set(Hashed::new(b"key"), Some(&vec![7; length]));
+        }
+        assert!(memtable.bytes() < 5 * MAX_VALUE_BYTES);
     }
 }

@@ -47,7 +47,7 @@ impl Range<'_> {
     pub(super) fn of<'a, V>(
         self,
         map: &'a BTreeMap<Key, V>,
-        value: impl Fn(&V) -> Option<&[u8]> + 'a,
+        value: impl Fn(&'a V) -> Option<&'a [u8]> + 'a,
     ) -> Changes<'a> {
         let upper = match self.to {
             [] => Bound::Unbounded,

@@ -48,6 +48,7 @@ pub(crate) mod fuzzing;
 mod head;
 mod import;
 mod key;
+mod live;
 mod memtable;
 mod merge;
 mod read_snapshot;
@@ -67,14 +68,13 @@ use parking_lot::{Condvar, Mutex, RwLock};
 pub use self::change_tracker::Mark;
 pub use self::digest::Digest;
 pub use self::import::Import;
-use self::key::Key;
-use self::memtable::{Live, MaybeValue};
+use self::key::Hashed;
+use self::live::Live;
 use self::merge::{Change, Range};
 pub use self::read_snapshot::ReadSnapshot;
 pub(crate) use self::stored::{gap, recompute};
 use self::tables::BlobStore;
 pub use self::transaction::Transaction;
-use self::transaction::{Overlay, Slot};
 pub use self::writer::StateWriter;
 use self::writer::{Counts, Waiting};
 use crate::{Done, Engine, Entry, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, StorageError};
@@ -300,38 +300,39 @@ impl State {
     #[must_use]
     pub fn transaction(&self) -> Transaction {
         let live = self.inner.live.read();
-        Transaction::new(Arc::clone(&self.inner), live.head.clone(), live.commits)
+        Transaction::new(Arc::clone(&self.inner), live.head.digest, live.commits)
     }
 
     /// Makes the changes of `transaction` take effect, together with `applied`, in one step and
-    /// in memory. Never blocks; wait for [`State::when_room`] before.
+    /// in memory. It reads the old values and writes no file; wait for [`State::when_room`] before.
     ///
     /// # Errors
     /// The first storage error that the transaction met; `Misuse` when another commit came in
     /// between or `applied` does not advance; `TooLarge` for the applied record; the failure that
     /// ended the writer.
     pub fn commit(&self, transaction: Transaction, applied: Applied) -> Result<(), StorageError> {
-        let (overlay, base, commits) = transaction.into_parts()?;
+        let prepared = transaction.prepare()?;
         head::check_record(&applied)?;
-        let (changed, digest) = changes(overlay, base.digest);
         let mut live = self.inner.live.write();
         if let Some(failed) = &live.failed {
             return Err(failed.clone());
         }
-        if live.commits != commits {
+        if live.commits != prepared.commits {
             return Err(StorageError::misuse("another commit came between"));
         }
-        if live.begun && applied.index <= base.applied.index {
+        if live.begun && applied.index <= live.head.applied.index {
             return Err(StorageError::misuse(format!(
                 "the applied index would go from {} to {}",
-                base.applied.index, applied.index
+                live.head.applied.index, applied.index
             )));
         }
-        for (key, value) in changed {
-            live.tracker.note(&key, applied.index);
-            live.active.set(&key, value);
+        for (key, write) in &prepared.writes {
+            live.tracker.note(key, applied.index);
+            let (hash, bytes) = (write.hash, &**key);
+            live.active
+                .set(Hashed { hash, bytes }, write.value.as_deref());
         }
-        live.head.digest = digest;
+        live.head.digest = prepared.digest;
         live.head.applied = applied;
         live.begun = true;
         live.commits += 1;
@@ -428,8 +429,17 @@ pub struct View<'a> {
 impl View<'_> {
     /// The value of `key`, if any.
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
-        let value = self.noted(self.live.get(self.blobs, &Key::from(key)))?;
-        Ok(value.map(|value| value.to_vec()))
+        self.get_with(key, <[u8]>::to_vec)
+    }
+
+    /// As [`View::get`], without a copy.
+    pub fn get_with<T>(
+        &self,
+        key: &[u8],
+        read: impl FnOnce(&[u8]) -> T,
+    ) -> Result<Option<T>, StorageError> {
+        let read = |value: Option<&[u8]>| value.map(read);
+        self.noted(self.live.get(self.blobs, Hashed::new(key), read))
     }
 
     /// At most `limit` entries with keys in `[from, to)`, in `order`; an empty `to` means no bound.
@@ -472,22 +482,4 @@ impl View<'_> {
 fn check_change((key, value): Change<'_>) -> Result<(), StorageError> {
     StorageError::check_length("key", key, MAX_KEY_BYTES)?;
     StorageError::check_length("value", value.unwrap_or_default(), MAX_VALUE_BYTES)
-}
-
-/// The entries that an overlay changes, and the digest after them.
-fn changes(overlay: Overlay, mut digest: Digest) -> (Vec<(Key, MaybeValue)>, Digest) {
-    let mut changed = Vec::with_capacity(overlay.len());
-    for (key, Slot { before, after }) in overlay {
-        if before.as_deref() == after.as_deref() {
-            continue;
-        }
-        if let Some(before) = &before {
-            digest.subtract(&key, before);
-        }
-        if let Some(after) = &after {
-            digest.add(&key, after);
-        }
-        changed.push((key, after.map(Arc::from)));
-    }
-    (changed, digest)
 }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::head::Head;
 use super::key::successor;
-use super::memtable::FrozenMemtable;
+use super::live::FrozenMemtable;
 use super::merge::Range;
 use super::tables::Tables;
 use super::{Applied, Digest, Inner, WakeOnDrop};

@@ -1,66 +1,101 @@
 //! Transactions: changes on top of the last commit, kept in memory until they are committed.
 //!
-//! The overlay has the keys that were changed, each with what was there before, which the digest needs.
-//!
 //! The interface is infallible on purpose: the domain's decision cannot handle a failed disk. The
 //! first storage error is latched, every later `get` answers `None`, and the commit refuses.
 
-use std::cell::RefCell;
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::head::Head;
-use super::key::Key;
-use super::memtable::{Live, MaybeValue};
+use super::key::{Hashed, Key, hash};
+use super::live::Live;
 use super::merge::Range;
-use super::{Inner, check_change};
+use super::{Digest, Inner, check_change};
 use crate::{Entry, Order, StorageError};
 
-/// A key's value at the last commit, and what this transaction makes of it.
-pub(super) struct Slot {
-    pub(super) before: MaybeValue,
-    pub(super) after: Option<Vec<u8>>,
+/// What a transaction makes of a key.
+pub(super) struct Write {
+    pub(super) hash: u64,
+    pub(super) value: Option<Vec<u8>>,
+    /// The key has no value at the last commit, for certain.
+    is_new: bool,
 }
 
-pub(super) type Overlay = BTreeMap<Key, Slot>;
-
-type Before = fn(&Transaction, &Key) -> MaybeValue;
+/// What a commit needs of a transaction.
+pub(super) struct Prepared {
+    /// Those that change something, in order of key.
+    pub(super) writes: Vec<(Key, Write)>,
+    /// The digest after them.
+    pub(super) digest: Digest,
+    pub(super) commits: u64,
+}
 
 /// A group of changes. Sees its own writes. Dropped without a commit it leaves no trace.
 pub struct Transaction {
     inner: Arc<Inner>,
-    base: Head,
+    digest: Digest,
     commits: u64,
-    overlay: Overlay,
-    error: RefCell<Option<StorageError>>,
+    overlay: BTreeMap<Key, Write>,
+    error: OnceCell<StorageError>,
 }
 
 impl Transaction {
-    pub(super) fn new(inner: Arc<Inner>, base: Head, commits: u64) -> Transaction {
+    pub(super) fn new(inner: Arc<Inner>, digest: Digest, commits: u64) -> Transaction {
         Transaction {
             inner,
-            base,
+            digest,
             commits,
-            overlay: Overlay::new(),
-            error: RefCell::new(None),
+            overlay: BTreeMap::new(),
+            error: OnceCell::new(),
         }
     }
 
-    pub(super) fn into_parts(self) -> Result<(Overlay, Head, u64), StorageError> {
+    /// Compares each write with the last commit, which the digest needs.
+    pub(super) fn prepare(mut self) -> Result<Prepared, StorageError> {
+        let mut digest = self.digest;
+        let mut writes = Vec::with_capacity(self.overlay.len());
+        for (key, write) in std::mem::take(&mut self.overlay) {
+            let (hash, after) = (write.hash, write.value.as_deref());
+            let mut replace = |before: Option<&[u8]>| {
+                let differs = before != after;
+                if differs {
+                    digest.replace(hash, before, after);
+                }
+                differs
+            };
+            let differs = if write.is_new {
+                replace(None)
+            } else {
+                let key = Hashed { hash, bytes: &key };
+                self.below(|live| live.get(&self.inner.blobs, key, replace)) == Some(true)
+            };
+            if differs {
+                writes.push((key, write));
+            }
+        }
         match self.error.into_inner() {
             Some(error) => Err(error),
-            None => Ok((self.overlay, self.base, self.commits)),
+            None => Ok(Prepared {
+                writes,
+                digest,
+                commits: self.commits,
+            }),
         }
     }
 
     /// The value of `key`, if any. `None` also after a storage error.
     #[must_use]
     pub fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        let key = Key::from(key);
-        match self.overlay.get(&key) {
-            Some(slot) => slot.after.clone(),
-            None => self.fetch(&key).map(|value| value.to_vec()),
+        self.get_with(key, <[u8]>::to_vec)
+    }
+
+    /// As [`Transaction::get`], without a copy. `read` runs under a lock, so it must not use the state.
+    pub fn get_with<T>(&self, key: &[u8], read: impl FnOnce(&[u8]) -> T) -> Option<T> {
+        if let Some(write) = self.overlay.get(&Key::from(key)) {
+            return write.value.as_deref().map(read);
         }
+        let key = Hashed::new(key);
+        self.below(|live| live.get(&self.inner.blobs, key, |value| value.map(read)))?
     }
 
     /// At most `limit` entries with keys in `[from, to)`, in `order`; an empty `to` means no
@@ -69,7 +104,7 @@ impl Transaction {
     pub fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Entry> {
         let range = Range { from, to, order };
         let found = self.below(|live| {
-            let own = range.of(&self.overlay, |slot| slot.after.as_deref());
+            let own = range.of(&self.overlay, |write| write.value.as_deref());
             live.scan(&self.inner.blobs, Some(own), range, limit)
         });
         found.unwrap_or_default()
@@ -77,45 +112,44 @@ impl Transaction {
 
     /// Sets `key` to `value`. A key or value above its limit is a storage error.
     pub fn put(&mut self, key: &[u8], value: Vec<u8>) {
-        self.change(key, Some(value), Transaction::fetch);
+        self.change(key, Some(value), false);
     }
 
     /// As [`Transaction::put`], for a key that has no value for certain: nothing is read. If it had one, the digest would
     /// count both, and the next check of the stored state would say that it is damaged.
     pub fn put_new(&mut self, key: &[u8], value: Vec<u8>) {
-        self.change(key, Some(value), |_, _| None);
+        self.change(key, Some(value), true);
     }
 
     pub fn delete(&mut self, key: &[u8]) {
-        self.change(key, None, Transaction::fetch);
+        self.change(key, None, false);
     }
 
     /// The first storage error, if there was one: then the commit will refuse.
     #[must_use]
+    #[inline]
     pub fn error(&self) -> Option<StorageError> {
-        self.error.borrow().clone()
+        self.error.get().cloned()
     }
 
-    fn change(&mut self, key: &[u8], after: Option<Vec<u8>>, before: Before) {
-        if let Err(error) = check_change((key, after.as_deref())) {
+    fn change(&mut self, key: &[u8], value: Option<Vec<u8>>, is_new: bool) {
+        if let Err(error) = check_change((key, value.as_deref())) {
             return self.latch(error);
         }
-        let key = Key::from(key);
-        if let Some(slot) = self.overlay.get_mut(&key) {
-            slot.after = after;
-            return;
-        }
-        let before = before(self, &key);
-        self.overlay.insert(key, Slot { before, after });
-    }
-
-    fn fetch(&self, key: &Key) -> MaybeValue {
-        self.below(|live| live.get(&self.inner.blobs, key))?
+        let first = || Write {
+            hash: hash(key),
+            value: None,
+            is_new,
+        };
+        self.overlay
+            .entry(Key::from(key))
+            .or_insert_with(first)
+            .value = value;
     }
 
     /// Reads the last commit; its failure is latched.
     fn below<T>(&self, read: impl FnOnce(&Live) -> Result<T, StorageError>) -> Option<T> {
-        if self.error.borrow().is_some() {
+        if self.error.get().is_some() {
             return None;
         }
         let live = self.inner.live.read();
@@ -135,6 +169,6 @@ impl Transaction {
     }
 
     fn latch(&self, error: StorageError) {
-        self.error.borrow_mut().get_or_insert(error);
+        self.error.get_or_init(|| error);
     }
 }

@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 use parking_lot::Mutex;
 
 use super::head::StoredHead;
-use super::memtable::FrozenMemtable;
+use super::live::FrozenMemtable;
 use super::scrubber::Scrubber;
 use super::tables::{Compaction, Partition, Tables};
 use super::{Inner, StateStats};
@@ -309,7 +309,7 @@ impl StateWriter {
         StoredHead::Of { head, manifest }.write(inner.engine.as_ref())?;
         let entry_cache = Arc::clone(&inner.live.read().entry_cache);
         for (key, value) in frozen.memtable.entries() {
-            entry_cache.refresh(key, value);
+            entry_cache.refresh(&key, || value.map(Arc::from));
         }
         let index = frozen.head.applied.index;
         let mut live = inner.live.write();

@@ -39,10 +39,11 @@ pub(super) use self::scrub::Scrub;
 use self::table::TableWriter;
 pub(super) use self::table::{Cursor, Table};
 use super::StateOptions;
-use super::key::Key;
-use super::memtable::MaybeValue;
+use super::key::{Hashed, Key};
 use super::merge::{self, Change, Changes, Range};
 use crate::{Entry, Order, StorageError};
+
+type MaybeValue = Option<Arc<[u8]>>;
 
 /// The tables of the keys from `first` to `last`, both included.
 #[derive(Clone)]
@@ -106,17 +107,17 @@ impl Tables {
         ))
     }
 
-    /// The value of a key with this hash, if any.
+    /// The value of a key, if any.
     pub(super) fn get(
         &self,
         blobs: &BlobStore,
-        key: &Key,
-        hash: u64,
+        key: Hashed<'_>,
     ) -> Result<MaybeValue, StorageError> {
-        let before = self.partitions.partition_point(|it| it.last < *key);
-        let partition = self.partitions.get(before).filter(|it| it.first <= *key);
+        let sought = Key::from(key.bytes);
+        let before = self.partitions.partition_point(|it| it.last < sought);
+        let partition = self.partitions.get(before).filter(|it| it.first <= sought);
         for table in partition.iter().flat_map(|it| &it.tables) {
-            if let Some(value) = table.get(blobs, key, hash)? {
+            if let Some(value) = table.get(blobs, key)? {
                 return Ok(value);
             }
         }

@@ -97,6 +97,7 @@ mod tests {
     use super::super::table::TableWriter;
     use super::*;
     use crate::MemoryDisk;
+    use crate::state::key::Hashed;
 
     /// One table with a block for `b` and one for `c`, in a partition that ends with `last`.
     fn stored(last: &[u8]) -> (BlobStore, Tables) {
@@ -119,7 +120,7 @@ mod tests {
         let is_sound = |last: &[u8], replaced: Option<(u32, &[u8])>| {
             let (blobs, tables) = stored(last);
             let table = &tables.partitions[0].tables[0];
-            table.get(&blobs, b"c", hash(b"c")).expect("it is read");
+            table.get(&blobs, Hashed::new(b"c")).expect("it is read");
             if let Some((number, bytes)) = replaced {
                 let written = blobs.write(&table.lease, number, bytes);
                 written.expect("it is written");

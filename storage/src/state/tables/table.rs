@@ -8,11 +8,11 @@
 
 use std::sync::Arc;
 
+use super::MaybeValue;
 use super::blob_store::{BlobStore, Lease};
 use super::block::{Block, BlockWriter};
 use crate::state::bloom::BloomFilter;
-use crate::state::key::{Key, hash};
-use crate::state::memtable::MaybeValue;
+use crate::state::key::{Hashed, Key, hash};
 use crate::state::merge::{Change, Range};
 use crate::{Order, StorageError};
 
@@ -56,12 +56,11 @@ pub(in crate::state) struct Table {
 }
 
 impl Table {
-    /// What the table says of a key with this hash, if anything.
+    /// What the table says of a key, if anything.
     pub(super) fn get(
         &self,
         blobs: &BlobStore,
-        key: &[u8],
-        hash: u64,
+        Hashed { hash, bytes: key }: Hashed<'_>,
     ) -> Result<Option<MaybeValue>, StorageError> {
         if !blobs.filter(&self.lease, FILTER)?.may_hold(hash) {
             return Ok(None);
