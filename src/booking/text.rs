@@ -3,9 +3,10 @@
 //! Lengths are limited in characters. Format 6 also limits them to two bytes a character on average, so a longer text
 //! needs format 7.
 
-use serde::de::Error as _;
+use serde::de::{Error as _, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
+use std::marker::PhantomData;
 use std::str::FromStr;
 
 use crate::format;
@@ -28,6 +29,21 @@ pub enum TextError {
     /// A character or a form that this kind of text doesn't have.
     #[error("is not well formed")]
     Malformed,
+}
+
+/// Parses a string where it lies, without a copy.
+struct Parser<T>(PhantomData<T>);
+
+impl<T: FromStr<Err = TextError>> Visitor<'_> for Parser<T> {
+    type Value = T;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a string")
+    }
+
+    fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<T, E> {
+        text.parse().map_err(E::custom)
+    }
 }
 
 macro_rules! text {
@@ -71,8 +87,7 @@ macro_rules! text {
 
         impl<'de> Deserialize<'de> for $name {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-                let text = String::deserialize(deserializer)?;
-                let text: Self = text.parse().map_err(D::Error::custom)?;
+                let text: Self = deserializer.deserialize_str(Parser(PhantomData))?;
                 if $is_new(&text.0, $max_chars) && !format::has(WIDE_TEXT_FORMAT) {
                     return Err(D::Error::custom(TextError::TooLong { max_chars: $max_chars }));
                 }
@@ -196,7 +211,7 @@ fn bounded(text: &str, max_chars: usize) -> Result<&str, TextError> {
     if text.is_empty() {
         return Err(TextError::Empty);
     }
-    if text.chars().nth(max_chars).is_some() {
+    if text.len() > max_chars && text.chars().nth(max_chars).is_some() {
         return Err(TextError::TooLong { max_chars });
     }
     Ok(text)
@@ -216,7 +231,7 @@ fn line(text: &str) -> Option<String> {
         c.is_control()
             || matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
     };
-    if !text.contains(hidden) {
+    if text.bytes().all(|byte| matches!(byte, b' '..=b'~')) || !text.contains(hidden) {
         return Some(text.to_owned());
     }
     // Persian and Indian words need joiners, and so do some emoji; between these they are seen.
@@ -257,13 +272,11 @@ fn time_zone(text: &str) -> Option<String> {
 
 /// The dot-atom form of RFC 5322 (no quoting, no comments), and a domain of host-name labels.
 fn email(text: &str) -> Option<String> {
-    let (local, domain) = text.split_once('@')?;
-    let atom = |a: &str| {
-        !a.is_empty()
-            && a.bytes()
-                .all(|b| b.is_ascii_alphanumeric() || b"!#$%&'*+-/=?^_`{|}~".contains(&b))
-    };
-    let good = local.len() <= 64 && local.split('.').all(atom) && is_domain(domain);
+    let at = text.bytes().position(|byte| byte == b'@')?;
+    let (local, domain) = (&text.as_bytes()[..at], &text[at + 1..]);
+    let is_allowed = |b: &u8| b.is_ascii_alphanumeric() || b"!#$%&'*+-/=?^_`{|}~".contains(b);
+    let atom = |a: &[u8]| !a.is_empty() && a.iter().all(is_allowed);
+    let good = local.len() <= 64 && local.split(|b| *b == b'.').all(atom) && is_domain(domain);
     good.then(|| text.to_ascii_lowercase())
 }
 
@@ -272,14 +285,14 @@ fn mail_domain(text: &str) -> Option<String> {
 }
 
 fn is_domain(text: &str) -> bool {
-    let host = |h: &str| {
-        !h.is_empty()
-            && h.len() <= 63
-            && !h.starts_with('-')
-            && !h.ends_with('-')
-            && h.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-')
+    let host = |h: &[u8]| {
+        (1..=63).contains(&h.len())
+            && h.first() != Some(&b'-')
+            && h.last() != Some(&b'-')
+            && h.iter().all(|b| b.is_ascii_alphanumeric() || *b == b'-')
     };
-    text.contains('.') && text.split('.').all(host)
+    let bytes = text.as_bytes();
+    bytes.contains(&b'.') && bytes.split(|b| *b == b'.').all(host)
 }
 
 #[cfg(test)]
