@@ -153,6 +153,16 @@ pub(crate) fn user_booked_for(
     for_user: Option<UserId>,
     desk: DeskId,
 ) -> Result<UserId, Refusal> {
+    account_booked_for(store, actor, for_user, desk).map(|account| account.id)
+}
+
+/// As [`user_booked_for`], with the whole account.
+pub(crate) fn account_booked_for(
+    store: &dyn Store,
+    actor: Actor,
+    for_user: Option<UserId>,
+    desk: DeskId,
+) -> Result<User, Refusal> {
     let user = match (for_user, actor) {
         (Some(user), _) | (None, Actor::Member(user)) => user,
         (None, Actor::Operator | Actor::System) => return Err(Refusal::BadCommand),
@@ -168,7 +178,7 @@ pub(crate) fn user_booked_for(
         return Err(Refusal::Forbidden);
     }
     check_verified(store, actor, &account)?;
-    Ok(user)
+    Ok(account)
 }
 
 /// Where the settings require it, a user who acts for themselves needs a verified address. A caller who acts for somebody else

@@ -17,6 +17,13 @@ pub type Pair = (Vec<u8>, Vec<u8>);
 pub trait Store {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>>;
 
+    /// Shows `visitor` the value of a key, if it has one. A store may save a copy that way. `visitor` must not use the store.
+    fn visit(&self, key: &[u8], visitor: &mut dyn FnMut(&[u8])) {
+        if let Some(value) = self.get(key) {
+            visitor(&value);
+        }
+    }
+
     /// At most `limit` pairs with keys in `[from, to)`; an empty `to` is no bound.
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair>;
 
@@ -32,7 +39,7 @@ pub trait Store {
 pub trait StoreMut: Store {
     fn put(&mut self, key: &[u8], value: Vec<u8>);
 
-    /// Sets the value under a key that has none, as those have none that name the very entry that is being applied. A
+    /// Sets the value under a key that has none, such as one that names the very entry that is being applied. A
     /// store may rely on it, and not look for what was there.
     fn put_new(&mut self, key: &[u8], value: Vec<u8>) {
         self.put(key, value);
@@ -65,6 +72,12 @@ impl MemoryStore {
 impl Store for MemoryStore {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         self.map.get(key).cloned()
+    }
+
+    fn visit(&self, key: &[u8], visitor: &mut dyn FnMut(&[u8])) {
+        if let Some(value) = self.map.get(key) {
+            visitor(value);
+        }
     }
 
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {

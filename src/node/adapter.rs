@@ -68,6 +68,10 @@ impl Store for Writing<'_> {
         self.checked(self.0.get(key))
     }
 
+    fn visit(&self, key: &[u8], visitor: &mut dyn FnMut(&[u8])) {
+        self.checked(self.0.get_with(key, visitor));
+    }
+
     fn scan(&self, from: &[u8], to: &[u8], by: Order, limit: usize) -> Vec<Pair> {
         self.checked(self.0.scan(from, to, order(by), limit))
     }
@@ -98,6 +102,10 @@ fn or_unwind<T>(read: Result<T, StorageError>) -> T {
 impl Store for Reading<'_, '_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         or_unwind(self.0.get(key))
+    }
+
+    fn visit(&self, key: &[u8], visitor: &mut dyn FnMut(&[u8])) {
+        or_unwind(self.0.get_with(key, visitor));
     }
 
     fn scan(&self, from: &[u8], to: &[u8], by: Order, limit: usize) -> Vec<Pair> {

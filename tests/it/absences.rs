@@ -21,7 +21,7 @@ const PACKAGES: &[(&str, &[&str])] = &[
 ];
 
 /// All that `apply` can reach beside the standard library: no clock, randomness, threads, files or network.
-const DOMAIN_DEPENDENCIES: &[&str] = &["bincode", "blake3", "serde", "thiserror"];
+const DOMAIN_DEPENDENCIES: &[&str] = &["bincode", "blake3", "serde", "smallvec", "thiserror"];
 
 /// Source folders whose top-level modules import each other in one direction only.
 const LAYERED: &[&str] = &["src", "raft/src", "storage/src"];

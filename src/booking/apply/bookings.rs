@@ -2,7 +2,7 @@
 
 use super::{Entry, check_version};
 use crate::{
-    authorization::{may_move_to, own_booking, user_booked_for},
+    authorization::{account_booked_for, may_move_to, own_booking},
     bookings::{
         booking::{Booking, Hold},
         judge::{
@@ -40,14 +40,18 @@ impl Entry<'_> {
         placement: &Placement,
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
-        let user = user_booked_for(self.store, self.actor, for_user, desk)?;
+        let account = account_booked_for(self.store, self.actor, for_user, desk)?;
+        let user = account.id;
         let candidate = Candidate {
             user,
             desk,
             placement,
             moving: None,
         };
-        let place = self.case(candidate)?.decide(Rule::ALL)?;
+        let place = self
+            .case(candidate)?
+            .with_account(&account)
+            .decide(Rule::ALL)?;
         let booking = self.book(user, &place, placement, Links::default());
         self.record_booked(&booking);
         Ok(Outcome::Booking(booking))

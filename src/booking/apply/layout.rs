@@ -51,7 +51,7 @@ impl Entry<'_> {
     }
 
     fn make_space(&mut self, details: SpaceDetails) -> Result<Outcome, Refusal> {
-        if self.head_so_far().totals.spaces >= u64::from(MAX_SPACES) {
+        if self.head.totals.spaces >= u64::from(MAX_SPACES) {
             return Err(Refusal::Full { max: MAX_SPACES });
         }
         let id = SpaceId::assigned(self.stamp.index, self.ordinal());

@@ -5,7 +5,7 @@ use crate::{
     accounts::identity::Identity,
     ids::SpaceId,
     keys,
-    ledger::{Event, EventKind, Head, Record, Totals},
+    ledger::{Event, EventKind, Record, Totals},
 };
 
 impl Entry<'_> {
@@ -21,7 +21,7 @@ impl Entry<'_> {
             space: space.into(),
             kind,
         };
-        let head = self.head();
+        let head = &mut self.head;
         head.records += 1;
         head.chain = event.chained(head.chain);
         let chain = head.chain;
@@ -34,30 +34,6 @@ impl Entry<'_> {
     }
 
     pub(super) fn totals(&mut self) -> &mut Totals {
-        &mut self.head().totals
-    }
-
-    pub(super) fn head_so_far(&self) -> Head {
-        self.head
-            .map_or_else(|| keys::head::get(self.store), |(_, head)| head)
-    }
-
-    /// The head, read once an entry; [`Self::finish`] writes it back.
-    pub(super) fn head(&mut self) -> &mut Head {
-        let store = &*self.store;
-        let read = || {
-            let head = keys::head::get(store);
-            (head, head)
-        };
-        &mut self.head.get_or_insert_with(read).1
-    }
-
-    /// Writes the head back, if this entry has changed it.
-    pub(super) fn finish(self) {
-        if let Some((before, head)) = self.head
-            && before != head
-        {
-            keys::head::put(self.store, &head);
-        }
+        &mut self.head.totals
     }
 }

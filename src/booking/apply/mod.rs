@@ -79,13 +79,14 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
     if stamp.index.is_multiple_of(SWEEP_EVERY_ENTRIES) {
         keys::answer::sweep(store, stamp.now, SWEPT_ANSWERS);
     }
+    let head = keys::head::get(store);
     let mut entry = Entry {
         store,
         stamp,
         actor: Actor::System,
         next_ordinal: 0,
         next_event: 0,
-        head: None,
+        head,
         promotion: Promotion::default(),
     };
     let caught_up = entry.fire_due();
@@ -100,7 +101,9 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
             draw: None,
         },
     };
-    entry.finish();
+    if entry.head != head {
+        keys::head::put(entry.store, &entry.head);
+    }
     reply.encode()
 }
 
@@ -111,8 +114,8 @@ struct Entry<'a> {
     actor: Actor,
     next_ordinal: u16,
     next_event: u16,
-    /// The old and the current head. It is read on first use, and written at the end of the entry if it has changed.
-    head: Option<(Head, Head)>,
+    /// The ledger's head, which is written at the end of the entry if it has changed.
+    head: Head,
     /// Pending waitlist promotion.
     promotion: Promotion,
 }
@@ -133,7 +136,7 @@ impl Entry<'_> {
         let index = self.stamp.index;
         self.actor = actor;
         let is_empty = matches!(command, Command::Noop);
-        let result = match caught_up {
+        let mut result = match caught_up {
             Err(refusal) if !is_empty => Err(refusal),
             _ => self.decide(command),
         };
@@ -145,10 +148,11 @@ impl Entry<'_> {
             let answer = Answer {
                 fingerprint,
                 index,
-                result: result.clone(),
+                result,
                 draw,
             };
-            keys::answer::put(self.store, dedup, self.stamp.now, &answer);
+            keys::answer::put_new(self.store, dedup, self.stamp.now, &answer);
+            result = answer.result;
         }
         Reply {
             index,

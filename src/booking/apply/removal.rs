@@ -87,9 +87,9 @@ impl Entry<'_> {
             );
             self.record(scope.space, EventKind::Archived(target));
         }
-        let active = self.head_so_far().totals.bookings;
+        let active = self.head.totals.bookings;
         let state = self.continue_removal(removal, &scope, progress);
-        let cancelled = active - self.head_so_far().totals.bookings;
+        let cancelled = active - self.head.totals.bookings;
         Ok(Outcome::Removed {
             state,
             bookings_cancelled: u32::try_from(cancelled).expect("a bounded number"),

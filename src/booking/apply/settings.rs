@@ -58,7 +58,7 @@ impl Entry<'_> {
 
     /// Stores the defaults of a new cluster before its first account is made, since it no longer counts as new afterwards.
     pub(super) fn keep_defaults_of_new_cluster(&mut self) {
-        if self.stamp.format >= 7 && self.head_so_far().totals.users == 0 {
+        if self.stamp.format >= 7 && self.head.totals.users == 0 {
             let settings = query::settings_in_force(self.store, self.stamp.format);
             keys::settings::put(self.store, &settings);
         }

@@ -31,7 +31,7 @@ impl Entry<'_> {
     pub(super) fn fire_due(&mut self) -> Result<(), Refusal> {
         let now = self.now();
         let is_later = |due| due > now;
-        if self.head_so_far().next_due.is_none_or(is_later) {
+        if self.head.next_due.is_none_or(is_later) {
             return Ok(());
         }
         let principal = std::mem::replace(&mut self.actor, Actor::System);
@@ -49,7 +49,7 @@ impl Entry<'_> {
         self.promote_waitlist();
         self.actor = principal;
         let next = keys::timer::first(self.store).map(|timer| timer.due);
-        self.head().next_due = next;
+        self.head.next_due = next;
         if next.is_none_or(is_later) {
             Ok(())
         } else {
@@ -78,16 +78,16 @@ impl Entry<'_> {
 
     pub(super) fn arm(&mut self, timer: Timer) {
         keys::timer::put(self.store, timer);
-        let next = &mut self.head().next_due;
+        let next = &mut self.head.next_due;
         *next = Some(next.map_or(timer.due, |due| due.min(timer.due)));
     }
 
     /// Removes a timer.
     pub(super) fn disarm(&mut self, timer: Timer) {
         keys::timer::delete(self.store, timer);
-        if self.head().next_due == Some(timer.due) {
+        if self.head.next_due == Some(timer.due) {
             let next = keys::timer::first(self.store).map(|timer| timer.due);
-            self.head().next_due = next;
+            self.head.next_due = next;
         }
     }
 }

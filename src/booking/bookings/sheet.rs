@@ -48,7 +48,7 @@ impl<L> Default for Sheet<L> {
 }
 
 impl<L: Line> Sheet<L> {
-    const LINE_BYTES: usize = 2 * INSTANT_BYTES + 8 * L::NUMBERS;
+    pub(crate) const LINE_BYTES: usize = 2 * INSTANT_BYTES + 8 * L::NUMBERS;
 
     /// Takes stored bytes. A line is looked at when it is read.
     ///

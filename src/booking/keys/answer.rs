@@ -72,7 +72,7 @@ fn parts(key: DedupKey) -> (u8, [u8; 16]) {
     }
 }
 
-fn key(key_space: u8, generation: u32, bytes: &[u8; 16]) -> Vec<u8> {
+fn key(key_space: u8, generation: u32, bytes: &[u8; 16]) -> super::Key {
     super::key(KIND, &[&[key_space], &generation.to_be_bytes(), bytes])
 }
 
@@ -90,9 +90,10 @@ pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<An
     in_generation(current).or_else(|| in_generation(current.checked_sub(1)?))
 }
 
-pub(crate) fn put(store: &mut dyn StoreMut, dedup: DedupKey, now: Instant, answer: &Answer) {
+/// Stores the answer of a key for which [`get`] has just found none.
+pub(crate) fn put_new(store: &mut dyn StoreMut, dedup: DedupKey, now: Instant, answer: &Answer) {
     let (key_space, bytes) = parts(dedup);
-    super::put_bytes(
+    super::put_new_bytes(
         store,
         &key(key_space, generation(now), &bytes),
         codec::encode_with(answer, answer.draw.as_ref()),

@@ -10,7 +10,7 @@ use crate::{
 
 pub(crate) const KIND: u8 = 0x08;
 
-fn key(id: ApiTokenId) -> Vec<u8> {
+fn key(id: ApiTokenId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

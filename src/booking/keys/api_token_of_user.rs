@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x09;
 
-fn key(user: UserId, token: ApiTokenId) -> Vec<u8> {
+fn key(user: UserId, token: ApiTokenId) -> super::Key {
     super::key(
         KIND,
         &[&user.number().to_be_bytes(), &token.number().to_be_bytes()],

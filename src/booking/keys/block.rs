@@ -10,7 +10,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x24;
 
-fn key(space: SpaceId, block: BlockId) -> Vec<u8> {
+fn key(space: SpaceId, block: BlockId) -> super::Key {
     super::key(
         KIND,
         &[&space.number().to_be_bytes(), &block.number().to_be_bytes()],

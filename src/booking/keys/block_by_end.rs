@@ -11,7 +11,7 @@ use crate::{
 
 const KIND: u8 = 0x26;
 
-fn key(space: SpaceId, ends: Instant, block: BlockId) -> Vec<u8> {
+fn key(space: SpaceId, ends: Instant, block: BlockId) -> super::Key {
     let numbers = [space.number(), ends.as_ms(), block.number()].map(u64::to_be_bytes);
     super::key(KIND, &[&numbers[0], &numbers[1], &numbers[2]])
 }

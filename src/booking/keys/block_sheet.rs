@@ -24,7 +24,7 @@ pub struct Blocked {
     pub block: BlockId,
 }
 
-fn key(space: SpaceId, desk: DeskId) -> Vec<u8> {
+fn key(space: SpaceId, desk: DeskId) -> super::Key {
     super::key(
         KIND,
         &[&space.number().to_be_bytes(), &desk.number().to_be_bytes()],

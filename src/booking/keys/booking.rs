@@ -10,7 +10,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x20;
 
-fn key(id: BookingId) -> Vec<u8> {
+fn key(id: BookingId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 
@@ -39,7 +39,7 @@ pub(crate) fn oldest(store: &dyn Store, after: BookingId, limit: usize) -> Vec<B
 
 /// At most `limit` records, newest first, those older than `before`.
 pub(crate) fn newest(store: &dyn Store, before: Option<BookingId>, limit: usize) -> Vec<Booking> {
-    let end = before.map_or_else(|| super::after(&[KIND]), key);
+    let end = before.map_or_else(|| super::after(&[KIND]).into(), key);
     let pairs = store.scan(&[KIND], &end, Order::Descending, limit);
     pairs
         .iter()

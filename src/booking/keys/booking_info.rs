@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x78;
 
-fn key(user: UserId, booking: BookingId) -> Vec<u8> {
+fn key(user: UserId, booking: BookingId) -> super::Key {
     let numbers = [user.number(), booking.number()].map(u64::to_be_bytes);
     super::key(KIND, &[&numbers[0], &numbers[1]])
 }

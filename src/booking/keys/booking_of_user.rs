@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x21;
 
-fn key(user: UserId, booking: BookingId) -> Vec<u8> {
+fn key(user: UserId, booking: BookingId) -> super::Key {
     super::key(
         KIND,
         &[
@@ -36,7 +36,10 @@ pub(crate) fn newest(
     limit: usize,
 ) -> Vec<BookingId> {
     let prefix = super::key(KIND, &[&user.number().to_be_bytes()]);
-    let end = before.map_or_else(|| super::after(&prefix), |booking| key(user, booking));
+    let end = before.map_or_else(
+        || super::after(&prefix),
+        |booking| key(user, booking).to_vec(),
+    );
     let pairs = store.scan(&prefix, &end, Order::Descending, limit);
     let id = |key: &[u8]| BookingId::from_number(super::number_at(key, 9));
     pairs.iter().map(|(key, _)| id(key)).collect()

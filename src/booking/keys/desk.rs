@@ -10,7 +10,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x14;
 
-fn key(id: DeskId) -> Vec<u8> {
+fn key(id: DeskId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

@@ -12,7 +12,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x51;
 
-fn key((space, month, desk): (SpaceId, Month, DeskId)) -> Vec<u8> {
+fn key((space, month, desk): (SpaceId, Month, DeskId)) -> super::Key {
     let numbers = [space.number(), desk.number()].map(u64::to_be_bytes);
     super::key(
         KIND,

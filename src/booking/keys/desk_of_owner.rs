@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x7d;
 
-fn key(user: UserId, desk: DeskId) -> Vec<u8> {
+fn key(user: UserId, desk: DeskId) -> super::Key {
     let numbers = [user.number(), desk.number()].map(u64::to_be_bytes);
     super::key(KIND, &[&numbers[0], &numbers[1]])
 }

@@ -9,7 +9,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x15;
 
-fn key(space: SpaceId, hall: HallId, desk: DeskId) -> Vec<u8> {
+fn key(space: SpaceId, hall: HallId, desk: DeskId) -> super::Key {
     let numbers = [space.number(), hall.number(), desk.number()].map(u64::to_be_bytes);
     super::key(KIND, &[&numbers[0], &numbers[1], &numbers[2]])
 }

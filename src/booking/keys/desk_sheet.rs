@@ -51,7 +51,7 @@ impl Line for Taken {
     }
 }
 
-fn key(space: SpaceId, day: UtcDay, desk: DeskId) -> Vec<u8> {
+fn key(space: SpaceId, day: UtcDay, desk: DeskId) -> super::Key {
     let numbers = [space.number(), desk.number()].map(u64::to_be_bytes);
     super::key(
         KIND,
@@ -64,10 +64,7 @@ pub(super) const DAY_PREFIX_BYTES: usize = 1 + 8 + 4;
 
 /// See [`DAY_PREFIX_BYTES`].
 pub(crate) fn day_prefix(space: SpaceId, day: UtcDay) -> Vec<u8> {
-    super::key(
-        KIND,
-        &[&space.number().to_be_bytes(), &day.number().to_be_bytes()],
-    )
+    key(space, day, DeskId::from_number(0))[..DAY_PREFIX_BYTES].to_vec()
 }
 
 /// The sheet of a desk, in order of start.

@@ -10,7 +10,7 @@ use crate::{
 
 pub(crate) const KIND: u8 = 0x64;
 
-fn key(email: EmailId) -> Vec<u8> {
+fn key(email: EmailId) -> super::Key {
     super::key(KIND, &[&email.number().to_be_bytes()])
 }
 
@@ -28,7 +28,7 @@ pub(crate) fn get(store: &dyn Store, email: EmailId) -> Option<FailedEmail> {
 
 /// At most `limit` emails, oldest first, those after `after`.
 pub(crate) fn list(store: &dyn Store, after: Option<EmailId>, limit: usize) -> Vec<FailedEmail> {
-    let mut from = after.map_or_else(|| vec![KIND], key);
+    let mut from = after.map_or_else(|| super::key(KIND, &[]), key);
     if after.is_some() {
         from.push(0);
     }

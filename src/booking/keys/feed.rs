@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x61;
 
-fn key(user: UserId) -> Vec<u8> {
+fn key(user: UserId) -> super::Key {
     super::key(KIND, &[&user.number().to_be_bytes()])
 }
 

@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x62;
 
-fn key(token: TokenHash) -> Vec<u8> {
+fn key(token: TokenHash) -> super::Key {
     super::key(KIND, &[token.expose()])
 }
 

@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x82;
 
-fn key(space: SpaceId, desk: DeskId) -> Vec<u8> {
+fn key(space: SpaceId, desk: DeskId) -> super::Key {
     super::key(
         KIND,
         &[&space.number().to_be_bytes(), &desk.number().to_be_bytes()],

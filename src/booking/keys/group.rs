@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x27;
 
-fn key(id: GroupId) -> Vec<u8> {
+fn key(id: GroupId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

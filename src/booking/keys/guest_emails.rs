@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x7a;
 
-fn key(host: UserId) -> Vec<u8> {
+fn key(host: UserId) -> super::Key {
     super::key(KIND, &[&host.number().to_be_bytes()])
 }
 

@@ -18,12 +18,12 @@ pub(crate) struct GuestStay {
     pub(crate) space: SpaceId,
 }
 
-fn key(host: UserId, ends: Instant, booking: u64) -> Vec<u8> {
+fn key(host: UserId, ends: Instant, booking: u64) -> super::Key {
     let numbers = [host.number(), ends.as_ms(), booking].map(u64::to_be_bytes);
     super::key(KIND, &[&numbers[0], &numbers[1], &numbers[2]])
 }
 
-fn key_of(booking: &Booking) -> Vec<u8> {
+fn key_of(booking: &Booking) -> super::Key {
     key(booking.user, booking.interval.ends(), booking.id.number())
 }
 

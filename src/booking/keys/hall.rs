@@ -10,7 +10,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x12;
 
-fn key(space: SpaceId, hall: HallId) -> Vec<u8> {
+fn key(space: SpaceId, hall: HallId) -> super::Key {
     super::key(
         KIND,
         &[&space.number().to_be_bytes(), &hall.number().to_be_bytes()],

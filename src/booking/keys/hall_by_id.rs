@@ -9,7 +9,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x13;
 
-fn key(hall: HallId) -> Vec<u8> {
+fn key(hall: HallId) -> super::Key {
     super::key(KIND, &[&hall.number().to_be_bytes()])
 }
 

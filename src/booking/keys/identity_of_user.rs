@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x95;
 
-fn key(user: UserId, issuer: &str) -> Vec<u8> {
+fn key(user: UserId, issuer: &str) -> super::Key {
     let issuer = blake3::hash(issuer.as_bytes());
     super::key(KIND, &[&user.number().to_be_bytes(), issuer.as_bytes()])
 }

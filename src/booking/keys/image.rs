@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x8e;
 
-fn key(image: ImageId) -> Vec<u8> {
+fn key(image: ImageId) -> super::Key {
     super::key(KIND, &[&image.0])
 }
 

@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x8f;
 
-fn key(image: ImageId, offset: usize) -> Vec<u8> {
+fn key(image: ImageId, offset: usize) -> super::Key {
     super::key(KIND, &[&image.0, &(offset as u64).to_be_bytes()])
 }
 

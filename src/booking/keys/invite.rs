@@ -10,7 +10,7 @@ use crate::{
 
 pub(crate) const KIND: u8 = 0x0e;
 
-fn key(id: InviteId) -> Vec<u8> {
+fn key(id: InviteId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x89;
 
-fn key(user: UserId) -> Vec<u8> {
+fn key(user: UserId) -> super::Key {
     super::key(KIND, &[&user.number().to_be_bytes()])
 }
 

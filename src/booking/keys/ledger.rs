@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x30;
 
-fn key((index, ordinal): (u64, u16)) -> Vec<u8> {
+fn key((index, ordinal): (u64, u16)) -> super::Key {
     super::key(KIND, &[&index.to_be_bytes(), &ordinal.to_be_bytes()])
 }
 

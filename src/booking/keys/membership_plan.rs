@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x7c;
 
-fn key(id: MembershipPlanId) -> Vec<u8> {
+fn key(id: MembershipPlanId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

@@ -153,6 +153,7 @@ use crate::{
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use smallvec::SmallVec;
 
 /// The longest value that the store takes, in bytes.
 pub(crate) const MAX_VALUE_BYTES: usize = 7 * 1024;
@@ -189,14 +190,24 @@ pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<crate::ids::SpaceId> 
     }
 }
 
-/// A key under construction: the kind, then its parts.
-pub(super) fn key(kind: u8, parts: &[&[u8]]) -> Vec<u8> {
-    let mut key = Vec::with_capacity(1 + parts.iter().map(|part| part.len()).sum::<usize>());
-    key.push(kind);
-    for part in parts {
-        key.extend_from_slice(part);
+/// Keys up to this length are built on the stack. All keys that a booking reads or writes are.
+const INLINE_KEY_BYTES: usize = 32;
+
+type Key = SmallVec<[u8; INLINE_KEY_BYTES]>;
+
+/// Builds a key: the kind, then its parts.
+#[inline(always)]
+fn key(kind: u8, parts: &[&[u8]]) -> Key {
+    let length = 1 + parts.iter().map(|part| part.len()).sum::<usize>();
+    if length > INLINE_KEY_BYTES {
+        return Key::from_vec([&[kind][..], &parts.concat()].concat());
     }
-    key
+    let (mut bytes, mut at) = ([kind; INLINE_KEY_BYTES], 1);
+    for part in parts {
+        bytes[at..][..part.len()].copy_from_slice(part);
+        at += part.len();
+    }
+    Key::from_buf_and_len(bytes, length)
 }
 
 /// The first key after all that start with `prefix`: the end of its range.
@@ -222,7 +233,9 @@ pub(super) fn number_at(key: &[u8], at: usize) -> u64 {
 /// Stored bytes that don't decode mean that this replica's state is damaged; going on would make
 /// it decide otherwise than the others, so it stops here.
 pub(super) fn get<T: DeserializeOwned>(store: &dyn Store, key: &[u8]) -> Option<T> {
-    store.get(key).map(|bytes| read(key, &bytes))
+    let mut value = None;
+    store.visit(key, &mut |bytes| value = Some(read(key, bytes)));
+    value
 }
 
 /// The value in these stored bytes.
@@ -255,7 +268,13 @@ fn read_sheet<L: Line>(key: &[u8], bytes: Vec<u8>) -> Sheet<L> {
 
 /// Changes the sheet under a key; one that is empty then is removed.
 fn change_sheet<L: Line>(store: &mut dyn StoreMut, key: &[u8], change: impl FnOnce(&mut Sheet<L>)) {
-    let mut sheet = get_sheet(store, key);
+    let mut sheet = None;
+    store.visit(key, &mut |stored| {
+        let mut bytes = Vec::with_capacity(stored.len() + Sheet::<L>::LINE_BYTES);
+        bytes.extend_from_slice(stored);
+        sheet = Some(read_sheet(key, bytes));
+    });
+    let mut sheet = sheet.unwrap_or_default();
     change(&mut sheet);
     match sheet.into_bytes() {
         Some(bytes) => put_bytes(store, key, bytes),
@@ -274,7 +293,11 @@ pub(super) fn put_bytes(store: &mut dyn StoreMut, key: &[u8], bytes: Vec<u8>) {
 
 /// Writes a value under a key that names the entry which is being applied, and so has none yet.
 pub(super) fn put_new<T: Serialize>(store: &mut dyn StoreMut, key: &[u8], value: &T) {
-    let bytes = codec::encode(value);
+    put_new_bytes(store, key, codec::encode(value));
+}
+
+/// Writes bytes under a key that has no value for certain; see [`StoreMut::put_new`].
+fn put_new_bytes(store: &mut dyn StoreMut, key: &[u8], bytes: Vec<u8>) {
     check_length(key, &bytes);
     store.put_new(key, bytes);
 }

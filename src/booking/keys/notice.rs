@@ -24,7 +24,7 @@ struct StoredNotice {
     bookings: Vec<BookingId>,
 }
 
-fn key(index: u64) -> Vec<u8> {
+fn key(index: u64) -> super::Key {
     super::key(KIND, &[&index.to_be_bytes()])
 }
 

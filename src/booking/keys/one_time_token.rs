@@ -10,7 +10,7 @@ use crate::{
 
 pub(crate) const KIND: u8 = 0x0b;
 
-fn key(hash: TokenHash) -> Vec<u8> {
+fn key(hash: TokenHash) -> super::Key {
     super::key(KIND, &[hash.expose()])
 }
 

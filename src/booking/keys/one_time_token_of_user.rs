@@ -11,7 +11,7 @@ use crate::{
 
 const KIND: u8 = 0x0c;
 
-fn key(user: UserId, purpose: Purpose) -> Vec<u8> {
+fn key(user: UserId, purpose: Purpose) -> super::Key {
     super::key(KIND, &[&user.number().to_be_bytes(), &[purpose.number()]])
 }
 

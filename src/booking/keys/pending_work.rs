@@ -35,7 +35,7 @@ pub(crate) enum PendingWork {
     },
 }
 
-fn key(kind: u8, id: u64) -> Vec<u8> {
+fn key(kind: u8, id: u64) -> super::Key {
     super::key(KIND, &[&[kind], &id.to_be_bytes()])
 }
 

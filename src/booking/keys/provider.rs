@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x92;
 
-fn key(id: ProviderId) -> Vec<u8> {
+fn key(id: ProviderId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

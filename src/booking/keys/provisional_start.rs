@@ -8,7 +8,7 @@ use crate::{
 
 const KIND: u8 = 0x7e;
 
-fn key(booking: BookingId) -> Vec<u8> {
+fn key(booking: BookingId) -> super::Key {
     super::key(KIND, &[&booking.number().to_be_bytes()])
 }
 

@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x28;
 
-fn key(id: SeriesId) -> Vec<u8> {
+fn key(id: SeriesId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

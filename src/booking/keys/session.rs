@@ -10,7 +10,7 @@ use crate::{
 
 pub(crate) const KIND: u8 = 0x04;
 
-fn key(id: SessionId) -> Vec<u8> {
+fn key(id: SessionId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

@@ -11,7 +11,7 @@ use crate::{
 
 const KIND: u8 = 0x05;
 
-fn key(hash: TokenHash) -> Vec<u8> {
+fn key(hash: TokenHash) -> super::Key {
     super::key(KIND, &[hash.lineage()])
 }
 

@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x06;
 
-fn key(user: UserId, session: SessionId) -> Vec<u8> {
+fn key(user: UserId, session: SessionId) -> super::Key {
     super::key(
         KIND,
         &[

@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x07;
 
-fn key(id: KeyId) -> Vec<u8> {
+fn key(id: KeyId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

@@ -10,7 +10,7 @@ use crate::{
 
 pub(super) const KIND: u8 = 0x11;
 
-fn key(slug: &Slug) -> Vec<u8> {
+fn key(slug: &Slug) -> super::Key {
     super::key(KIND, &[slug.as_str().as_bytes()])
 }
 

@@ -42,7 +42,7 @@ pub(crate) struct Timer {
     pub(crate) id: u64,
 }
 
-fn key(timer: Timer) -> Vec<u8> {
+fn key(timer: Timer) -> super::Key {
     super::key(
         KIND,
         &[

@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x01;
 
-fn key(id: UserId) -> Vec<u8> {
+fn key(id: UserId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

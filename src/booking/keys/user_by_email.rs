@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x02;
 
-fn key(email: &Email) -> Vec<u8> {
+fn key(email: &Email) -> super::Key {
     super::key(KIND, &[email.as_str().as_bytes()])
 }
 

@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x94;
 
-fn key(issuer: &str, subject: &str) -> Vec<u8> {
+fn key(issuer: &str, subject: &str) -> super::Key {
     let issuer = blake3::hash(issuer.as_bytes());
     super::key(KIND, &[issuer.as_bytes(), subject.as_bytes()])
 }

@@ -57,7 +57,7 @@ impl Line for Stay {
     }
 }
 
-fn key(user: UserId, kind: DeskKind, day: UtcDay) -> Vec<u8> {
+fn key(user: UserId, kind: DeskKind, day: UtcDay) -> super::Key {
     super::key(
         first_byte(kind),
         &[&user.number().to_be_bytes(), &day.number().to_be_bytes()],

@@ -10,7 +10,7 @@ use crate::{
 
 const KIND: u8 = 0x2c;
 
-fn key(id: WaitId) -> Vec<u8> {
+fn key(id: WaitId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

@@ -24,7 +24,7 @@ pub(crate) struct Listed {
     pub(crate) held: bool,
 }
 
-fn key(space: SpaceId, id: WaitId) -> Vec<u8> {
+fn key(space: SpaceId, id: WaitId) -> super::Key {
     super::key(
         KIND,
         &[&space.number().to_be_bytes(), &id.number().to_be_bytes()],
@@ -55,7 +55,7 @@ pub(crate) fn after(
     let prefix = super::key(KIND, &[&space.number().to_be_bytes()]);
     let from = after.map_or_else(
         || prefix.clone(),
-        |after| [key(space, after), vec![0]].concat(),
+        |after| [&key(space, after)[..], &[0]].concat().into(),
     );
     let pairs = store.scan(&from, &super::after(&prefix), Order::Ascending, limit);
     let row = |key: &[u8], value: &[u8]| {

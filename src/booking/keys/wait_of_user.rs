@@ -11,7 +11,7 @@ use crate::{
 
 const KIND: u8 = 0x2e;
 
-fn key(user: UserId, id: WaitId) -> Vec<u8> {
+fn key(user: UserId, id: WaitId) -> super::Key {
     super::key(
         KIND,
         &[&user.number().to_be_bytes(), &id.number().to_be_bytes()],

@@ -10,7 +10,7 @@ use crate::{
 
 pub(crate) const KIND: u8 = 0x65;
 
-fn key(id: WebhookId) -> Vec<u8> {
+fn key(id: WebhookId) -> super::Key {
     super::key(KIND, &[&id.number().to_be_bytes()])
 }
 

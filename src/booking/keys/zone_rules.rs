@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 
 pub(super) const KIND: u8 = 0x16;
 
-fn key(space: SpaceId, zone: ZoneId) -> Vec<u8> {
+fn key(space: SpaceId, zone: ZoneId) -> super::Key {
     super::key(
         KIND,
         &[&space.number().to_be_bytes(), &zone.number().to_be_bytes()],

@@ -23,6 +23,7 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use std::sync::LazyLock;
 
 pub use walk::{Break, StateWalk, Walked};
 
@@ -85,7 +86,9 @@ impl Event {
     /// 32 bytes and the event's stored bytes.
     #[must_use]
     pub fn chained(&self, before: ChainHash) -> ChainHash {
-        let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 chain of the ledger");
+        static START: LazyLock<blake3::Hasher> =
+            LazyLock::new(|| blake3::Hasher::new_derive_key("mesto 2026 chain of the ledger"));
+        let mut hasher = START.clone();
         hasher.update(before.as_bytes());
         hasher.update(&codec::encode(self));
         ChainHash(*hasher.finalize().as_bytes())

@@ -1,6 +1,6 @@
 //! Queries of bookings, groups and series.
 
-use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, Stay, desk, space};
+use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, Stay, desk};
 use crate::{
     bookings::{
         booking::{Booking, BookingStatus},
@@ -86,21 +86,27 @@ fn parts(store: &dyn Store, ids: impl Iterator<Item = BookingId>) -> Vec<Booking
 /// The booking's desk or space isn't there, which nothing ever removes.
 #[must_use]
 pub fn booking_details(store: &dyn Store, booking: Booking) -> BookingDetails {
-    let desk = desk(store, booking.desk).expect("a booked desk is never deleted");
-    let space = space(store, booking.space).expect("a booked space is never deleted");
+    known_booking_details(store, booking).expect("a booked desk and its space are never deleted")
+}
+
+/// As [`booking_details`], of a booking that may be newer than the state: `None` if the state lacks its desk.
+#[must_use]
+pub fn known_booking_details(store: &dyn Store, booking: Booking) -> Option<BookingDetails> {
+    let desk = desk(store, booking.desk)?;
+    let space = keys::space::get_shared(store, booking.space)?;
     let info = booking_info(store, &booking);
     let of_bulk_cancel = || {
         booking.cancelled_at?;
         keys::notice::get(store, booking.index, booking.id)
     };
-    BookingDetails {
+    Some(BookingDetails {
         notice: info.reason.or_else(of_bulk_cancel),
         title: info.title,
         guest: info.guest,
         booking,
         desk_label: desk.label,
-        time_zone: space.details.time_zone,
-    }
+        time_zone: space.details.time_zone.clone(),
+    })
 }
 
 /// A user's bookings, newest first; `before` is the last one looked at for the page before.

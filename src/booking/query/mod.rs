@@ -26,7 +26,8 @@ pub use accounts::{
 };
 pub use audit::{AuditFilter, MAX_WALKED, Place, audit, last_record_upto, walk};
 pub use bookings::{
-    BookingDetails, booking, booking_details, booking_info, bookings_of_user, group, series, stays,
+    BookingDetails, booking, booking_details, booking_info, bookings_of_user, group,
+    known_booking_details, series, stays,
 };
 pub use events::{
     Changes, changes_of, event_of_email, event_of_message, event_of_wait, head, ledger,
@@ -47,7 +48,8 @@ pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at, hall, halls,
     layouts_changed_at, names_digest, number_of_desks, occupied, occupied_among, space,
-    space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules, zone_rules_of_space,
+    space_at_desk, space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules,
+    zone_rules_of_space,
 };
 pub(crate) use sso::vouched_address;
 pub use sso::{

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use super::{Blocked, Taken};
+use std::sync::Arc;
+
 use crate::{
     bookings::desk_code::DeskCode,
     ids::{BlockId, DeskId, HallId, SpaceId, ZoneId},
@@ -20,6 +22,16 @@ use crate::{
 #[must_use]
 pub fn space(store: &dyn Store, id: SpaceId) -> Option<Space> {
     keys::space::get(store, id)
+}
+
+/// A desk's space, with the hours and rules of the desk's zone.
+#[must_use]
+pub fn space_at_desk(store: &dyn Store, desk: &Desk) -> Option<Arc<Space>> {
+    let space = keys::space::get_shared(store, desk.space)?;
+    Some(match zone_rules(store, desk) {
+        None => space,
+        zone => Arc::new(Space::clone(&space).for_zone(zone.as_ref())),
+    })
 }
 
 /// A digest of the names of a space's halls, and of the labels of a hall's desks.

@@ -389,9 +389,10 @@ impl Service {
     /// node's state will do, however old, unless it is too old to have them.
     async fn details(&self, booking: Booking, index: u64) -> Result<ShownBooking, Failure> {
         let known = |view: &ReadView<'_>| {
-            // A desk is made after its space.
-            query::desk(view.store, booking.desk)?;
-            Some(shown(view, booking.clone()))
+            Some(ShownBooking {
+                details: query::known_booking_details(view.store, booking.clone())?,
+                status: booking.status(view.now),
+            })
         };
         // A title or a guest is not in the reply, so this node must have the entry itself.
         if booking.info.0.is_none()

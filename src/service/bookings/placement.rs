@@ -1,5 +1,7 @@
 //! Placement of a requested interval on a desk's schedule, and the field errors that it can cause.
 
+use std::sync::Arc;
+
 use mesto_booking::{
     Instant, Interval, Placement, bookings::booking::Booking, command::Grid, ids::DeskId, query,
     spaces::layout::Space,
@@ -23,10 +25,9 @@ pub(crate) fn place_on(
 }
 
 /// A desk's space, with the hours and rules of the desk's zone.
-pub(super) fn space_at(view: &ReadView<'_>, desk: DeskId) -> Result<Space, Failure> {
+pub(super) fn space_at(view: &ReadView<'_>, desk: DeskId) -> Result<Arc<Space>, Failure> {
     let desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
-    let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
-    Ok(space.for_zone(query::zone_rules(view.store, &desk).as_ref()))
+    query::space_at_desk(view.store, &desk).ok_or(Failure::NotFound("space"))
 }
 
 /// The placement of a booking that moves to `desk`. A booking that was made on an earlier grid may keep its time at any desk of

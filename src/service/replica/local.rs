@@ -71,6 +71,10 @@ impl Store for Marked {
         self.entries.get(key)
     }
 
+    fn visit(&self, key: &[u8], visitor: &mut dyn FnMut(&[u8])) {
+        self.entries.visit(key, visitor);
+    }
+
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
         self.entries.scan(from, to, order, limit)
     }

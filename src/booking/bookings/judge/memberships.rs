@@ -2,6 +2,7 @@
 
 use super::{Case, Verdict, kept};
 use crate::{
+    accounts::account::User,
     instant::{HOUR_MS, Interval},
     keys,
     memberships::{
@@ -13,6 +14,14 @@ use crate::{
 };
 
 impl Case<'_> {
+    /// Saves reading the candidate's user again, who most often has no plan.
+    pub(crate) fn with_account(mut self, account: &User) -> Self {
+        if account.id == self.candidate.user && account.plan.0.is_none() {
+            self.plan = None.into();
+        }
+        self
+    }
+
     fn membership_plan(&self) -> Option<&MembershipPlan> {
         // Promotion counts the keys that it reads, so format 6 must read no more than it did.
         let read = || {

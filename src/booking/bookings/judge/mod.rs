@@ -39,7 +39,7 @@ use crate::{
     spaces::layout::{Desk, Rules, Space, ZoneRules},
     store::Store,
 };
-use std::cell::OnceCell;
+use std::{cell::OnceCell, sync::Arc};
 
 /// The shortest booking, in milliseconds: what bounds the length of a sheet. No slot is as short.
 pub(crate) const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
@@ -210,7 +210,7 @@ pub(crate) struct Place {
 
 /// The space and the rules of one zone. A caller that judges many desks reads them once.
 pub(crate) struct ZoneContext {
-    space: Space,
+    space: Arc<Space>,
     /// The zone's own rules.
     zone: ZoneRules,
 }
@@ -218,7 +218,7 @@ pub(crate) struct ZoneContext {
 impl ZoneContext {
     pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> ZoneContext {
         ZoneContext {
-            space: keys::space::get(store, desk.space).expect("a desk's space exists"),
+            space: keys::space::get_shared(store, desk.space).expect("a desk's space exists"),
             zone: keys::zone_rules::of_desk(store, desk).unwrap_or_default(),
         }
     }
@@ -304,7 +304,8 @@ pub(crate) fn may_give_up(
         return Ok(());
     }
     let desk = keys::desk::get(store, booking.desk).expect("a booked desk is never deleted");
-    let space = keys::space::get(store, booking.space).expect("a booked space is never deleted");
+    let space =
+        keys::space::get_shared(store, booking.space).expect("a booked space is never deleted");
     let minutes = keys::zone_rules::limits_of_desk(store, &space, &desk).cancel_notice_minutes;
     let left_ms = booking.interval.starts().ms_since(now);
     if left_ms < u64::from(minutes) * MINUTE_MS {
