@@ -10,6 +10,10 @@ use serde::Serialize;
 
 use crate::middleware::ResponseIndex;
 
+/// Room for a booking and for its headers, those of the middleware included, so that neither buffer has to grow.
+const TYPICAL_BODY_BYTES: usize = 1024;
+const TYPICAL_HEADERS: usize = 10;
+
 /// A JSON body with its status, and the log index that it reflects.
 #[derive(Debug)]
 pub struct JsonResponse<T> {
@@ -83,9 +87,11 @@ impl<T> JsonResponse<T> {
 
 impl<T: Serialize> IntoResponse for JsonResponse<T> {
     fn into_response(self) -> Response<Body> {
-        let text = serde_json::to_vec(&self.body)
+        let mut text = Vec::with_capacity(TYPICAL_BODY_BYTES);
+        serde_json::to_writer(&mut text, &self.body)
             .expect("bodies hold nothing but texts, numbers and lists");
         let mut response = Response::new(Body::from(text));
+        response.headers_mut().reserve(TYPICAL_HEADERS);
         *response.status_mut() = self.status;
         response.extensions_mut().insert(ResponseIndex(self.index));
         let headers = response.headers_mut();

@@ -1,6 +1,6 @@
 //! Prometheus metrics of HTTP requests, served together with the node's own.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use axum::http::Method;
 use mesto_booking::query;
@@ -33,15 +33,15 @@ pub struct Metrics {
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 struct Request {
-    method: String,
-    route: String,
+    method: &'static str,
+    route: Arc<str>,
     status: u16,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
 struct Route {
-    method: String,
-    route: String,
+    method: &'static str,
+    route: Arc<str>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
@@ -96,27 +96,15 @@ impl Metrics {
     }
 
     /// Counts a response.
-    pub fn observe(&self, method: &Method, route: &str, status: u16, elapsed: Duration) {
+    pub fn observe(&self, method: &Method, route: &Arc<str>, status: u16, elapsed: Duration) {
         // A method that nobody has heard of must not make a series of its own.
-        let known = [
-            Method::GET,
-            Method::HEAD,
-            Method::POST,
-            Method::PUT,
-            Method::PATCH,
-            Method::DELETE,
-        ];
-        let method = if known.contains(method) {
-            method.as_str()
-        } else {
-            "other"
-        }
-        .to_owned();
-        let route = route.to_owned();
+        let known = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"];
+        let method = known.into_iter().find(|known| method == known);
+        let (method, route) = (method.unwrap_or("other"), Arc::clone(route));
         self.durations
             .get_or_create(&Route {
-                method: method.clone(),
-                route: route.clone(),
+                method,
+                route: Arc::clone(&route),
             })
             .observe(elapsed.as_secs_f64());
         self.requests

@@ -249,7 +249,7 @@ fn copy_context(
 
 fn record(
     app: &App,
-    (method, route): (&Method, &str),
+    (method, route): (&Method, &Arc<str>),
     response: &Response<Body>,
     (request_id, user): (&str, &str),
     started: Instant,

@@ -24,7 +24,7 @@ use crate::{
 /// The body with maps sorted by key. It has been parsed into a type already, so this cannot fail.
 pub(super) fn canonical(body: &[u8]) -> Result<String, Problem> {
     let value: Value = serde_json::from_slice(body).map_err(|error| malformed(body, &error))?;
-    Ok(value.to_string())
+    Ok(serde_json::to_string(&value).expect("parsed JSON can be written"))
 }
 
 /// The body of a request that says that it is JSON.
