@@ -6,6 +6,9 @@ use mesto_api::{
 };
 use mesto_booking::Instant;
 
+/// Room for the query of a booking link, of which a floor plan has one for each desk.
+const TYPICAL_QUERY_BYTES: usize = 128;
+
 /// A text as a value in a query.
 #[must_use]
 pub fn encoded(text: &str) -> String {
@@ -15,16 +18,14 @@ pub fn encoded(text: &str) -> String {
 /// A path with a query of these pairs.
 #[must_use]
 pub fn with_query<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, String)>) -> String {
-    let mut query = form_urlencoded::Serializer::new(String::new());
-    for (name, value) in pairs {
-        query.append_pair(name, &value);
+    let mut url = String::with_capacity(path.len() + TYPICAL_QUERY_BYTES);
+    url.extend([path, "?"]);
+    let mut query = form_urlencoded::Serializer::for_suffix(url, path.len() + 1);
+    let mut url = query.extend_pairs(pairs).finish();
+    if url.len() == path.len() + 1 {
+        url.pop();
     }
-    let query = query.finish();
-    if query.is_empty() {
-        path.to_owned()
-    } else {
-        format!("{path}?{query}")
-    }
+    url
 }
 
 /// The first value of a parameter in a query.

@@ -3,7 +3,7 @@
 //! A desk with a size of its own is drawn in that size. The others have the usual size of their kind, and shrink together until no
 //! two of them touch. The editor's `assets/floor.js` and `assets/furniture.js` draw the same.
 
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use mesto_booking::spaces::layout::{Desk, DeskKind, Size};
 
 /// From the edge of a table to the far edge of its chair, in plan units (centimetres).
@@ -45,21 +45,36 @@ impl Shape {
         let is_desk = self.kind == DeskKind::Desk;
         html! {
             g transform=[turn] {
-                rect.ring x=(-x - 8.0) y=(-y - 8.0) width=(2.0 * x + 16.0) height=(2.0 * y + 16.0) rx="16" {}
+                rect.ring x=(Units(-x - 8.0)) y=(Units(-y - 8.0)) width=(Units(2.0 * x + 16.0)) height=(Units(2.0 * y + 16.0)) rx="16" {}
                 @if is_desk {
-                    path.chair d={ "M-24" (-y - 14.0) "h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z" } {}
-                    g.sitting { ellipse cx="0" cy=(-y - 26.0) rx="30" ry="15" {} circle cx="0" cy=(-y - 20.0) r="13.5" {} }
+                    path.chair d={ "M-24" (Units(-y - 14.0)) "h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z" } {}
+                    g.sitting { ellipse cx="0" cy=(Units(-y - 26.0)) rx="30" ry="15" {} circle cx="0" cy=(Units(-y - 20.0)) r="13.5" {} }
                 }
-                rect.top x=(-x) y=(-y) width=(2.0 * x) height=(2.0 * y) rx="10" {}
-                @if is_desk && features.contains(&"monitor") { path.thing d={ "M-22 " (y - 10.0) "h44" } {} }
-                @if is_desk && features.contains(&"lamp") { circle.thing cx=(x - 14.0) cy=(y - 14.0) r="5" {} }
-                g.sign transform={ "translate(" (x - 14.0) " " (12.0 - y) ")" } { g transform=[back] {
+                rect.top x=(Units(-x)) y=(Units(-y)) width=(Units(2.0 * x)) height=(Units(2.0 * y)) rx="10" {}
+                @if is_desk && features.contains(&"monitor") { path.thing d={ "M-22 " (Units(y - 10.0)) "h44" } {} }
+                @if is_desk && features.contains(&"lamp") { circle.thing cx=(Units(x - 14.0)) cy=(Units(y - 14.0)) r="5" {} }
+                g.sign transform={ "translate(" (Units(x - 14.0)) " " (Units(12.0 - y)) ")" } { g transform=[back] {
                     circle r="15" {}
                     path.tick d="M-6.5 .5l4.5 4.5L7-5" {}
                     path.cross d="M-5.5-5.5l11 11M5.5-5.5l-11 11" {}
                     path.clock d="M0-7.5V0l5 3.5" {}
                 } }
             }
+        }
+    }
+}
+
+/// A length in plan units. Most are whole, and an integer is written many times faster than a float.
+struct Units(f64);
+
+impl Render for Units {
+    fn render_to(&self, buffer: &mut String) {
+        #[expect(clippy::cast_possible_truncation, reason = "it is compared below")]
+        let whole = self.0 as i32;
+        if f64::from(whole) == self.0 {
+            whole.render_to(buffer);
+        } else {
+            self.0.render_to(buffer);
         }
     }
 }
