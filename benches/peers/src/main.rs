@@ -49,11 +49,12 @@ use plan::{Cell, Fixture, cells};
 use results::{About, Check, PeerResult, Results};
 
 /// Every peer by its short name, in the order in which they are measured.
-const ALL: [&str; 7] = [
+const ALL: [&str; 8] = [
     "mesto",
     "etcd",
     "postgresql",
     "postgresql_function",
+    "postgresql18_function",
     "postgresql_http",
     "hiqlite",
     "file",
@@ -257,8 +258,7 @@ async fn measure_all(run: &Run) -> anyhow::Result<ExitCode> {
     let baseline_clients: Vec<u32> = plan.clients.iter().copied().filter(|n| *n <= 256).collect();
     let baseline = peers::baseline::measure(&plan.place, plan.spans, &baseline_clients).await?;
     let mut measured = Vec::new();
-    let names = run.only.clone();
-    for name in names.unwrap_or_else(|| ALL.map(str::to_owned).to_vec()) {
+    for name in run.only.clone().unwrap_or_else(installed) {
         eprintln!("--- {name}");
         let place = Place {
             // Each has ports of its own, so that none waits for those of the one before.
@@ -282,6 +282,14 @@ async fn measure_all(run: &Run) -> anyhow::Result<ExitCode> {
     } else {
         ExitCode::FAILURE
     })
+}
+
+/// All peers, without PostgreSQL 18 where the run's script has found none.
+fn installed() -> Vec<String> {
+    let has_18 = peers::postgres::version_18().is_some();
+    let mut names = ALL.map(str::to_owned).to_vec();
+    names.retain(|name| has_18 || name != "postgresql18_function");
+    names
 }
 
 /// What a run does.
@@ -334,6 +342,7 @@ impl Plan {
             "etcd" => self.lead(Etcd::start(place).await, &fixture).await,
             "postgresql" => self.lead(with(Style::Transaction).await, &fixture).await,
             "postgresql_function" => self.lead(with(Style::Function).await, &fixture).await,
+            "postgresql18_function" => self.lead(with(Style::Function18).await, &fixture).await,
             "postgresql_http" => self.lead(with(Style::Endpoint).await, &fixture).await,
             "hiqlite" => {
                 let hiqlite = Hiqlite::start(place, &fixture).await;

@@ -68,6 +68,7 @@ fn shown(name: &str) -> &str {
         "mesto" => "Mesto",
         "postgresql" => "PostgreSQL, transaction",
         "postgresql_function" => "PostgreSQL, function",
+        "postgresql18_function" => "PostgreSQL 18, function",
         "postgresql_http" => "PostgreSQL behind HTTP",
         "file" => "bare file",
         other => other,

@@ -1,6 +1,7 @@
 //! PostgreSQL in three ways: the transaction from the client, the whole booking in one stored function, and the
 //! transaction behind an HTTP endpoint.
 
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,7 +12,7 @@ use rustix::process::Signal;
 use tokio_postgres::NoTls;
 use tokio_postgres::types::ToSql;
 
-use super::postgres_servers::{SETTINGS, Servers, config, connect};
+use super::postgres_servers::{SETTINGS, Servers, bin_dir, config, connect};
 use super::{BOTH_PATTERNS, Peer, Place, READY_LIMIT, SharedFixture};
 use crate::counter::WHAT;
 use crate::drive::{Answer, Client};
@@ -42,6 +43,8 @@ pub(crate) enum Style {
     Transaction,
     /// One call of a stored function.
     Function,
+    /// The same on PostgreSQL 18, whichever version the others have.
+    Function18,
     /// The transaction, behind HTTP with JSON and a token.
     Endpoint,
 }
@@ -63,10 +66,14 @@ impl Postgres {
         place: &Place,
         fixture: &SharedFixture,
     ) -> anyhow::Result<Self> {
+        let bin = match style {
+            Style::Function18 => version_18().context("MESTO_POSTGRES_18 is not set")?,
+            _ => bin_dir()?,
+        };
         Ok(Self {
             style,
             endpoint: None,
-            servers: Servers::start(place, name(style), fixture).await?,
+            servers: Servers::start(place, name(style), bin, fixture).await?,
             tokens: tokens(fixture.users())?,
             place: place.clone(),
         })
@@ -96,10 +103,16 @@ impl Postgres {
     }
 }
 
+/// The folder with the programs of PostgreSQL 18.
+pub(crate) fn version_18() -> Option<PathBuf> {
+    std::env::var_os("MESTO_POSTGRES_18").map(PathBuf::from)
+}
+
 fn name(style: Style) -> &'static str {
     match style {
         Style::Transaction => "postgresql",
         Style::Function => "postgresql_function",
+        Style::Function18 => "postgresql18_function",
         Style::Endpoint => "postgresql_http",
     }
 }
@@ -115,7 +128,7 @@ impl Peer for Postgres {
                 "BEGIN and SELECT … FOR UPDATE of the desk in one round trip, INSERT where both are free, COMMIT",
                 "HTTP, tokens, JSON, idempotency, rules; clients on all nodes (a standby takes no writes)",
             ),
-            Style::Function => (
+            Style::Function | Style::Function18 => (
                 "one stored function",
                 "one call of a function in PL/pgSQL that locks the desk, looks, and inserts",
                 "HTTP, tokens, JSON, idempotency, rules; clients on all nodes (a standby takes no writes)",
@@ -152,7 +165,7 @@ impl Peer for Postgres {
                 .map(|_| PostgresClient::Http(EndpointClient::new(&address, &self.tokens)))
                 .collect());
         }
-        let function = self.style == Style::Function;
+        let function = matches!(self.style, Style::Function | Style::Function18);
         let backend = PostgresBackend::new(self.servers.primary(), function)?;
         backend
             .warm_up(usize::try_from(cell.clients)?.min(POOL))

@@ -78,13 +78,14 @@ impl Servers {
     pub(super) async fn start(
         place: &Place,
         name: &str,
+        bin: PathBuf,
         fixture: &Fixture,
     ) -> anyhow::Result<Self> {
         let folder = place.folder(name);
         let account = Account::unless_unprivileged("postgres")?;
         Account::make_dir(account, &folder)?;
         let house = House {
-            bin: bin_dir()?,
+            bin,
             account,
             folder,
         };
@@ -280,7 +281,7 @@ fn append(path: &Path, text: &str) -> anyhow::Result<()> {
 }
 
 /// Where Debian keeps the newest PostgreSQL; elsewhere wherever `postgres` is found.
-fn bin_dir() -> anyhow::Result<PathBuf> {
+pub(super) fn bin_dir() -> anyhow::Result<PathBuf> {
     let mut found: Vec<(u32, PathBuf)> = Vec::new();
     for entry in fs::read_dir("/usr/lib/postgresql").into_iter().flatten() {
         let entry = entry?;
