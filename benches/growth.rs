@@ -176,6 +176,17 @@ fn allocated(folder: &Path) -> u64 {
     sizes.sum()
 }
 
+/// How many bookings there are: those that were imported, and those of the loads.
+async fn stored_bookings(cluster: &Cluster) -> u64 {
+    let client = mesto_raft::http_client_builder().build().expect("a client");
+    let (http, _) = cluster.addresses(MEMBERS[0]);
+    let response = client.get(format!("http://{http}/metrics")).send().await;
+    let metrics = response.expect("it answers").text().await.expect("text");
+    let mut lines = metrics.lines();
+    let count = lines.find_map(|line| line.strip_prefix(r#"mesto_state{kind="bookings"} "#));
+    count.and_then(|count| count.parse().ok()).expect("a count")
+}
+
 fn resident_kib(pid: u32) -> u64 {
     let text = fs::read_to_string(format!("/proc/{pid}/status")).expect("it runs");
     let line = text.lines().find_map(|line| line.strip_prefix("VmRSS:"));
@@ -250,6 +261,7 @@ async fn measure(cluster: &mut Cluster, clients: &mut Clients, had: u64, size: u
     let ((), calm) = clients.book_while(cluster, tokio::time::sleep(CALM)).await;
     // Before a snapshot file is asked for, which a node has only for a while.
     let disk = MEMBERS.map(|id| allocated(&cluster.data(id)));
+    let stored = stored_bookings(cluster).await;
     let snapshot = async {
         let began = Instant::now();
         run(cluster, &["cluster", "snapshot", "--timeout-s", "600"]).await;
@@ -294,6 +306,7 @@ async fn measure(cluster: &mut Cluster, clients: &mut Clients, had: u64, size: u
         format!("{} / {}", looks["p50"], looks["p99"]),
         (memory_kib.into_iter().max().unwrap_or(0) / 1_024).to_string(),
         (disk.into_iter().max().unwrap_or(0) / 1_024 / 1_024).to_string(),
+        stored.to_string(),
         restarts.map(seconds).join(" / "),
         seconds(snapshot),
         meanwhile.ms(0.99),
@@ -313,9 +326,9 @@ async fn grow(sizes: &[u64]) {
     println!(
         "| bookings | imported /s | 64 clients: bookings /s | processor ms a booking | bytes written a booking | \
          200 bookings/s: p50 / p99 ms | 200 looks/s: p50 / p99 ms | memory MiB | \
-         disk MiB | restart / another s | snapshot s | p99 ms meanwhile | empty node s | p99 ms meanwhile |"
+         disk MiB | bookings stored | restart / another s | snapshot s | p99 ms meanwhile | empty node s | p99 ms meanwhile |"
     );
-    println!("|{}", "---:|".repeat(14));
+    println!("|{}", "---:|".repeat(15));
     let mut had = 0;
     for &size in sizes {
         measure(&mut cluster, &mut clients, had, size).await;
