@@ -1,7 +1,8 @@
 //! The memtable: sorted changes in memory that are not flushed to tables yet.
 //!
-//! Keys and values lie in one arena. A value is overwritten in place where it fits, and all are freed at once, so a commit
-//! seldom calls the allocator. A hash table finds one key; only a scan or a new key needs the B-tree.
+//! Most entries are small and written once. They lie in one arena and are freed together, which spares the allocator. A value that is
+//! large or has grown has an allocation of its own, so that rewriting it leaves no garbage: a memtable full of garbage would be
+//! flushed early. A hash table finds one key; only a scan or a new key needs the B-tree.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +12,9 @@ use super::key::{Hashed, Key};
 use super::merge::{Changes, Range};
 
 /// What an entry costs besides its bytes: its slot, and its places in the hash table and in a node of the B-tree.
-const ENTRY_OVERHEAD_BYTES: usize = 100;
+const ENTRY_OVERHEAD_BYTES: usize = 120;
+/// The longest value in the arena.
+const MAX_ARENA_VALUE_BYTES: usize = 256;
 
 /// Keys with their values, or with `None` where they were removed.
 #[derive(Default)]
@@ -21,35 +24,49 @@ pub(super) struct Memtable {
     /// Positions in `slots`, like the values of `sorted`.
     by_hash: HashTable<u32>,
     sorted: BTreeMap<Key, u32>,
+    /// The bytes of the values outside the arena.
+    owned_bytes: usize,
 }
 
-/// Where an entry lies in the arena.
 struct Slot {
     hash: u64,
-    key_at: u32,
-    key_len: u16,
-    value_at: u32,
-    /// `None` for a tombstone.
-    value_len: Option<u16>,
-    /// The longest value that fits at `value_at`.
-    capacity: u16,
+    key: Span,
+    value: Value,
+}
+
+/// Some bytes of the arena.
+#[derive(Clone, Copy)]
+struct Span {
+    at: u32,
+    len: u16,
+}
+
+enum Value {
+    Tombstone,
+    InArena(Span),
+    Owned(Vec<u8>),
 }
 
 impl Memtable {
-    pub(super) fn set(&mut self, key: Hashed<'_>, value: Option<&[u8]>) {
-        let position = self.find(key).unwrap_or_else(|| self.add(key));
-        let slot = &mut self.slots[position as usize];
-        slot.value_len = value.map(|value| short(value.len()));
-        let value = value.unwrap_or_default();
-        if value.len() <= usize::from(slot.capacity) {
-            self.arena[slot.value_at as usize..][..value.len()].copy_from_slice(value);
-            return;
+    pub(super) fn set(&mut self, key: Hashed<'_>, value: Option<Vec<u8>>) {
+        let Some(position) = self.find(key) else {
+            return self.add(key, value);
+        };
+        let old = &mut self.slots[position as usize].value;
+        if let Value::Owned(old) = old {
+            self.owned_bytes -= old.capacity();
         }
-        // A value that has grown tends to grow again. Spare room keeps the garbage in proportion to its last length.
-        let spare = usize::from(slot.capacity / 2);
-        (slot.value_at, slot.capacity) = (offset(self.arena.len()), short(value.len() + spare));
-        self.arena.extend_from_slice(value);
-        self.arena.resize(self.arena.len() + spare, 0);
+        *old = match (&*old, value) {
+            (_, None) => Value::Tombstone,
+            (Value::InArena(span), Some(value)) if value.len() == usize::from(span.len) => {
+                self.arena[span.range()].copy_from_slice(&value);
+                return;
+            }
+            (_, Some(value)) => {
+                self.owned_bytes += value.capacity();
+                Value::Owned(value)
+            }
+        };
     }
 
     /// What the memtable says of a key, if anything.
@@ -70,9 +87,9 @@ impl Memtable {
         slots.map(|slot| (self.key(slot), self.value(slot)))
     }
 
-    /// The memory that it takes, with the values that were outgrown.
+    /// About the memory that it takes.
     pub(super) fn bytes(&self) -> usize {
-        self.arena.len() + self.slots.len() * ENTRY_OVERHEAD_BYTES
+        self.arena.len() + self.owned_bytes + self.slots.len() * ENTRY_OVERHEAD_BYTES
     }
 
     fn find(&self, key: Hashed<'_>) -> Option<u32> {
@@ -80,42 +97,61 @@ impl Memtable {
         self.by_hash.find(key.hash, is_it).copied()
     }
 
-    /// Adds a tombstone for a key that is not there yet.
-    fn add(&mut self, key: Hashed<'_>) -> u32 {
-        let position = offset(self.slots.len());
-        self.slots.push(Slot {
+    /// Adds a key that is not there yet.
+    fn add(&mut self, key: Hashed<'_>, value: Option<Vec<u8>>) {
+        let slot = Slot {
             hash: key.hash,
-            key_at: offset(self.arena.len()),
-            key_len: short(key.bytes.len()),
-            value_at: 0,
-            value_len: None,
-            capacity: 0,
-        });
-        self.arena.extend_from_slice(key.bytes);
+            key: self.append(key.bytes),
+            value: match value {
+                None => Value::Tombstone,
+                Some(value) if value.len() <= MAX_ARENA_VALUE_BYTES => {
+                    Value::InArena(self.append(&value))
+                }
+                Some(value) => {
+                    self.owned_bytes += value.capacity();
+                    Value::Owned(value)
+                }
+            },
+        };
+        let position = offset(self.slots.len());
+        self.slots.push(slot);
         let hash_of = |position: &u32| self.slots[*position as usize].hash;
         self.by_hash.insert_unique(key.hash, position, hash_of);
         self.sorted.insert(Key::from(key.bytes), position);
-        position
+    }
+
+    fn append(&mut self, bytes: &[u8]) -> Span {
+        let at = offset(self.arena.len());
+        self.arena.extend_from_slice(bytes);
+        let len = u16::try_from(bytes.len()).expect("a transaction refuses long keys");
+        Span { at, len }
     }
 
     fn key(&self, slot: &Slot) -> Hashed<'_> {
         Hashed {
             hash: slot.hash,
-            bytes: &self.arena[slot.key_at as usize..][..slot.key_len.into()],
+            bytes: &self.arena[slot.key.range()],
         }
     }
 
-    fn value(&self, slot: &Slot) -> Option<&[u8]> {
-        Some(&self.arena[slot.value_at as usize..][..slot.value_len?.into()])
+    fn value<'a>(&'a self, slot: &'a Slot) -> Option<&'a [u8]> {
+        match &slot.value {
+            Value::Tombstone => None,
+            Value::InArena(span) => Some(&self.arena[span.range()]),
+            Value::Owned(value) => Some(value),
+        }
+    }
+}
+
+impl Span {
+    fn range(self) -> std::ops::Range<usize> {
+        let at = self.at as usize;
+        at..at + usize::from(self.len)
     }
 }
 
 fn offset(number: usize) -> u32 {
     u32::try_from(number).expect("commits wait for room long before a memtable has 4 GiB")
-}
-
-fn short(length: usize) -> u16 {
-    u16::try_from(length).expect("a transaction refuses long keys and values")
 }
 
 #[cfg(test)]
@@ -130,12 +166,12 @@ mod tests {
         /// All keys of one length have the same hash.
         #[test]
         fn it_agrees_with_a_map_when_hashes_collide(
-            writes in vec((vec(0..3_u8, 0..3), prop::option::of(vec(any::<u8>(), 0..40))), 0..80),
+            writes in vec((vec(0..3_u8, 0..3), prop::option::of(vec(any::<u8>(), 250..262))), 0..80),
         ) {
             let (mut memtable, mut model) = (Memtable::default(), BTreeMap::new());
             let hashed = |bytes| Hashed { hash: <[u8]>::len(bytes) as u64, bytes };
             for (key, value) in &writes {
-                memtable.set(hashed(key), value.as_deref());
+                memtable.set(hashed(key), value.clone());
                 model.insert(key.as_slice(), value.as_deref());
             }
             for (key, value) in &model {
@@ -147,11 +183,11 @@ mod tests {
     }
 
     #[test]
-    fn a_value_that_grows_byte_by_byte_leaves_little_garbage() {
+    fn a_value_that_grows_byte_by_byte_leaves_no_garbage() {
         let mut memtable = Memtable::default();
         for length in 0..=MAX_VALUE_BYTES {
-            memtable.set(Hashed::new(b"key"), Some(&vec![7; length]));
+            memtable.set(Hashed::new(b"key"), Some(vec![7; length]));
         }
-        assert!(memtable.bytes() < 5 * MAX_VALUE_BYTES);
+        assert_eq!(memtable.bytes(), 3 + MAX_VALUE_BYTES + ENTRY_OVERHEAD_BYTES);
     }
 }

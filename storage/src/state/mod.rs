@@ -107,7 +107,8 @@ impl std::fmt::Debug for Applied {
 #[derive(Debug, Clone)]
 pub struct StateOptions {
     /// Bytes of changes after which they are flushed into the engine. Twice as much may be in
-    /// memory, and is to be applied again from the log after a crash.
+    /// memory, and is to be applied again from the log after a crash. Every flush writes the keys that change all the time
+    /// again, so this should be a few times their size: a day's sheets of 1,000 desks and users take up to 6 MiB.
     pub max_memtable_bytes: usize,
     /// Bytes that are kept in memory after they were read: a third each of entries, blocks and filters.
     pub cache_bytes: usize,
@@ -131,7 +132,7 @@ impl StateOptions {
 impl Default for StateOptions {
     fn default() -> StateOptions {
         StateOptions {
-            max_memtable_bytes: 8 * 1024 * 1024,
+            max_memtable_bytes: 16 * 1024 * 1024,
             cache_bytes: 48 * 1024 * 1024,
             step_entries: 256,
             scrub_interval: Duration::from_hours(24),
@@ -326,11 +327,10 @@ impl State {
                 live.head.applied.index, applied.index
             )));
         }
-        for (key, write) in &prepared.writes {
-            live.tracker.note(key, applied.index);
-            let (hash, bytes) = (write.hash, &**key);
-            live.active
-                .set(Hashed { hash, bytes }, write.value.as_deref());
+        for (key, write) in prepared.writes {
+            live.tracker.note(&key, applied.index);
+            let (hash, bytes) = (write.hash, &*key);
+            live.active.set(Hashed { hash, bytes }, write.value);
         }
         live.head.digest = prepared.digest;
         live.head.applied = applied;

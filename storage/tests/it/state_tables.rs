@@ -259,7 +259,7 @@ fn a_key_that_changes_often_takes_room_once() {
     for value in 0..9 {
         counted.commit([key(1, 1)], Some(&[value; 100]));
         let stats = counted.state.stats();
-        assert_eq!((stats.memtables, stats.memtable_bytes), (1, 9 + 100 + 100));
+        assert_eq!((stats.memtables, stats.memtable_bytes), (1, 9 + 100 + 120));
     }
 }
 
