@@ -8,6 +8,7 @@ mod cells;
 mod dates;
 mod delimited;
 mod headers;
+mod places;
 mod rows;
 mod table;
 #[cfg(test)]
@@ -265,7 +266,7 @@ pub enum Moment {
 pub struct Problem {
     /// The header of the column as the file spells it, unless the whole row is at fault.
     pub column: Option<String>,
-    /// `missing`, `malformed`, `invalid_date`, `too_many_cells`, `unsupported_recurrence` or `unknown_time_zone`.
+    /// Stable, in snake case; docs/api/imports.md lists them.
     pub code: &'static str,
     pub detail: String,
 }

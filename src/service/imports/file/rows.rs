@@ -6,6 +6,7 @@ use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
 
 use super::{
     BookingRow, DeskRow, Field, FileError, Kind, MemberRow, Problem, Record, Row, excerpt, headers,
+    places,
     table::Contents,
     times::{self, Spelling},
 };
@@ -260,7 +261,7 @@ impl Values<'_> {
             let fields = [Field::Email, Field::Name, Field::LastName];
             return Err(self.problem(&fields, "missing", "the row names no member"));
         }
-        let desk = self.required(Field::Desk)?;
+        let desk = places::without_meetings(self.required(Field::Desk)?);
         let (start, end, whole_days) = times::interval(self, spelling)?;
         let cancelled = self.keyword(Field::Status, &STATUSES, "is not confirmed or cancelled")?;
         Ok(BookingRow {

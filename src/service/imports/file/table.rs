@@ -61,8 +61,9 @@ impl Table {
         let cells = if bytes.starts_with(b"PK\x03\x04") {
             workbook::read(bytes, kind)?
         } else {
-            let text = decode(bytes)?;
-            is_calendar = calendar::is_calendar(&text);
+            let bytes = calendar::join_folded_letters(bytes);
+            let text = decode(&bytes)?;
+            is_calendar = calendar::is_calendar(text.as_bytes());
             if !is_calendar {
                 let (cells, found) = delimited::read(&text, kind)?;
                 separator = Some(found);

@@ -1,0 +1,112 @@
+//! Splitting an iCalendar file into its calendars, events and time zones.
+//!
+//! The library parses one event at a time: its parser recurses into nested components, and one bad line fails all that it is given.
+
+use super::time_zones::Zones;
+use crate::imports::file::{FileError, MAX_ROWS};
+
+/// The properties of an event that are read.
+const READ: &str = "UID SEQUENCE DTSTAMP LAST-MODIFIED DTSTART DTEND DURATION RRULE RDATE EXRULE EXDATE RECURRENCE-ID STATUS SUMMARY \
+    LOCATION RESOURCES ORGANIZER ATTENDEE X-MICROSOFT-CDO-ALLDAYEVENT X-MICROSOFT-MSNCALENDAR-ALLDAYEVENT";
+
+/// A file may have several calendars, as joined invitations do.
+#[derive(Default)]
+pub(super) struct File {
+    calendars: Vec<Calendar>,
+    pub(super) zones: Zones,
+}
+
+#[derive(Default)]
+pub(super) struct Calendar {
+    /// Each as a component with only the properties that are read.
+    events: Vec<String>,
+    /// Whether Mesto wrote it.
+    pub(super) is_own: bool,
+    /// In upper case.
+    method: String,
+    /// The zone of times that name none.
+    pub(super) zone: Option<String>,
+}
+
+impl Calendar {
+    pub(super) fn cancels(&self) -> bool {
+        self.method == "CANCEL"
+    }
+
+    /// Whether its events are answers or proposals (RFC 5546, section 3.2).
+    pub(super) fn is_answer(&self) -> bool {
+        ["REPLY", "REFRESH", "COUNTER", "DECLINECOUNTER"].contains(&&*self.method)
+    }
+}
+
+impl File {
+    pub(super) fn events(&self) -> impl Iterator<Item = (&str, &Calendar)> {
+        let calendars = self.calendars.iter();
+        calendars.flat_map(|calendar| calendar.events.iter().map(move |it| (&**it, calendar)))
+    }
+}
+
+/// The name of a line, and the rest from the colon or semicolon on.
+pub(super) fn name_and_rest(line: &str) -> (&str, &str) {
+    line.split_at(line.find([':', ';']).unwrap_or(0))
+}
+
+pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
+    let (mut file, mut calendar) = (File::default(), Calendar::default());
+    let (mut count, mut is_closed) = (0, false);
+    let mut lines = unfolded.lines().map(str::trim);
+    while let Some(line) = lines.next() {
+        let (name, rest) = name_and_rest(line);
+        let value = rest.split_once(':').map_or("", |it| it.1);
+        let is = |wanted: &str| value.eq_ignore_ascii_case(wanted);
+        match &*name.to_ascii_uppercase() {
+            "BEGIN" if is("VEVENT") => {
+                calendar.events.push(event(&mut lines)?);
+                (count, is_closed) = (count + 1, false);
+                if count > MAX_ROWS {
+                    return Err(FileError::TooManyRows);
+                }
+            }
+            "BEGIN" if is("VTIMEZONE") => {
+                let is_inside = |line: &&str| !line.eq_ignore_ascii_case("END:VTIMEZONE");
+                file.zones.define(lines.by_ref().take_while(is_inside));
+                is_closed = false;
+            }
+            "PRODID" => calendar.is_own = is("-//Mesto//Mesto//EN"),
+            "METHOD" => calendar.method = value.to_ascii_uppercase(),
+            "X-WR-TIMEZONE" if !value.is_empty() => calendar.zone = Some(value.to_owned()),
+            "END" if is("VCALENDAR") => {
+                let closed = std::mem::take(&mut calendar);
+                file.calendars
+                    .extend(Some(closed).filter(|it| !it.events.is_empty()));
+                is_closed = true;
+            }
+            _ => {}
+        }
+    }
+    if is_closed {
+        Ok(file)
+    } else {
+        let why = "the calendar ends before END:VCALENDAR; export it again";
+        Err(FileError::Unreadable(why.into()))
+    }
+}
+
+/// Takes the lines of one event.
+fn event<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Result<String, FileError> {
+    let (mut text, mut nested) = ("BEGIN:VEVENT\r\n".to_owned(), 0_usize);
+    for (name, rest) in lines.map(name_and_rest) {
+        let is = |wanted: &str| name.eq_ignore_ascii_case(wanted);
+        if is("BEGIN") {
+            nested += 1;
+        } else if nested > 0 {
+            nested -= usize::from(is("END"));
+        } else if is("END") {
+            return Ok(text + "END:VEVENT\r\n");
+        } else if let Some(name) = READ.split(' ').find(|it| is(it)) {
+            text.extend([name, rest, "\r\n"]);
+        }
+    }
+    let why = "an event of the calendar has no END:VEVENT; export it again";
+    Err(FileError::Unreadable(why.into()))
+}

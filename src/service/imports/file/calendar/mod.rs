@@ -1,0 +1,103 @@
+//! Reading iCalendar (RFC 5545) as a table of bookings, with one row for each event and each of its repetitions.
+
+mod components;
+mod event;
+mod repetitions;
+mod time_zones;
+mod versions;
+mod when;
+
+use std::{borrow::Cow, collections::BTreeMap};
+
+use icalendar::parser;
+
+use self::{event::Event, versions::Versions};
+use super::{FileError, Problem, cells::Cells};
+
+const HEADER: [&str; 7] = ["email", "desk", "hall", "start", "end", "title", "status"];
+const BEGINNING: &[u8] = b"BEGIN:VCALENDAR";
+/// Expanding a rule takes as long for one repetition as for a year of them.
+const MAX_RULES: usize = 2_000;
+
+pub(super) fn is_calendar(bytes: &[u8]) -> bool {
+    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+    let start = bytes.trim_ascii_start().get(..BEGINNING.len());
+    start.is_some_and(|start| start.eq_ignore_ascii_case(BEGINNING))
+}
+
+/// Removes the folds that lie inside a UTF-8 letter (RFC 5545, section 3.1). This must happen before the bytes are decoded.
+pub(super) fn join_folded_letters(bytes: &[u8]) -> Cow<'_, [u8]> {
+    if !is_calendar(bytes) || std::str::from_utf8(bytes).is_ok() {
+        return bytes.into();
+    }
+    let mut joined = Vec::with_capacity(bytes.len());
+    for &byte in bytes {
+        let fold_bytes = match (byte, &joined[..]) {
+            (0x80..0xc0, [.., b'\r', b'\n', b' ' | b'\t']) => 3,
+            (0x80..0xc0, [.., b'\r' | b'\n', b' ' | b'\t']) => 2,
+            _ => 0,
+        };
+        joined.truncate(joined.len() - fold_bytes);
+        joined.push(byte);
+    }
+    joined.into()
+}
+
+/// Adds to `problems` the rows of events that cannot be imported.
+pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<Cells, FileError> {
+    let file = components::split(&parser::unfold(
+        &text.replace("\r\n", "\n").replace('\r', "\n"),
+    ))?;
+    let versions = Versions::of(&file);
+    let (mut cells, mut number, mut rules) = (Cells::default(), 0, 0);
+    cells.push(number, HEADER)?;
+    for (text, calendar) in file.events() {
+        let parsed = Event::parse(text, calendar, &file.zones);
+        let is_valid = parsed.is_some();
+        let event = parsed.unwrap_or_else(|| Event::empty(calendar, &file.zones));
+        let repeats = event.text("RRULE").is_some();
+        rules += usize::from(repeats);
+        let times = if !is_valid {
+            Err(problem("malformed", "the event is not valid iCalendar"))
+        } else if calendar.is_answer() {
+            let why = "the event is an answer to an invitation, and books nothing";
+            Err(problem("not_a_booking", why))
+        } else if repeats && rules > MAX_RULES {
+            let why = format!("a file may have {MAX_RULES} recurring events");
+            Err(unsupported(&why))
+        } else {
+            versions.replaced(&event).and_then(|it| event.times(it))
+        };
+        // The code as a status keeps a downloaded row refused until somebody has corrected it.
+        let (times, status) = match times {
+            Ok(times) if versions.is_series_cancelled(&event) => (times, "cancelled"),
+            Ok(times) => (times, event.status()),
+            Err(problem) => {
+                let code = problem.code;
+                problems.insert(number + 1, problem);
+                (vec![event.times_as_written()], code)
+            }
+        };
+        let ((desk, hall, title), email) = (event.place(), event.member());
+        for (start, end) in &times {
+            number += 1;
+            cells.push(number, [email, &desk, hall, start, end, title, status])?;
+        }
+    }
+    Ok(cells)
+}
+
+fn problem(code: &'static str, detail: &str) -> Problem {
+    Problem {
+        column: None,
+        code,
+        detail: detail.to_owned(),
+    }
+}
+
+fn unsupported(why: &str) -> Problem {
+    problem(
+        "unsupported_recurrence",
+        &format!("the repetitions of this event cannot be imported: {why}"),
+    )
+}

@@ -1,0 +1,95 @@
+//! The dates on which a recurring event of a calendar falls.
+
+use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
+use mesto_booking::spaces::calendar::LocalDate;
+
+use super::{problem, unsupported, when::When};
+use crate::{
+    bookings::recurrence::{Ends, MAX_SPAN_DAYS, Pattern, RuleError},
+    imports::file::Problem,
+};
+
+const WEEKDAYS: [&str; 7] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
+
+/// The days from Monday to the weekday with this name.
+pub(super) fn weekday(name: &str) -> Option<u8> {
+    (0..).zip(WEEKDAYS).find(|it| it.1 == name).map(|it| it.0)
+}
+
+/// The dates of a rule, which must end within [`MAX_SPAN_DAYS`]: importing only a part of a series would hide the rest.
+pub(super) fn repetitions(rule: &str, start: &When) -> Result<Vec<Date>, Problem> {
+    let rule = rule.to_ascii_uppercase();
+    let parts: Vec<&str> = rule.split(';').filter(|part| !part.is_empty()).collect();
+    // A pattern's weeks begin on Monday. So it is expanded so many days later that the rule's first weekday falls on one.
+    let week_start = parts
+        .iter()
+        .find_map(|it| weekday(it.strip_prefix("WKST=")?));
+    let shift = (7 - week_start.unwrap_or(0)) % 7;
+    let mut ends_by_clock = false;
+    let parts = parts.iter().filter_map(|part| match part.split_once('=') {
+        Some(("WKST", day)) if weekday(day).is_some() => None,
+        Some(("BYDAY", days)) => {
+            let shifted =
+                |day| weekday(day).map_or(day, |at| WEEKDAYS[usize::from((at + shift) % 7)]);
+            Some(format!(
+                "BYDAY={}",
+                Vec::from_iter(days.split(',').map(shifted)).join(",")
+            ))
+        }
+        Some(("UNTIL", at)) if at.contains('T') && !at.ends_with('Z') => {
+            ends_by_clock = true;
+            Some(format!("{part}Z"))
+        }
+        _ => Some((*part).to_owned()),
+    });
+    let pattern = parts.collect::<Vec<_>>().join(";").parse::<Pattern>();
+    let pattern = pattern.map_err(|error| match error {
+        RuleError::Endless => unsupported("it has no last date"),
+        RuleError::Unsupported => unsupported("only daily and weekly rules are supported, with INTERVAL, BYDAY, WKST, and COUNT or UNTIL"),
+        other => unsupported(&other.to_string()),
+    })?;
+    let too_long = || unsupported(&format!("it goes on for more than {MAX_SPAN_DAYS} days"));
+    let first = start.local.date();
+    let local = LocalDate::new(
+        first.year().unsigned_abs(),
+        first.month().unsigned_abs(),
+        first.day().unsigned_abs(),
+    );
+    let local = local.map_err(|_| problem("invalid_date", "the event starts before 1970"))?;
+    let civil = |date: LocalDate| {
+        let after = i64::from(date.days_since_epoch()) - i64::from(local.days_since_epoch());
+        first.checked_add(Span::new().try_days(after).ok()?).ok()
+    };
+    let shifted = pattern.dates(local.plus_days(shift.into()).ok_or_else(too_long)?);
+    let back = |date| civil(date)?.checked_sub(Span::new().days(shift)).ok();
+    let mut dates: Vec<Date> = shifted.into_iter().filter_map(back).collect();
+    // The start is always the first repetition, even on a weekday that the rule leaves out.
+    if dates.first() != Some(&first) {
+        dates.insert(0, first);
+    }
+    let last = match pattern.ends() {
+        Ends::Count(count) => dates.get((count as usize).saturating_sub(1)).copied(),
+        Ends::On(date) => civil(date),
+        Ends::At(at) => {
+            let at = i64::try_from(at.as_ms())
+                .ok()
+                .and_then(|ms| Timestamp::from_millisecond(ms).ok());
+            let zone = start
+                .zone
+                .clone()
+                .filter(|_| !ends_by_clock)
+                .unwrap_or(TimeZone::UTC);
+            at.map(|at| zone.to_datetime(at)).and_then(|until| {
+                if until.time() < start.local.time() {
+                    until.date().yesterday().ok()
+                } else {
+                    Some(until.date())
+                }
+            })
+        }
+    };
+    let limit = first.saturating_add(Span::new().days(i64::from(MAX_SPAN_DAYS)));
+    let last = last.filter(|last| *last <= limit).ok_or_else(too_long)?;
+    dates.retain(|date| *date <= last.max(first));
+    Ok(dates)
+}

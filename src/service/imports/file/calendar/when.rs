@@ -1,0 +1,113 @@
+//! The dates and times of a calendar's properties.
+
+use jiff::{
+    Span, Timestamp, Zoned,
+    civil::{Date, DateTime, Time},
+    tz::TimeZone,
+};
+
+use super::{problem, time_zones::Zones};
+use crate::imports::file::{Problem, excerpt};
+
+/// A date, a floating time, or a time in a zone.
+#[derive(Clone)]
+pub(super) struct When {
+    pub(super) local: DateTime,
+    pub(super) zone: Option<TimeZone>,
+    pub(super) is_date: bool,
+}
+
+impl When {
+    pub(super) fn parse(
+        name: &str,
+        value: &str,
+        zone: Option<&str>,
+        zones: &Zones,
+    ) -> Result<Self, Problem> {
+        let value = value.trim();
+        let civil = value.trim_end_matches(['Z', 'z']);
+        let is_date = !civil.contains(['T', 't']);
+        let local = civil.parse::<DateTime>().ok().filter(|_| {
+            civil.len() <= 19 && !civil.contains('+') && civil.rfind('-').is_none_or(|at| at < 8)
+        });
+        let local = local.ok_or_else(|| {
+            problem(
+                "invalid_date",
+                &format!("{name} \"{}\" is not a date or time", excerpt(value, 40)),
+            )
+        })?;
+        let zone = match zone {
+            _ if is_date => None,
+            _ if civil.len() < value.len() => Some(TimeZone::UTC),
+            Some(zone) => Some(zones.get(zone).ok_or_else(|| {
+                let why = format!(
+                    "the time zone \"{}\" is not known; use a name such as Europe/Berlin",
+                    excerpt(zone, 60)
+                );
+                problem("unknown_time_zone", &why)
+            })?),
+            None => None,
+        };
+        Ok(Self {
+            local,
+            zone,
+            is_date,
+        })
+    }
+
+    /// A time without a zone is taken to be in `default`, or else in UTC, where every day has 24 hours.
+    pub(super) fn zoned(&self, default: Option<&TimeZone>) -> Option<Zoned> {
+        let zone = self.zone.as_ref().or(default).cloned();
+        self.local.to_zoned(zone.unwrap_or(TimeZone::UTC)).ok()
+    }
+
+    pub(super) fn timestamp(&self) -> Option<Timestamp> {
+        self.zoned(None).map(|it| it.timestamp())
+    }
+
+    pub(super) fn is_midnight(&self) -> bool {
+        self.local.time() == Time::midnight()
+    }
+
+    pub(super) fn into_date(self) -> Self {
+        Self {
+            zone: None,
+            is_date: true,
+            ..self
+        }
+    }
+
+    pub(super) fn on(&self, date: Date) -> Self {
+        Self {
+            local: date.to_datetime(self.local.time()),
+            ..self.clone()
+        }
+    }
+
+    /// Its date in the zone of `start`.
+    pub(super) fn date_for(&self, start: &Self) -> Date {
+        match (self.zoned(start.zone.as_ref()), &start.zone) {
+            (Some(at), Some(zone)) => zone.to_datetime(at.timestamp()).date(),
+            _ => self.local.date(),
+        }
+    }
+
+    pub(super) fn cells(&self, length: Span) -> Option<(String, String)> {
+        let start = self.zoned(None)?;
+        let end = start.checked_add(length).ok()?;
+        if self.is_date && end.time() == Time::midnight() {
+            // A calendar names the day after the last; a table names the last.
+            let last = end.date().yesterday().ok()?.max(start.date());
+            return Some((start.date().to_string(), last.to_string()));
+        }
+        let format = if self.zone.is_some() {
+            "%Y-%m-%d %H:%M:%S%:z"
+        } else {
+            "%Y-%m-%d %H:%M:%S"
+        };
+        Some((
+            start.strftime(format).to_string(),
+            end.strftime(format).to_string(),
+        ))
+    }
+}
