@@ -47,6 +47,12 @@ pub(super) struct ImportArgs {
     /// The member for bookings that name nobody, as in a personal calendar
     #[arg(long, value_name = "ADDRESS")]
     email: Option<String>,
+    /// The sheet of a workbook; needed if several have such a list
+    #[arg(long, value_name = "NAME")]
+    sheet: Option<String>,
+    /// Assign a column by its header or letter, as in Who=email or C=ignore; may be repeated
+    #[arg(long, value_name = "HEADER=FIELD")]
+    column: Vec<String>,
     #[command(flatten)]
     cluster: ClusterArgs,
 }
@@ -60,8 +66,10 @@ impl ImportArgs {
             ("date_order", self.date_order.as_deref()),
             ("invite", flag(self.invite)),
             ("email", self.email.as_deref()),
+            ("sheet", self.sheet.as_deref()),
         ];
         let given = given.iter().filter_map(|(name, it)| Some((name, (*it)?)));
+        let given = given.chain(self.column.iter().map(|it| (&"column", it.as_str())));
         let mut query = url::form_urlencoded::Serializer::new(String::new());
         format!(
             "{PATH}/{}?{}",
@@ -138,7 +146,11 @@ fn cause(answer: &Answer) -> String {
     let Some(detail) = answer.body["detail"].as_str() else {
         return answer.problem();
     };
-    let detail = detail.replace("date_order", "--date-order");
+    let detail = detail
+        .replace("date_order", "--date-order")
+        .replace("name the sheet", "name the sheet with --sheet")
+        .replace("assign the column", "assign the column with --column")
+        .replace(char::is_control, " ");
     match detail.strip_prefix('/') {
         Some(flag) => format!("--{flag}"),
         None => detail,
@@ -149,6 +161,12 @@ fn cause(answer: &Answer) -> String {
 fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
     let count = |name: &str| report[name].as_u64().unwrap_or_default();
     let (mut lines, mut unlisted) = (Vec::new(), count("refused"));
+    if let Some(sheet) = report["sheet"].as_str() {
+        lines.push(format!(
+            "the sheet “{}” is read",
+            sheet.replace(char::is_control, " ")
+        ));
+    }
     for problem in report["problems"].as_array().into_iter().flatten() {
         let detail = problem["detail"].as_str().unwrap_or_default();
         let line = match (problem["row"].as_u64(), problem["column"].as_str()) {

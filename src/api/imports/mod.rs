@@ -16,7 +16,7 @@ use mesto_service::{
 use self::wire::{ImportFile, ImportParameters, ImportProgressBody, ImportReportBody};
 use crate::{
     App,
-    extract::{Administrator, NoParameters, Query, context_of, read_upload},
+    extract::{Administrator, NoParameters, Query, bad_query, context_of, read_upload},
     problem::{Code, Problem},
     response::JsonResponse,
 };
@@ -28,6 +28,8 @@ use crate::{
 #[utoipa::path(post, path = "/api/v1/admin/imports/members", tag = "admin", operation_id = "import_members_file",
     params(
         ("dry_run" = Option<bool>, Query, description = "Reports what would happen, and changes nothing"),
+        ("sheet" = Option<String>, Query, description = "The sheet of a workbook; needed if several have such a list"),
+        ("column" = Option<Vec<String>>, Query, description = "Assigns a column by its header or letter, as in `Who=email` or `C=ignore`; may be repeated"),
         ("invite" = Option<bool>, Query, description = "Emails an invitation to each member who cannot sign in yet and has not been sent one"),
     ),
     request_body(content = ImportFile, content_type = "application/octet-stream"),
@@ -52,6 +54,8 @@ pub(crate) async fn members(
     params(
         ("space" = Option<String>, Query, description = "By id or slug; needed unless there is only one space"),
         ("dry_run" = Option<bool>, Query, description = "Reports what would happen, and changes nothing"),
+        ("sheet" = Option<String>, Query, description = "The sheet of a workbook; needed if several have such a list"),
+        ("column" = Option<Vec<String>>, Query, description = "Assigns a column by its header or letter, as in `Who=email` or `C=ignore`; may be repeated"),
     ),
     request_body(content = ImportFile, content_type = "application/octet-stream"),
     responses(
@@ -77,6 +81,8 @@ pub(crate) async fn desks(
     params(
         ("space" = Option<String>, Query, description = "By id or slug; needed unless there is only one space"),
         ("dry_run" = Option<bool>, Query, description = "Reports what would happen, and changes nothing"),
+        ("sheet" = Option<String>, Query, description = "The sheet of a workbook; needed if several have such a list"),
+        ("column" = Option<Vec<String>>, Query, description = "Assigns a column by its header or letter, as in `Who=email` or `C=ignore`; may be repeated"),
         ("date_order" = Option<String>, Query, description = "Whether `04/05/2027` begins with the day or with the month", pattern = "^(dmy|mdy)$"),
         ("email" = Option<String>, Query, description = "The member for rows that name nobody, as in a personal calendar"),
     ),
@@ -120,6 +126,11 @@ async fn import(
     // Many clients read the response only once they have sent the whole body.
     let bytes = read_upload(Request::from_parts(parts, body), MAX_FILE_BYTES).await;
     let (query, bytes) = (query?.value, bytes?);
+    let mut fields = query.columns.iter().filter_map(|it| it.1);
+    if let Some(field) = fields.find(|it| !kind.fields().contains(it)) {
+        let why = format!("{} have no field `{}`", kind.name(), field.name());
+        return Err(bad_query("column", &why));
+    }
     let import = Import {
         kind,
         space: query.space,
@@ -129,6 +140,8 @@ async fn import(
     let options = Options {
         date_order: query.date_order,
         email: query.email,
+        sheet: query.sheet,
+        named_columns: query.columns,
         ..Options::default()
     };
     let service = &app.service;
@@ -138,7 +151,11 @@ async fn import(
 
 impl From<FileError> for Problem {
     fn from(error: FileError) -> Self {
-        Self::new(Code::InvalidFile, error.to_string()).with("reason", error.code())
+        let problem = Self::new(Code::InvalidFile, error.to_string()).with("reason", error.code());
+        match error {
+            FileError::SeveralSheets(names) => problem.with("sheets", names),
+            _ => problem,
+        }
     }
 }
 

@@ -1,6 +1,9 @@
 //! The query parameters and the response bodies of imports.
 
-use mesto_service::imports::{self, Progress, Report, file::DateOrder};
+use mesto_service::imports::{
+    self, Progress, Report,
+    file::{DateOrder, Field, MAX_COLUMNS},
+};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -25,6 +28,9 @@ pub(super) struct ImportParameters {
     pub(super) invite: bool,
     pub(super) date_order: Option<DateOrder>,
     pub(super) email: Option<String>,
+    pub(super) sheet: Option<String>,
+    /// Each as its header or letter, and its field.
+    pub(super) columns: Vec<(String, Option<Field>)>,
 }
 
 impl Parameters for ImportParameters {
@@ -34,10 +40,12 @@ impl Parameters for ImportParameters {
         ("invite", false),
         ("date_order", false),
         ("email", false),
+        ("sheet", false),
+        ("column", true),
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        for name in ["space", "date_order", "email"] {
+        for name in ["space", "date_order", "email", "sheet", "column"] {
             query.skip_empty(name);
         }
         let mut flag = |name: &str| match query.one(name).as_deref() {
@@ -49,7 +57,19 @@ impl Parameters for ImportParameters {
         let date_order = query.one("date_order").map(|name| {
             DateOrder::from_name(&name).ok_or_else(|| bad_query("date_order", "it is dmy or mdy"))
         });
+        let columns = query.all("column");
+        if columns.len() > MAX_COLUMNS {
+            return Err(bad_query(
+                "column",
+                "it is given more often than a file can have columns",
+            ));
+        }
         Ok(Self {
+            sheet: query.one("sheet"),
+            columns: columns
+                .iter()
+                .map(|it| assignment(it))
+                .collect::<Result<_, _>>()?,
             space: query.one("space"),
             dry_run,
             invite,
@@ -57,6 +77,17 @@ impl Parameters for ImportParameters {
             email: query.one("email").as_deref().map(address_in_query),
         })
     }
+}
+
+fn assignment(text: &str) -> Result<(String, Option<Field>), Problem> {
+    let parsed = text
+        .rsplit_once('=')
+        .and_then(|(column, field)| match field {
+            "ignore" => Some((column.to_owned(), None)),
+            field => Some((column.to_owned(), Some(Field::from_name(field)?))),
+        });
+    let why = "it is a header or a column's letter, `=`, and a field such as `email`, or `ignore`";
+    parsed.ok_or_else(|| bad_query("column", why))
 }
 
 /// The result of an import.
@@ -70,14 +101,17 @@ pub struct ImportReportBody {
     pub refused: usize,
     /// The members who are emailed an invitation.
     pub invited: usize,
-    /// The ignored columns, and then the first 1,000 refused rows.
+    /// The sheet that was read; null unless the file is a workbook.
+    #[schema(required)]
+    pub sheet: Option<String>,
+    /// The ignored sheets and columns, and then the first 1,000 refused rows.
     pub problems: Vec<ImportProblemBody>,
 }
 
-/// A refused row, or an ignored column.
+/// A refused row, or an ignored sheet or column.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ImportProblemBody {
-    /// As a spreadsheet shows it, from 1; null for an ignored column.
+    /// As a spreadsheet shows it, from 1; null for an ignored sheet or column.
     #[schema(required)]
     pub row: Option<u32>,
     /// The column's header; null if the whole row is at fault.
@@ -106,6 +140,7 @@ impl ImportReportBody {
             unchanged: report.unchanged,
             refused: report.refused,
             invited: report.invited,
+            sheet: report.sheet,
             problems: listed.map(show).collect(),
         }
     }

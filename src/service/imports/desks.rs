@@ -373,6 +373,7 @@ fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(
         }
         draft.at = Point { x, y };
     }
+    draft.active = row.is_active.unwrap_or(draft.active);
     if !row.features.is_empty() {
         draft.features = amenities(&row.features, &draft.features)?;
     }

@@ -19,13 +19,15 @@ pub struct Report {
     pub refused: usize,
     /// Members who are emailed an invitation.
     pub invited: usize,
-    /// The ignored columns, and then one for each refused row, in the order of the file.
+    /// The sheet that was read, if the file is a workbook.
+    pub sheet: Option<String>,
+    /// The ignored sheets and columns, and then one for each refused row, in the order of the file.
     pub problems: Vec<Problem>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Problem {
-    /// As a spreadsheet shows it, from 1; `None` for an ignored column.
+    /// As a spreadsheet shows it, from 1; `None` for an ignored sheet or column.
     pub row: Option<u32>,
     /// The column's header, unless the whole row is at fault.
     pub column: Option<String>,
@@ -105,10 +107,23 @@ impl Tally {
             code: "ignored_column",
             detail: format!("the column “{}” is ignored", cut(&header)),
         };
+        let others = table
+            .sheets()
+            .iter()
+            .filter(|it| Some(it.as_str()) != table.sheet());
+        let others = others.map(|sheet| Problem {
+            row: None,
+            column: None,
+            code: "ignored_sheet",
+            detail: format!("the sheet “{}” is not read", cut(sheet)),
+        });
         Self {
             headers: kind.fields().iter().filter_map(header).collect(),
             report: Report {
-                problems: table.ignored().into_iter().map(ignored).collect(),
+                sheet: table.sheet().map(str::to_owned),
+                problems: others
+                    .chain(table.ignored().into_iter().map(ignored))
+                    .collect(),
                 ..Report::default()
             },
         }

@@ -47,6 +47,15 @@ pub(super) fn of_file(locale: &Locale, error: &FileError) -> String {
             ];
             locale.t_with("import-file-twice", &with)
         }
+        FileError::UnclearColumn(header) => {
+            locale.t_with("import-file-unclear", &[("header", header.as_str().into())])
+        }
+        FileError::UnknownColumn(name) | FileError::UnknownSheet(name) => {
+            locale.t_with("import-file-lacks", &[("name", name.as_str().into())])
+        }
+        FileError::SeveralSheets(names) => {
+            locale.t_with("import-file-sheets", &[("sheets", names.join(", ").into())])
+        }
         FileError::AmbiguousDates { row, text } => {
             let with = [("row", (*row).into()), ("date", text.as_str().into())];
             locale.t_with("import-file-ambiguous", &with)
@@ -60,6 +69,29 @@ pub(super) fn of_file(locale: &Locale, error: &FileError) -> String {
                 ("second", (*month_first).into()),
             ];
             locale.t_with("import-file-mixed", &with)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use mesto_service::imports::file::{Field, Kind, Options, Table};
+
+    use crate::shared::i18n::{Language, translate};
+
+    #[test]
+    fn the_name_of_every_field_is_a_known_header_in_every_language() {
+        for (language, kind) in Language::all().flat_map(|it| Kind::ALL.map(|kind| (it, kind))) {
+            for field in kind.fields() {
+                let id = format!("import-field-{}", field.name().replace('_', "-"));
+                let header = translate(language, &id, &[]);
+                let file = format!("{header};status\n1;1");
+                let table = Table::read(file.as_bytes(), kind, &Options::default());
+                let found = table.expect("a table").columns()[0].field;
+                // "Имя" and "Nombre" are the whole name too; beside a last name they are read as the first.
+                let is_name = *field == Field::FirstName && found == Some(Field::Name);
+                assert!(found == Some(*field) || is_name, "{header}: {found:?}");
+            }
         }
     }
 }

@@ -188,14 +188,19 @@ pub(super) async fn choose_file(
 }
 
 fn options_of(form: &Form) -> Options {
+    let sheet = form.optional("sheet");
+    // The columns of one sheet say nothing about those of another.
+    let is_same_sheet = sheet.is_none() || sheet == form.optional("previewed_sheet");
     let column = |index: usize| {
         let name = form.all(&preview::column_field(index)).first()?;
-        Some((index, Field::from_name(name)))
+        (is_same_sheet && name != preview::UNASSIGNED).then(|| (index, Field::from_name(name)))
     };
     Options {
         date_order: DateOrder::from_name(&form.text("date_order")),
         columns: (0..MAX_COLUMNS).filter_map(column).collect(),
         email: form.optional("email"),
+        named_columns: Vec::new(),
+        sheet,
     }
 }
 

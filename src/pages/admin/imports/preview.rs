@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use mesto_service::imports::{
     Import, ImportFailure,
-    file::{DateOrder, FileError, Kind, Options, Table},
+    file::{Column, DateOrder, FileError, Kind, Options, Table},
 };
 
 use super::{Target, carried, messages::field_name, refusal, report::Outcome};
@@ -13,6 +13,9 @@ use crate::{admin::inputs::choice, shared::context::PageContext};
 const SAMPLES: usize = 3;
 /// How much of a header or a cell is shown.
 const SAMPLE_CHARS: usize = 40;
+
+/// The choice for a column that is neither recognised nor assigned. Unlike an ignored one, it can make a row be refused.
+pub(super) const UNASSIGNED: &str = "unassigned";
 
 pub(super) struct Preview<'a> {
     pub target: &'a Target,
@@ -29,12 +32,19 @@ pub(super) fn column_field(index: usize) -> String {
     format!("column/{index}")
 }
 
+fn chosen(column: &Column) -> &'static str {
+    match column.field {
+        Some(field) => field.name(),
+        None if column.is_assigned => "",
+        None => UNASSIGNED,
+    }
+}
+
 /// A text that differs whenever the administrator's choices do.
 pub(super) fn choices(table: &Table, options: &Options) -> String {
     let columns = table.columns().iter();
-    let mut parts: Vec<&str> = columns
-        .map(|column| column.field.map_or("", |field| field.name()))
-        .collect();
+    let mut parts: Vec<&str> = columns.map(chosen).collect();
+    parts.push(table.sheet().unwrap_or(""));
     parts.push(options.date_order.map_or("", DateOrder::name));
     parts.push(options.email.as_deref().unwrap_or(""));
     parts.join(",")
@@ -59,6 +69,7 @@ impl Preview<'_> {
                 input type="hidden" name=(carried::FIELD) value=(self.carried);
                 section.card.stack {
                     h2 { (locale.t("import-preview")) }
+                    (self.sheet(ctx))
                     @match &self.result {
                         Ok(outcome) => (self.confirmation(ctx, outcome)),
                         Err(failure) => (self.obstacle(ctx, failure)),
@@ -68,6 +79,17 @@ impl Preview<'_> {
             }
             @if let Ok(outcome) = &self.result { (outcome.problems(ctx, target)) }
             p.links { a href=(target.link()) { (locale.t("import-another")) } }
+        }
+    }
+
+    fn sheet(&self, ctx: &PageContext) -> Markup {
+        let (Some(sheet), names @ [_, _, ..]) = (self.table.sheet(), self.table.sheets()) else {
+            return html! {};
+        };
+        let names = names.iter().map(|name| (name.clone(), name.clone()));
+        html! {
+            input type="hidden" name="previewed_sheet" value=(sheet);
+            (choice("sheet", &ctx.locale.t("import-sheet"), names, sheet))
         }
     }
 
@@ -102,7 +124,7 @@ impl Preview<'_> {
                 p { (locale.t("import-interrupted")) }
                 @if self.import.invite { input type="hidden" name="invite" value="yes"; }
             }
-            @if self.asks_for_date_order() || matches!(failure, ImportFailure::Other(_)) { button.main { (locale.t("import-update")) } }
+            @if self.asks_for_date_order() || matches!(failure, ImportFailure::Other(_) | ImportFailure::File(FileError::SeveralSheets(_))) { button.main { (locale.t("import-update")) } }
         }
     }
 
@@ -135,8 +157,9 @@ impl Preview<'_> {
         let rows = self.table.preview(SAMPLES);
         let fields = self.target.kind.fields().iter();
         let fields = fields.map(|field| (field.name().to_owned(), field_name(locale, *field)));
+        let unassigned = (UNASSIGNED.to_owned(), locale.t("import-unassigned"));
         let ignore = (String::new(), locale.t("import-ignore"));
-        let options: Vec<_> = [ignore].into_iter().chain(fields).collect();
+        let options: Vec<_> = [unassigned, ignore].into_iter().chain(fields).collect();
         html! {
             section.card.stack {
                 h2 { (locale.t("import-columns")) }
@@ -149,7 +172,7 @@ impl Preview<'_> {
                         };
                         div.line {
                             @if column.is_secret { p.fine { strong { (header) } br; (locale.t("import-secret")) } } @else {
-                                (choice(&column_field(index), &header, options.clone(), column.field.map_or("", |field| field.name())))
+                                (choice(&column_field(index), &header, options.clone(), chosen(column)))
                                 ul.samples { @for cell in rows.iter().filter_map(|row| row.cells.get(index)) { li { (shortened(cell)) } } }
                             }
                         }

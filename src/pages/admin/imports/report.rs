@@ -49,6 +49,7 @@ impl Outcome {
         ];
         let invited = (report.invited > 0).then_some(("import-invited", report.invited));
         html! {
+            @if let Some(sheet) = &report.sheet { p.fine { (locale.t_with("import-sheet-read", &[("sheet", sheet.as_str().into())])) } }
             dl.counts {
                 @for (id, count) in numbers.into_iter().chain(invited) {
                     div.bad[id == "import-refused" && count > 0] { dt { (locale.t(id)) } dd id=(id) { (count) } }

@@ -244,6 +244,7 @@ fn rows_of(
         capacity: None,
         features: Vec::new(),
         at: None,
+        is_active: None,
         space: None,
     });
     let rows = rows.collect();

@@ -3,7 +3,7 @@
 use jiff::{civil::Date, tz::Offset};
 
 use self::Token::{Mark, Meridiem, Month, Number, Utc};
-use super::{DateOrder, headers::position};
+use super::{DateOrder, vocabulary::has};
 use crate::text;
 
 pub(super) const DAY_SECONDS: i64 = 86_400;
@@ -16,23 +16,25 @@ const SHORT_YEAR: &str = "could begin or end with the year; write the year with 
 /// In English, Russian, German, Spanish and French. A word of three letters or more may be the start of one.
 const MONTHS: [&str; 12] = [
     "january январь января januar jänner enero janvier",
-    "february февраль февраля februar febrero février",
-    "march марта märz mrz marzo mars",
+    "february февраль февраля februar febrero février fevrier",
+    "march марта märz maerz mrz marzo mars",
     "april апрель апреля abril avril",
     "may май мая mai mayo",
     "june июнь июня juni junio juin",
     "july июль июля juli julio juillet",
-    "august августа agosto août",
-    "september сентябрь сентября septiembre septembre",
+    "august августа agosto août aout",
+    "september сентябрь сентября septiembre setiembre septembre",
     "october октябрь октября oktober octubre octobre",
     "november ноябрь ноября noviembre novembre",
-    "december декабрь декабря dezember diciembre décembre",
+    "december декабрь декабря dezember diciembre décembre decembre",
 ];
 /// Weekdays and other words that add nothing.
-const FILLERS: &str = "t at of st nd rd th г года в um uhr de à \
+const FILLERS: &str = "t at of st nd rd th г года в um uhr de à den dem del el le er º o hrs ч \
     mon tue tues wed thu thur thurs fri sat sun monday tuesday wednesday thursday friday saturday sunday \
     пн вт ср чт пт сб вс понедельник вторник среда четверг пятница суббота воскресенье \
-    mo di mi do fr sa so montag dienstag mittwoch donnerstag freitag samstag sonntag";
+    mo di mi do fr sa so montag dienstag mittwoch donnerstag freitag samstag sonnabend sonntag \
+    lun mié mie jue vie sáb sab dom lunes martes miércoles miercoles jueves viernes sábado sabado domingo \
+    mer jeu ven sam dim lundi mardi mercredi jeudi vendredi samedi dimanche";
 
 /// What a cell says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -116,10 +118,58 @@ pub(super) fn parse(cell: &str) -> Result<Written, &'static str> {
         ] => return Err(SHORT_YEAR),
         _ => {}
     }
-    let written = date_first(&tokens).or_else(|| time_first(&tokens));
+    let read = |tokens| date_first(tokens).or_else(|| time_first(tokens));
+    let written = read(&tokens).or_else(|| match &tokens[..] {
+        // "mar" is also Tuesday in Spanish and French.
+        [Month(3), rest @ ..] if cell.get(..3)?.eq_ignore_ascii_case("mar") => date_first(rest),
+        _ => None,
+    });
     written
         .filter(|it| !has_remark || it.offset.is_some())
         .ok_or(UNKNOWN)
+}
+
+/// Reads `UTC`, `UTC+1` and `+01:00`.
+pub(super) fn parse_offset(text: &str) -> Option<Offset> {
+    offset(&tokens(text)?)?
+}
+
+/// Reads a start and an end, as in `09:00-10:00`, `1–3 pm` and `von 9 bis 10 Uhr`.
+pub(super) fn parse_range(cell: &str) -> Option<(Written, Written)> {
+    const OPENERS: [&str; 5] = ["from ", "von ", "с ", "de ", "desde "];
+    const JOINERS: [&str; 9] = [
+        "-", "–", "—", " to ", " bis ", " до ", " à ", " a ", " hasta ",
+    ];
+    let cell = Some(cell)
+        .filter(|it| it.len() <= MAX_CELL_BYTES)?
+        .to_lowercase();
+    let cell = OPENERS
+        .iter()
+        .find_map(|it| cell.strip_prefix(it))
+        .unwrap_or(&cell);
+    let mut joints = JOINERS.iter().flat_map(|it| cell.match_indices(it));
+    joints.find_map(|(at, joiner)| {
+        let (left, right) = (&cell[..at], &cell[at + joiner.len()..]);
+        let (mut start, end) = (parse(left).ok()?, parse(right).ok()?);
+        let (first, last) = (start.seconds?, end.seconds?);
+        let has_meridiem = |text| {
+            tokens(text)
+                .into_iter()
+                .flatten()
+                .any(|it| matches!(it, Meridiem(_)))
+        };
+        if has_meridiem(right) && !has_meridiem(left) && first + DAY_SECONDS / 2 < last {
+            start.seconds = Some(first + DAY_SECONDS / 2);
+        }
+        start.offset = start.offset.or(end.offset);
+        Some((start, end))
+    })
+}
+
+/// Whether a short text has something like `9:00` in it.
+pub(super) fn has_clock_time(cell: &str) -> bool {
+    let is_time = |it: &[u8]| matches!(it, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']);
+    cell.len() <= MAX_CELL_BYTES && cell.as_bytes().windows(4).any(is_time)
 }
 
 fn date_first(tokens: &[Token]) -> Option<Written> {
@@ -236,6 +286,7 @@ fn time(tokens: &[Token]) -> Option<(i64, &[Token])> {
     };
     let (hour, rest) = match *rest {
         [Meridiem(added), ref rest @ ..] if hour <= 12 => (hour % 12 + added, rest),
+        [Mark('h'), ref rest @ ..] => (hour, rest),
         _ => (hour, rest),
     };
     let seconds = hour * 3_600 + minute * 60 + second;
@@ -279,6 +330,9 @@ fn tokens(cell: &str) -> Option<Vec<Token>> {
             .replace("a.m", "am")
             .replace("p.m", "pm");
     }
+    if text.contains("a la") {
+        text = text.replace("a las ", "").replace("a la ", "");
+    }
     let (mut tokens, mut rest) = (Vec::with_capacity(16), text.as_str());
     while let Some(first) = rest.chars().next() {
         let run = |is_part: fn(char) -> bool| {
@@ -292,11 +346,13 @@ fn tokens(cell: &str) -> Option<Vec<Token>> {
             let (word, rest) = run(char::is_alphabetic);
             let rest = rest.strip_prefix('.').unwrap_or(rest);
             match word {
+                // German for "on", before a date.
+                "am" if tokens.is_empty() => {}
                 "am" => tokens.push(Meridiem(0)),
                 "pm" => tokens.push(Meridiem(12)),
                 "z" | "utc" | "gmt" => tokens.push(Utc),
                 "h" => tokens.push(Mark('h')),
-                _ if position(FILLERS, word).is_some() => {}
+                _ if has(FILLERS, word) => {}
                 _ => {
                     tokens.pop_if(|last| matches!(last, Mark('.' | '-' | '/')));
                     tokens.push(Month(month(word)?));

@@ -3,130 +3,23 @@
 use std::cmp::Reverse;
 
 use super::{
-    Column, Field, Kind, MAX_COLUMNS, Options,
+    Column, Field, FileError, Kind, MAX_COLUMNS, Options,
     cells::{Cells, HEAD_ROWS},
     excerpt,
+    remarks::{Remark, recognise},
+    vocabulary::key,
 };
 use crate::text;
 
 const MAX_HEADER_CHARS: usize = 100;
-
-/// Headers of a column that holds either addresses or names.
-const PERSON: &str = "user member owner person bookedby employee пользователь участник сотрудник резидент клиент mitglied membre miembro";
-/// Headers of a column that counts only if it holds addresses.
-const LOGIN: &str = "username login логин имяпользователя";
-const SECRET: &str = "password passwd passwort kennwort pwd парол contraseña motdepasse";
-
-/// The headers of a field, as [`key`] writes them: those that can mean nothing else, and those that count, in this order,
-/// only if the file has none of the first.
-fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
-    match field {
-        Field::Email => (
-            "email emailaddress mail useremail memberemail почта электроннаяпочта элпочта адресэлектроннойпочты емейл имейл \
-             emailadresse courriel adresseemail correo correoelectrónico",
-            "workemail primaryemail",
-        ),
-        Field::Name => (
-            "name fullname displayname membername фио полноеимя",
-            "имя nom nombre",
-        ),
-        Field::FirstName => ("firstname givenname forename vorname prénom", ""),
-        Field::LastName => (
-            "lastname surname familyname фамилия nachname apellido apellidos",
-            "",
-        ),
-        Field::Role => ("role роль rolle rôle rol", ""),
-        Field::Plan => (
-            "plan membershipplan тариф тарифныйплан",
-            "membership план абонемент",
-        ),
-        Field::Hall => (
-            "hall hallname зал",
-            "area floor location этаж помещение bereich etage",
-        ),
-        Field::Label => (
-            "label desklabel метка обозначение",
-            "desk deskname desknumber seat место рабочееместо стол name название space resource resourcename number номер \
-             deskno arbeitsplatz platz poste puesto",
-        ),
-        Field::Zone => ("zone zonename зона", ""),
-        Field::Kind => ("kind вид", "type тип resourcetype"),
-        Field::Capacity => ("capacity вместимость", "seats мест количествомест"),
-        Field::Features => (
-            "features amenities удобства оснащение",
-            "equipment оборудование особенности",
-        ),
-        Field::X => ("x", ""),
-        Field::Y => ("y", ""),
-        Field::Desk => (
-            "desk desklabel deskname место рабочееместо стол",
-            "label desknumber seat resourcenames resourcename resource resources space room ресурс переговорная комната \
-             deskno arbeitsplatz platz poste puesto",
-        ),
-        Field::Start => (
-            "start starts startsat begin enter начало beginn début inicio",
-            "from с от von",
-        ),
-        Field::End => (
-            "end ends endsat leave конец окончание ende fin",
-            "to until finish по до bis",
-        ),
-        Field::Date => (
-            "startdate begindate датаначала",
-            "date day дата день datum fecha",
-        ),
-        Field::StartTime => ("starttime begintime времяначала", "timefrom времяс"),
-        Field::EndDate => ("enddate датаокончания датаконца", ""),
-        Field::EndTime => ("endtime времяокончания времяконца", "timeto времядо"),
-        Field::Title => ("title subject тема titel titre título", "summary название"),
-        Field::Status => ("status статус statut estado", ""),
-        Field::Space if kind == Kind::Members => ("spaceslug", "space"),
-        Field::Space => ("spaceslug", ""),
-    }
-}
-
-/// The letters and digits of a header or keyword in lower case, without a remark in brackets.
-pub(super) fn key(cell: &str) -> String {
-    if cell.len() > 4 * MAX_HEADER_CHARS {
-        return String::new();
-    }
-    let folded = if cell.is_ascii() {
-        cell.to_ascii_lowercase()
-    } else {
-        text::code(cell).replace('ё', "е")
-    };
-    let name = folded.split(['(', '[']).next().unwrap_or_default();
-    name.replace(|c: char| !c.is_alphanumeric(), "")
-}
-
-/// Where a key is in a list of keys with spaces between them.
-pub(super) fn position(list: &str, key: &str) -> Option<usize> {
-    list.split_ascii_whitespace().position(|name| name == key)
-}
-
-/// The field of a header, and its rank among the headers of that field; the lowest wins.
-fn meaning(kind: Kind, key: &str, holds_addresses: bool) -> Option<(Field, usize)> {
-    const LAST: usize = 100;
-    let named = kind.fields().iter().find_map(|field| {
-        let (sure, likely) = names(kind, *field);
-        let rank = position(sure, key).map(|_| 0);
-        Some((*field, rank.or(position(likely, key).map(|at| at + 1))?))
-    });
-    if named.is_some() || kind == Kind::Desks {
-        return named;
-    }
-    match (position(PERSON, key), position(LOGIN, key)) {
-        (Some(at), _) if holds_addresses => Some((Field::Email, LAST + at)),
-        (_, Some(at)) if holds_addresses => Some((Field::Email, 2 * LAST + at)),
-        (Some(at), _) => Some((Field::Name, LAST + at)),
-        _ => None,
-    }
-}
+const SECRET: &str = "password passwd passwort kennwort pwd парол contrasena motdepasse";
+/// Added to the rank of a header with an unclear remark, so that any other header of its field wins.
+const UNCLEAR_RANK: usize = 1_000;
 
 /// How many fields a row would name if it were the header.
 pub(super) fn known<'a>(kind: Kind, row: impl Iterator<Item = &'a str>) -> usize {
     let meanings = row.take(MAX_COLUMNS).filter(|cell| !cell.is_empty());
-    let meanings = meanings.filter_map(|cell| meaning(kind, &key(cell), true));
+    let meanings = meanings.filter_map(|cell| recognise(kind, cell, true).0);
     let mut fields: Vec<_> = meanings.map(|(field, _)| field.name()).collect();
     fields.sort_unstable();
     fields.dedup();
@@ -160,36 +53,93 @@ pub(super) fn find(kind: Kind, cells: &Cells) -> (Option<usize>, usize) {
     }
 }
 
-/// The columns under a header. Two may come out with one field; reading the rows then fails.
+/// The fields that a list of this kind needs and these columns lack.
+pub(super) fn missing(kind: Kind, columns: &[Column], options: &Options) -> Vec<Field> {
+    use Field::{
+        Date, Desk, Email, End, EndDate, EndTime, Label, LastName, Name, Start, StartTime, Time,
+    };
+    let has = |fields: &[Field]| {
+        columns
+            .iter()
+            .any(|it| it.field.is_some_and(|it| fields.contains(&it)))
+    };
+    let needed: &[(Field, bool)] = match kind {
+        Kind::Members => &[(Email, has(&[Email]))],
+        Kind::Desks => &[(Label, has(&[Label]))],
+        Kind::Bookings => &[
+            (
+                Email,
+                has(&[Email, Name, LastName]) || options.email.is_some(),
+            ),
+            (Desk, has(&[Desk])),
+            (Start, has(&[Start, Date, StartTime, Time])),
+            (
+                End,
+                has(&[End, EndDate, EndTime, Time]) || has(&[Date]) && !has(&[Start, StartTime]),
+            ),
+        ],
+    };
+    needed.iter().filter(|it| !it.1).map(|it| it.0).collect()
+}
+
+/// The columns that the administrator has assigned, by index. A name is a header or, failing that, a column's letter.
+fn assignments(
+    headers: &[&str],
+    options: &Options,
+) -> Result<Vec<(usize, Option<Field>)>, FileError> {
+    let mut all = options.columns.clone();
+    for (name, field) in &options.named_columns {
+        let mut found = text::named(name, headers.iter().copied().zip(0..));
+        if found.is_empty() {
+            found.extend((0..headers.len()).find(|it| letters(*it).eq_ignore_ascii_case(name)));
+        }
+        if found.is_empty() {
+            return Err(FileError::UnknownColumn(excerpt(name, MAX_HEADER_CHARS)));
+        }
+        all.extend(found.into_iter().map(|index| (index, *field)));
+    }
+    Ok(all)
+}
+
+/// The columns under a header, and their remarks. Two may come out with one field; reading the rows then fails. So it does if a
+/// remark is unclear, which only that of a column without a field is.
 pub(super) fn columns(
     kind: Kind,
     cells: &Cells,
     (header, first): (Option<usize>, usize),
     options: &Options,
-) -> Vec<Column> {
+) -> Result<(Vec<Column>, Vec<Remark>), FileError> {
     let sample = first..cells.len().min(first + HEAD_ROWS);
     let rows = sample.clone().chain(header);
     let used = rows.map(|row| cells.row(row).count()).max().unwrap_or(0);
     let width = header.map_or(used, |header| used.min(cells.width(header)));
+    let text_of = |index| header.map_or("", |header| cells.cell(header, index));
+    let headers: Vec<&str> = (0..width).map(text_of).collect();
+    let assignments = assignments(&headers, options)?;
     let assigned = |index: usize| {
-        let (_, field) = options.columns.iter().rfind(|(at, _)| *at == index)?;
+        let (_, field) = assignments.iter().rfind(|(at, _)| *at == index)?;
         Some(field.filter(|field| kind.fields().contains(field)))
     };
-    let (mut columns, mut ranks) = (Vec::new(), Vec::new());
-    for index in 0..width {
-        let text = header.map_or("", |header| cells.cell(header, index));
+    let (mut columns, mut ranks, mut remarks) = (Vec::new(), Vec::new(), Vec::new());
+    for (index, text) in headers.into_iter().enumerate() {
         let whole = key(&text.replace(['(', '['], " "));
         let is_secret = SECRET.split(' ').any(|word| whole.contains(word));
         let holds_addresses = sample
             .clone()
             .any(|row| cells.cell(row, index).contains('@'));
+        let (recognised, remark) = recognise(kind, text, holds_addresses);
         // An assigned column comes before every recognised one.
         let meaning = match assigned(index) {
             _ if is_secret => None,
             Some(field) => field.map(|field| (field, 0)),
-            None => meaning(kind, &key(text), holds_addresses).map(|(it, rank)| (it, rank + 1)),
+            None => recognised.map(|(it, rank)| (it, rank + 1)),
         };
-        ranks.push(meaning);
+        let remark = meaning.map(|(field, _)| Remark::read(kind, field, remark));
+        let mut remark = remark.unwrap_or_default();
+        remark.is_unclear &= assigned(index).is_none();
+        let penalty = usize::from(remark.is_unclear) * UNCLEAR_RANK;
+        ranks.push(meaning.map(|(field, rank)| (field, rank + penalty)));
+        remarks.push(remark);
         columns.push(Column {
             header: match text {
                 "" => letters(index),
@@ -197,6 +147,7 @@ pub(super) fn columns(
             },
             field: None,
             is_secret,
+            is_assigned: assigned(index).is_some(),
         });
     }
     for (index, meaning) in ranks.iter().enumerate() {
@@ -207,17 +158,21 @@ pub(super) fn columns(
             .iter()
             .flatten()
             .any(|it| it.0 == field && it.1 < rank);
+        if remarks[index].is_unclear {
+            remarks[index].is_unclear = !is_outranked;
+            continue;
+        }
         let earlier = columns.iter().position(|it| it.field == Some(field));
         let is_copy = |earlier: usize| {
             (first..cells.len()).all(|row| cells.cell(row, earlier) == cells.cell(row, index))
         };
         // Only the first repetition is compared, so that the time does not grow with the square of the width.
         let repeats = ranks[..index].iter().filter(|it| *it == meaning).count();
-        if !(is_outranked || (repeats == 1 && earlier.is_some_and(is_copy))) {
+        if field.may_repeat() || !(is_outranked || (repeats == 1 && earlier.is_some_and(is_copy))) {
             columns[index].field = Some(field);
         }
     }
-    columns
+    Ok((columns, remarks))
 }
 
 /// The name that a spreadsheet gives a column: `A`, `B`, …, `AA`.

@@ -7,20 +7,25 @@ mod calendar;
 mod cells;
 mod dates;
 mod delimited;
+mod error;
 mod headers;
 mod places;
+mod remarks;
 mod rows;
+mod statuses;
 mod table;
 #[cfg(test)]
 mod tests;
 mod times;
+mod unread;
+mod vocabulary;
 mod workbook;
 mod zones;
 
 use jiff::{Timestamp, civil::DateTime};
 use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
 
-pub use self::{rows::Rows, table::Table};
+pub use self::{error::FileError, rows::Rows, table::Table};
 
 pub const MAX_FILE_BYTES: usize = 20 << 20;
 /// Rows below the header that are not empty.
@@ -59,11 +64,15 @@ impl Kind {
     pub fn fields(self) -> &'static [Field] {
         use Field::*;
         match self {
-            Self::Members => &[Email, Name, FirstName, LastName, Role, Plan, Status, Space],
-            Self::Desks => &[Hall, Label, Zone, Kind, Capacity, Features, X, Y, Space],
+            Self::Members => &[
+                Email, Name, FirstName, LastName, Role, Plan, Status, Active, Inactive, Space,
+            ],
+            Self::Desks => &[
+                Hall, Label, Zone, Kind, Capacity, Features, X, Y, Status, Active, Inactive, Space,
+            ],
             Self::Bookings => &[
                 Email, Name, FirstName, LastName, Desk, Hall, Start, End, Date, StartTime, EndDate,
-                EndTime, Title, Status, Space,
+                EndTime, Time, TimeZone, AllDay, Title, Status, Active, Inactive, Space,
             ],
         }
     }
@@ -94,9 +103,18 @@ pub enum Field {
     StartTime,
     EndDate,
     EndTime,
+    /// Both times, as in `09:00-10:00`, or that of the start.
+    Time,
+    TimeZone,
+    /// Yes or no.
+    AllDay,
     Title,
-    /// Marks cancelled bookings and inactive members.
+    /// Marks cancelled bookings, inactive members and desks that are out of service.
     Status,
+    /// The status as yes or no.
+    Active,
+    /// The opposite of `Active`. A date, as under "Cancelled at", is a yes.
+    Inactive,
     /// A space's slug.
     Space,
 }
@@ -127,7 +145,12 @@ impl Field {
             Self::StartTime => "start_time",
             Self::EndDate => "end_date",
             Self::EndTime => "end_time",
+            Self::Time => "time",
+            Self::TimeZone => "time_zone",
+            Self::AllDay => "all_day",
             Self::Title => "title",
+            Self::Active => "active",
+            Self::Inactive => "inactive",
             Self::Status => "status",
             Self::Space => "space_slug",
         }
@@ -137,6 +160,11 @@ impl Field {
     pub fn from_name(name: &str) -> Option<Self> {
         let mut all = Kind::ALL.into_iter().flat_map(Kind::fields).copied();
         all.find(|field| field.name() == name)
+    }
+
+    /// Whether several columns may hold it, and all of them count.
+    fn may_repeat(self) -> bool {
+        matches!(self, Self::Status | Self::Active | Self::Inactive)
     }
 }
 
@@ -169,6 +197,10 @@ pub struct Options {
     pub date_order: Option<DateOrder>,
     /// Columns by index from 0, each with its field or with `None` to ignore it. The other columns go by their headers.
     pub columns: Vec<(usize, Option<Field>)>,
+    /// The same by header or by letter, for callers who have no preview.
+    pub named_columns: Vec<(String, Option<Field>)>,
+    /// The name of the workbook's sheet that is read.
+    pub sheet: Option<String>,
     /// The address of the member for bookings that name nobody, as in a personal calendar.
     pub email: Option<String>,
 }
@@ -181,6 +213,8 @@ pub struct Column {
     pub field: Option<Field>,
     /// A password column: its cells are dropped, and it cannot be assigned.
     pub is_secret: bool,
+    /// The administrator has chosen its field, or to ignore it.
+    pub is_assigned: bool,
 }
 
 /// A row as text, with one cell for each column.
@@ -230,6 +264,8 @@ pub struct DeskRow {
     pub features: Vec<String>,
     /// `x` and `y`.
     pub at: Option<(u16, u16)>,
+    /// Whether the desk is in service.
+    pub is_active: Option<bool>,
     /// The slug of the row's space. Only exports of several spaces have it; a row of another space must not be imported.
     pub space: Option<String>,
 }
@@ -276,68 +312,5 @@ fn excerpt(text: &str, chars: usize) -> String {
     match text.char_indices().nth(chars) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
-    }
-}
-
-/// Why a file cannot be imported.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum FileError {
-    #[error("the file is larger than {} MiB; split it", MAX_FILE_BYTES >> 20)]
-    TooLarge,
-    #[error("the file has more than {MAX_ROWS} rows; split it")]
-    TooManyRows,
-    #[error("the file has more than {MAX_COLUMNS} columns; remove those that are not needed")]
-    TooManyColumns,
-    #[error("the file unpacks to too much data; split it, or save it as CSV")]
-    UnpacksTooLarge,
-    #[error("the file is empty")]
-    Empty,
-    /// Names the format, such as `PDF`.
-    #[error("the file's format is {0}, which cannot be imported here; save it as XLSX or CSV")]
-    UnsupportedFormat(&'static str),
-    #[error("the file cannot be read: {0}")]
-    Unreadable(String),
-    #[error("a quotation mark in row {row} is never closed")]
-    UnclosedQuote { row: u32 },
-    #[error("no column was recognised as {}; put that name above the column", names(.0))]
-    MissingColumns(Vec<Field>),
-    #[error("the columns \"{first}\" and \"{second}\" both stand for {}; remove or rename one", .field.name())]
-    DuplicateColumn {
-        field: Field,
-        first: String,
-        second: String,
-    },
-    #[error(
-        "the date \"{text}\" in row {row} is ambiguous: the file does not show whether the day or the month comes first; set date_order to dmy or mdy"
-    )]
-    AmbiguousDates { row: u32, text: String },
-    #[error(
-        "row {day_first} has the day before the month and row {month_first} has the month before the day; write all dates in one way, or set date_order"
-    )]
-    MixedDates { day_first: u32, month_first: u32 },
-}
-
-fn names(fields: &[Field]) -> String {
-    let names = fields.iter().map(|field| field.name());
-    names.collect::<Vec<_>>().join(", ")
-}
-
-impl FileError {
-    #[must_use]
-    pub fn code(&self) -> &'static str {
-        match self {
-            Self::TooLarge => "file_too_large",
-            Self::TooManyRows => "too_many_rows",
-            Self::TooManyColumns => "too_many_columns",
-            Self::UnpacksTooLarge => "unpacks_too_large",
-            Self::Empty => "empty_file",
-            Self::UnsupportedFormat(_) => "unsupported_format",
-            Self::Unreadable(_) => "unreadable_file",
-            Self::UnclosedQuote { .. } => "unclosed_quote",
-            Self::MissingColumns(_) => "missing_columns",
-            Self::DuplicateColumn { .. } => "duplicate_column",
-            Self::AmbiguousDates { .. } => "ambiguous_dates",
-            Self::MixedDates { .. } => "mixed_dates",
-        }
     }
 }

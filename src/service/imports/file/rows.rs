@@ -5,54 +5,43 @@ use std::sync::Arc;
 use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
 
 use super::{
-    BookingRow, DeskRow, Field, FileError, Kind, MemberRow, Problem, Record, Row, excerpt, headers,
-    places,
+    BookingRow, Column, DeskRow, Field, FileError, Kind, MemberRow, Problem, Record, Row, excerpt,
+    headers, places, statuses,
     table::Contents,
     times::{self, Spelling},
+    unread,
+    vocabulary::{has, key},
 };
 use crate::text;
 
 const ROLES: [(RoleKind, &str); 3] = [
     (
         RoleKind::Member,
-        "member user участник пользователь резидент",
+        "member user участник пользователь резидент mitglied benutzer miembro usuario membre utilisateur",
     ),
     (
         RoleKind::FrontDesk,
-        "frontdesk reception ресепшен ресепшн стойка",
+        "frontdesk reception ресепшен ресепшн стойка empfang recepcion accueil",
     ),
-    (RoleKind::Admin, "admin administrator администратор админ"),
+    (
+        RoleKind::Admin,
+        "admin administrator администратор админ administrador administrateur",
+    ),
 ];
 const KINDS: [(DeskKind, &str); 3] = [
     (
         DeskKind::Desk,
-        "desk hotdesk fixeddesk dedicateddesk seat workplace workstation стол место рабочееместо",
+        "desk hotdesk fixeddesk dedicateddesk seat workplace workstation стол место рабочееместо arbeitsplatz schreibtisch puesto escritorio poste bureau",
     ),
     (
         DeskKind::Room,
-        "room phonebooth meetingroom conferenceroom переговорная переговорка комната",
+        "room phonebooth meetingroom conferenceroom переговорная переговорка комната raum besprechungsraum sala saladereuniones salle salledereunion",
     ),
     (
         DeskKind::Parking,
-        "parking parkingspace parkingspot парковка парковочноеместо",
+        "parking parkingspace parkingspot парковка парковочноеместо parkplatz aparcamiento plazadeaparcamiento placedeparking",
     ),
 ];
-/// Whether a booking with such a status is cancelled. Any other word is refused, because it could mean either.
-const STATUSES: [(bool, &str); 2] = [
-    (
-        false,
-        "active confirmed approved booked reserved accepted completed finished past upcoming checkedin tentative ok \
-         активно активна подтверждено подтверждена забронировано завершено завершена \
-         aktiv bestätigt gebucht confirmada activa confirmé confirmée",
-    ),
-    (
-        true,
-        "cancelled canceled deleted declined rejected noshow отменено отменена отменен отмена отклонено удалено неявка \
-         storniert abgesagt cancelada cancelado annulé annulée",
-    ),
-];
-/// The statuses of a member who gets an account.
-const ACTIVE: &str = "active enabled current trial invited pending активен активна активный действующий aktiv actif activo activa";
 /// What a formula leaves in its cell when it fails.
 const FORMULA_ERRORS: &str =
     "#N/A #REF! #VALUE! #NAME? #DIV/0! #NUM! #NULL! #Н/Д #ССЫЛКА! #ЗНАЧ! #ИМЯ?";
@@ -102,11 +91,16 @@ impl Iterator for Rows {
 }
 
 fn check_columns(contents: &Contents) -> Result<(), FileError> {
-    use Field::{
-        Date, Desk, Email, End, EndDate, EndTime, Label, LastName, Name, Start, StartTime,
-    };
+    if let Some(sheets) = contents.sheets.as_ref().filter(|it| it.rivals.len() > 1) {
+        return Err(FileError::SeveralSheets(sheets.rivals.clone()));
+    }
+    if let Some(index) = contents.remarks.iter().position(|it| it.is_unclear) {
+        return Err(FileError::UnclearColumn(
+            contents.columns[index].header.clone(),
+        ));
+    }
     for (index, column) in contents.columns.iter().enumerate() {
-        if let Some(field) = column.field
+        if let Some(field) = column.field.filter(|it| !it.may_repeat())
             && let Some(first) = contents.index_of(field).filter(|first| *first < index)
         {
             return Err(FileError::DuplicateColumn {
@@ -116,24 +110,7 @@ fn check_columns(contents: &Contents) -> Result<(), FileError> {
             });
         }
     }
-    let has = |fields: &[Field]| fields.iter().any(|it| contents.index_of(*it).is_some());
-    let needed: &[(Field, bool)] = match contents.kind {
-        Kind::Members => &[(Email, has(&[Email]))],
-        Kind::Desks => &[(Label, has(&[Label]))],
-        Kind::Bookings => &[
-            (
-                Email,
-                has(&[Email, Name, LastName]) || contents.options.email.is_some(),
-            ),
-            (Desk, has(&[Desk])),
-            (Start, has(&[Start, Date, StartTime])),
-            (
-                End,
-                has(&[End, EndDate, EndTime]) || has(&[Date]) && !has(&[Start, StartTime]),
-            ),
-        ],
-    };
-    let missing: Vec<Field> = needed.iter().filter(|it| !it.1).map(|it| it.0).collect();
+    let missing = headers::missing(contents.kind, &contents.columns, &contents.options);
     if missing.is_empty() {
         Ok(())
     } else {
@@ -141,9 +118,30 @@ fn check_columns(contents: &Contents) -> Result<(), FileError> {
     }
 }
 
+/// Whether a word is one of the values that a field takes.
+pub(super) fn is_keyword(kind: Kind, field: Field, key: &str) -> bool {
+    match field {
+        Field::Role => ROLES.iter().any(|it| has(it.1, key)),
+        Field::Kind => KINDS.iter().any(|it| has(it.1, key)),
+        Field::Status => statuses::of_word(kind, key).is_some(),
+        _ => false,
+    }
+}
+
+impl Problem {
+    /// A problem that quotes the cell before `why`.
+    pub(super) fn quoting(column: &Column, cell: &str, code: &'static str, why: &str) -> Self {
+        Self {
+            column: Some(column.header.clone()),
+            code,
+            detail: format!("\"{}\" {why}", excerpt(cell, 60)),
+        }
+    }
+}
+
 /// The cells of one row, by field.
 pub(super) struct Values<'a> {
-    contents: &'a Contents,
+    pub(super) contents: &'a Contents,
     cells: Vec<&'a str>,
 }
 
@@ -151,6 +149,20 @@ impl Values<'_> {
     pub(super) fn get(&self, field: Field) -> Option<&str> {
         let cell = self.cells.get(self.contents.index_of(field)?)?;
         (!cell.is_empty()).then_some(*cell)
+    }
+
+    /// The cells that are not empty, with their columns.
+    pub(super) fn filled(&self) -> impl Iterator<Item = (&Column, &str)> {
+        let cells = self.contents.columns.iter().zip(self.cells.iter().copied());
+        cells.filter(|(_, cell)| !cell.is_empty())
+    }
+
+    fn is_active(&self) -> Result<Option<bool>, Problem> {
+        let is_active = statuses::is_active(self)?;
+        if is_active != Some(false) {
+            unread::check_status(self)?;
+        }
+        Ok(is_active)
     }
 
     fn text(&self, field: Field) -> Option<String> {
@@ -192,7 +204,7 @@ impl Values<'_> {
         for (column, cell) in self.contents.columns.iter().zip(&self.cells) {
             if let Some(field) = column.field
                 && cell.starts_with('#')
-                && headers::position(FORMULA_ERRORS, cell).is_some()
+                && has(FORMULA_ERRORS, cell)
             {
                 return Err(self.wrong(field, "malformed", "is the error of a formula"));
             }
@@ -205,9 +217,15 @@ impl Values<'_> {
     }
 
     fn member(&self) -> Result<MemberRow, Problem> {
-        let status = self.get(Field::Status).map(headers::key);
+        if self
+            .get(Field::Email)
+            .is_some_and(|it| it.contains("#EXT#"))
+        {
+            let why = "is a guest's name at Microsoft, and no email address";
+            return Err(self.wrong(Field::Email, "malformed", why));
+        }
         Ok(MemberRow {
-            is_inactive: status.is_some_and(|it| headers::position(ACTIVE, &it).is_none()),
+            is_inactive: self.is_active()? == Some(false),
             email: self.required(Field::Email)?,
             name: self.name(),
             role: self.keyword(Field::Role, &ROLES, "is not member, front_desk or admin")?,
@@ -247,6 +265,7 @@ impl Values<'_> {
             capacity: self.number(Field::Capacity)?,
             features,
             at,
+            is_active: self.is_active()?,
             space: self.text(Field::Space),
         })
     }
@@ -263,7 +282,7 @@ impl Values<'_> {
         }
         let desk = places::without_meetings(self.required(Field::Desk)?);
         let (start, end, whole_days) = times::interval(self, spelling)?;
-        let cancelled = self.keyword(Field::Status, &STATUSES, "is not confirmed or cancelled")?;
+        unread::check_recurrence(self)?;
         Ok(BookingRow {
             email,
             name,
@@ -273,7 +292,7 @@ impl Values<'_> {
             end,
             whole_days,
             title: self.text(Field::Title),
-            cancelled: cancelled == Some(true),
+            cancelled: self.is_active()? == Some(false),
             space: self.text(Field::Space),
         })
     }
@@ -303,12 +322,10 @@ impl Values<'_> {
         words: &[(T, &str)],
         why: &str,
     ) -> Result<Option<T>, Problem> {
-        let Some(key) = self.get(field).map(headers::key) else {
+        let Some(key) = self.get(field).map(key) else {
             return Ok(None);
         };
-        let found = words
-            .iter()
-            .find(|it| headers::position(it.1, &key).is_some());
+        let found = words.iter().find(|it| has(it.1, &key));
         found
             .map(|it| Some(it.0))
             .ok_or_else(|| self.wrong(field, "malformed", why))

@@ -6,7 +6,10 @@ use super::{
     Column, Field, FileError, Kind, MAX_FILE_BYTES, MAX_ROWS, Options, PreviewRow, Problem, Rows,
     calendar,
     cells::{Cells, HEAD_ROWS},
-    delimited, excerpt, headers, times, workbook,
+    delimited, excerpt, headers,
+    remarks::Remark,
+    times,
+    workbook::{self, Sheets},
 };
 use crate::{
     exports::csv::{Csv, Dialect},
@@ -38,11 +41,14 @@ pub(super) struct Contents {
     pub(super) kind: Kind,
     pub(super) options: Options,
     pub(super) columns: Vec<Column>,
+    /// One for each column.
+    pub(super) remarks: Vec<Remark>,
+    pub(super) sheets: Option<Sheets>,
     pub(super) cells: Cells,
     /// The rows of `cells` that are data.
     pub(super) data: Vec<usize>,
     pub(super) is_calendar: bool,
-    /// What a calendar says about its events, by row number.
+    /// The rows that their format does not let be read, by number.
     pub(super) problems: BTreeMap<u32, Problem>,
     /// The separator of a CSV file.
     separator: Option<u8>,
@@ -58,8 +64,11 @@ impl Table {
             return Err(FileError::TooLarge);
         }
         let (mut problems, mut separator, mut is_calendar) = (BTreeMap::new(), None, false);
+        let mut sheets = None;
         let cells = if bytes.starts_with(b"PK\x03\x04") {
-            workbook::read(bytes, kind)?
+            let (cells, found) = workbook::read(bytes, kind, options, &mut problems)?;
+            sheets = Some(found);
+            cells
         } else {
             let bytes = calendar::join_folded_letters(bytes);
             let text = decode(&bytes)?;
@@ -86,10 +95,13 @@ impl Table {
         if data.len() > MAX_ROWS {
             return Err(FileError::TooManyRows);
         }
+        let (columns, remarks) = headers::columns(kind, &cells, (header, first), options)?;
         Ok(Self(Arc::new(Contents {
             kind,
             options: options.clone(),
-            columns: headers::columns(kind, &cells, (header, first), options),
+            columns,
+            remarks,
+            sheets,
             width: separator
                 .and(header)
                 .map_or(usize::MAX, |it| cells.width(it)),
@@ -105,6 +117,18 @@ impl Table {
     #[must_use]
     pub fn columns(&self) -> &[Column] {
         &self.0.columns
+    }
+
+    /// The name of the sheet that is read, if the file is a workbook.
+    #[must_use]
+    pub fn sheet(&self) -> Option<&str> {
+        Some(&self.0.sheets.as_ref()?.chosen)
+    }
+
+    /// The names of a workbook's sheets that are not empty.
+    #[must_use]
+    pub fn sheets(&self) -> &[String] {
+        self.0.sheets.as_ref().map_or(&[], |it| &it.filled)
     }
 
     /// The headers of the columns that are not imported.

@@ -3,25 +3,28 @@
 use jiff::{
     SignedDuration,
     civil::{Date, Time},
-    tz::Offset,
+    tz::{AmbiguousOffset, Offset, TimeZone},
 };
 
 use super::{
     DateOrder, Field, FileError, Moment, Problem,
-    dates::{self, DAY_SECONDS, Day},
+    dates::{self, DAY_SECONDS, Day, Written},
     excerpt,
     rows::Values,
+    statuses,
     table::Contents,
+    unread, vocabulary, zones,
 };
 
 /// The fields that hold dates and times.
-pub(super) const FIELDS: [Field; 6] = [
+pub(super) const FIELDS: [Field; 7] = [
     Field::Start,
     Field::End,
     Field::Date,
     Field::StartTime,
     Field::EndDate,
     Field::EndTime,
+    Field::Time,
 ];
 
 /// The order that the dates of the whole file show. If no date depends on it, either will do.
@@ -29,7 +32,9 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
     let columns: Vec<usize> = FIELDS
         .iter()
         .filter_map(|it| contents.index_of(*it))
+        .filter(|it| contents.remarks[*it].order.is_none())
         .collect();
+    let stated = contents.remarks.iter().find_map(|it| it.order);
     let (mut day_first, mut month_first, mut ambiguous) = (None, None, None);
     for row in &contents.data {
         let number = contents.cells.number(*row);
@@ -61,7 +66,7 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
             day_first,
             month_first,
         }),
-        (None, None, Some((row, cell))) => Err(FileError::AmbiguousDates {
+        (None, None, Some((row, cell))) => stated.ok_or_else(|| FileError::AmbiguousDates {
             row,
             text: excerpt(cell, 60),
         }),
@@ -70,12 +75,35 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
     }
 }
 
+/// Whether the file writes its dates with `00:00`, as pandas does. Then the end is the last day, and not the midnight after it.
+fn has_dates_at_midnight(contents: &Contents) -> bool {
+    let columns = FIELDS.map(|it| contents.index_of(it));
+    let [start, end, date, None, _, None, None] = columns else {
+        return false;
+    };
+    // Under "End", 00:00 may be meant, unless some row would then have no length.
+    let mut is_shown = end.is_none();
+    for row in &contents.data {
+        let cell = |column: Option<usize>| column.map(|it| contents.cells.cell(*row, it));
+        let mut cells = columns.into_iter().filter_map(cell);
+        if cells
+            .any(|it| dates::parse(it).is_ok_and(|it| it.seconds > Some(0) || it.offset.is_some()))
+        {
+            return false;
+        }
+        is_shown |=
+            cell(end).is_some_and(|it| it.contains(':')) && cell(end) == cell(start.or(date));
+    }
+    is_shown
+}
+
 /// How the dates of one file are read.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Spelling {
     order: DateOrder,
     /// Whether ends have their time in the same cell. An end without one may then be a midnight whose `00:00` was dropped.
     ends_have_times: bool,
+    has_dates_at_midnight: bool,
 }
 
 impl Spelling {
@@ -93,13 +121,19 @@ impl Spelling {
                 .iter()
                 .map(move |row| contents.cells.cell(*row, column))
         });
-        let ends_have_times = !contents.is_calendar && ends.any(|cell| cell.contains(':'));
+        let has_dates_at_midnight = !contents.is_calendar && has_dates_at_midnight(contents);
+        let ends_have_times =
+            !contents.is_calendar && !has_dates_at_midnight && ends.any(|cell| cell.contains(':'));
         Ok(Self {
             order,
             ends_have_times,
+            has_dates_at_midnight,
         })
     }
 }
+
+const START: [Field; 4] = [Field::StartTime, Field::Start, Field::Date, Field::Time];
+const END: [Field; 4] = [Field::EndTime, Field::End, Field::EndDate, Field::Time];
 
 /// What the columns of a start or of an end say together.
 #[derive(Default)]
@@ -107,31 +141,159 @@ struct Parts {
     date: Option<Date>,
     seconds: Option<i64>,
     offset: Option<Offset>,
+    /// The zone that a header names.
+    zone: Option<TimeZone>,
+    /// A header says that the time is the space's.
+    is_local: bool,
 }
 
-/// Takes the date and the time each from the first of these fields that has one.
-fn parts(values: &Values<'_>, fields: [Field; 3], order: DateOrder) -> Result<Parts, Problem> {
-    let mut parts = Parts::default();
-    for field in fields {
-        let is_complete = parts.date.is_some() && parts.seconds.is_some();
-        let Some(cell) = values.get(field).filter(|_| !is_complete) else {
-            continue;
-        };
-        let wrong = |why: &str| values.wrong(field, "invalid_date", why);
-        let written = dates::parse(cell).map_err(wrong)?;
-        if let (None, Some(day)) = (parts.date, written.day) {
+impl Parts {
+    /// Takes the date and the time each from the first of these fields that has one.
+    fn read(values: &Values<'_>, fields: &[Field], spelling: Spelling) -> Result<Self, Problem> {
+        let mut parts = Self::default();
+        for &field in fields {
+            let is_complete = parts.date.is_some() && parts.seconds.is_some();
+            if let Some(cell) = values.get(field).filter(|_| !is_complete) {
+                let written =
+                    dates::parse(cell).map_err(|why| values.wrong(field, "invalid_date", why))?;
+                parts.add(values, field, written, spelling)?;
+            }
+        }
+        Ok(parts)
+    }
+
+    fn add(
+        &mut self,
+        values: &Values<'_>,
+        field: Field,
+        written: Written,
+        spelling: Spelling,
+    ) -> Result<(), Problem> {
+        let contents = values.contents;
+        let remark = contents.index_of(field).map(|it| &contents.remarks[it]);
+        if let (None, Some(day)) = (self.date, written.day) {
+            let stated = contents
+                .options
+                .date_order
+                .or(remark.and_then(|it| it.order));
+            let order = stated.unwrap_or(spelling.order);
             let why = match (day, order) {
                 (Day::Ordered { .. }, _) => "is not a day of the calendar from 1970 on",
                 (_, DateOrder::DayFirst) => "is not a day of the calendar, with the day first",
                 (_, DateOrder::MonthFirst) => "is not a day of the calendar, with the month first",
             };
-            parts.date = Some(day.date(order).ok_or_else(|| wrong(why))?);
+            self.date = Some(
+                day.date(order)
+                    .ok_or_else(|| values.wrong(field, "invalid_date", why))?,
+            );
         }
-        if parts.seconds.is_none() {
-            (parts.seconds, parts.offset) = (written.seconds, written.offset);
+        let is_date = spelling.has_dates_at_midnight
+            || field == Field::Date
+                && written.seconds == Some(0)
+                && written.offset.is_none()
+                && [Field::End, Field::EndDate, Field::EndTime]
+                    .iter()
+                    .all(|it| values.get(*it).is_none());
+        if self.seconds.is_none() && !is_date {
+            (self.seconds, self.offset) = (written.seconds, written.offset);
+        }
+        if let Some(remark) = remark.filter(|_| self.zone.is_none() && !self.is_local) {
+            (self.zone, self.is_local) = (remark.zone.clone(), remark.is_local);
+        }
+        Ok(())
+    }
+
+    fn names_no_zone(&self) -> bool {
+        self.zone.is_none() && self.offset.is_none() && !self.is_local
+    }
+}
+
+/// The start and the end as the row's cells give them.
+fn start_and_end(values: &Values<'_>, spelling: Spelling) -> Result<(Parts, Parts), Problem> {
+    let mut start = Parts::read(values, &START[..3], spelling)?;
+    let mut end = Parts::read(values, &END[..3], spelling)?;
+    let is_all_day = |cell: &str| {
+        let meaning = vocabulary::meaning(values.contents.kind, &vocabulary::key(cell), false);
+        meaning.is_some_and(|it| it.0 == Field::AllDay)
+    };
+    let lacks_times = start.seconds.unwrap_or(0) == 0
+        && (end.seconds.unwrap_or(0) == 0 || start.seconds.is_none());
+    if let Some(cell) = values
+        .get(Field::Time)
+        .filter(|it| lacks_times && !is_all_day(it))
+    {
+        start.seconds = None;
+        match dates::parse_range(cell).filter(|_| end.seconds.unwrap_or(0) == 0) {
+            Some((first, last)) => {
+                end.seconds = None;
+                start.add(values, Field::Time, first, spelling)?;
+                end.add(values, Field::Time, last, spelling)?;
+            }
+            None => {
+                let why = "is not a time, or two like 09:00-10:00";
+                let first = dates::parse(cell).ok().filter(|it| it.seconds.is_some());
+                let first = first.ok_or_else(|| values.wrong(Field::Time, "invalid_date", why))?;
+                start.add(values, Field::Time, first, spelling)?;
+            }
         }
     }
-    Ok(parts)
+    Ok((start, end))
+}
+
+/// Drops the times of a row that is marked as lasting all day. An end at midnight is then that of the day before.
+fn apply_all_day(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result<(), Problem> {
+    match values.get(Field::AllDay).map(statuses::yes_or_no) {
+        Some(Some(true)) => {
+            if end.seconds == Some(0) && end.date > start.date {
+                end.date = end.date.and_then(|it| it.yesterday().ok());
+            }
+            (start.seconds, end.seconds) = (None, None);
+        }
+        Some(Some(false)) if start.seconds.is_none() && end.seconds.is_none() => {
+            return Err(values.problem(
+                &[Field::AllDay],
+                "missing",
+                "the booking does not last all day, and has no times",
+            ));
+        }
+        Some(None) => return Err(values.wrong(Field::AllDay, "malformed", "is not yes or no")),
+        _ => {}
+    }
+    Ok(())
+}
+
+/// Gives the start and the end the row's zone, where their own headers name none.
+fn apply_zone(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result<(), Problem> {
+    let unknown = || {
+        values.wrong(
+            Field::TimeZone,
+            "unknown_time_zone",
+            "is not a time zone such as Europe/Berlin or UTC+1",
+        )
+    };
+    let lacks_zone = start.names_no_zone() || end.names_no_zone();
+    let of_row = values
+        .get(Field::TimeZone)
+        .filter(|_| lacks_zone)
+        .map(|it| zones::stated(it).ok_or_else(unknown));
+    let of_date = values
+        .contents
+        .index_of(Field::Date)
+        .and_then(|it| values.contents.remarks[it].zone.clone());
+    let zone = of_row.transpose()?.or(of_date);
+    for parts in [&mut *start, &mut *end]
+        .into_iter()
+        .filter(|it| it.names_no_zone())
+    {
+        parts.zone.clone_from(&zone);
+    }
+    for (fields, parts, other) in [(START, &*start, &*end), (END, &*end, &*start)] {
+        if parts.names_no_zone() && other.zone.is_some() {
+            let why = "only one of the headers of the start and the end names a time zone; name it in both, or write (local)";
+            return Err(values.problem(&fields, "unknown_time_zone", why));
+        }
+    }
+    Ok(())
 }
 
 /// The start, the exclusive end, and whether the row gives days without times.
@@ -139,17 +301,24 @@ pub(super) fn interval(
     values: &Values<'_>,
     spelling: Spelling,
 ) -> Result<(Moment, Moment, bool), Problem> {
-    const START: [Field; 3] = [Field::StartTime, Field::Start, Field::Date];
-    const END: [Field; 3] = [Field::EndTime, Field::End, Field::EndDate];
-    let order = spelling.order;
-    let (start, end) = (parts(values, START, order)?, parts(values, END, order)?);
+    let (mut start, mut end) = start_and_end(values, spelling)?;
     let Some(first) = start.date else {
         let fields = [Field::Date, Field::Start, Field::StartTime];
         return Err(values.problem(&fields, "missing", "the date of the start is missing"));
     };
+    apply_all_day(values, &mut start, &mut end)?;
+    let is_marked = values.get(Field::AllDay).is_some();
+    if !is_marked
+        && (end.seconds.is_none() || start.seconds.unwrap_or(0) == 0 && end.seconds == Some(0))
+    {
+        unread::check_times(values, first)?;
+    }
+    if end.date.is_none() && end.seconds.is_none() {
+        unread::check_last_day(values, first)?;
+    }
     let last = end.date.unwrap_or(first);
     let end_seconds = match (start.seconds, end.seconds) {
-        (None, None) if spelling.ends_have_times && last > first => {
+        (None, None) if spelling.ends_have_times && !is_marked && last > first => {
             let why = "other ends have a time, so this one could be the start or the end of its day; add 00:00 or 24:00";
             return Err(values.problem(&END, "invalid_date", why));
         }
@@ -163,26 +332,57 @@ pub(super) fn interval(
             let why = "the time of the start is missing";
             return Err(values.problem(&START, "missing", why));
         }
+        // One date, written twice with its midnight.
+        (Some(0), Some(0)) if last == first && !values.contents.is_calendar => DAY_SECONDS,
         (_, Some(0)) if end.date.is_none() => DAY_SECONDS,
         // Other systems write the last minute of a day, or the last second, where Mesto has the moment after it.
         (_, Some(seconds)) if seconds >= DAY_SECONDS - 60 => DAY_SECONDS,
         (_, Some(seconds)) => seconds + i64::from(seconds % 60 == 59),
     };
-    let beyond = |fields: &[Field]| values.problem(fields, "invalid_date", "the date is too late");
+    let whole_days = start.seconds.is_none() && end.seconds.is_none();
+    if whole_days {
+        // A date is the same in every zone.
+        (start, end) = Default::default();
+    } else {
+        apply_zone(values, &mut start, &mut end)?;
+    }
+    let wrong = |fields: [Field; 4]| move |(code, why)| values.problem(&fields, code, why);
     Ok((
-        moment(first, start.seconds.unwrap_or(0), start.offset).ok_or_else(|| beyond(&START))?,
-        moment(last, end_seconds, end.offset).ok_or_else(|| beyond(&END))?,
-        start.seconds.is_none() && end.seconds.is_none(),
+        moment(first, start.seconds.unwrap_or(0), &start).map_err(wrong(START))?,
+        moment(last, end_seconds, &end).map_err(wrong(END))?,
+        whole_days,
     ))
 }
 
-fn moment(date: Date, seconds: i64, offset: Option<Offset>) -> Option<Moment> {
+/// The error is a code and its detail.
+fn moment(date: Date, seconds: i64, parts: &Parts) -> Result<Moment, (&'static str, &'static str)> {
+    let beyond = |_| ("invalid_date", "the date is too late");
     let midnight = date.to_datetime(Time::midnight());
     let local = midnight
         .checked_add(SignedDuration::from_secs(seconds))
-        .ok()?;
-    Some(match offset {
-        Some(offset) => Moment::Exact(offset.to_timestamp(local).ok()?),
-        None => Moment::Local(local),
-    })
+        .map_err(beyond)?;
+    let in_zone = parts
+        .zone
+        .as_ref()
+        .map(|it| it.to_ambiguous_timestamp(local).offset());
+    let offset = match (parts.offset, in_zone) {
+        (Some(offset), _) | (None, Some(AmbiguousOffset::Unambiguous { offset })) => offset,
+        (None, Some(AmbiguousOffset::Gap { .. })) => {
+            return Err((
+                "nonexistent_time",
+                "the time does not exist in its zone: the clocks go forward",
+            ));
+        }
+        (None, Some(AmbiguousOffset::Fold { .. })) => {
+            return Err((
+                "ambiguous_time",
+                "the time occurs twice in its zone because the clocks go back; add the offset",
+            ));
+        }
+        (None, None) => return Ok(Moment::Local(local)),
+    };
+    offset
+        .to_timestamp(local)
+        .map(Moment::Exact)
+        .map_err(beyond)
 }

@@ -15,3 +15,13 @@ pub(super) fn named(name: &str) -> Option<TimeZone> {
         .chain(tails)
         .find_map(|tail| TimeZone::get(tail).ok())
 }
+
+/// The zone in a header or a cell: an offset or a full name. Abbreviations such as `EST` are used for several, and in summer too.
+pub(super) fn stated(text: &str) -> Option<TimeZone> {
+    let text = text.trim();
+    match super::dates::parse_offset(text) {
+        Some(offset) => Some(TimeZone::fixed(offset)),
+        None if matches!(text, "MSK" | "МСК" | "мск") => named("Europe/Moscow"),
+        None => named(text).filter(|_| text.contains(['/', ' '])),
+    }
+}

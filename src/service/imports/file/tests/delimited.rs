@@ -92,9 +92,9 @@ fn the_headers_of_other_products_are_known() {
 
 #[test]
 fn unknown_columns_can_be_previewed_and_assigned() {
-    let file = b"Liste\nHalle;Bezeichnung;Art\nEG;01;desk\n";
+    let file = b"Liste\nSali;Tunnus;Laji\nEG;01;desk\n";
     let table = Table::read(file, Kind::Desks, &Options::default()).unwrap();
-    assert_eq!(table.ignored(), ["Halle", "Bezeichnung", "Art"]);
+    assert_eq!(table.ignored(), ["Sali", "Tunnus", "Laji"]);
     assert_eq!(table.preview(5)[0].cells, ["EG", "01", "desk"]);
     assert_eq!(
         table.rows().unwrap_err(),

@@ -2,6 +2,7 @@
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
 mod calendars;
+mod columns;
 mod delimited;
 mod spellings;
 mod workbooks;
@@ -35,6 +36,7 @@ fn line(row: Row) -> String {
             it.name,
             it.role.map(|it| format!("{it:?}")),
             it.plan,
+            it.is_inactive.then(|| "inactive".to_owned()),
         ],
         Ok(Record::Desk(it)) => vec![
             it.hall,
@@ -44,6 +46,7 @@ fn line(row: Row) -> String {
             it.capacity.map(|it| it.to_string()),
             it.features.into_iter().reduce(|all, one| all + "+" + &one),
             it.at.map(|at| format!("{at:?}")),
+            it.is_active.map(|it| format!("active={it}")),
         ],
         Ok(Record::Booking(it)) => vec![
             it.email,

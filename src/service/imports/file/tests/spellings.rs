@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use super::*;
 
 /// The rows of a file with these columns after `email` and `desk`.
-fn read(
+pub(super) fn read(
     columns: &str,
     rows: &[&str],
     date_order: Option<DateOrder>,
@@ -23,7 +23,7 @@ fn read(
         .collect())
 }
 
-fn one(columns: &str, row: &str) -> String {
+pub(super) fn one(columns: &str, row: &str) -> String {
     read(columns, &[row], None).unwrap().remove(0)
 }
 
@@ -43,6 +43,12 @@ fn a_time_is_read_in_its_usual_spellings() {
         "пн, 15 марта 2027 г., 14:00",
         "15 mars 2027 à 14h00",
         "14:00 15.03.2027",
+        "Montag, den 15. März 2027, 14:00 Uhr",
+        "lunes, 15 de marzo de 2027 a las 14:00 h",
+        "lun, 15 mar 2027, 2:00 p. m.",
+        "lundi 15 mars 2027 à 14 h 00",
+        "le 15 mars 2027 14:00",
+        "понедельник, 15 марта 2027 года в 14:00",
         "２０２７-03-15 14:00",
     ] {
         assert_eq!(
@@ -79,6 +85,19 @@ fn a_time_is_read_in_its_usual_spellings() {
             "{start}"
         );
     }
+}
+
+#[test]
+fn mar_is_march_or_tuesday() {
+    for date in [
+        "mar. 16 mars 2027",
+        "mar, 16 mar 2027",
+        "mar 16/03/2027",
+        "Mar 16, 2027",
+    ] {
+        assert!(one("date", date).starts_with("2027-03-16 "), "{date}");
+    }
+    assert!(one("date", "lundi 1er mars 2027").starts_with("2027-03-01 "));
 }
 
 #[test]

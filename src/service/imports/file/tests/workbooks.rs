@@ -2,6 +2,8 @@
 
 use std::io::{Cursor, Write as _};
 
+use proptest::prelude::*;
+use rust_xlsxwriter::{Format, Workbook, Worksheet};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 use super::*;
@@ -91,7 +93,7 @@ fn two_lists_and_other_archives_are_refused() {
     assert!(
         error
             .to_string()
-            .contains(r#""One" and "Two" both list desks"#),
+            .contains(r#""One" and "Two" each have such a list"#),
         "{error}"
     );
     let error = refusal(zipped(&[("content.xml", "")]), Kind::Desks);
@@ -122,4 +124,142 @@ fn a_small_file_cannot_take_much_memory() {
         matches!(code, "unpacks_too_large" | "unreadable_file"),
         "{code}"
     );
+}
+
+/// Adds a sheet whose rows have commas between their cells.
+fn sheet<'a>(book: &'a mut Workbook, name: &str, rows: &[&str]) -> &'a mut Worksheet {
+    let sheet = book.add_worksheet().set_name(name).unwrap();
+    for (row, cells) in (0..).zip(rows) {
+        sheet.write_row(row, 0, cells.split(',')).unwrap();
+    }
+    sheet
+}
+
+#[test]
+fn no_sheet_with_the_list_is_dropped() {
+    let mut book = Workbook::new();
+    sheet(&mut book, "People", &["email,name", "a@b.c,Ann"]);
+    sheet(
+        &mut book,
+        "March",
+        &["email,desk,date", "a@b.c,1,2027-03-15"],
+    );
+    sheet(
+        &mut book,
+        "April",
+        &["email,desk,date,title", "a@b.c,2,2027-04-15,Talk"],
+    );
+    sheet(&mut book, "May", &["a@b.c,3,2027-05-15,Talk"]);
+    let file = book.save_to_buffer().unwrap();
+    let names = ["March", "April", "May"].map(String::from);
+    assert_eq!(
+        refusal(&file, Kind::Bookings),
+        FileError::SeveralSheets(names.into())
+    );
+    assert_eq!(lines(&file, Kind::Members), ["2: a@b.c|Ann"]);
+    let of = |name: &str| {
+        lines_with(
+            &file,
+            Kind::Bookings,
+            &Options {
+                sheet: Some(name.into()),
+                ..Options::default()
+            },
+        )
+    };
+    assert!(of("march").unwrap()[0].starts_with("2: a@b.c|1|2027-03-15"));
+    assert_eq!(of("June"), Err("unknown_sheet"));
+}
+
+/// The row of a desk whose label and capacity are numbers in this format.
+fn formatted(number: f64, code: &str) -> String {
+    let (mut book, format) = (Workbook::new(), Format::new().set_num_format(code));
+    let desks = sheet(&mut book, "Desks", &["label,capacity"]);
+    desks.write_with_format(1, 0, number, &format).unwrap();
+    desks.write_with_format(1, 1, 8, &format).unwrap();
+    lines(book.save_to_buffer().unwrap(), Kind::Desks).remove(0)
+}
+
+#[test]
+fn a_label_is_read_as_its_format_shows_it() {
+    for (number, code, shown) in [
+        (1.1, "0.00", "1.10"),
+        (12.0, "\"A-\"0", "A-12"),
+        (7.0, "\\D\\-00", "D-07"),
+        (214.0, "0-00", "2-14"),
+    ] {
+        assert_eq!(formatted(number, code), format!("2: {shown}|8"), "{code}");
+    }
+    assert_eq!(formatted(1.0, &"0".repeat(20)), "2: malformed|label");
+    let mut book = Workbook::new();
+    let format = Format::new().set_num_format("\"A-\"@");
+    sheet(&mut book, "Desks", &["label"])
+        .write_with_format(1, 0, "x", &format)
+        .unwrap();
+    assert_eq!(
+        lines(book.save_to_buffer().unwrap(), Kind::Desks),
+        ["2: A-x"]
+    );
+}
+
+#[test]
+fn a_merged_value_holds_for_each_of_its_rows() {
+    let mut book = Workbook::new();
+    let desks = sheet(
+        &mut book,
+        "Desks",
+        &["", "label,kind", "Orion", "Vega", "", "1"],
+    );
+    desks
+        .merge_range(0, 0, 0, 1, "All desks", &Format::new())
+        .unwrap();
+    desks
+        .merge_range(2, 1, 4, 1, "room", &Format::new())
+        .unwrap();
+    let bookings = sheet(
+        &mut book,
+        "Bookings",
+        &[
+            "email,desk,date,from,to",
+            "a@b.c,1,2027-03-15",
+            "d@b.c,2,2027-03-15",
+        ],
+    );
+    for (column, time) in [(3, "09:00"), (4, "10:00")] {
+        bookings
+            .merge_range(1, column, 2, column, time, &Format::new())
+            .unwrap();
+    }
+    let file = book.save_to_buffer().unwrap();
+    assert_eq!(
+        lines(&file, Kind::Desks),
+        ["3: Orion|room", "4: Vega|room", "6: 1"]
+    );
+    assert_eq!(
+        lines(&file, Kind::Bookings)[1],
+        "3: d@b.c|2|2027-03-15 09:00|2027-03-15 10:00"
+    );
+}
+
+#[test]
+fn a_formula_without_a_result_is_not_an_empty_cell() {
+    let desk = |cell: &str| row(&["1"], &[]).replace("</row>", &format!("{cell}</row>"));
+    let rows = [
+        row(&["label", "kind"], &[]),
+        desk("<c><f>C1</f><v/></c>"),
+        desk(r#"<c t="str"><f>C1</f><v></v></c>"#),
+    ];
+    let file = workbook([&rows.concat(), ""], false, "");
+    assert_eq!(lines(file, Kind::Desks), ["2: malformed|kind", "3: 1"]);
+}
+
+proptest! {
+    #[test]
+    fn any_number_format_gives_a_label_or_a_refusal(
+        code in r#"([0#?.,%/;@_*: dmyhsE+é-]|\[h\]|\[>1\]|"a"|0000){1,10}"#,
+        number in prop_oneof![-9e15..9e15, -2.0..50_000.0],
+    ) {
+        let line = formatted(number, &code);
+        prop_assert!(line.starts_with("2: "), "{}", line);
+    }
 }

@@ -1,0 +1,82 @@
+//! The status of a row, from columns of words and columns of yes and no.
+
+use super::{
+    Field, Kind, Problem, dates,
+    rows::Values,
+    vocabulary::{has, key},
+};
+
+const YES: &str = "yes y true 1 10 x on да истина ja j wahr si verdadero oui vrai";
+const NO: &str = "no n false 0 00 off null none na nan nat 00000000 00000000000000 нет ложь nein falsch falso non faux";
+const ACTIVE: &str =
+    "active enabled активно активна активен активный действующий aktiv activo activa actif";
+const INACTIVE: &str = "inactive deactivated suspended deleted archived неактивен неактивно заблокирован удалено inaktiv deaktiviert \
+    gesperrt inactivo suspendido inactif suspendu";
+
+/// The further words for a row of this kind that counts, and for one that does not.
+fn words(kind: Kind) -> [&'static str; 2] {
+    match kind {
+        // Slack gives the role as the status.
+        Kind::Members => [
+            "current trial invited pending member fullmember admin owner primaryowner workspaceadmin workspaceowner",
+            "cancelled canceled former left expired",
+        ],
+        Kind::Desks => [
+            "available free occupied booked reserved assigned inservice ok свободно занято frei belegt verfugbar libre ocupado \
+             disponible occupe",
+            "disabled unavailable outofservice outoforder maintenance broken ausserbetrieb fueradeservicio horsservice",
+        ],
+        Kind::Bookings => [
+            "confirmed approved booked reserved accepted completed finished past now upcoming checkedin checkedout tentative ok \
+             подтверждено подтверждена забронировано завершено завершена прошло сейчас bestatigt gebucht vergangen jetzt \
+             confirmada confirmado pasada ahora confirme confirmee passee encours",
+            "cancelled canceled declined rejected noshow отменено отменена отменен отмена отклонено неявка \
+             storniert abgesagt abgelehnt cancelada cancelado anulada rechazada annule annulee refusee",
+        ],
+    }
+}
+
+/// Whether a status means that the row counts; `None` for a word that could mean either.
+pub(super) fn of_word(kind: Kind, key: &str) -> Option<bool> {
+    let [active, inactive] = words(kind);
+    if has(ACTIVE, key) || has(active, key) {
+        Some(true)
+    } else {
+        (has(INACTIVE, key) || has(inactive, key)).then_some(false)
+    }
+}
+
+pub(super) fn yes_or_no(cell: &str) -> Option<bool> {
+    match &*key(cell) {
+        "" if cell.contains(['✓', '✔', '☑', '✅', '+']) => Some(true),
+        "" => matches!(cell, "-" | "–" | "—").then_some(false),
+        key => (has(YES, key) || has(NO, key)).then(|| has(YES, key)),
+    }
+}
+
+/// Whether all status columns say that the row counts; `None` if they are empty.
+pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, Problem> {
+    let (kind, mut all) = (values.contents.kind, None);
+    for (column, cell) in values.filled() {
+        let word = || of_word(kind, &key(cell));
+        let is_date = || dates::parse(cell).is_ok_and(|it| it.day.is_some());
+        let (said, expected) = match (column.field, kind) {
+            // No account is made for a member whose status is unknown, and one that exists keeps its own.
+            (Some(Field::Status), Kind::Members) => (word().or(Some(false)), ""),
+            (Some(Field::Status), Kind::Desks) => (word(), "active or inactive"),
+            (Some(Field::Status), Kind::Bookings) => (word(), "confirmed or cancelled"),
+            (Some(Field::Active), _) => (yes_or_no(cell).or_else(word), "yes or no"),
+            (Some(Field::Inactive), _) => {
+                let said = yes_or_no(cell).map(|yes| !yes).or_else(word);
+                (
+                    said.or_else(|| is_date().then_some(false)),
+                    "yes, no or a date",
+                )
+            }
+            _ => continue,
+        };
+        let unknown = || Problem::quoting(column, cell, "malformed", &format!("is not {expected}"));
+        all = Some(said.ok_or_else(unknown)? && all.unwrap_or(true));
+    }
+    Ok(all)
+}

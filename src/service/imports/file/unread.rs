@@ -1,0 +1,101 @@
+//! Refusing a row whose result could depend on a column that is not read, unless the administrator has chosen to ignore it.
+
+use jiff::civil::Date;
+
+use super::{
+    Column, DateOrder, Kind, Problem, dates,
+    rows::Values,
+    statuses,
+    vocabulary::{has, key},
+};
+
+/// Longer cells are notes.
+const MAX_WORD_BYTES: usize = 32;
+/// Parts of the headers of a status.
+const STATUS: &str = "status state статус estado statut etat";
+/// Parts of the headers of a time or a length, under which a bare number is one too.
+const TIME: &str = "time hour minute duration length from until start время часы длительн начал zeit stunde dauer beginn hora duracion heure duree";
+/// Parts of the headers of the moment at which a row was written.
+const STAMP: &str = "creat updat modif chang stamp export созда измен erstellt geandert cread cree";
+const PARTS_OF_DAY: &str = "am pm morning afternoon evening halfday утро вечер полдня vormittag vormittags nachmittag nachmittags abend \
+    halbtags manana tarde mediodia matin apresmidi soir demijournee";
+
+fn mentions(column: &Column, parts: &str) -> bool {
+    let header = key(&column.header.replace(['(', '['], " "));
+    parts
+        .split_ascii_whitespace()
+        .any(|part| header.contains(part))
+}
+
+fn refuse(
+    values: &Values<'_>,
+    what: &str,
+    matters: impl Fn(&Column, &str) -> bool,
+) -> Result<(), Problem> {
+    let mut unread = values
+        .filled()
+        .filter(|(it, _)| it.field.is_none() && !it.is_assigned && !it.is_secret);
+    let Some((column, cell)) = unread.find(|(column, cell)| matters(column, cell)) else {
+        return Ok(());
+    };
+    let why = format!(
+        "looks like {what}, but its column is not read; rename the column, assign it, or set it to be ignored"
+    );
+    Err(Problem::quoting(column, cell, "unread_column", &why))
+}
+
+/// For a row that would count.
+pub(super) fn check_status(values: &Values<'_>) -> Result<(), Problem> {
+    let kind = values.contents.kind;
+    refuse(values, "a status", |column, cell| {
+        cell.len() <= MAX_WORD_BYTES
+            && cell.starts_with(char::is_alphabetic)
+            && statuses::of_word(kind, &key(cell)) == Some(false)
+            && (kind == Kind::Bookings || mentions(column, STATUS))
+    })
+}
+
+pub(super) fn check_recurrence(values: &Values<'_>) -> Result<(), Problem> {
+    refuse(values, "a recurrence rule", |_, cell| {
+        cell.trim_start_matches("RRULE:").starts_with("FREQ=")
+    })
+}
+
+fn days(cell: &str) -> impl Iterator<Item = Date> {
+    let day = dates::parse(cell).ok().and_then(|it| it.day);
+    [DateOrder::DayFirst, DateOrder::MonthFirst]
+        .into_iter()
+        .filter_map(move |order| day?.date(order))
+}
+
+/// For a booking on the day `first` whose start or end has no time.
+pub(super) fn check_times(values: &Values<'_>, first: Date) -> Result<(), Problem> {
+    refuse(values, "a time", |column, cell| {
+        let has_digits = cell.contains(|it: char| it.is_ascii_digit());
+        if !has_digits {
+            return cell.len() <= MAX_WORD_BYTES && has(PARTS_OF_DAY, &key(cell));
+        }
+        let is_time = match dates::parse(cell) {
+            Ok(written) if written.day.is_some() => {
+                written.seconds.is_some_and(|it| it > 0) && days(cell).any(|day| day == first)
+            }
+            // `9` and `4.50` may as well be a count and a price.
+            Ok(_) => {
+                cell.contains(|it: char| it == ':' || it.is_alphabetic()) || mentions(column, TIME)
+            }
+            Err(_) => {
+                dates::parse_range(cell).is_some()
+                    || dates::has_clock_time(cell)
+                    || mentions(column, TIME)
+            }
+        };
+        is_time && !mentions(column, STAMP)
+    })
+}
+
+/// For a booking on the day `first` that has no end at all.
+pub(super) fn check_last_day(values: &Values<'_>, first: Date) -> Result<(), Problem> {
+    refuse(values, "the last day", |column, cell| {
+        days(cell).any(|day| day > first) && !mentions(column, STAMP)
+    })
+}

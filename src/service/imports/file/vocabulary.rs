@@ -1,0 +1,202 @@
+//! The headers that are known, in the languages of the pages and as other programs write them.
+
+use super::{Field, Kind};
+use crate::text;
+
+const MAX_KEY_BYTES: usize = 400;
+
+/// Headers of a column that holds either addresses or names.
+const PERSON: &str = "user member owner person bookedby employee пользователь участник сотрудник резидент клиент mitglied benutzer \
+    mitarbeiter membre utilisateur miembro usuario";
+/// Headers of a column that counts only if it holds addresses.
+const LOGIN: &str = "userprincipalname upn username login логин имяпользователя имяучастникапользователя benutzerprinzipalname \
+    benutzername nombreprincipaldeusuario nombredeusuario nomdutilisateurprincipal nomdutilisateur";
+
+/// The headers of a field, as [`key`] writes them: those that can mean nothing else, and those that count, in this order,
+/// only if the file has none of the first.
+fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
+    match field {
+        Field::Email => (
+            "email emailaddress mail useremail memberemail почта электроннаяпочта элпочта адресэлектроннойпочты емейл имейл \
+             emailadresse mailadresse courriel adresseemail adressemail adresseelectronique correo correoelectronico \
+             direcciondecorreo direcciondecorreoelectronico",
+            "workemail primaryemail",
+        ),
+        Field::Name => (
+            "name fullname membername фио полноеимя vollstandigername nombrecompleto nomcomplet",
+            "displayname отображаемоеимя anzeigename nombreparamostrar nomdaffichage имя nom nombre",
+        ),
+        Field::FirstName => (
+            "firstname givenname forename vorname prenom nombredepila",
+            "",
+        ),
+        Field::LastName => (
+            "lastname surname familyname фамилия nachname familienname apellido apellidos nomdefamille",
+            "",
+        ),
+        Field::Role => ("role роль rolle rol", ""),
+        Field::Plan => (
+            "plan membershipplan тариф тарифныйплан tarif formule",
+            "membership план абонемент mitgliedschaft membresia tarifa abonnement forfait",
+        ),
+        Field::Hall => (
+            "hall hallname зал",
+            "area floor location этаж помещение bereich etage stockwerk planta sala salle",
+        ),
+        Field::Label => (
+            "label desklabel метка обозначение",
+            "desk deskname desknumber seat место рабочееместо стол name название space resource resourcename number номер \
+             deskno arbeitsplatz platz poste puesto bezeichnung etiqueta libelle schreibtisch tisch escritorio bureau nummer numero \
+             nombre nom",
+        ),
+        Field::Zone => ("zone zonename зона zona", ""),
+        Field::Kind => ("kind вид", "type тип resourcetype desktype art typ tipo"),
+        Field::Capacity => (
+            "capacity вместимость kapazitat capacidad capacite",
+            "seats мест количествомест platze plazas aforo places",
+        ),
+        Field::Features => (
+            "features amenities удобства оснащение ausstattung equipamiento equipements",
+            "equipment оборудование особенности equipement",
+        ),
+        Field::X => ("x positionx posicionx координатаx", ""),
+        Field::Y => ("y positiony posiciony координатаy", ""),
+        Field::Desk => (
+            "desk desklabel deskname место рабочееместо стол",
+            "label desknumber seat resourcenames resourcename resource resources space room ресурс переговорная комната \
+             deskno arbeitsplatz platz poste puesto schreibtisch tisch raum ressource escritorio recurso bureau",
+        ),
+        Field::Start => (
+            "start starts startsat begin enter начало beginn debut inicio",
+            "from с от von startat startdatetime anfang desde de du comienzo",
+        ),
+        Field::End => (
+            "end ends endsat leave конец окончание ende fin",
+            "to until finish по до bis endat enddatetime till hasta a au final",
+        ),
+        Field::Date => (
+            "startdate begindate датаначала startdatum anfangsdatum beginntam fechadeinicio fechainicio datededebut datedebut",
+            "date day дата день datum fecha fromdate datefrom firstday bookingdate tag dia jour",
+        ),
+        Field::StartTime => (
+            "starttime begintime времяначала startzeit anfangszeit beginntum horadeinicio horainicio heurededebut heuredebut",
+            "timefrom fromtime timestart времяс uhrzeitvon zeitvon",
+        ),
+        Field::EndDate => (
+            "enddate датаокончания датаконца enddatum endetam fechadefin fechafin fechadefinalizacion datedefin datefin",
+            "todate dateto untildate lastday",
+        ),
+        Field::EndTime => (
+            "endtime времяокончания времяконца endzeit endetum horadefin horafin horadefinalizacion heuredefin heurefin",
+            "timeto totime timeend untiltime finishtime времядо uhrzeitbis zeitbis",
+        ),
+        Field::Time => (
+            "",
+            "time times timeslot timerange время uhrzeit zeit hora horario heure horaire creneau",
+        ),
+        Field::TimeZone => (
+            "timezone часовойпояс zeitzone zonahoraria fuseauhoraire",
+            "tz tzid",
+        ),
+        Field::AllDay => (
+            "allday alldayevent wholeday весьдень целыйдень ganztagig ganztagigesereignis todoeldia journeeentiere toutelajournee",
+            "",
+        ),
+        Field::Title => (
+            "title subject тема titel titre titulo",
+            "summary название betreff asunto objet",
+        ),
+        Field::Status => (
+            "status статус statut estado",
+            match kind {
+                Kind::Members => "memberstatus membershipstatus accountstatus userstatus",
+                Kind::Desks => "deskstatus resourcestatus",
+                Kind::Bookings => {
+                    "bookingstatus reservationstatus state bookingstate статусбронирования статусброни состояние buchungsstatus \
+                     reservierungsstatus estadodelareserva estadodereserva statutdelareservation statutdereservation etat"
+                }
+            },
+        ),
+        Field::Active => (
+            "active isactive enabled активно активен aktiv activo actif",
+            match kind {
+                Kind::Members => "accountenabled",
+                Kind::Desks => "bookable inservice",
+                Kind::Bookings => "approved confirmed",
+            },
+        ),
+        Field::Inactive => (
+            "inactive deleted isdeleted deletedat неактивно удалено inaktiv geloscht inactivo inactif",
+            match kind {
+                Kind::Members => {
+                    "suspended disabled deactivated blocked blockcredential archived заблокирован gesperrt suspendido suspendu"
+                }
+                Kind::Desks => "disabled outofservice archived",
+                Kind::Bookings => {
+                    "cancelled canceled iscancelled iscanceled cancelledat canceledat cancelledon canceledon cancellationdate noshow \
+                     отменено отменена датаотмены storniert storniertam cancelada cancelado annule annulee"
+                }
+            },
+        ),
+        Field::Space => (
+            "spaceslug urlslugofthespace имяпространствадляurl urlkurzeldesstandorts identificadordelespacio identifiantdelespace",
+            if kind == Kind::Members { "space" } else { "" },
+        ),
+    }
+}
+
+/// The letters and digits of a header or keyword in lower case, without accents and without a remark in brackets.
+pub(super) fn key(cell: &str) -> String {
+    if cell.len() > MAX_KEY_BYTES {
+        return String::new();
+    }
+    let folded = if cell.is_ascii() {
+        cell.to_ascii_lowercase()
+    } else {
+        text::code(cell)
+    };
+    let plain = |letter| match letter {
+        'á' | 'à' | 'â' | 'ä' => 'a',
+        'é' | 'è' | 'ê' | 'ë' => 'e',
+        'í' | 'î' | 'ï' => 'i',
+        'ó' | 'ô' | 'ö' => 'o',
+        'ú' | 'ù' | 'û' | 'ü' => 'u',
+        'ç' => 'c',
+        'ñ' => 'n',
+        'ё' => 'е',
+        other => other,
+    };
+    let name = folded.split(['(', '[']).next().unwrap_or_default();
+    name.chars()
+        .filter(|it| it.is_alphanumeric())
+        .map(plain)
+        .collect()
+}
+
+/// Where a key is in a list of keys with spaces between them.
+pub(super) fn position(list: &str, key: &str) -> Option<usize> {
+    list.split_ascii_whitespace().position(|name| name == key)
+}
+
+pub(super) fn has(list: &str, key: &str) -> bool {
+    position(list, key).is_some()
+}
+
+/// The field of a header, and its rank among the headers of that field; the lowest wins.
+pub(super) fn meaning(kind: Kind, key: &str, holds_addresses: bool) -> Option<(Field, usize)> {
+    const LAST: usize = 100;
+    let named = kind.fields().iter().find_map(|field| {
+        let (sure, likely) = names(kind, *field);
+        let rank = position(sure, key).map(|_| 0);
+        Some((*field, rank.or(position(likely, key).map(|at| at + 1))?))
+    });
+    if named.is_some() || kind == Kind::Desks {
+        return named;
+    }
+    match (position(PERSON, key), position(LOGIN, key)) {
+        (Some(at), _) if holds_addresses => Some((Field::Email, LAST + at)),
+        (_, Some(at)) if holds_addresses => Some((Field::Email, 2 * LAST + at)),
+        (Some(at), _) => Some((Field::Name, LAST + at)),
+        _ => None,
+    }
+}

@@ -1,0 +1,139 @@
+//! Choosing the sheet of a workbook that has the list.
+
+use std::cmp::Reverse;
+
+use calamine::{Reader, SheetType, SheetVisible};
+
+use super::{Workbook, sheet::Layout};
+use crate::{
+    imports::file::{FileError, Kind, Options, cells::Cells, excerpt, headers},
+    text,
+};
+
+/// How many sheets are searched for the list.
+const MAX_SHEETS: usize = 64;
+/// Excel allows 31.
+const MAX_NAME_CHARS: usize = 100;
+
+#[derive(Debug)]
+pub(in crate::imports::file) struct Sheets {
+    pub(in crate::imports::file) chosen: String,
+    /// The sheets that are not empty, hidden ones too.
+    pub(in crate::imports::file) filled: Vec<String>,
+    /// The sheets that have a list of the wanted kind, unless the administrator has chosen one.
+    pub(in crate::imports::file) rivals: Vec<String>,
+}
+
+/// How well the first rows of a sheet fit a kind of list. The greater fits better.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Fit {
+    has_rows: bool,
+    /// It has all columns that are needed.
+    is_complete: bool,
+    known: usize,
+}
+
+struct Rated {
+    name: String,
+    fit: Fit,
+    /// The sheet fits another kind better, as bookings do that also have addresses.
+    is_other_list: bool,
+    has_header: bool,
+    width: usize,
+}
+
+fn rate(name: &str, head: &Cells, kind: Kind, options: &Options) -> Rated {
+    let fit = |kind| {
+        let (header, first) = headers::find(kind, head);
+        // Assignments by index are meant for the sheet that the administrator has seen.
+        let options = Options {
+            columns: Vec::new(),
+            ..options.clone()
+        };
+        let columns = headers::columns(kind, head, (header, first), &options);
+        Fit {
+            has_rows: first < head.len(),
+            is_complete: columns.is_ok_and(|it| headers::missing(kind, &it.0, &options).is_empty()),
+            known: header.map_or(0, |row| headers::known(kind, head.row(row))),
+        }
+    };
+    let (own, (header, _)) = (fit(kind), headers::find(kind, head));
+    // "Name" alone would make a list of desks.
+    let fits_better =
+        |other: Kind| fit(other) > own && (other != Kind::Desks || fit(other).known > own.known);
+    Rated {
+        name: name.to_owned(),
+        fit: own,
+        is_other_list: Kind::ALL.into_iter().any(fits_better),
+        has_header: header.is_some(),
+        width: head.row(header.unwrap_or(0)).count(),
+    }
+}
+
+pub(super) fn choose(
+    workbook: &mut Workbook<'_>,
+    kind: Kind,
+    options: &Options,
+) -> Result<Sheets, FileError> {
+    let all = workbook
+        .file
+        .sheets_metadata()
+        .iter()
+        .filter(|it| it.typ == SheetType::WorkSheet);
+    let all: Vec<(String, bool)> = all
+        .map(|it| (it.name.clone(), it.visible == SheetVisible::Visible))
+        .collect();
+    if all.len() > MAX_SHEETS || all.iter().any(|it| it.0.chars().count() > MAX_NAME_CHARS) {
+        let why = format!(
+            "a workbook may have {MAX_SHEETS} sheets, with names of up to {MAX_NAME_CHARS} characters"
+        );
+        return Err(FileError::Unreadable(why));
+    }
+    let (mut filled, mut rated) = (Vec::new(), Vec::new());
+    for (name, is_visible) in &all {
+        match workbook.head(name, &Layout::default()) {
+            Ok(head) if head.len() == 0 => continue,
+            Ok(head) if *is_visible => rated.push(rate(name, &head, kind, options)),
+            Ok(_) | Err(FileError::TooManyColumns) => {}
+            Err(error) => return Err(error),
+        }
+        filled.push(name.clone());
+    }
+    let (chosen, rivals) = match &options.sheet {
+        Some(wanted) => {
+            let named = text::named(wanted, all.iter().map(|it| (it.0.as_str(), &it.0)));
+            let unknown = || FileError::UnknownSheet(excerpt(wanted, MAX_NAME_CHARS));
+            ((*named.first().ok_or_else(unknown)?).clone(), Vec::new())
+        }
+        None => match best(&rated) {
+            Some(found) => found,
+            None => (filled.first().ok_or(FileError::Empty)?.clone(), Vec::new()),
+        },
+    };
+    Ok(Sheets {
+        chosen,
+        filled,
+        rivals,
+    })
+}
+
+/// The sheet that fits best, and all that could hold rows of the same list.
+fn best(rated: &[Rated]) -> Option<(String, Vec<String>)> {
+    let rank = |it: &&Rated| {
+        (
+            !it.fit.has_rows,
+            !it.fit.is_complete,
+            it.is_other_list,
+            Reverse(it.fit.known),
+            it.width,
+        )
+    };
+    let best = rated.iter().min_by_key(rank)?;
+    let is_rival = |it: &&Rated| {
+        let is_list = it.fit.is_complete || it.fit.known > 1;
+        let is_sequel = !it.has_header && it.width == best.width;
+        it.fit.has_rows && (is_sequel || is_list && (best.is_other_list || !it.is_other_list))
+    };
+    let rivals = rated.iter().filter(is_rival).map(|it| it.name.clone());
+    Some((best.name.clone(), rivals.collect()))
+}

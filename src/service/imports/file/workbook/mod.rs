@@ -1,0 +1,56 @@
+//! Reading XLSX: one sheet of a workbook, with its cells as the sheet shows them.
+
+mod choice;
+mod formats;
+mod measure;
+mod sheet;
+
+use std::{collections::BTreeMap, io::Cursor};
+
+use calamine::{Reader, Xlsx};
+
+pub(super) use self::choice::Sheets;
+use self::{formats::Formats, sheet::Layout};
+use super::{FileError, Kind, MAX_ROWS, Options, Problem, cells::Cells, headers};
+
+struct Workbook<'a> {
+    file: Xlsx<Cursor<&'a [u8]>>,
+    formats: Formats,
+}
+
+/// Adds to `problems` the rows with a cell that cannot be read.
+pub(super) fn read(
+    bytes: &[u8],
+    kind: Kind,
+    options: &Options,
+    problems: &mut BTreeMap<u32, Problem>,
+) -> Result<(Cells, Sheets), FileError> {
+    let counts = measure::measure(bytes)?;
+    let file = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
+    let formats = Formats::new(file.has_1904_epoch());
+    let mut workbook = Workbook { file, formats };
+    let sheets = choice::choose(&mut workbook, kind, options)?;
+    let mut layout = Layout::of(&mut workbook, &sheets.chosen, &counts)?;
+    // The fields of the columns decide how their numbers are read.
+    let head = workbook.head(&sheets.chosen, &layout)?;
+    if head.len() > 0 {
+        let (header, first) = headers::find(kind, &head);
+        // Reading the cells up to the limit would take much longer than counting the rows did.
+        if counts.rows.saturating_sub(first) > MAX_ROWS
+            && workbook.file.sheets_metadata().len() == 1
+        {
+            return Err(FileError::TooManyRows);
+        }
+        layout.header_number = header.map_or(0, |row| head.number(row));
+        layout.columns = headers::columns(kind, &head, (header, first), options)?.0;
+    }
+    Ok((
+        workbook.cells(&sheets.chosen, &layout, Some(problems))?,
+        sheets,
+    ))
+}
+
+/// The library's message may quote a cell, so it is not passed on.
+fn damaged<E>(_: E) -> FileError {
+    FileError::Unreadable("the workbook is damaged or incomplete; open it and save it again".into())
+}

@@ -1,0 +1,172 @@
+//! Streaming the cells of one sheet, with merged cells repeated in each of their rows.
+
+use std::{
+    borrow::Cow,
+    collections::{BTreeMap, HashMap, HashSet},
+};
+
+use calamine::DataRef;
+
+use super::{Workbook, damaged, measure::Counter};
+use crate::imports::file::{
+    Column, Field, FileError, MAX_COLUMNS, Problem,
+    cells::{Cells, HEAD_ROWS},
+    times,
+};
+
+/// A sheet's header is searched for among this many cells, with the empty ones.
+const MAX_HEAD_CELLS: usize = 100_000;
+
+/// What is known about a sheet before its cells are read. Positions are a row and a column, from 0.
+#[derive(Default)]
+pub(super) struct Layout {
+    /// The last row of each merged range, by the position of its first cell.
+    merges: HashMap<(u32, u32), u32>,
+    /// The positions of the formulas that have no stored result.
+    formulas: HashSet<(u32, u32)>,
+    pub(super) columns: Vec<Column>,
+    pub(super) header_number: u32,
+}
+
+impl Layout {
+    /// Each of these takes a pass over the sheet, so `counts` says whether it is needed.
+    pub(super) fn of(
+        workbook: &mut Workbook<'_>,
+        name: &str,
+        counts: &Counter,
+    ) -> Result<Self, FileError> {
+        let mut layout = Self::default();
+        if counts.merges > 0 {
+            let ranges = workbook
+                .file
+                .merge_cells_by_sheet_name(name)
+                .map_err(damaged)?;
+            let tall = ranges.into_iter().filter(|it| it.end.0 > it.start.0);
+            layout.merges = tall.map(|it| (it.start, it.end.0)).collect();
+        }
+        if counts.lacks_results {
+            let mut reader = workbook
+                .file
+                .worksheet_cells_reader(name)
+                .map_err(damaged)?;
+            while let Some(cell) = reader.next_cell_with_formula_metadata().map_err(damaged)? {
+                if cell.formula.is_some() && cell.value == DataRef::Empty {
+                    layout.formulas.insert(cell.pos);
+                }
+            }
+        }
+        Ok(layout)
+    }
+}
+
+/// Names are read as the sheet shows them. Numbers and times are read by their values, since a format may round them.
+fn is_name(field: Field) -> bool {
+    !(times::FIELDS.contains(&field)
+        || field.may_repeat()
+        || matches!(field, Field::Capacity | Field::X | Field::Y | Field::AllDay))
+}
+
+/// The row that is being read.
+#[derive(Default)]
+struct OpenRow<'a> {
+    number: u32,
+    cells: Vec<Cow<'a, str>>,
+    /// By column: the last row and the text of the merged range that began above.
+    merged: BTreeMap<usize, (u32, Cow<'a, str>)>,
+}
+
+impl<'a> OpenRow<'a> {
+    fn set(&mut self, column: usize, text: Cow<'a, str>) {
+        if self.cells.len() <= column {
+            self.cells.resize(column + 1, Cow::Borrowed(""));
+        }
+        self.cells[column] = text;
+    }
+
+    /// A row without a value of its own only makes the row above taller.
+    fn close(&mut self, cells: &mut Cells) -> Result<(), FileError> {
+        if self.cells.is_empty() {
+            return Ok(());
+        }
+        let mut merged = std::mem::take(&mut self.merged);
+        merged.retain(|_, (last, _)| self.number - 1 <= *last);
+        for (column, (_, text)) in &merged {
+            self.set(*column, text.clone());
+        }
+        self.merged = merged;
+        cells.push(self.number, self.cells.drain(..))
+    }
+}
+
+impl Workbook<'_> {
+    /// The first rows of a sheet.
+    pub(super) fn head(&mut self, name: &str, layout: &Layout) -> Result<Cells, FileError> {
+        self.cells(name, layout, None)
+    }
+
+    /// Reads only the first rows unless it is given `problems`.
+    pub(super) fn cells(
+        &mut self,
+        name: &str,
+        layout: &Layout,
+        mut problems: Option<&mut BTreeMap<u32, Problem>>,
+    ) -> Result<Cells, FileError> {
+        let mut reader = self.file.worksheet_cells_reader(name).map_err(damaged)?;
+        self.formats.load(reader.styles());
+        let (mut cells, mut row, mut seen) = (Cells::default(), OpenRow::default(), 0);
+        while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged)? {
+            let (position, value) = (cell.get_position(), cell.get_value());
+            let (number, index) = (position.0.saturating_add(1), position.1 as usize);
+            if number != row.number {
+                row.close(&mut cells)?;
+                row.number = number;
+            }
+            seen += 1;
+            if problems.is_none() && (cells.len() > HEAD_ROWS || seen > MAX_HEAD_CELLS) {
+                break;
+            }
+            let column = layout
+                .columns
+                .get(index)
+                .filter(|it| it.field.is_some() && number > layout.header_number);
+            let text = match column.and_then(|it| it.field) {
+                Some(_) if layout.formulas.contains(&position) => Err(
+                    "the formula has no stored result; open the workbook in a spreadsheet and save it again",
+                ),
+                Some(field) if is_name(field) => self
+                    .formats
+                    .shown(value, style)
+                    .ok_or("the cell's number format is not understood; enter the value as text"),
+                _ => Ok(self.formats.value(value, style)),
+            };
+            let text = text.unwrap_or_else(|why| {
+                if let Some(problems) = &mut problems {
+                    let column = column.map(|it| it.header.clone());
+                    problems.insert(
+                        number,
+                        Problem {
+                            column,
+                            code: "malformed",
+                            detail: why.to_owned(),
+                        },
+                    );
+                }
+                // The error of a formula keeps the row refused when it is downloaded, and the rows that are merged with it.
+                Cow::Borrowed("#VALUE!")
+            });
+            // A stray cell far to the right has no header, so nothing that could be imported is lost with it.
+            if text.is_empty() || (index >= MAX_COLUMNS && row.cells.len() < MAX_COLUMNS) {
+                continue;
+            }
+            if index >= MAX_COLUMNS {
+                return Err(FileError::TooManyColumns);
+            }
+            if let Some(last) = layout.merges.get(&position) {
+                row.merged.insert(index, (*last, text.clone()));
+            }
+            row.set(index, text);
+        }
+        row.close(&mut cells)?;
+        Ok(cells)
+    }
+}
