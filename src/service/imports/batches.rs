@@ -1,16 +1,17 @@
 //! Sending the rows of an import through the log in paced batches, or through a dry run.
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::VecDeque, sync::Arc, time::Duration};
 
 use mesto_booking::{
     Actor, Command, Fingerprint, Outcome, Refusal, Stamp,
     imports::{Batch, BatchOutcome, DryRun, RowOutcome},
+    spaces::calendar::LocalDate,
 };
 use tokio::time::Instant;
 
 use super::{
     FORMAT, Job, Report,
-    file::{Record, Rows},
+    file::{Record, Row, Rows},
     report::{RowError, Tally},
 };
 use crate::{
@@ -29,6 +30,16 @@ pub(super) trait Resolver: Send + 'static {
     type Row;
     const BATCH_ROWS: usize;
 
+    /// Divides a record that stands for several rows of a batch.
+    fn split(
+        &mut self,
+        _service: &Service,
+        number: u32,
+        record: Record,
+    ) -> Result<Vec<Part>, Unresolved> {
+        Ok(vec![Part::whole(number, record)])
+    }
+
     /// Finds what a record names. A record may be resolved again after [`Self::reload`].
     fn resolve(
         &mut self,
@@ -44,6 +55,24 @@ pub(super) trait Resolver: Send + 'static {
     /// Reads the schedule again, which has changed.
     fn reload(&mut self, _service: &Service) -> Result<(), Failure> {
         Ok(())
+    }
+}
+
+/// A row of the file, or one of its days.
+pub(super) struct Part {
+    pub(super) number: u32,
+    /// Set if the row has several parts.
+    pub(super) date: Option<LocalDate>,
+    pub(super) record: Record,
+}
+
+impl Part {
+    pub(super) fn whole(number: u32, record: Record) -> Self {
+        Self {
+            number,
+            date: None,
+            record,
+        }
     }
 }
 
@@ -72,8 +101,10 @@ struct Work<R> {
     resolver: R,
     rows: Rows,
     tally: Tally,
-    /// The records of the current batch, by row number. They are kept until the batch is decided.
-    records: Vec<(u32, Record)>,
+    /// The records of the current batch, which are kept until the batch is decided.
+    records: Vec<Part>,
+    /// The parts of the last row that did not fit into the batch.
+    waiting: VecDeque<Part>,
     dry_run: Option<DryRun>,
     /// Whether the last batch changed something. If it did not, the next one is looked at first, so that a repeated import writes
     /// nothing to the log.
@@ -82,8 +113,8 @@ struct Work<R> {
 
 struct Prepared {
     batch: Batch,
-    /// The row numbers of the batch.
-    numbers: Vec<u32>,
+    /// The row numbers of the batch, with the dates of parts.
+    numbers: Vec<(u32, Option<LocalDate>)>,
     refused: Vec<(u32, RowError)>,
     /// Set if nothing has to be proposed.
     outcome: Option<Indexed<BatchOutcome>>,
@@ -93,7 +124,7 @@ impl<R: Resolver> Work<R> {
     /// The next batch, or the current one again if it was stale; `None` at the end of the file.
     fn prepare(&mut self) -> Result<Option<Prepared>, Failure> {
         if self.records.is_empty() {
-            self.read_records();
+            self.read_records()?;
         } else {
             self.resolver.reload(&self.service)?;
         }
@@ -101,13 +132,18 @@ impl<R: Resolver> Work<R> {
             return Ok(None);
         }
         let (mut rows, mut numbers, mut refused) = (Vec::new(), Vec::new(), Vec::new());
-        for (number, record) in &self.records {
+        for Part {
+            number,
+            date,
+            record,
+        } in &self.records
+        {
             match self.resolver.resolve(&self.service, *number, record) {
                 Ok(row) => {
                     rows.push(row);
-                    numbers.push(*number);
+                    numbers.push((*number, *date));
                 }
-                Err(Unresolved::Row(error)) => refused.push((*number, error)),
+                Err(Unresolved::Row(error)) => refused.push((*number, error.on(*date))),
                 Err(Unresolved::Failed(failure)) => return Err(failure),
             }
         }
@@ -120,15 +156,23 @@ impl<R: Resolver> Work<R> {
         }))
     }
 
-    fn read_records(&mut self) {
-        while self.records.len() < R::BATCH_ROWS
-            && let Some(row) = self.rows.next()
-        {
-            match row.record {
-                Ok(record) => self.records.push((row.number, record)),
-                Err(problem) => self.tally.unreadable(row.number, problem),
+    fn read_records(&mut self) -> Result<(), Failure> {
+        while self.records.len() < R::BATCH_ROWS {
+            if let Some(part) = self.waiting.pop_front() {
+                self.records.push(part);
+                continue;
+            }
+            let Some(Row { number, record }) = self.rows.next() else {
+                break;
+            };
+            match record.map(|it| self.resolver.split(&self.service, number, it)) {
+                Ok(Ok(parts)) => self.waiting.extend(parts),
+                Ok(Err(Unresolved::Row(error))) => self.tally.refuse(number, error),
+                Ok(Err(Unresolved::Failed(failure))) => return Err(failure),
+                Err(problem) => self.tally.unreadable(number, problem),
             }
         }
+        Ok(())
     }
 
     fn outcome_without_log(
@@ -159,12 +203,14 @@ impl<R: Resolver> Work<R> {
         for (number, error) in prepared.refused {
             self.tally.refuse(number, error);
         }
-        for (number, row) in prepared.numbers.into_iter().zip(outcome.rows) {
+        for ((number, date), row) in prepared.numbers.into_iter().zip(outcome.rows) {
             match row {
                 RowOutcome::Created => self.tally.report.created += 1,
                 RowOutcome::Updated => self.tally.report.updated += 1,
                 RowOutcome::Unchanged => self.tally.report.unchanged += 1,
-                RowOutcome::Refused(refusal) => self.tally.refuse(number, R::explain(&refusal)),
+                RowOutcome::Refused(refusal) => {
+                    self.tally.refuse(number, R::explain(&refusal).on(date));
+                }
             }
         }
     }
@@ -185,6 +231,7 @@ impl Job<'_> {
             rows,
             tally,
             records: Vec::new(),
+            waiting: VecDeque::new(),
             dry_run: self.import.dry_run.then(DryRun::default),
             is_changing: false,
         });

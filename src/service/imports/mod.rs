@@ -16,6 +16,7 @@ pub mod invitations;
 mod layout;
 mod members;
 mod names;
+mod places;
 mod report;
 
 use std::sync::Arc;
@@ -143,7 +144,8 @@ impl Turn {
 
     fn advance(&self, rows: usize) {
         if let Some(progress) = &mut *self.0.progress.lock() {
-            progress.done += rows;
+            // A row of several days counts for each.
+            progress.done = progress.rows.min(progress.done + rows);
         }
     }
 }

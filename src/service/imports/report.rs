@@ -1,5 +1,7 @@
 //! The report of an import: its counts, and the problem of each refused row.
 
+use mesto_booking::spaces::calendar::LocalDate;
+
 use super::file::{self, Field, Kind, Table};
 use crate::{
     FieldError,
@@ -59,6 +61,14 @@ impl RowError {
 
     pub(super) fn of_field(field: Field, error: FieldError) -> Self {
         Self::new(field, error.code, error.detail)
+    }
+
+    /// Names the date, if the row stands for several bookings.
+    pub(super) fn on(mut self, date: Option<LocalDate>) -> Self {
+        if let Some(date) = date {
+            self.detail = format!("{date}: {}", self.detail);
+        }
+        self
     }
 
     pub(super) fn duplicate(field: impl Into<Option<Field>>, what: &str, first: u32) -> Self {

@@ -280,8 +280,6 @@ pub struct BookingRow {
     pub start: Moment,
     /// Exclusive. `23:59`, `24:00` and an end without a time are the following midnight already.
     pub end: Moment,
-    /// The file gives days without times: `start` and `end` are local midnights.
-    pub whole_days: bool,
     pub title: Option<String>,
     /// The file marks it as cancelled: it must not be booked.
     pub cancelled: bool,

@@ -281,7 +281,7 @@ impl Values<'_> {
             return Err(self.problem(&fields, "missing", "the row names no member"));
         }
         let desk = places::without_meetings(self.required(Field::Desk)?);
-        let (start, end, whole_days) = times::interval(self, spelling)?;
+        let (start, end) = times::interval(self, spelling)?;
         unread::check_recurrence(self)?;
         Ok(BookingRow {
             email,
@@ -290,7 +290,6 @@ impl Values<'_> {
             hall: self.text(Field::Hall),
             start,
             end,
-            whole_days,
             title: self.text(Field::Title),
             cancelled: self.is_active()? == Some(false),
             space: self.text(Field::Space),

@@ -296,11 +296,11 @@ fn apply_zone(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result
     Ok(())
 }
 
-/// The start, the exclusive end, and whether the row gives days without times.
+/// The start and the exclusive end. Days without times last from one local midnight to another.
 pub(super) fn interval(
     values: &Values<'_>,
     spelling: Spelling,
-) -> Result<(Moment, Moment, bool), Problem> {
+) -> Result<(Moment, Moment), Problem> {
     let (mut start, mut end) = start_and_end(values, spelling)?;
     let Some(first) = start.date else {
         let fields = [Field::Date, Field::Start, Field::StartTime];
@@ -339,8 +339,7 @@ pub(super) fn interval(
         (_, Some(seconds)) if seconds >= DAY_SECONDS - 60 => DAY_SECONDS,
         (_, Some(seconds)) => seconds + i64::from(seconds % 60 == 59),
     };
-    let whole_days = start.seconds.is_none() && end.seconds.is_none();
-    if whole_days {
+    if start.seconds.is_none() && end.seconds.is_none() {
         // A date is the same in every zone.
         (start, end) = Default::default();
     } else {
@@ -350,7 +349,6 @@ pub(super) fn interval(
     Ok((
         moment(first, start.seconds.unwrap_or(0), &start).map_err(wrong(START))?,
         moment(last, end_seconds, &end).map_err(wrong(END))?,
-        whole_days,
     ))
 }
 

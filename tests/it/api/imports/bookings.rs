@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use serde_json::json;
 
-use super::{berlin, booked, counts, import, problems, read};
+use super::{berlin, booked, counts, import, problems, read, send};
 use crate::api::fixture::{Fixture, OPERATOR, get, patch};
 
 async fn office() -> Fixture {
@@ -93,12 +93,99 @@ async fn a_year_of_history_is_kept_and_counted() {
 
 #[tokio::test]
 async fn a_day_without_times_lasts_from_opening_to_closing() {
-    let app = Fixture::with_space().await;
-    app.register("anna@example.com").await;
+    let app = with_anna().await;
     let file = "email,desk,start,end\nanna@example.com,A-1,2026-03-03,2026-03-03\n";
     import(&app, "bookings", file).await;
     assert_eq!(
         booked(&app).await,
         ["2026-03-03T08:00:00+03:00 2026-03-03T22:00:00+03:00 null"]
     );
+}
+
+/// The space of the fixture, which is open from 08:00 to 22:00 in Moscow, with one member.
+async fn with_anna() -> Fixture {
+    let app = Fixture::with_space().await;
+    app.register("anna@example.com").await;
+    app
+}
+
+#[tokio::test]
+async fn several_days_are_booked_each_from_opening_to_closing() {
+    let app = with_anna().await;
+    let taken = "email,desk,start,end\nanna@example.com,A-1,2026-03-05 09:00,2026-03-05 10:00\n";
+    import(&app, "bookings", taken).await;
+    let file = "email,desk,start,end\nanna@example.com,A-1,2026-03-03,2026-03-05\nnobody@example.com,A-1,2026-03-03,2026-03-05\n\
+        anna@example.com,A-1,2026-04-01,2028-04-01\n";
+    let report = import(&app, "bookings", file).await;
+    assert_eq!(counts(&report), [2, 0, 0, 3], "{report}");
+    assert_eq!(
+        problems(&report)[1..],
+        ["3 email unknown_member", "4 end too_long"]
+    );
+    let detail = report["problems"][0]["detail"].as_str().expect("a detail");
+    assert!(detail.starts_with("2026-03-05: "), "{report}");
+    let midnights =
+        "email,desk,start,end\nanna@example.com,A-1,2026-03-10 00:00,2026-03-11 00:00\n";
+    import(&app, "bookings", midnights).await;
+    let day = |day| format!("2026-03-{day}T08:00:00+03:00 2026-03-{day}T22:00:00+03:00 null");
+    assert_eq!(booked(&app).await[1..], ["03", "04", "10"].map(day));
+}
+
+#[tokio::test]
+async fn a_location_may_name_the_hall_and_the_space() {
+    let app = office().await;
+    let mut file = "email,desk,date\n".to_owned();
+    let locations = [
+        "Cellar/9",
+        "9 (Loft)",
+        "Spree > Loft > 1",
+        "Zoom; 2",
+        "Attic/9",
+        "1; 2",
+        "Spree: 9",
+    ];
+    for (day, location) in (10..).zip(locations) {
+        writeln!(file, "anna@example.com,{location},2026-04-{day}").expect("a string");
+    }
+    let report = import(&app, "bookings", file).await;
+    assert_eq!(
+        problems(&report),
+        [
+            "6 desk unknown_desk",
+            "7 desk unknown_desk",
+            "8 desk ambiguous_desk"
+        ]
+    );
+    let plain = "email,hall,desk,date\nanna@example.com,Cellar,9,2026-04-10\nanna@example.com,Loft,9,2026-04-11\n";
+    assert_eq!(counts(&import(&app, "bookings", plain).await), [0, 0, 2, 0]);
+}
+
+#[tokio::test]
+async fn columns_are_assigned_by_header_or_letter() {
+    let app = with_anna().await;
+    let file = "Wer,desk,date,Aika,Tuli\nanna@example.com,A-1,2026-03-03,09:00-10:00,09:05\n";
+    let report = import(&app, "bookings?column=wer=email&column=E=ignore", file).await;
+    assert_eq!(
+        problems(&report).pop().as_deref(),
+        Some("2 Aika unread_column")
+    );
+    import(&app, "bookings?column=Wer=email&column=D=time", file).await;
+    assert_eq!(
+        booked(&app).await,
+        ["2026-03-03T09:00:00+03:00 2026-03-03T10:00:00+03:00 null"]
+    );
+    for (column, status, code) in [
+        ("Wer=who", 400, "invalid_query"),
+        ("Wer=role", 400, "invalid_query"),
+        ("Who=email", 422, "invalid_file"),
+    ] {
+        let response = send(
+            &app,
+            OPERATOR,
+            &format!("bookings?column={column}"),
+            file.as_bytes(),
+        )
+        .await;
+        response.is_problem(status, code);
+    }
 }

@@ -37,8 +37,8 @@ fn events_are_read_in_every_form_of_time() {
             "2: 2027-07-15 07:00Z|2027-07-15 08:30Z",
             "3: 2027-03-15 08:00Z|2027-03-15 10:00Z",
             "4: 2027-03-15 09:00|2027-03-15 10:00|cancelled",
-            "5: 2027-03-15 00:00|2027-03-17 00:00|whole days",
-            "6: 2027-03-15 00:00|2027-03-16 00:00|whole days",
+            "5: 2027-03-15 00:00|2027-03-17 00:00",
+            "6: 2027-03-15 00:00|2027-03-16 00:00",
             "7: unknown_time_zone",
             "8: missing",
             "9: invalid_date",
@@ -280,7 +280,7 @@ fn an_all_day_event_of_outlook_is_a_date_in_every_zone() {
     let event =
         "LOCATION:01|DTSTART;TZID=Asia/Tokyo:20270315T000000|DTEND;TZID=Asia/Tokyo:20270316T000000";
     let line = only("", &format!("{event}|X-MICROSOFT-CDO-ALLDAYEVENT:TRUE"));
-    assert_eq!(line, "01|2027-03-15 00:00|2027-03-16 00:00|whole days");
+    assert_eq!(line, "01|2027-03-15 00:00|2027-03-16 00:00");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use super::{
 };
 
 const HOUR: &str = "2027-03-15 09:00|2027-03-15 10:00";
-const DAY: &str = "2027-03-15 00:00|2027-03-16 00:00|whole days";
+const DAY: &str = "2027-03-15 00:00|2027-03-16 00:00";
 
 #[test]
 fn times_are_read_from_their_own_columns() {
@@ -132,7 +132,7 @@ fn any_other_remark_is_read_or_refused() {
 #[test]
 fn dates_at_midnight_are_days() {
     let [first, second] = ["2027-03-15 00:00:00", "2027-03-16 00:00:00"];
-    let two_days = "2027-03-15 00:00|2027-03-17 00:00|whole days";
+    let two_days = "2027-03-15 00:00|2027-03-17 00:00";
     assert_eq!(one("date", first), DAY);
     assert_eq!(
         one("Start date;End date", &format!("{first};{second}")),

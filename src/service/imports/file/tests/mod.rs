@@ -56,7 +56,6 @@ fn line(row: Row) -> String {
             moment(it.start),
             moment(it.end),
             it.title,
-            it.whole_days.then(|| "whole days".to_owned()),
             it.cancelled.then(|| "cancelled".to_owned()),
         ],
     };

@@ -122,11 +122,11 @@ fn the_end_of_a_day_is_the_next_midnight() {
     );
     assert_eq!(
         one("start;end", "2027-03-15;2027-03-16"),
-        "2027-03-15 00:00|2027-03-17 00:00|whole days"
+        "2027-03-15 00:00|2027-03-17 00:00"
     );
     assert_eq!(
         one("date;status", "2027-03-15;Canceled"),
-        "2027-03-15 00:00|2027-03-16 00:00|whole days|cancelled"
+        "2027-03-15 00:00|2027-03-16 00:00|cancelled"
     );
     assert_eq!(
         one("Date;From;To", "2027-03-15;9;10:59:59"),
