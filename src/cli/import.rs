@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail};
 use bytes::Bytes;
 use clap::Args;
-use mesto_service::imports::file::{FileError, MAX_FILE_BYTES};
+use mesto_service::imports::file::{FileError, Kind, MAX_FILE_BYTES};
 use serde_json::Value;
 
 use super::client::{Failover, NodeFailure};
@@ -103,7 +103,11 @@ pub(super) async fn run(args: &ImportArgs) -> anyhow::Result<ExitCode> {
     if !answer.is_success() {
         bail!("cannot import {name}: {}", cause(&answer));
     }
-    for line in summary(&answer.body, args.dry_run) {
+    let stored = Kind::from_name(&args.kind).filter(|_| args.dry_run);
+    let stored = stored
+        .into_iter()
+        .flat_map(|kind| preview(&answer.body, kind));
+    for line in stored.chain(summary(&answer.body, args.dry_run)) {
         say(&line);
     }
     Ok(if answer.body["refused"] == 0 {
@@ -157,6 +161,27 @@ fn cause(answer: &Answer) -> String {
     }
 }
 
+/// A line for each of the first rows, as it will be stored.
+fn preview(report: &Value, kind: Kind) -> Vec<String> {
+    let line = |row: &Value| {
+        let names = kind.fields().iter().map(|field| field.name());
+        let values =
+            names.filter_map(|name| Some(format!("{name} “{}”", row["values"][name].as_str()?)));
+        let line = format!(
+            "row {} is read as {}",
+            row["row"],
+            Vec::from_iter(values).join(", ")
+        );
+        line.replace(char::is_control, " ")
+    };
+    report["preview"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .map(line)
+        .collect()
+}
+
 /// A line for each problem, and then the counts.
 fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
     let count = |name: &str| report[name].as_u64().unwrap_or_default();
@@ -191,4 +216,37 @@ fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
         lines.push("this was a dry run: nothing has changed".to_owned());
     }
     lines
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+    use serde_json::json;
+
+    use super::*;
+
+    #[derive(Parser)]
+    struct Command {
+        #[command(flatten)]
+        args: ImportArgs,
+    }
+
+    #[test]
+    fn the_sheet_and_the_columns_go_into_the_query() {
+        let words = "import members a.xlsx --sheet Q&A --column Wer=email --column C=ignore";
+        assert_eq!(
+            Command::parse_from(words.split(' ')).args.path(),
+            format!("{PATH}/members?sheet=Q%26A&column=Wer%3Demail&column=C%3Dignore")
+        );
+    }
+
+    #[test]
+    fn the_preview_cannot_control_the_terminal() {
+        let report =
+            json!({"preview": [{"row": 2, "values": {"name": "A\u{1b}", "email": "a@b.c"}}]});
+        assert_eq!(
+            preview(&report, Kind::Members),
+            ["row 2 is read as email “a@b.c”, name “A ”"]
+        );
+    }
 }

@@ -1,5 +1,7 @@
 //! The query parameters and the response bodies of imports.
 
+use std::collections::BTreeMap;
+
 use mesto_service::imports::{
     self, Progress, Report,
     file::{DateOrder, Field, MAX_COLUMNS},
@@ -106,6 +108,28 @@ pub struct ImportReportBody {
     pub sheet: Option<String>,
     /// The ignored sheets and columns, and then the first 1,000 refused rows.
     pub problems: Vec<ImportProblemBody>,
+    /// The first 10 rows that are not refused, as they are stored.
+    pub preview: Vec<ImportRowBody>,
+}
+
+/// A row as it is stored.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ImportRowBody {
+    pub row: u32,
+    /// By field, such as `email` or `start`. Times have the offset of the space.
+    pub values: BTreeMap<String, String>,
+}
+
+impl ImportRowBody {
+    fn show(stored: &imports::StoredRow) -> Self {
+        let values = stored.values.iter();
+        Self {
+            row: stored.row,
+            values: values
+                .map(|(field, value)| (field.name().to_owned(), value.to_string()))
+                .collect(),
+        }
+    }
 }
 
 /// A refused row, or an ignored sheet or column.
@@ -141,6 +165,7 @@ impl ImportReportBody {
             refused: report.refused,
             invited: report.invited,
             sheet: report.sheet,
+            preview: report.preview.iter().map(ImportRowBody::show).collect(),
             problems: listed.map(show).collect(),
         }
     }

@@ -12,6 +12,7 @@ use tokio::time::Instant;
 use super::{
     FORMAT, Job, Report,
     file::{Record, Row, Rows},
+    preview,
     report::{RowError, Tally},
 };
 use crate::{
@@ -203,7 +204,17 @@ impl<R: Resolver> Work<R> {
         for (number, error) in prepared.refused {
             self.tally.refuse(number, error);
         }
-        for ((number, date), row) in prepared.numbers.into_iter().zip(outcome.rows) {
+        let rows = prepared.numbers.into_iter().zip(outcome.rows);
+        for (index, ((number, date), row)) in rows.enumerate() {
+            if !matches!(row, RowOutcome::Refused(_)) {
+                self.tally.preview(number, || {
+                    let read = self
+                        .service
+                        .read_local(|view| preview::of_batch(view, &prepared.batch, index));
+                    // The rows are stored, so a failed read must not fail the import.
+                    read.map(|it| it.value).unwrap_or_default()
+                });
+            }
             match row {
                 RowOutcome::Created => self.tally.report.created += 1,
                 RowOutcome::Updated => self.tally.report.updated += 1,

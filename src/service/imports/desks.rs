@@ -20,6 +20,7 @@ use super::{
     file::{DeskRow, Field, Record, Row},
     layout::{Area, lay_out},
     names::Index,
+    preview::{self, Value},
     report::{RowError, Tally, check_space, parse},
 };
 use crate::{Failure, Indexed, Service, failure::unexpected, text};
@@ -314,6 +315,11 @@ impl Floor {
             staying.iter().flat_map(|item| &item.draft.features),
             changed.into_iter().map(|item| &mut item.draft.features),
         );
+        for item in self.desks.iter().filter(|item| item.has_position) {
+            if let Some(row) = item.row {
+                tally.preview(row, || item.values(&self.hall));
+            }
+        }
     }
 
     fn changed(&self) -> impl Iterator<Item = &FloorDesk> {
@@ -419,6 +425,25 @@ impl Item {
     fn kind(&self) -> DeskKind {
         let stored = self.stored.as_ref().map(Desk::kind);
         self.draft.spec.kind.0.or(stored).unwrap_or_default()
+    }
+
+    fn values(&self, hall: &HallDraft) -> Vec<(Field, Value)> {
+        let draft = &self.draft;
+        let zone = draft.zone.and_then(|at| hall.zones.get(usize::from(at)));
+        let stored = self.stored.as_ref().and_then(|desk| desk.capacity.0);
+        let features = Vec::from_iter(draft.features.iter().map(ToString::to_string)).join(", ");
+        let values = [
+            preview::text(Field::Hall, Some(&hall.name)),
+            preview::text(Field::Label, Some(&draft.label)),
+            preview::text(Field::Zone, zone.map(|zone| &zone.name)),
+            preview::text(Field::Kind, Some(self.kind().name())),
+            preview::text(Field::Capacity, draft.spec.capacity.0.unwrap_or(stored)),
+            preview::text(Field::Features, Some(features).filter(|it| !it.is_empty())),
+            preview::text(Field::X, Some(draft.at.x)),
+            preview::text(Field::Y, Some(draft.at.y)),
+            preview::text(Field::Status, (!draft.active).then_some("inactive")),
+        ];
+        values.into_iter().flatten().collect()
     }
 
     fn area(&self) -> Area {

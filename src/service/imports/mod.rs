@@ -17,6 +17,7 @@ mod layout;
 mod members;
 mod names;
 mod places;
+mod preview;
 mod report;
 
 use std::sync::Arc;
@@ -28,7 +29,10 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use self::file::{DeskRow, FileError, Kind, Record, Row, Table};
 use self::report::Tally;
-pub use self::report::{Problem, Report};
+pub use self::{
+    preview::{StoredRow, Value},
+    report::{Problem, Report},
+};
 use crate::{
     Admin, Consistency, Context, Failure, Indexed, ReadView, Service, memberships::all_spaces,
 };

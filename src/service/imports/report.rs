@@ -2,7 +2,10 @@
 
 use mesto_booking::spaces::calendar::LocalDate;
 
-use super::file::{self, Field, Kind, Table};
+use super::{
+    file::{self, Field, Kind, Table},
+    preview::{PREVIEW_ROWS, StoredRow, Value},
+};
 use crate::{
     FieldError,
     text::{self, Typed},
@@ -25,6 +28,8 @@ pub struct Report {
     pub sheet: Option<String>,
     /// The ignored sheets and columns, and then one for each refused row, in the order of the file.
     pub problems: Vec<Problem>,
+    /// The first rows that are not refused, as they are stored.
+    pub preview: Vec<StoredRow>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -157,6 +162,22 @@ impl Tally {
             code: problem.code,
             detail: problem.detail,
         });
+    }
+
+    /// Adds a row to the preview if it is among the first. Rows may come in any order.
+    pub(super) fn preview(&mut self, row: u32, values: impl FnOnce() -> Vec<(Field, Value)>) {
+        let preview = &mut self.report.preview;
+        let at = preview.partition_point(|it| it.row <= row);
+        if at < PREVIEW_ROWS {
+            preview.insert(
+                at,
+                StoredRow {
+                    row,
+                    values: values(),
+                },
+            );
+            preview.truncate(PREVIEW_ROWS);
+        }
     }
 
     pub(super) fn counted(&self) -> usize {

@@ -121,6 +121,24 @@ async fn the_guide_makes_a_space_and_halls_and_a_repeated_form_adds_nothing() {
 }
 
 #[tokio::test]
+async fn a_column_of_times_refuses_its_row_until_it_is_assigned_or_ignored() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+    app.register("anna@example.com").await;
+    let path = "/admin/imports/bookings";
+    let file = "email,desk,date,Aika\nanna@example.com,A-1,2026-03-03,09:00-10:00\n";
+    let form = root.open(path).await.form(path);
+    let page = upload(&mut root, &form, Some(("file", file))).await;
+    let page = upload(&mut root, &page.form(path), None).await;
+    assert_eq!(counts(&page), [0, 0, 0, 1]);
+    for (field, start) in [("time", "Mar, 09:00"), ("", "Mar, 08:00")] {
+        let page = upload(&mut root, &page.form(path).fill("column/3", field), None).await;
+        assert_eq!(counts(&page), [1, 0, 0, 0]);
+        assert!(page.text.contains(start), "{page:?}");
+    }
+}
+
+#[tokio::test]
 async fn columns_are_assigned_and_another_node_imports_only_what_was_previewed() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;

@@ -5,6 +5,7 @@ pub(crate) mod exports;
 mod messages;
 mod preview;
 mod report;
+mod stored;
 
 use std::sync::Arc;
 

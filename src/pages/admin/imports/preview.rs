@@ -6,7 +6,7 @@ use mesto_service::imports::{
     file::{Column, DateOrder, FileError, Kind, Options, Table},
 };
 
-use super::{Target, carried, messages::field_name, refusal, report::Outcome};
+use super::{Target, carried, messages::field_name, refusal, report::Outcome, stored};
 use crate::{admin::inputs::choice, shared::context::PageContext};
 
 /// How many cells of each column are shown.
@@ -103,6 +103,7 @@ impl Preview<'_> {
             @if self.is_changed { div.alert role="alert" { (locale.t("import-choices-changed")) } }
             p { (locale.t(if has_work { "import-not-yet" } else { "import-nothing-new" })) }
             (outcome.numbers(locale))
+            (stored::table(locale, self.target.kind, &report.preview))
             @if has_work {
                 @if can_invite {
                     label.check { input type="checkbox" name="invite" value="yes" checked[self.import.invite] aria-describedby="about-invite"; span { (locale.t("import-invite")) } }

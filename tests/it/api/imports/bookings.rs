@@ -189,3 +189,24 @@ async fn columns_are_assigned_by_header_or_letter() {
         response.is_problem(status, code);
     }
 }
+
+#[tokio::test]
+async fn the_first_rows_are_shown_as_they_are_stored() {
+    let app = office().await;
+    let mut file = "Name,Desk,Start (UTC),End (UTC)\nNobody,1,2026-04-01 09:00,10:00\n".to_owned();
+    for day in 10..22 {
+        writeln!(file, "anna,cellar/9,2026-04-{day} 09:00,10:00").expect("a string");
+    }
+    let preview = &import(&app, "bookings", file).await["preview"];
+    let values = json!({
+        "email": "anna@example.com", "name": "Anna", "hall": "Cellar", "desk": "9",
+        "start": "2026-04-10T11:00:00+02:00", "end": "2026-04-10T12:00:00+02:00",
+    });
+    assert_eq!(preview[0], json!({"row": 3, "values": values}));
+    assert_eq!(preview.as_array().map(Vec::len), Some(10));
+
+    let desks = "hall,label,kind,x,y,active\nCellar,Orion,Raum,10,20,no\nLoft,1,,,,\n";
+    let preview = &import(&app, "desks", desks).await["preview"];
+    let values = json!({"hall": "Cellar", "label": "Orion", "kind": "room", "x": "10", "y": "20", "status": "inactive"});
+    assert_eq!(preview[0], json!({"row": 2, "values": values}));
+}

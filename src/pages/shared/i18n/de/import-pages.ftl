@@ -21,6 +21,7 @@ import-update = Vorschau aktualisieren
 import-another = Andere Datei wählen
 import-not-yet = Es wurde noch nichts importiert. Das wird geschehen:
 import-nothing-new = Diese Datei enthält nichts Neues und keine Änderungen.
+import-stored = Die ersten Zeilen, wie sie gespeichert werden
 import-choices-changed = Sie haben geändert, wie die Datei gelesen wird. Prüfen Sie die neuen Zahlen und importieren Sie dann.
 import-confirm = Importieren
 import-invite = Einladungen per E-Mail senden

@@ -21,6 +21,7 @@ import-update = Update preview
 import-another = Choose another file
 import-not-yet = Nothing has been imported yet. This is what will happen:
 import-nothing-new = This file has nothing to add or change.
+import-stored = The first rows, as they will be saved
 import-choices-changed = You changed how the file is read. Check the new numbers, then import.
 import-confirm = Import
 import-invite = Send invitations by email

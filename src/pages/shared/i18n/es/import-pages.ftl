@@ -21,6 +21,7 @@ import-update = Actualizar la vista previa
 import-another = Elegir otro archivo
 import-not-yet = Aún no se ha importado nada. Esto es lo que ocurrirá:
 import-nothing-new = Este archivo no añade ni cambia nada.
+import-stored = Las primeras filas, tal como se guardarán
 import-choices-changed = Ha cambiado cómo se lee el archivo. Revise las nuevas cifras y luego importe.
 import-confirm = Importar
 import-invite = Enviar invitaciones por correo

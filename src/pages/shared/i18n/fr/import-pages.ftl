@@ -21,6 +21,7 @@ import-update = Actualiser l’aperçu
 import-another = Choisir un autre fichier
 import-not-yet = Rien n’a encore été importé. Voici ce qui va se passer :
 import-nothing-new = Ce fichier n’ajoute et ne modifie rien.
+import-stored = Les premières lignes, telles qu’elles seront enregistrées
 import-choices-changed = Vous avez modifié la lecture du fichier. Vérifiez les nouveaux chiffres, puis importez.
 import-confirm = Importer
 import-invite = Envoyer les invitations par e-mail

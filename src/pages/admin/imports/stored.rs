@@ -1,0 +1,50 @@
+//! The table of an import's first rows, as they will be stored.
+
+use maud::{Markup, html};
+use mesto_service::imports::{
+    StoredRow, Value,
+    file::{Field, Kind},
+};
+
+use super::messages::field_name;
+use crate::shared::{dates::local_date, locale::Locale};
+
+/// A date has its month in words, so that a swapped day and month can be seen.
+fn shown(locale: &Locale, field: Field, value: &Value) -> String {
+    match (field, value) {
+        (_, Value::Time(at, zone)) => format!(
+            "{}, {}",
+            locale.short_date(local_date(*at, zone)),
+            locale.time(*at, zone)
+        ),
+        (Field::Role, Value::Text(role)) => locale.t(&format!("role-{}", role.replace('_', "-"))),
+        (Field::Kind, Value::Text(kind)) => {
+            locale.t_with("desk-kind-name", &[("kind", kind.as_str().into())])
+        }
+        (Field::Status, _) => locale.t("problem-desk-inactive"),
+        (_, Value::Text(text)) => text.clone(),
+    }
+}
+
+pub(super) fn table(locale: &Locale, kind: Kind, rows: &[StoredRow]) -> Markup {
+    let is_set = |field: &Field| {
+        rows.iter()
+            .flat_map(|row| &row.values)
+            .any(|it| it.0 == *field)
+    };
+    let fields: Vec<Field> = kind.fields().iter().copied().filter(is_set).collect();
+    html! {
+        @if !rows.is_empty() {
+            h3 { (locale.t("import-stored")) }
+            table.list.stored {
+                thead { tr { th scope="col" { (locale.t("import-line")) } @for field in &fields { th scope="col" { (field_name(locale, *field)) } } } }
+                tbody { @for row in rows { tr {
+                    th scope="row" { (row.row) }
+                    @for field in &fields {
+                        td { @if let Some((_, value)) = row.values.iter().find(|it| it.0 == *field) { (shown(locale, *field, value)) } }
+                    }
+                } } }
+            }
+        }
+    }
+}

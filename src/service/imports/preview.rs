@@ -1,0 +1,96 @@
+//! The first rows of an import as they are stored, in which a misreading of the file can be seen.
+
+use std::fmt;
+
+use jiff::{Timestamp, tz::TimeZone};
+use mesto_booking::{Instant, accounts::account::Role, imports::Batch, query, text::TimeZoneName};
+
+use super::file::Field;
+use crate::ReadView;
+
+pub(super) const PREVIEW_ROWS: usize = 10;
+
+/// A row that is not refused.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StoredRow {
+    pub row: u32,
+    /// The fields that the import sets.
+    pub values: Vec<(Field, Value)>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Value {
+    /// A role and a kind are given by their stable names.
+    Text(String),
+    /// With the time zone of the space.
+    Time(Instant, TimeZoneName),
+}
+
+/// Writes a time as in RFC 3339, by the space's clock.
+impl fmt::Display for Value {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Text(text) => f.write_str(text),
+            Self::Time(at, zone) => {
+                let ms = i64::try_from(at.as_ms()).unwrap_or(i64::MAX);
+                let at = Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX);
+                let zone = TimeZone::get(zone.as_str()).unwrap_or(TimeZone::UTC);
+                write!(f, "{}", at.display_with_offset(zone.to_offset(at)))
+            }
+        }
+    }
+}
+
+pub(super) fn text(field: Field, value: Option<impl ToString>) -> Option<(Field, Value)> {
+    Some((field, Value::Text(value?.to_string())))
+}
+
+/// The values of one row of a batch, with names in place of ids.
+pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<(Field, Value)> {
+    let values = match batch {
+        Batch::Members { rows, .. } => {
+            let row = &rows[index];
+            let (role, space) = match row.role {
+                Some(Role::Member) => (Some("member"), None),
+                Some(Role::Admin) => (Some("admin"), None),
+                Some(Role::FrontDesk(space)) => {
+                    (Some("front_desk"), query::space(view.store, space))
+                }
+                None => (None, None),
+            };
+            let plan = row
+                .plan
+                .and_then(|id| query::membership_plan(view.store, id));
+            vec![
+                text(Field::Email, Some(&row.email)),
+                text(Field::Name, row.name.as_ref()),
+                text(Field::Role, role),
+                text(Field::Plan, plan.map(|it| it.name)),
+                text(Field::Space, space.map(|it| it.details.slug)),
+            ]
+        }
+        Batch::Bookings { space, rows, .. } => {
+            let (booking, title) = (&rows[index].booking, &rows[index].title);
+            let user = query::user(view.store, booking.user);
+            let (email, name) = user
+                .map(|it| (it.email, it.display_name))
+                .unwrap_or_default();
+            let desk = query::desk(view.store, booking.desk);
+            let hall = desk
+                .as_ref()
+                .and_then(|it| query::hall(view.store, it.hall));
+            let zone = query::space(view.store, *space).map(|it| it.details.time_zone);
+            let time = |field, at| Some((field, Value::Time(at, zone.clone()?)));
+            vec![
+                text(Field::Email, email),
+                text(Field::Name, name),
+                text(Field::Desk, desk.map(|it| it.label)),
+                text(Field::Hall, hall.map(|it| it.name)),
+                time(Field::Start, booking.interval.starts()),
+                time(Field::End, booking.interval.ends()),
+                text(Field::Title, title.as_ref()),
+            ]
+        }
+    };
+    values.into_iter().flatten().collect()
+}
