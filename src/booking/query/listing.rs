@@ -25,6 +25,7 @@ pub struct BookingFilter {
     pub space: Option<SpaceId>,
     pub hall: Option<HallId>,
     pub desk: Option<DeskId>,
+    /// An anonymous booking is no user's, so [`UserId::NOBODY`] matches nothing.
     pub user: Option<UserId>,
     pub status: Option<BookingStatus>,
     /// Ending after this.
@@ -38,7 +39,9 @@ impl BookingFilter {
         self.space.is_none_or(|space| booking.space == space)
             && self.hall.is_none_or(|hall| booking.hall == hall)
             && self.desk.is_none_or(|desk| booking.desk == desk)
-            && self.user.is_none_or(|user| booking.user == user)
+            && self
+                .user
+                .is_none_or(|user| booking.user == user && !booking.is_anonymous())
             && self
                 .status
                 .is_none_or(|status| booking.status(now) == status)
