@@ -8,7 +8,7 @@ pub enum Dialect {
     /// A program: these bytes are released.
     #[default]
     Api,
-    /// A person with a spreadsheet: a byte-order mark, names beside ids, and text that stays text whatever the separator.
+    /// A person with a spreadsheet: a byte-order mark, names beside ids, and names that do not turn into numbers or dates.
     Spreadsheet { separator: char },
 }
 
@@ -123,14 +123,15 @@ impl Csv {
         }
     }
 
-    /// Writes text. Text that a spreadsheet would read as a formula gets a leading apostrophe (CSV injection).
+    /// Writes text. An apostrophe goes wherever a spreadsheet could begin a formula (CSV injection).
     pub fn text(&mut self, text: &str) {
-        let (guarded, needs_quotes) = match self.dialect {
-            Dialect::Api if text.starts_with(['=', '+', '-', '@', '\t', '\r']) => {
-                (format!("'{text}"), ",\"\n\r")
-            }
-            Dialect::Api => (text.to_owned(), ",\"\n\r"),
-            Dialect::Spreadsheet { .. } => (without_formulas(text), ",;\t\"\n\r"),
+        let mut guarded = without_formulas(text);
+        if self.dialect == Dialect::Api && text.starts_with(['\t', '\r']) {
+            guarded.insert(0, '\'');
+        }
+        let needs_quotes = match self.dialect {
+            Dialect::Api => ",\"\n\r",
+            Dialect::Spreadsheet { .. } => ",;\t\"\n\r",
         };
         if guarded.contains(|character| needs_quotes.contains(character)) {
             self.field(&format!("\"{}\"", guarded.replace('"', "\"\"")));

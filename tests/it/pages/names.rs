@@ -145,7 +145,7 @@ async fn a_download_opens_in_a_spreadsheet_as_text() {
     }
     let csv = app.send(get(API_CSV).token(OPERATOR)).await.text;
     assert!(csv.starts_with("desk,label,hall,zone,active,"), "{csv}");
-    for cell in [",;=1+1;,", ",\"a,=1+1\",", ",'-1,", ",007,"] {
+    for cell in [",;'=1+1;,", ",\"a,'=1+1\",", ",'-1,", ",007,"] {
         assert!(csv.contains(cell), "no {cell} in {csv}");
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::{berlin, book, id};
-use crate::api::fixture::{Fixture, OPERATOR, booking, get, patch, post};
+use crate::api::fixture::{Fixture, OPERATOR, booking, get, nevsky, patch, post, put};
 
 const HOUR_MS: u64 = 3_600_000;
 
@@ -86,4 +86,34 @@ async fn guests_keep_to_the_plan_and_are_counted_apart() {
         (&row["minutes"]["desk"], &row["guest_minutes"]["desk"]),
         (&json!(60), &json!(180))
     );
+}
+
+#[tokio::test]
+async fn a_name_stays_text_where_a_spreadsheet_splits_at_semicolons() {
+    let (app, name, mut space) = (Fixture::new(), "x;=1+1; @A1,-2", nevsky());
+    space["halls"][0]["desks"][0]["label"] = name.into();
+    app.succeeds(
+        put("/api/v1/admin/spaces/nevsky")
+            .token(OPERATOR)
+            .json(&space),
+    )
+    .await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    app.succeeds(
+        patch("/api/v1/me")
+            .token(&anna)
+            .json(&json!({"display_name": name})),
+    )
+    .await;
+    app.book(&anna, &desks[0], "10:00", "12:00").await;
+    for path in [
+        "usage?format=csv",
+        "spaces/nevsky/analytics?format=csv&from=2026-03&to=2026-03",
+        "exports/members",
+    ] {
+        let csv = app
+            .send(get(&format!("/api/v1/admin/{path}")).token(OPERATOR))
+            .await;
+        assert!(csv.text.contains("x;'=1+1; '@A1,'-2"), "{csv:?}");
+    }
 }
