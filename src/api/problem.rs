@@ -151,6 +151,7 @@ codes! {
     PlanNameTaken = "plan_name_taken", CONFLICT, false, "Another membership plan has this name";
     PlanInUse = "plan_in_use", CONFLICT, false, "The membership plan still has members";
     PasswordsOff = "passwords_off", FORBIDDEN, false, "Passwords are turned off";
+    MailOff = "mail_off", CONFLICT, false, "The cluster sends no email";
     ProviderNeeded = "provider_needed", CONFLICT, false, "Passwords can be off only while there is an identity provider";
     DeskNotAssigned = "desk_not_assigned", CONFLICT, false, "The desk is assigned to nobody";
     BookingsInTheWay = "bookings_in_the_way", CONFLICT, false, "Existing bookings overlap the block";
@@ -470,6 +471,19 @@ impl From<Failure> for Problem {
                 "the code is wrong, or was used before; each is good once",
             ),
             Failure::Forbidden => Self::new(Code::Forbidden, "your role does not allow this"),
+            Failure::Unverified => {
+                Self::new(Code::EmailUnverified, "verify your email address first")
+            }
+            Failure::AddressUnproven => Self::new(
+                Code::EmailUnverified,
+                "somebody has registered this address and not verified it; if you know whose the account is, name it by its id",
+            )
+            .for_another_user(),
+            Failure::MailOff => Self::new(
+                Code::MailOff,
+                "the cluster sends no email, because mail.transport is \"off\"; an operator can turn it on, or set a password with \
+                 `mesto admin reset-password`",
+            ),
             Failure::NotFound(what) => {
                 Self::new(Code::NotFound, format!("there is no such {what}"))
             }

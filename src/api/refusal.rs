@@ -206,12 +206,14 @@ fn part_json(part: &RefusedPart) -> Value {
     if part.is_anothers {
         shown.remove("booking");
     }
+    let is_hidden = part.hides_limits && shown.remove("quota").is_some();
     shown.insert(part.name.to_owned(), part.number.into());
     shown.insert("desk".to_owned(), part.desk.to_string().into());
     shown.insert("code".to_owned(), code(&part.refusal).as_str().into());
     let detail = match (part.own, part.is_callers) {
         (Some(_), true) => OWN.to_owned(),
         (Some(_), false) => THEIRS.to_owned(),
+        (None, _) if is_hidden => "this person cannot book more at that time".to_owned(),
         (None, _) => part.refusal.to_string(),
     };
     shown.insert("detail".to_owned(), detail.into());

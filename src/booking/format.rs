@@ -29,6 +29,10 @@
 //! | 8 | the configuration of mail, backup and webhooks, with its secrets |
 //! | 8 | trust in a provider's unverified addresses |
 //! | 8 | a session from a provider ends after a set time; API tokens and feeds can lapse with it |
+//! | 8 | copied invitation links and webhooks end with their administrator's right; copying a link is audited |
+//! | 8 | where addresses must be verified, an unproven one gets nothing from an import, and no seat of a group |
+//! | 8 | a group's refusal does not depend on whose a desk is, and lists a colleague's limit only if nothing else is wrong |
+//! | 8 | a timer removes the stored replies that can name an erased account |
 
 use std::cell::Cell;
 
@@ -38,6 +42,27 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 /// The oldest format that this build reads and decides by.
 pub const OLDEST: u32 = 6;
 pub const NEWEST: u32 = 8;
+
+/// Whether copied invitation links and webhooks end with their administrator's right.
+#[must_use]
+pub const fn ends_access_with_its_maker(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether imports and groups refuse an account with an unproven address.
+pub(crate) const fn withholds_from_unproven(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether a refused group is judged again by what its organiser may know.
+pub(crate) const fn hides_colleagues_in_conflicts(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether erasing an account sets a timer that removes the stored replies of that day.
+pub(crate) const fn sweeps_replies_after_erasure(format: u32) -> bool {
+    format >= 8
+}
 
 thread_local! {
     /// The format of the bytes that are being read or written. serde passes no context down to a field, so it is here, for

@@ -12,7 +12,8 @@
 
 use crate::{
     codec,
-    command::Command,
+    command::{Actor, Command},
+    format::Added,
     ids::{MessageId, SpaceId, UserId, WebhookId},
     instant::{DAY_MS, HOUR_MS, Instant},
     ledger::{Event, EventKind},
@@ -254,6 +255,8 @@ pub struct Webhook {
     pub created_at: Instant,
     /// Counts what administrators change, from 1.
     pub version: u32,
+    /// Who last changed the URL or switched the webhook on, unless that was its creator.
+    pub taken_over_by: Added<8, Actor>,
 }
 
 /// Consecutive failed attempts.
@@ -405,6 +408,20 @@ impl From<WebhookCommand> for Command {
 }
 
 impl Webhook {
+    /// The administrator or operator by whose right the webhook gets events.
+    #[must_use]
+    pub fn owner(&self) -> Actor {
+        self.taken_over_by.0.unwrap_or_else(|| self.creator())
+    }
+
+    pub(crate) fn set_owner(&mut self, owner: Actor) {
+        self.taken_over_by = Added((owner != self.creator()).then_some(owner));
+    }
+
+    fn creator(&self) -> Actor {
+        self.created_by.map_or(Actor::Operator, Actor::Member)
+    }
+
     /// Whether the webhook subscribes to this event.
     #[must_use]
     pub fn wants(&self, event: &Event) -> bool {

@@ -199,7 +199,13 @@ fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
             (Some(row), None) => format!("row {row}: {detail}"),
             (Some(row), Some(column)) => format!("row {row}, {column}: {detail}"),
         };
-        unlisted = unlisted.saturating_sub(problem["row"].is_u64().into());
+        let is_warning = problem["code"] == mesto_service::imports::UNVERIFIED_ADDRESS;
+        let line = if is_warning {
+            format!("warning: {line}")
+        } else {
+            line
+        };
+        unlisted = unlisted.saturating_sub((problem["row"].is_u64() && !is_warning).into());
         // The line quotes the file, which must not control the terminal.
         lines.push(line.replace(char::is_control, " "));
     }

@@ -14,6 +14,8 @@ pub struct Caller {
     pub role: Role,
     /// The key that signed their access token; `None` for an API token.
     pub signed_by: Option<KeyId>,
+    /// Whether they [must still verify their address](mesto_booking::accounts::unproven::is_stranger).
+    pub is_stranger: bool,
 }
 
 impl Caller {

@@ -36,6 +36,12 @@ pub enum Failure {
     BadCode,
     /// Not with this role.
     Forbidden,
+    /// The caller must verify their address first.
+    Unverified,
+    /// The request names an account by an address that must be verified first.
+    AddressUnproven,
+    /// The request needs an email, and the cluster sends none.
+    MailOff,
     /// No such thing, or not one that the caller may know of.
     NotFound(&'static str),
     /// Too many failed tries, or emails.
@@ -88,6 +94,8 @@ pub struct RefusedPart {
     pub is_callers: bool,
     /// Whether it would be another's, of whose bookings the caller is told nothing but that they are in the way.
     pub is_anothers: bool,
+    /// Whether the caller may not know the limits of the part's user.
+    pub hides_limits: bool,
     /// Others of the same hall that could be booked at that time and were not asked for, by id and label.
     pub alternatives: Vec<(String, String)>,
 }
@@ -154,6 +162,8 @@ impl Failure {
             Self::Fields(_)
                 | Self::NotFound(_)
                 | Self::Forbidden
+                | Self::Unverified
+                | Self::AddressUnproven
                 | Self::BadCredentials
                 | Self::BadCode
                 | Self::Internal(_)

@@ -6,8 +6,9 @@
 //! nothing but that delay is between the two. A role that was taken away is no such case, since the state machine looks
 //! roles up itself, but for what administrators ask of the cluster, which does not go through the state machine.
 //!
-//! Private spaces are enforced here: a read for a [`Viewer::Stranger`] gets a store in which they do not exist. Only a cache can
-//! bypass that store, so each one asks [`ReadView::is_stranger`] before it returns an entry.
+//! Private spaces are enforced here: a read for a [`Viewer::Stranger`] gets a store in which they do not exist, and so does a read
+//! for a caller who must still verify their address. Only a cache can bypass that store, so each one asks [`ReadView::is_stranger`]
+//! before it returns an entry.
 //!
 //! Time, for what is shown, is the later of the replicated time and this node's clock: a slot that has started by
 //! either is not offered. What is decided goes by the replicated time only.
@@ -97,6 +98,16 @@ impl ReadView<'_> {
             format: self.format,
         }
     }
+
+    /// The caller as this state has them.
+    fn reauthenticate(&self, caller: &Caller, consistency: Consistency) -> Result<Caller, Failure> {
+        // The token was checked before this node caught up.
+        if consistency == Consistency::Linearizable && self.is_revoked(caller) {
+            return Err(Failure::TokenExpired);
+        }
+        let caller = self.caller_for(caller.by, caller.signed_by);
+        caller.ok_or(Failure::Unauthenticated)
+    }
 }
 
 impl Service {
@@ -120,17 +131,35 @@ impl Service {
             })),
             Viewer::System => Ok(reader(view)),
             Viewer::User(caller) => {
-                // The token was checked before this node caught up.
-                if consistency == Consistency::Linearizable && view.is_revoked(&caller) {
-                    return Err(Failure::TokenExpired);
-                }
-                let caller = view.caller_for(caller.by, caller.signed_by);
-                let caller = caller.ok_or(Failure::Unauthenticated)?;
+                let caller = view.reauthenticate(&caller, consistency)?;
+                let public = query::PublicStore::over(view.store).for_user(caller.user);
                 Ok(reader(&ReadView {
+                    store: if caller.is_stranger {
+                        &public
+                    } else {
+                        view.store
+                    },
                     caller: Some(caller),
+                    is_stranger: caller.is_stranger,
                     ..*view
                 }))
             }
+        })?;
+        indexed.transpose()
+    }
+
+    /// As [`Self::read`], but hides no space, so `reader` must show only what is the caller's own. A member who must still verify
+    /// their address keeps sight of their bookings, and can give them back.
+    pub(crate) async fn read_own<T>(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        reader: impl FnOnce(&ReadView<'_>) -> T,
+    ) -> Result<Indexed<T>, Failure> {
+        self.ensure_consistency(consistency).await?;
+        let indexed = self.read_local(|view| {
+            let caller = Some(view.reauthenticate(caller, consistency)?);
+            Ok(reader(&ReadView { caller, ..*view }))
         })?;
         indexed.transpose()
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{extract::State, http::HeaderMap};
 use mesto_booking::query::{UserCursor, UserFilter};
-use mesto_service::accounts::user_list::UserChange;
+use mesto_service::{Failure, accounts::user_list::UserChange};
 
 use super::wire::{
     account::{NewPassword, RoleChange, UserBody},
@@ -124,6 +124,7 @@ pub(crate) async fn show(
     ),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
+        (status = 403, description = "`email_unverified`: a plan for an address that must be verified first"),
         (status = 412, description = "`version_mismatch`"),
 ))]
 pub(crate) async fn change(
@@ -143,13 +144,17 @@ pub(crate) async fn change(
 
 /// Give a user a role
 ///
-/// `front_desk` needs a space. The user can then see and manage that space's bookings and blocks.
+/// `front_desk` needs a space. The user can then see and manage that space's bookings and blocks. Anybody can register an
+/// address, so look at `email_verified` first.
 #[utoipa::path(put, path = "/api/v1/admin/users/{user}/role", tag = "admin", operation_id = "set_user_role", request_body = RoleChange,
     params(
         ("user" = String, Path, description = "The user's id or email address"),
         ("If-Match" = Option<String>, Header, description = "Only if the account still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
     ),
-    responses((status = 200, description = "The user as it is now", body = UserBody)))]
+    responses(
+        (status = 200, description = "The user as it is now", body = UserBody),
+        (status = 412, description = "`version_mismatch`"),
+))]
 pub(crate) async fn set_role(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -177,7 +182,8 @@ pub(crate) async fn set_role(
 
 /// Set a user's password
 ///
-/// Needs the operator's token. Closes all sessions of the account; its second factor and its API tokens stay.
+/// Needs the operator's token. Closes all sessions of the account; its second factor, API tokens and calendar feed stay, unless
+/// `take_over` is set.
 #[utoipa::path(put, path = "/api/v1/admin/users/{user}/password", tag = "admin", operation_id = "set_user_password", request_body = NewPassword,
     params(("user" = String, Path, description = "The user's id or email address")),
     responses((status = 204, description = "The password is set")))]
@@ -187,10 +193,17 @@ pub(crate) async fn set_password(
     PathText(user): PathText,
     request: Json<NewPassword>,
 ) -> Result<NoContent, Problem> {
+    let takes_over = request.value.take_over;
     let password = request.value.parse()?;
-    let index = app
+    let mut index = app
         .service
         .set_password_as_operator(&request.write, &user, password)
         .await?;
+    if takes_over {
+        let revoked = app
+            .service
+            .revoke_access_as_operator(&request.write.context, &user);
+        index = revoked.await.map_err(Failure::after)?;
+    }
     Ok(NoContent { index })
 }

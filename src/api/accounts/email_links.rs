@@ -19,6 +19,7 @@ use crate::{
 /// response is the same whether or not an account has that address.
 #[utoipa::path(post, path = "/api/v1/password-resets", tag = "accounts", security(()), request_body = ForgottenBody, responses(
     (status = 202, description = "An email is on its way, if somebody has that address", body = AcceptedBody),
+    (status = 409, description = "`mail_off`: the cluster sends no email"),
     (status = 429, description = "`too_many_attempts`: too many emails to this address, or too many requests from this client"),
 ))]
 pub(crate) async fn request_password_reset(
@@ -64,7 +65,7 @@ pub(crate) async fn reset_password(
 /// Its token is valid once, for a day; a newer email replaces it.
 #[utoipa::path(post, path = "/api/v1/me/email/verification", tag = "me", responses(
     (status = 202, description = "An email is on its way", body = AcceptedBody),
-    (status = 409, description = "`email_already_verified`"),
+    (status = 409, description = "`email_already_verified`; `mail_off`: the cluster sends no email"),
     (status = 429, description = "`too_many_attempts`: too many emails"),
 ))]
 pub(crate) async fn request_email_verification(

@@ -106,7 +106,8 @@ pub struct ImportReportBody {
     /// The sheet that was read; null unless the file is a workbook.
     #[schema(required)]
     pub sheet: Option<String>,
-    /// The ignored sheets and columns, and then the first 1,000 refused rows.
+    /// The ignored sheets and columns, the first 1,000 refused rows, and then the first 1,000 warnings `unverified_address`, which
+    /// refuse no row.
     pub problems: Vec<ImportProblemBody>,
     /// The first 10 rows that are not refused, as they are stored.
     pub preview: Vec<ImportRowBody>,
@@ -132,7 +133,7 @@ impl ImportRowBody {
     }
 }
 
-/// A refused row, or an ignored sheet or column.
+/// A refused row, an ignored sheet or column, or a warning.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ImportProblemBody {
     /// As a spreadsheet shows it, from 1; null for an ignored sheet or column.
@@ -151,6 +152,7 @@ impl ImportReportBody {
     pub fn show(report: Report) -> Self {
         let columns = report.problems.len() - report.refused;
         let listed = report.problems.into_iter().take(columns + PROBLEMS_MAX);
+        let listed = listed.chain(report.warnings.into_iter().take(PROBLEMS_MAX));
         let show = |problem: imports::Problem| ImportProblemBody {
             row: problem.row,
             column: problem.column,

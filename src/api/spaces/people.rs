@@ -40,7 +40,10 @@ impl Parameters for PeopleQuery {
         ("date" = Option<String>, Query, description = "The local date, `YYYY-MM-DD`; today if left out", format = Date),
         ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
     ),
-    responses((status = 200, description = "A page of people", body = PeopleBody)))]
+    responses(
+        (status = 200, description = "A page of people", body = PeopleBody),
+        (status = 403, description = "`email_unverified`"),
+))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,

@@ -169,11 +169,16 @@ pub enum Identity {
     ConfigChanged {
         version: u32,
     },
+    /// The link that sets an imported member's first password was shown to the actor.
+    InvitationCopied {
+        user: UserId,
+    },
 }
 
 named! { Identity:
     Identity::Registered { .. } => "registered",
     Identity::Invited { .. } => "invited",
+    Identity::InvitationCopied { .. } => "invitation_copied",
     Identity::Renamed { .. } => "renamed",
     Identity::PrivacyChanged { .. } => "privacy_changed",
     Identity::RoleSet { .. } => "role_set",
@@ -223,6 +228,7 @@ impl Identity {
         match *self {
             Identity::Registered { user, .. }
             | Identity::Invited { user }
+            | Identity::InvitationCopied { user }
             | Identity::Renamed { user }
             | Identity::PrivacyChanged { user }
             | Identity::RoleSet { user, .. }

@@ -8,3 +8,4 @@ pub mod language;
 pub mod second_factor;
 pub mod sso;
 pub mod token;
+pub mod unproven;

@@ -1,6 +1,7 @@
 //! API tokens, and the one-time tokens that are sent by email.
 
 use crate::{
+    format::Added,
     ids::{ApiTokenId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant},
     secret::TokenHash,
@@ -165,6 +166,22 @@ pub struct OneTimeToken {
     pub user: UserId,
     pub purpose: Purpose,
     pub expires_at: Instant,
+    /// Set if the token was not emailed, but shown to somebody who passes it on.
+    pub copied_by: Added<8, Copier>,
+}
+
+/// The most copied invitation links of one member. Another one replaces the oldest.
+pub const MAX_COPIED_INVITATIONS: usize = 8;
+
+/// The source of a copied invitation link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Copier {
+    Operator,
+    Admin {
+        user: UserId,
+        /// Identifies one unbroken time as an administrator, so that a link stays dead when its maker gets the role back.
+        term: u64,
+    },
 }
 
 #[cfg(test)]

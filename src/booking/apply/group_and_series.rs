@@ -5,7 +5,7 @@
 
 use super::{Entry, bookings::Links};
 use crate::{
-    accounts::account::User,
+    accounts::{account::User, unproven::is_stranger},
     authorization::{Authority, user_booked_for},
     bookings::{
         booking::Booking,
@@ -14,6 +14,7 @@ use crate::{
         recurrence::Recurrence,
     },
     command::Placement,
+    format,
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
@@ -28,6 +29,8 @@ struct Part<'a> {
     user: Result<UserId, Refusal>,
     desk: DeskId,
     placement: &'a Placement,
+    /// Whether the verdict must not depend on the user's plan, limits, assigned desks or adjacent bookings.
+    is_discreet: bool,
 }
 
 /// A part that has passed the rules.
@@ -50,9 +53,12 @@ impl Entry<'_> {
             user: self.guest_of_group(organiser, seat),
             desk: seat.desk,
             placement: &seat.placement,
+            is_discreet: false,
         });
         let parts: Vec<Part<'_>> = parts.collect();
-        let passed = self.judge_parts(space, &parts)?;
+        let passed = self
+            .judge_parts(space, &parts)
+            .map_err(|refusal| self.refusal_for(organiser, space, parts, refusal))?;
         let id = GroupId::assigned(self.stamp.index, self.ordinal());
         let links = Links {
             group: Some(id),
@@ -68,6 +74,28 @@ impl Entry<'_> {
         };
         keys::group::put(self.store, &group);
         Ok(Outcome::Group { group, bookings })
+    }
+
+    /// The refusal of a group as its organiser may know it. A refused request is free and tells nobody, so a seat that must fail would
+    /// let a member try out whose a desk is and how much a colleague may book. Colleagues' seats are therefore judged again, as
+    /// anybody's. If that finds nothing, only their limits are in the way, and the first refusal stands.
+    fn refusal_for(
+        &self,
+        organiser: UserId,
+        space: SpaceId,
+        mut parts: Vec<Part<'_>>,
+        refusal: Refusal,
+    ) -> Refusal {
+        if !format::hides_colleagues_in_conflicts(self.stamp.format)
+            || !matches!(refusal, Refusal::Conflicts(_))
+            || self.authority().is_ok_and(|it| it.manages(space))
+        {
+            return refusal;
+        }
+        for part in &mut parts {
+            part.is_discreet = part.user != Ok(organiser);
+        }
+        self.judge_parts(space, &parts).err().unwrap_or(refusal)
     }
 
     /// The organiser of a group may give a seat to anyone who has an account and allows it. The booking then belongs to the guest, counts towards
@@ -92,6 +120,10 @@ impl Entry<'_> {
         {
             return Err(Refusal::EmailUnverified);
         }
+        // A seat names an address, so even staff cannot know who has registered it.
+        if format::withholds_from_unproven(self.stamp.format) && is_stranger(self.store, &guest) {
+            return Err(Refusal::EmailUnverified);
+        }
         Ok(guest.id)
     }
 
@@ -112,6 +144,7 @@ impl Entry<'_> {
             user: Ok(user),
             desk,
             placement,
+            is_discreet: false,
         });
         let parts: Vec<Part<'_>> = parts.collect();
         let passed = self.judge_parts(space, &parts)?;
@@ -174,18 +207,26 @@ impl Entry<'_> {
         part: &Part<'p>,
     ) -> Result<Passed<'p>, Refusal> {
         let user = part.user.clone()?;
-        let candidate = Candidate {
-            user,
-            desk: part.desk,
-            placement: part.placement,
-            moving: None,
+        let case_of = |user| {
+            let candidate = Candidate {
+                user,
+                desk: part.desk,
+                placement: part.placement,
+                moving: None,
+            };
+            let case = Case::of(store, self.now(), self.stamp.format, candidate);
+            case.map(|case| case.asked_by(Some(self.actor)))
         };
-        let case =
-            Case::of(store, self.now(), self.stamp.format, candidate)?.asked_by(Some(self.actor));
+        let case = case_of(user)?;
         if !case.is_in(space) {
             return Err(Refusal::OtherSpace);
         }
-        let place = case.decide(Rule::ALL)?;
+        let place = if part.is_discreet {
+            case_of(UserId::NOBODY)?.decide(Rule::ALL)?;
+            case.decide(&[Rule::UserFree])?
+        } else {
+            case.decide(Rule::ALL)?
+        };
         Ok(Passed {
             user,
             place,

@@ -68,6 +68,7 @@ impl Entry<'_> {
             TimerKind::GuestExpires => self.expire_guest(timer),
             TimerKind::Anonymize => self.anonymize_some(),
             TimerKind::ImageExpires => self.expire_image(timer),
+            TimerKind::SweepReplies => self.sweep_replies(),
         }
     }
 

@@ -4,7 +4,8 @@ use super::{Entry, check_version, full};
 use crate::{
     command::Actor,
     data_key::Wrappable,
-    ids::{MessageId, SpaceId, WebhookId},
+    format::{self, Added},
+    ids::{MessageId, SpaceId, UserId, WebhookId},
     keys,
     ledger::EventKind,
     reply::{Invalid, Kind, Outcome, Refusal},
@@ -32,6 +33,11 @@ impl Entry<'_> {
             } => {
                 let mut hook = self.existing_webhook(webhook)?;
                 check_version(expected_version, hook.version)?;
+                let takes_over = url.as_ref().is_some_and(|url| *url != hook.url)
+                    || (enabled == Some(true) && hook.state != State::Active);
+                if takes_over && format::ends_access_with_its_maker(self.stamp.format) {
+                    hook.set_owner(self.actor);
+                }
                 hook.url = url.unwrap_or(hook.url);
                 hook.kinds = kinds.unwrap_or(hook.kinds);
                 if let Some(enabled) = enabled {
@@ -111,6 +117,7 @@ impl Entry<'_> {
             },
             created_at: self.now(),
             version: 0,
+            taken_over_by: Added(None),
         };
         self.changed_webhook(hook, WebhookAction::Made)
     }
@@ -189,6 +196,18 @@ impl Entry<'_> {
         }
         keys::webhook::put(self.store, &hook);
         Ok(Outcome::Cursor(hook.cursor))
+    }
+
+    /// A former administrator must get no more events. The cursor stays, so nothing is lost if another one switches a webhook on.
+    pub(super) fn pause_webhooks_of(&mut self, user: UserId) {
+        for mut hook in keys::webhook::list(self.store, None, MAX_WEBHOOKS) {
+            if hook.owner() == Actor::Member(user) && hook.state == State::Active {
+                switch(&mut hook, false);
+                hook.version += 1;
+                keys::webhook::put(self.store, &hook);
+                self.record_webhook(hook.id, WebhookAction::Changed);
+            }
+        }
     }
 
     fn existing_webhook(&self, id: WebhookId) -> Result<Webhook, Refusal> {

@@ -37,13 +37,15 @@ impl DryRun {
         match batch {
             Batch::Members { rows, invite } => {
                 for row in rows {
-                    outcome.rows.push(match judge::member(store, actor, row) {
-                        Ok(verdict) => {
-                            outcome.invited += u16::from(*invite && verdict.is_uninvited);
-                            verdict.change.outcome()
-                        }
-                        Err(refusal) => RowOutcome::Refused(refusal),
-                    });
+                    outcome
+                        .rows
+                        .push(match judge::member(store, (stamp, actor), row) {
+                            Ok(verdict) => {
+                                outcome.invited += u16::from(*invite && verdict.is_uninvited);
+                                verdict.change.outcome()
+                            }
+                            Err(refusal) => RowOutcome::Refused(refusal),
+                        });
                 }
             }
             Batch::Bookings {

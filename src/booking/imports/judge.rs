@@ -5,14 +5,18 @@ use super::{
 };
 use crate::{
     Stamp,
-    accounts::account::{Role, User},
-    authorization::{check_role, require_admin, user_booked_for},
+    accounts::{
+        account::{Role, User},
+        unproven::is_stranger,
+    },
+    authorization::{account_booked_for, check_role, require_admin},
     bookings::{
         booking::Booking,
         judge::{Candidate, Case, Place, Rule},
     },
     command::{Actor, Grid, ImportRow, Placement},
-    ids::SpaceId,
+    format,
+    ids::{DeskId, SpaceId, UserId},
     instant::Instant,
     keys,
     reply::{Kind, Refusal},
@@ -56,7 +60,7 @@ pub(crate) fn batch(store: &dyn Store, actor: Actor, batch: &Batch) -> Result<()
 
 pub(crate) fn member(
     store: &dyn Store,
-    actor: Actor,
+    (stamp, actor): (Stamp, Actor),
     row: &MemberRow,
 ) -> Result<MemberVerdict, Refusal> {
     let user =
@@ -88,6 +92,9 @@ pub(crate) fn member(
     let differs = role.is_some()
         || (row.name.is_some() && row.name != user.display_name)
         || (row.plan.is_some() && row.plan != user.plan.0);
+    if differs {
+        check_proven(store, stamp, &user)?;
+    }
     Ok(MemberVerdict {
         is_uninvited: needs_invitation(store, &user) && !keys::invited::is_set(store, user.id),
         change: if differs {
@@ -111,7 +118,7 @@ pub(crate) fn booking(
             return Ok(Change::Nothing);
         }
         // Nothing would erase a title whose user is gone.
-        user_booked_for(store, actor, Some(booking.user), booking.desk)?;
+        check_holder(store, (stamp, actor), booking.user, booking.desk)?;
         return Ok(Change::Update(booking));
     }
     match new_booking(store, (stamp, actor), schedule, &row.booking) {
@@ -123,6 +130,28 @@ pub(crate) fn booking(
         }),
         Err(refusal) => Err(refusal),
     }
+}
+
+/// Checks that a row may give this user a booking or a title.
+fn check_holder(
+    store: &dyn Store,
+    (stamp, actor): (Stamp, Actor),
+    user: UserId,
+    desk: DeskId,
+) -> Result<(), Refusal> {
+    check_proven(
+        store,
+        stamp,
+        &account_booked_for(store, actor, Some(user), desk)?,
+    )
+}
+
+/// A row is meant for the owner of its address, and an importer cannot vouch for each account in a file.
+fn check_proven(store: &dyn Store, stamp: Stamp, user: &User) -> Result<(), Refusal> {
+    if format::withholds_from_unproven(stamp.format) && is_stranger(store, user) {
+        return Err(Refusal::EmailUnverified);
+    }
+    Ok(())
 }
 
 /// The booking by which this user has this desk for exactly this time.
@@ -138,7 +167,7 @@ pub(crate) fn new_booking(
     (space, schedule_revision): (SpaceId, u32),
     row: &ImportRow,
 ) -> Result<(Place, Placement), Refusal> {
-    user_booked_for(store, actor, Some(row.user), row.desk)?;
+    check_holder(store, (stamp, actor), row.user, row.desk)?;
     let (interval, slots) = (row.interval, row.slots);
     let placement = Placement {
         space,

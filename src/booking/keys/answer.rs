@@ -100,18 +100,27 @@ pub(crate) fn put_new(store: &mut dyn StoreMut, dedup: DedupKey, now: Instant, a
     );
 }
 
-/// Removes at most `limit` answers of each key space that can't be found any more.
-pub(crate) fn sweep(store: &mut dyn StoreMut, now: Instant, limit: usize) {
+/// The moment from which the answers that were given until `now` can't be found any more.
+pub(crate) fn expiry(now: Instant) -> Instant {
+    Instant::from_ms(u64::from(generation(now)) * GENERATION_MS).plus_ms(2 * GENERATION_MS)
+}
+
+/// Removes at most `limit` answers of each key space that can't be found any more. Returns whether more may be left.
+pub(crate) fn sweep(store: &mut dyn StoreMut, now: Instant, limit: usize) -> bool {
     let Some(previous) = generation(now).checked_sub(1) else {
-        return;
+        return false;
     };
+    let mut has_more = false;
     for key_space in [CLIENT, NODE] {
         let from = key(key_space, 0, &[0; 16]);
         let end = key(key_space, previous, &[0; 16]);
-        for (expired, _) in store.scan(&from, &end, Order::Ascending, limit) {
-            store.delete(&expired);
+        let expired = store.scan(&from, &end, Order::Ascending, limit);
+        has_more |= expired.len() == limit;
+        for (key, _) in expired {
+            store.delete(&key);
         }
     }
+    has_more
 }
 
 /// Removes the answers of generations that have not begun yet.

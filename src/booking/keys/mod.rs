@@ -18,6 +18,8 @@
 //! | `0x0a` | [`second_factor`] | user 8 |
 //! | `0x0b` | [`one_time_token`] | token hash 32 |
 //! | `0x0c` | [`one_time_token_of_user`] | user 8, purpose 1 |
+//! | `0xa4` | [`copied_invitation`] | user 8 |
+//! | `0xa5` | [`admin_term`] | user 8 |
 //! | `0x0d` | [`settings`] | |
 //! | `0x0e` | [`invite`] | invite 8 |
 //! | `0x0f` | [`invite_by_hash`] | token hash 32 |
@@ -78,6 +80,7 @@
 //! | `0x97` | [`cluster_config`] | nothing, or secret 1 |
 
 pub(crate) mod acme;
+pub(crate) mod admin_term;
 pub(crate) mod anonymization;
 pub(crate) mod answer;
 pub(crate) mod api_token;
@@ -92,6 +95,7 @@ pub(crate) mod branding;
 pub(crate) mod check_in_secret;
 pub(crate) mod client_secret;
 pub(crate) mod cluster_config;
+pub(crate) mod copied_invitation;
 pub(crate) mod credential;
 pub(crate) mod data_key;
 pub(crate) mod desk;
@@ -190,6 +194,12 @@ pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<crate::ids::SpaceId> 
         | desk_month::KIND => Some(crate::ids::SpaceId::from_number(number_at(key, 1))),
         _ => None,
     }
+}
+
+/// The user of a stored pair that is a booking.
+pub(crate) fn user_of_booking(key: &[u8], value: &[u8]) -> Option<crate::ids::UserId> {
+    let user = || read::<crate::bookings::booking::Booking>(key, value).user;
+    (key.first() == Some(&booking::KIND)).then(user)
 }
 
 /// Keys up to this length are built on the stack. All keys that a booking reads or writes are.

@@ -31,6 +31,8 @@ pub(crate) enum TimerKind {
     Anonymize = 17,
     /// Deletes an image whose upload was not finished. The id is the image's.
     ImageExpires = 24,
+    /// Removes expired replies after an erasure. The id is 0.
+    SweepReplies = 32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,6 +98,7 @@ fn read(key: &[u8]) -> Timer {
             16 => TimerKind::GuestExpires,
             17 => TimerKind::Anonymize,
             24 => TimerKind::ImageExpires,
+            32 => TimerKind::SweepReplies,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

@@ -3,11 +3,12 @@
 use super::{Page, page};
 use crate::{
     accounts::{
-        account::{Credential, Session, SigningKey, User},
+        account::{Credential, Role, Session, SigningKey, User},
         invite::{Invite, MAX_INVITES},
         second_factor::SecondFactor,
-        token::{ApiToken, OneTimeToken, Purpose},
+        token::{ApiToken, Copier, OneTimeToken, Purpose},
     },
+    command::Actor,
     ids::{ApiTokenId, InviteId, KeyId, SessionId, UserId},
     keys,
     secret::TokenHash,
@@ -101,6 +102,35 @@ pub fn one_time_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<OneTimeTo
 #[must_use]
 pub fn one_time_token(store: &dyn Store, hash: TokenHash) -> Option<OneTimeToken> {
     keys::one_time_token::get(store, hash)
+}
+
+/// The invitation links of a member that `maker` has copied and still backs, whether or not they have expired.
+#[must_use]
+pub fn copied_invitations(
+    store: &dyn Store,
+    user: UserId,
+    maker: Actor,
+) -> Vec<(TokenHash, OneTimeToken)> {
+    let is_makers = |token: &OneTimeToken| match token.copied_by.0 {
+        Some(Copier::Admin { user, .. }) => maker == Actor::Member(user),
+        Some(Copier::Operator) => maker == Actor::Operator,
+        None => false,
+    };
+    let hashes = keys::copied_invitation::get(store, user).into_iter();
+    hashes
+        .filter_map(|hash| Some((hash, one_time_token(store, hash)?)))
+        .filter(|(_, token)| is_makers(token) && is_backed_by_its_maker(store, token))
+        .collect()
+}
+
+/// A copied link works only while its maker could copy it: the maker has been an administrator ever since, and the member is none.
+pub(crate) fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) -> bool {
+    let has_right = match token.copied_by.0 {
+        None => return true,
+        Some(Copier::Operator) => true,
+        Some(Copier::Admin { user, term }) => keys::admin_term::get(store, user) == Some(term),
+    };
+    has_right && user(store, token.user).is_some_and(|user| user.role != Role::Admin)
 }
 
 /// A session, whether or not it has expired.

@@ -3,7 +3,7 @@
 //! Every query gives the same result over this view as over a state in which those spaces do not exist.
 
 use crate::{
-    ids::SpaceId,
+    ids::{SpaceId, UserId},
     keys,
     store::{Order, Pair, Store},
 };
@@ -12,6 +12,8 @@ use std::cell::Cell;
 /// A store that hides private spaces, with their halls, desks, rules, blocks and bookings.
 pub struct PublicStore<'a> {
     under: &'a dyn Store,
+    /// A signed-in stranger, whose own bookings stay.
+    user: Option<UserId>,
     /// The space of the last record, and whether it is private. Most reads concern one space.
     last: Cell<Option<(SpaceId, bool)>>,
 }
@@ -21,11 +23,24 @@ impl<'a> PublicStore<'a> {
     pub fn over(under: &'a dyn Store) -> Self {
         PublicStore {
             under,
+            user: None,
             last: Cell::new(None),
         }
     }
 
+    /// Keeps the records of this user's own bookings, because the user's sheets name them. Their places stay hidden.
+    #[must_use]
+    pub fn for_user(self, user: UserId) -> Self {
+        PublicStore {
+            user: Some(user),
+            ..self
+        }
+    }
+
     fn hides(&self, key: &[u8], value: &[u8]) -> bool {
+        if self.user.is_some() && keys::user_of_booking(key, value) == self.user {
+            return false;
+        }
         let Some(space) = keys::space_of(key, value) else {
             return false;
         };

@@ -124,6 +124,7 @@ pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
         "booked",
         "arrived",
         "role",
+        "role-unverified",
         "barred",
         "admitted",
         "factor",

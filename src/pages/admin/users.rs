@@ -279,6 +279,7 @@ fn role_form(
         form method="post" action={ "/admin/users/" (user.id) } data-send {
             (ctx.hidden_fields())
             input type="hidden" name="version" value=(user.version);
+            @if user.email_verified_at.is_none() { input type="hidden" name="unverified" value="yes"; }
             select name="role" aria-label={ (locale.t("user-role")) ": " (called) } {
                 @if roles.iter().all(|given| given.role != own.role) { option value=(own.value) selected { (own.word) } }
                 @for given in roles {
@@ -332,6 +333,7 @@ pub(crate) async fn show_invitation(
         div.banner.done role="status" {
             label.field { span { @if let Some(email) = &user.email { (email) } } input type="text" readonly value={ (ctx.origin()) (path.reveal()) }; }
             p { (locale.t_with("imported-link-why", &[("days", INVITATION_DAYS.into())])) }
+            p.fine { (locale.t("imported-link-ends")) }
         }
         p { a.button href=(ctx.back()) { (locale.t("back")) } }
     };
@@ -396,6 +398,8 @@ pub(crate) async fn change(
         expected_version: form.text("version").parse().ok(),
     };
     let word = match (&change.role, change.disabled) {
+        (Some(RequestedRole::Member), _) => "role",
+        (Some(_), _) if form.optional("unverified").is_some() => "role-unverified",
         (Some(_), _) => "role",
         (None, None) if change.plan.is_some() => "saved",
         (None, Some(true)) => "barred",

@@ -533,6 +533,6 @@ pub(crate) async fn conflict_page(
 /// A desk and its space, if they can be told.
 async fn place_of(ctx: &PageContext, desk: &str) -> Option<(Desk, Space)> {
     let desk: DeskId = desk.parse().ok()?;
-    let place = ctx.service().desk_with_space(desk);
+    let place = ctx.service().desk_with_space(ctx.viewer(), desk);
     place.await.ok().flatten()
 }

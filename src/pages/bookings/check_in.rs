@@ -45,7 +45,9 @@ pub(crate) async fn at_desk(
 ) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
-    let place = service.desk_with_space(desk_id(&desk)?).await?;
+    let place = service
+        .desk_with_space(ctx.viewer(), desk_id(&desk)?)
+        .await?;
     let (desk, space) = place.ok_or(Failure::NotFound("desk"))?;
     let now = Instant::from_ms(service.now_ms());
     let mut own = upcoming(&ctx, &caller).await?.indexed.value;

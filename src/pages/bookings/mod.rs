@@ -144,6 +144,7 @@ fn booking_main(
     let upcoming = status == BookingStatus::Active && booking.interval.starts() > day.now;
     let time = TimeRange::from(booking.interval);
     let is_archived = placed.space.is_archived() || placed.desk.is_archived();
+    let is_hidden = ctx.is_stranger() && placed.space.is_private();
     html! {
         @if let Some(note) = note {
             div.banner.done role="status" {
@@ -195,7 +196,7 @@ fn booking_main(
                 @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (locale.t("admin-bookings")) } } }
                 @else { p { a href="/bookings" { (locale.t("all-bookings")) } } }
             }
-            @if !is_archived { (picture(ctx, day, &placed.hall, &[placed.desk.id], time)) }
+            @if !is_archived && !is_hidden { (picture(ctx, day, &placed.hall, &[placed.desk.id], time)) }
         }
     }
 }

@@ -95,6 +95,12 @@ impl PageContext {
         }
     }
 
+    /// Whether private spaces are hidden from the visitor.
+    #[must_use]
+    pub fn is_stranger(&self) -> bool {
+        self.caller().is_none_or(|caller| caller.is_stranger)
+    }
+
     /// Whom the page's reads are for.
     #[must_use]
     pub fn viewer(&self) -> Viewer {
@@ -109,7 +115,7 @@ impl PageContext {
         // Where it cannot be told, times are those of the place as ever.
         if self
             .service()
-            .has_time_zones(self.caller().is_none())
+            .has_time_zones(self.is_stranger())
             .unwrap_or(false)
         {
             format!("{formatted} ({})", self.locale.city(zone))

@@ -122,7 +122,7 @@ fn page(
                 h1 { (title) }
                 p.lead { (explanation(locale, problem)) }
                 // A private space looks like one that does not exist, so every such page offers to sign in.
-                @if let (Code::NotFound, Some(ctx)) = (code, ctx.filter(|ctx| ctx.caller().is_none())) { (sign_in_hint(ctx)) }
+                @if let (Code::NotFound, Some(ctx)) = (code, ctx.filter(|ctx| ctx.is_stranger())) { (sign_in_hint(ctx)) }
                 @if !is_read {
                     p { (locale.t(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
                 }
@@ -159,8 +159,15 @@ fn page(
     response
 }
 
-/// Tells a signed-out visitor that members may see more, with the link that signs in and comes back.
+/// Tells a signed-out visitor that members may see more, with the link that signs in and comes back. A member who must still verify
+/// their address is sent to the profile instead.
 pub(crate) fn sign_in_hint(ctx: &PageContext) -> Markup {
+    if ctx.caller().is_some() {
+        return html! {
+            p { (ctx.locale.t("verify-to-see")) }
+            p { a.button.main #verify-to-see href="/profile" { (ctx.locale.t("email-verify")) } }
+        };
+    }
     html! {
         p { (ctx.locale.t("sign-in-to-see")) }
         p { a.button.main #sign-in-to-see href=(ctx.sign_in()) { (ctx.locale.t("sign-in")) } }

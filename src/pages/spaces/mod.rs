@@ -83,7 +83,7 @@ pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
     let main = html! {
         h1 { (locale.t("find-title")) }
         @if spaces.is_empty() {
-            @if ctx.caller().is_some() { (crate::shared::empty::no_spaces(&ctx)) } @else { (crate::shared::errors::sign_in_hint(&ctx)) }
+            @if !ctx.is_stranger() { (crate::shared::empty::no_spaces(&ctx)) } @else { (crate::shared::errors::sign_in_hint(&ctx)) }
         }
         ul.spaces {
             @for space in &spaces {

@@ -321,7 +321,7 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<Export>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read_own(caller, consistency, |view| {
             let user = query::user(view.store, caller.user)?;
             Some(identity(view, user))
         });

@@ -9,6 +9,7 @@ use mesto_booking::{
         account::{Role, User},
         second_factor::FRESH_SIGN_IN_MS,
         token::Scope,
+        unproven::is_stranger,
     },
     ids::{KeyId, SessionId, UserId, index_of},
     query,
@@ -106,6 +107,7 @@ impl ReadView<'_> {
             by,
             role: user.role,
             signed_by,
+            is_stranger: is_stranger(self.store, &user),
         })
     }
 }

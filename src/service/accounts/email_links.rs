@@ -31,7 +31,7 @@ impl Service {
     /// Sends a password reset email, if an account has that address.
     ///
     /// # Errors
-    /// Fails if too many were asked for or the mail queue is full.
+    /// Fails if too many were asked for, the mail queue is full, or the cluster sends no email.
     pub async fn request_password_reset(
         &self,
         context: &Context,
@@ -161,6 +161,9 @@ impl Service {
 
     /// Counts an email before it is asked for, whoever has the address.
     fn count_email(&self, account: &str, address: Option<IpAddr>) -> Result<(), Failure> {
+        if self.mail_queue.is_off() {
+            return Err(Failure::MailOff);
+        }
         if !self.mail_queue.has_room() {
             return Err(Failure::Busy);
         }

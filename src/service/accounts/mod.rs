@@ -12,5 +12,6 @@ pub mod sessions;
 pub mod sign_in;
 mod signing_keys;
 pub mod sso;
+mod takeover;
 pub mod tokens;
 pub mod user_list;

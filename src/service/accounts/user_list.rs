@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Command, Fingerprint, Outcome,
-    accounts::account::User,
+    accounts::{account::User, unproven::is_stranger},
     format::Added,
     ids::UserId,
     imports::needs_invitation,
@@ -99,6 +99,7 @@ impl Service {
                 return Err(Failure::Forbidden);
             }
             let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
+            check_recipient(view, name, &user)?;
             Ok(user.id)
         });
         indexed.await?.value
@@ -121,7 +122,14 @@ impl Service {
             plan,
             expected_version,
         } = change;
-        let found = self.user(admin, Consistency::Linearizable, name).await;
+        let found = self.read_as_admin(admin, |view| {
+            let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
+            if matches!(plan, Some(Some(_))) {
+                check_recipient(view, name, &user)?;
+            }
+            Ok(user)
+        });
+        let found = found.await.and_then(Indexed::transpose);
         let role = match &role {
             None => Ok(None),
             Some(requested) => self.role(admin, requested).await.map(Some),
@@ -226,4 +234,13 @@ pub(crate) fn user_named(view: &ReadView<'_>, name: &str) -> Option<User> {
         Ok(id) => query::user(view.store, id),
         Err(_) => query::user_by_email(view.store, &text::parse(name).ok()?),
     }
+}
+
+/// Checks that an account may be given something under this name. An address stands for its owner, who need not be the one who
+/// registered it; an id stands for the account, so the giver vouches for it.
+pub(crate) fn check_recipient(view: &ReadView<'_>, name: &str, user: &User) -> Result<(), Failure> {
+    if name.trim().parse::<UserId>().is_err() && is_stranger(view.store, user) {
+        return Err(Failure::AddressUnproven);
+    }
+    Ok(())
 }

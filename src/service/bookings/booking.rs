@@ -181,7 +181,7 @@ impl Service {
             let proposed = self.propose(caller.actor(), write, command).await?;
             return self.show(proposed).await;
         }
-        let found = self.read(Some(caller), Consistency::Linearizable, |view| {
+        let found = self.read_own(caller, Consistency::Linearizable, |view| {
             own(view, wanted.booking)
         });
         let booking = match found.await?.value {
@@ -259,7 +259,7 @@ impl Service {
         consistency: Consistency,
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read_own(caller, consistency, |view| {
             own(view, booking).map(|booking| shown(view, booking))
         });
         indexed.await?.transpose()
@@ -272,10 +272,8 @@ impl Service {
         consistency: Consistency,
         listing: Listing,
     ) -> Result<Indexed<(Vec<ShownBooking>, Option<BookingId>)>, Failure> {
-        self.read(Some(caller), consistency, |view| {
-            page(view, caller.user, listing)
-        })
-        .await
+        self.read_own(caller, consistency, |view| page(view, caller.user, listing))
+            .await
     }
 
     /// Places an interval, proposes the command, and shows the booking that came of it.
@@ -410,12 +408,13 @@ impl Service {
 }
 
 /// Tells a member that they may not book for others before telling them that something is missing, as when the desk exists.
-/// Staff might have meant one of their own desks.
+/// Staff might have meant one of their own desks. Likewise, a stranger must not tell a private space's desk from a missing one.
 pub(crate) fn forbidden_first(failure: Failure, caller: &Caller, user: UserId) -> Failure {
     match failure {
         Failure::NotFound(_) if user != caller.user && caller.role == Role::Member => {
             Failure::Forbidden
         }
+        Failure::NotFound(_) if caller.is_stranger => Failure::Unverified,
         failure => failure,
     }
 }

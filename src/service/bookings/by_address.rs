@@ -4,7 +4,7 @@
 //! even if nobody has the address any more.
 
 use mesto_booking::{
-    accounts::account::Role,
+    accounts::{account::Role, unproven::is_stranger},
     ids::UserId,
     query::{self, Waiting},
     text::Email,
@@ -125,13 +125,18 @@ impl Service {
                 WaitTarget::Zone(_) => (space_of_zone, "zone"),
             };
             let caller = view.caller.ok_or(Failure::Forbidden)?;
-            let user = query::user_by_email(view.store, address).map(|user| user.id);
+            let user = query::user_by_email(view.store, address);
+            let is_own = user.as_ref().is_some_and(|user| user.id == caller.user);
             let may = space.map_or(caller.role != Role::Member, |space| caller.manages(space));
-            if user != Some(caller.user) && !may {
+            if !is_own && !may {
                 return Err(Failure::Forbidden);
             }
             space.ok_or(Failure::NotFound(kind))?;
-            user.ok_or(Failure::NotFound("user"))
+            let user = user.ok_or(Failure::NotFound("user"))?;
+            if !is_own && is_stranger(view.store, &user) {
+                return Err(Failure::AddressUnproven);
+            }
+            Ok(user.id)
         });
         found.await?.value
     }

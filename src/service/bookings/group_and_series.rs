@@ -114,6 +114,7 @@ impl Service {
                 when,
                 is_callers: !is_anothers && for_user.is_none_or(|user| user == caller.user),
                 is_anothers,
+                hides_limits: is_anothers && !self.manages_desk(caller, desk),
                 own: match refusal {
                     Refusal::SlotTaken { taken } if !is_anothers => {
                         let user = for_user.unwrap_or(caller.user);
@@ -129,6 +130,11 @@ impl Service {
         });
         refused.parts = parts.collect();
         Failure::Refused(refused)
+    }
+
+    fn manages_desk(&self, caller: &Caller, desk: DeskId) -> bool {
+        let desk = self.read_local(|view| query::desk(view.store, desk));
+        desk.is_ok_and(|desk| desk.value.is_some_and(|desk| caller.manages(desk.space)))
     }
 
     /// Desks to be had instead of one, but for those that are asked for anyway; none where this node cannot tell.

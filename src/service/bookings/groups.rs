@@ -16,7 +16,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::ShownBooking,
+    booking::{ShownBooking, forbidden_first},
     group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
     placement::place_on,
 };
@@ -63,10 +63,11 @@ impl Service {
         wanted: &NewGroup,
     ) -> Result<Indexed<ShownGroup>, Failure> {
         let blank: Vec<RequestedPart> = wanted.seats.iter().map(seat_wanted).collect();
-        let build = |view: &ReadView<'_>, newest| prepare_group(view, wanted, newest);
+        let build = |view: &ReadView<'_>, newest| prepare_group(view, caller.user, wanted, newest);
         let parts = ("seat", blank.as_slice());
         let proposed = self.propose_parts(caller, write, build, parts).await;
-        self.show_group(caller, proposed?).await
+        let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, caller.user))?;
+        self.show_group(caller, proposed).await
     }
 
     /// Cancels the bookings of a group that can still be given up; cancelling twice changes nothing.
@@ -94,7 +95,7 @@ impl Service {
         consistency: Consistency,
         group: GroupId,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read_own(caller, consistency, |view| {
             let (group, mut bookings) = query::group(view.store, group)?;
             let sees =
                 |caller: &Caller| caller.user == group.organiser || caller.manages(group.space);
@@ -186,6 +187,7 @@ fn seat_wanted(seat: &NewSeat) -> RequestedPart {
 /// the way.
 fn prepare_group(
     view: &ReadView<'_>,
+    organiser: UserId,
     wanted: &NewGroup,
     newest: bool,
 ) -> Result<PreparedCommand, Failure> {
@@ -206,6 +208,7 @@ fn prepare_group(
         }
     };
     let space = query::space(view.store, first.space).ok_or(Failure::NotFound("space"))?;
+    let own_address = query::user(view.store, organiser).and_then(|user| user.email);
     let (mut seats, mut parts) = (Vec::new(), Vec::new());
     for seat in &wanted.seats {
         seats.push(Seat {
@@ -215,6 +218,7 @@ fn prepare_group(
         });
         parts.push(RequestedPart {
             when: Some((interval, space.details.time_zone.clone())),
+            is_anothers: seat.email.is_some() && seat.email != own_address,
             ..seat_wanted(seat)
         });
     }

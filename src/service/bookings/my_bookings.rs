@@ -14,7 +14,7 @@ use super::{
     booking::{Listing, ShownBooking, page, shown},
     running::Running,
 };
-use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
+use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, Viewer};
 
 /// A booking and where it is.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -58,7 +58,7 @@ impl Service {
         consistency: Consistency,
         listing: Listing,
     ) -> Result<Indexed<(Vec<BookingWithPlace>, Option<BookingId>)>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read_own(caller, consistency, |view| {
             let (shown, next) = page(view, caller.user, listing);
             let mut places = Places::default();
             let placed: Option<Vec<BookingWithPlace>> = shown
@@ -116,7 +116,7 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<Vec<WaitWithPlace>>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read_own(caller, consistency, |view| {
             let mut places = Places::default();
             let waits = query::waits_of_user(view.store, caller.user).into_iter();
             let placed = waits.map(|waiting| places.place_wait(view, waiting));
@@ -141,14 +141,18 @@ impl Service {
                 .is_ok_and(|most| most.value > Some(0))
     }
 
-    /// A desk and its space, as this node knows them.
-    pub async fn desk_with_space(&self, desk: DeskId) -> Result<Option<(Desk, Space)>, Failure> {
-        let found = self.read_local(|view| {
+    /// A desk and its space, as this node knows them, if the viewer may see them.
+    pub async fn desk_with_space(
+        &self,
+        viewer: Viewer,
+        desk: DeskId,
+    ) -> Result<Option<(Desk, Space)>, Failure> {
+        let found = self.read(viewer, Consistency::LOCAL, |view| {
             let desk = query::desk(view.store, desk)?;
             let space = query::space(view.store, desk.space)?;
             Some((desk, space))
         });
-        Ok(found?.value)
+        Ok(found.await?.value)
     }
 
     /// What stands on a desk, as this node knows it.

@@ -66,7 +66,7 @@ impl Service {
             })
         };
         let prepare = || async {
-            let read = self.read(Some(caller), Consistency::Linearizable, &command);
+            let read = self.read_own(caller, Consistency::Linearizable, &command);
             Ok((read.await?.value?, ()))
         };
         let proposed = self.propose_by_schedule(caller.actor(), write, prepare);

@@ -109,7 +109,7 @@ impl Service {
         consistency: Consistency,
         series: SeriesId,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read_own(caller, consistency, |view| {
             let (series, mut bookings) = query::series(view.store, series)?;
             let sees = |caller: &Caller| caller.user == series.user || caller.manages(series.space);
             let caller = view.caller.filter(sees)?;

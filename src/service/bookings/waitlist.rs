@@ -170,7 +170,7 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<Vec<Waiting>>, Failure> {
-        self.read(Some(caller), consistency, |view| {
+        self.read_own(caller, consistency, |view| {
             query::waits_of_user(view.store, caller.user)
         })
         .await
@@ -186,7 +186,7 @@ impl Service {
         consistency: Consistency,
         wait: WaitId,
     ) -> Result<Indexed<Waiting>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
+        let indexed = self.read_own(caller, consistency, |view| {
             let waiting = query::wait(view.store, wait)?;
             let Wait { user, space, .. } = waiting.wait;
             let sees = |by: Caller| by.user == user || by.manages(space);

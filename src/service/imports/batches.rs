@@ -4,6 +4,7 @@ use std::{collections::VecDeque, sync::Arc, time::Duration};
 
 use mesto_booking::{
     Actor, Command, Fingerprint, Outcome, Refusal, Stamp,
+    accounts::account::User,
     imports::{Batch, BatchOutcome, DryRun, RowOutcome},
     spaces::calendar::LocalDate,
 };
@@ -14,6 +15,7 @@ use super::{
     file::{Record, Row, Rows},
     preview,
     report::{RowError, Tally},
+    unproven::{self, Warned},
 };
 use crate::{
     Failure, Indexed, Proposed, Service, failure::unexpected, limits::SCHEDULE_RETRIES,
@@ -102,6 +104,7 @@ struct Work<R> {
     resolver: R,
     rows: Rows,
     tally: Tally,
+    warned: Warned,
     /// The records of the current batch, which are kept until the batch is decided.
     records: Vec<Part>,
     /// The parts of the last row that did not fit into the batch.
@@ -117,6 +120,8 @@ struct Prepared {
     /// The row numbers of the batch, with the dates of parts.
     numbers: Vec<(u32, Option<LocalDate>)>,
     refused: Vec<(u32, RowError)>,
+    /// For each row of the batch, its account if that is unproven.
+    unproven: Vec<Option<User>>,
     /// Set if nothing has to be proposed.
     outcome: Option<Indexed<BatchOutcome>>,
 }
@@ -149,7 +154,11 @@ impl<R: Resolver> Work<R> {
             }
         }
         let batch = self.resolver.batch(rows);
+        let unproven = self
+            .service
+            .read_local(|view| unproven::accounts_of(view, &batch));
         Ok(Some(Prepared {
+            unproven: unproven?.value,
             outcome: self.outcome_without_log(&batch)?,
             batch,
             numbers,
@@ -207,6 +216,10 @@ impl<R: Resolver> Work<R> {
         let rows = prepared.numbers.into_iter().zip(outcome.rows);
         for (index, ((number, date), row)) in rows.enumerate() {
             if !matches!(row, RowOutcome::Refused(_)) {
+                let unproven = prepared.unproven[index].as_ref();
+                if let Some(warning) = unproven.and_then(|it| self.warned.warning_about(it)) {
+                    self.tally.warn(number, warning);
+                }
                 self.tally.preview(number, || {
                     let read = self
                         .service
@@ -241,6 +254,7 @@ impl Job<'_> {
             resolver,
             rows,
             tally,
+            warned: Warned::default(),
             records: Vec::new(),
             waiting: VecDeque::new(),
             dry_run: self.import.dry_run.then(DryRun::default),

@@ -113,6 +113,10 @@ impl Resolver for Bookings {
             Refusal::Forbidden => {
                 return RowError::new(Field::Email, "member_suspended", "the member is suspended");
             }
+            Refusal::EmailUnverified => {
+                let why = "somebody has registered this address and not verified it; import the row again once it is verified";
+                return RowError::new(Field::Email, "unverified_account", why);
+            }
             Refusal::UserAlreadyBooked { .. } => Some(Field::Start),
             Refusal::TooLong => Some(Field::End),
             Refusal::SlotTaken { .. }

@@ -1,12 +1,13 @@
 //! The links with which imported members set their first password.
 //!
 //! The state holds only the hash of a link's token. The token is derived from a signing key, the user and its expiry, so any node
-//! can write the same link again: an email that is sent twice, and the link that an administrator copies, do not cancel each other.
+//! can write the same link again, and an email that is sent twice does not cancel itself. A link that an administrator copies also
+//! derives from that administrator, so that it can end with their right while the emailed one stays.
 
 use mesto_booking::{
     Actor, Command, Instant, Refusal,
     accounts::token::Purpose,
-    format::Since,
+    format::{self, Since},
     ids::UserId,
     instant::DAY_MS,
     query,
@@ -29,7 +30,8 @@ impl Service {
         !self.mail_queue.is_off()
     }
 
-    /// The path and query of the link with which an imported member sets their password. No email is sent.
+    /// The path and query of the link with which an imported member sets their password. No email is sent. The link works only
+    /// while its maker could copy it, and each call is audited.
     ///
     /// # Errors
     /// Refuses with `invite_invalid` if the member does not [need an invitation](mesto_booking::imports::needs_invitation).
@@ -46,9 +48,46 @@ impl Service {
             return Err(Failure::refused(Refusal::Forbidden, found.index));
         }
         self.require_passwords().await?;
-        let token = self.invitation_token(admin.actor(), context, user).await?;
+        let maker = admin.actor();
+        let token = if format::ends_access_with_its_maker(self.replica.format()) {
+            self.copied_token(maker, context, user).await?
+        } else {
+            self.invitation_token(maker, context, user).await?
+        };
         let token = token.reveal();
         Ok(Secret::new(format!("{PASSWORD_RESET_PATH}?token={token}")))
+    }
+
+    /// The maker's own token for the member: the present one if it lasts long enough, or else a new one.
+    async fn copied_token(
+        &self,
+        maker: Actor,
+        context: &Context,
+        user: UserId,
+    ) -> Result<Secret, Failure> {
+        let key = self.newest_key(context).await?.secret;
+        let read = self.read_local(|view| {
+            let long_enough = view.now.plus_ms(u64::from(INVITATION_DAYS) * DAY_MS);
+            let hash_of = |at| TokenHash::new(derive_copy(&key, maker, user, at).hash());
+            let mut copies = query::copied_invitations(view.store, user, maker).into_iter();
+            let present = copies
+                .find(|(hash, it)| it.expires_at >= long_enough && *hash == hash_of(it.expires_at));
+            present.map_or_else(
+                || {
+                    // A link that has ended stays stored, and may have been made in this very millisecond.
+                    let mut at = view.now.plus_ms(Purpose::Invitation.ttl_ms());
+                    while query::one_time_token(view.store, hash_of(at)).is_some() {
+                        at = at.minus_ms(1);
+                    }
+                    at
+                },
+                |(_, it)| it.expires_at,
+            )
+        });
+        let expires_at = read?.value;
+        let token = derive_copy(&key, maker, user, expires_at);
+        self.put_invitation_token(maker, context, user, token, expires_at)
+            .await
     }
 
     /// The member's present token if it lasts long enough, or else a new one.
@@ -73,6 +112,18 @@ impl Service {
             return Ok(Secret::new(token.reveal()));
         }
         let token = derive(&key, user, expires_at);
+        self.put_invitation_token(actor, context, user, token, expires_at)
+            .await
+    }
+
+    async fn put_invitation_token(
+        &self,
+        actor: Actor,
+        context: &Context,
+        user: UserId,
+        token: SecretToken,
+        expires_at: Instant,
+    ) -> Result<Secret, Failure> {
         let command = Command::PutInvitationToken {
             since: Since,
             user,
@@ -91,5 +142,20 @@ fn derive(signing: &KeySecret, user: UserId, expires_at: Instant) -> SecretToken
         signing.expose(),
     );
     let input = [user.number(), expires_at.as_ms()].map(u64::to_be_bytes);
+    SecretToken::from_bytes(*blake3::keyed_hash(&key, input.as_flattened()).as_bytes())
+}
+
+fn derive_copy(
+    signing: &KeySecret,
+    maker: Actor,
+    user: UserId,
+    expires_at: Instant,
+) -> SecretToken {
+    let key = blake3::derive_key("mesto 2026 copied invitation links", signing.expose());
+    let maker = match maker {
+        Actor::Member(admin) => admin.number(),
+        Actor::Operator | Actor::System => 0,
+    };
+    let input = [maker, user.number(), expires_at.as_ms()].map(u64::to_be_bytes);
     SecretToken::from_bytes(*blake3::keyed_hash(&key, input.as_flattened()).as_bytes())
 }

@@ -108,7 +108,7 @@ impl Resolver for Members {
             Refusal::EmailUnverified => RowError::new(
                 Field::Role,
                 "unverified_account",
-                "somebody has registered this address and not verified it; if the account is this person's, give it the role by hand",
+                "somebody has registered this address and not verified it; if the account is this person's, change it by hand",
             ),
             Refusal::NotFound(Kind::MembershipPlan) => {
                 RowError::new(Field::Plan, "unknown_plan", refusal.to_string())

@@ -19,6 +19,7 @@ mod names;
 mod places;
 mod preview;
 mod report;
+mod unproven;
 
 use std::sync::Arc;
 
@@ -32,6 +33,7 @@ use self::report::Tally;
 pub use self::{
     preview::{StoredRow, Value},
     report::{Problem, Report},
+    unproven::UNVERIFIED_ADDRESS,
 };
 use crate::{
     Admin, Consistency, Context, Failure, Indexed, ReadView, Service, memberships::all_spaces,

@@ -28,6 +28,8 @@ pub struct Report {
     pub sheet: Option<String>,
     /// The ignored sheets and columns, and then one for each refused row, in the order of the file.
     pub problems: Vec<Problem>,
+    /// Doubts about rows that are not refused, in the order of the file.
+    pub warnings: Vec<Problem>,
     /// The first rows that are not refused, as they are stored.
     pub preview: Vec<StoredRow>,
 }
@@ -152,6 +154,16 @@ impl Tally {
             detail: error.detail,
         };
         self.unreadable(row, problem);
+    }
+
+    pub(super) fn warn(&mut self, row: u32, warning: RowError) {
+        let header = self.headers.iter().find(|it| Some(it.0) == warning.field);
+        self.report.warnings.push(Problem {
+            row: Some(row),
+            column: header.map(|(_, header)| header.clone()),
+            code: warning.code,
+            detail: warning.detail,
+        });
     }
 
     pub(super) fn unreadable(&mut self, row: u32, problem: file::Problem) {

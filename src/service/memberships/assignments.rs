@@ -15,7 +15,8 @@ use mesto_booking::{
 use super::command;
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
-    accounts::user_list::user_named, spaces::schedule::Schedule,
+    accounts::user_list::{check_recipient, user_named},
+    spaces::schedule::Schedule,
 };
 
 /// An end of a release: a whole local day, or a moment.
@@ -65,7 +66,11 @@ impl Service {
             let find = |name| {
                 let user = user_named(view, name).filter(|it| it.status != UserStatus::Erased);
                 let unknown = || Failure::field("/assigned_to", "unknown_value", why);
-                user.map(|user| user.id).ok_or_else(unknown)
+                let user = user.ok_or_else(unknown)?;
+                if query::desk(view.store, desk).and_then(|it| it.owner()) != Some(user.id) {
+                    check_recipient(view, name, &user)?;
+                }
+                Ok(user.id)
             };
             owner.map(find).transpose()
         });
@@ -109,7 +114,7 @@ impl Service {
             desks.retain(|own| !own.desk.is_archived() && !own.space.is_archived());
             desks
         };
-        self.read(Some(caller), consistency, reader).await
+        self.read_own(caller, consistency, reader).await
     }
 
     /// Releases an assigned desk, or takes it back.
@@ -125,7 +130,7 @@ impl Service {
         absence: Absence,
     ) -> Result<Indexed<AssignedDesk>, Failure> {
         let shown = |view: &ReadView<'_>| assigned(view, query::desk(view.store, desk)?);
-        let found = self.read(Some(caller), Consistency::Linearizable, shown);
+        let found = self.read_own(caller, Consistency::Linearizable, shown);
         let found = found.await?.value.ok_or(Failure::NotFound("desk"));
         let proposed = match found.and_then(|found| absence.in_space(&found.space)) {
             Ok(interval) => {

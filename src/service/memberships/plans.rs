@@ -156,7 +156,7 @@ impl Service {
         month: Option<Month>,
     ) -> Result<Indexed<Allowance>, Failure> {
         let reader = |view: &ReadView<'_>| allowance(view, caller.user, month);
-        self.read(Some(caller), consistency, reader).await
+        self.read_own(caller, consistency, reader).await
     }
 }
 

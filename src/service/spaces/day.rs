@@ -167,7 +167,7 @@ impl Service {
         space: SpaceId,
         which: (WhichDay, u8),
     ) -> Result<Day, Failure> {
-        let indexed = self.read(Some(caller), Consistency::LOCAL, |view| {
+        let indexed = self.read_own(caller, Consistency::LOCAL, |view| {
             let archived =
                 || Some(super::layout::whole(view.store, query::space(view.store, space)?).into());
             let whole = self.whole_space(view, space).or_else(archived)?;

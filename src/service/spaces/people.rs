@@ -36,7 +36,7 @@ impl Service {
     /// Who is in a space, named by id or slug, on a local date or today. `from` is the cursor of the page.
     ///
     /// # Errors
-    /// Fails if there is no such space.
+    /// Fails if there is no such space, or the caller must still verify their address.
     pub async fn people(
         &self,
         caller: &Caller,
@@ -49,6 +49,9 @@ impl Service {
             let whole =
                 query::space_id(view.store, space).and_then(|id| self.whole_space(view, id));
             let whole = whole.ok_or(Failure::NotFound("space"))?;
+            if view.is_stranger {
+                return Err(Failure::Unverified);
+            }
             let schedule = Schedule::of(&whole.space)?;
             let date = date
                 .or_else(|| schedule.date_of(view.now))
@@ -96,16 +99,13 @@ impl Service {
         let desks = day.desks.iter().filter(|(desk, _)| desk.hall == hall);
         let desks: BTreeSet<DeskId> = desks.map(|(desk, _)| desk.id).collect();
         let indexed = self.read(Some(caller), Consistency::LOCAL, |view| {
-            query::people(
-                view.store,
-                day.space.id,
-                within,
-                desks.first().copied(),
-                |desk| desks.contains(&desk),
-            )
+            if view.is_stranger {
+                return Vec::new();
+            }
+            let (first, is_wanted) = (desks.first().copied(), |desk| desks.contains(&desk));
+            query::people(view.store, day.space.id, within, first, is_wanted).items
         });
-        let page = indexed.await?.value;
-        day.people = page.items;
+        day.people = indexed.await?.value;
         Ok(())
     }
 }

@@ -21,6 +21,7 @@ const HOLD_EXPIRES: u8 = 2;
 const WAIT_ENDS: u8 = 3;
 const REMINDER: u8 = 5;
 const REMINDED: u8 = 6;
+const SWEEP_REPLIES: u8 = 32;
 
 /// The timers, as their keys say: due, kind, id.
 #[derive(Default)]
@@ -73,8 +74,8 @@ impl Timers {
             let held = wait.held.map(|held| held.until.as_ms());
             wanted.extend(held.map(|until_ms| (until_ms, HOLD_EXPIRES, wait.id.number())));
         }
-        // These have audits of their own.
-        let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE];
+        // These have audits of their own, or belong to no record.
+        let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE, SWEEP_REPLIES];
         wanted.extend(self.0.iter().filter(|(_, kind, _)| others.contains(kind)));
         if wanted != self.0 {
             return Err("the timers are not what the bookings ask for".to_owned());

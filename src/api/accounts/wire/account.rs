@@ -274,6 +274,9 @@ pub struct NewPassword {
     /// 8 to 128 characters.
     #[schema(min_length = 8, max_length = 128, format = Password)]
     pub password: String,
+    /// Whether to revoke the account's API tokens, calendar feed and second factor too.
+    #[serde(default)]
+    pub take_over: bool,
 }
 
 impl NewPassword {

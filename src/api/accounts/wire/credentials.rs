@@ -66,7 +66,7 @@ pub struct NewTokenBody {
 pub enum ScopeBody {
     /// Reading what its user may read.
     Read,
-    /// Making, changing and cancelling bookings.
+    /// Making, changing and cancelling bookings; checking in; releasing an assigned desk and taking it back.
     Book,
     /// What its user may do as an administrator or at a front desk.
     Admin,

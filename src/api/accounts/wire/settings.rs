@@ -27,7 +27,7 @@ use crate::{
 pub struct SettingsBody {
     /// Who may register.
     pub registration: RegistrationBody,
-    /// Whether an address must be verified before its user books for themselves.
+    /// Whether an address must be verified before its user books, sees private spaces and colleagues, or is given anything by address.
     pub verify_email: bool,
     /// The language of emails to those who have chosen none: `en` or `ru`.
     pub language: LanguageBody,
@@ -48,7 +48,7 @@ pub struct SettingsPatch {
     /// Who may register.
     #[serde(default)]
     pub registration: Option<RegistrationBody>,
-    /// Whether an address must be verified before its user books for themselves.
+    /// Whether an address must be verified before its user books, sees private spaces and colleagues, or is given anything by address.
     #[serde(default)]
     pub verify_email: Option<bool>,
     /// The language of emails to those who have chosen none.

@@ -8,10 +8,11 @@ use crate::{
     apply::{Entry, check_unknown},
     authorization::Authority,
     command::Actor,
+    format::{self, Added},
     ids::UserId,
     imports::needs_invitation,
     instant::Instant,
-    keys,
+    keys, query,
     reply::{Outcome, Refusal},
     secret::{PasswordHash, TokenHash},
     text::Email,
@@ -59,6 +60,9 @@ impl Entry<'_> {
         }
         if !needs_invitation(self.store, &self.account(user)?) {
             return Err(Refusal::InviteInvalid);
+        }
+        if self.actor != Actor::System && format::ends_access_with_its_maker(self.stamp.format) {
+            return self.copy_invitation(user, hash, expires_at);
         }
         self.put_token(user, Purpose::Invitation, hash, expires_at)
     }
@@ -111,6 +115,7 @@ impl Entry<'_> {
     fn owner(&self, token: TokenHash, purpose: Purpose) -> Result<UserId, Refusal> {
         let known = keys::one_time_token::get(self.store, token)
             .filter(|known| known.purpose == purpose && known.expires_at > self.now())
+            .filter(|known| query::is_backed_by_its_maker(self.store, known))
             .and_then(|known| keys::user::get(self.store, known.user))
             .filter(crate::accounts::account::User::is_active);
         known.map(|user| user.id).ok_or(Refusal::TokenInvalid)
@@ -133,18 +138,27 @@ impl Entry<'_> {
         expires_at: Instant,
     ) -> Result<Outcome, Refusal> {
         check_unknown(keys::one_time_token::get(self.store, hash).is_some())?;
-        self.forget_email(user, purpose);
+        self.forget_emailed_token(user, purpose);
         let token = OneTimeToken {
             user,
             purpose,
             expires_at,
+            copied_by: Added(None),
         };
         keys::one_time_token::put(self.store, hash, &token);
         keys::one_time_token_of_user::put(self.store, user, purpose, hash);
         Ok(Outcome::OneTimeToken { user, expires_at })
     }
 
+    /// Ends a user's tokens of one purpose, emailed or copied.
     pub(super) fn forget_email(&mut self, user: UserId, purpose: Purpose) {
+        self.forget_emailed_token(user, purpose);
+        if purpose == Purpose::Invitation {
+            self.forget_copied_invitations(user);
+        }
+    }
+
+    fn forget_emailed_token(&mut self, user: UserId, purpose: Purpose) {
         if let Some(hash) = keys::one_time_token_of_user::get(self.store, user, purpose) {
             keys::one_time_token::delete(self.store, hash);
             keys::one_time_token_of_user::delete(self.store, user, purpose);

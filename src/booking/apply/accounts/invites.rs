@@ -9,6 +9,7 @@ use crate::{
     apply::{Entry, check_unknown, full},
     authorization::admission,
     command::Actor,
+    format,
     ids::{InviteId, UserId},
     instant::DAY_MS,
     keys,
@@ -100,9 +101,17 @@ impl Entry<'_> {
         keys::invite::put(self.store, &invite);
     }
 
-    /// Removes the invitations of somebody who may not invite any more, and must not come back by their own. Used ones stay, as a
-    /// record.
-    pub(in crate::apply) fn withdraw_invitations_by(&mut self, user: UserId) {
+    /// Ends what a former administrator made and could still use: open invitations, copied links and webhooks.
+    pub(in crate::apply) fn withdraw_access_made_by(&mut self, user: UserId) {
+        self.withdraw_invitations_by(user);
+        if format::ends_access_with_its_maker(self.stamp.format) {
+            keys::admin_term::delete(self.store, user);
+            self.pause_webhooks_of(user);
+        }
+    }
+
+    /// Used invitations stay, as a record.
+    fn withdraw_invitations_by(&mut self, user: UserId) {
         for invite in keys::invite::list(self.store, None, MAX_INVITES) {
             if invite.created_by == Some(user) && invite.used.is_none() {
                 self.forget_invite(&invite);

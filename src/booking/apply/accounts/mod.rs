@@ -2,10 +2,12 @@
 
 mod access;
 mod api_tokens;
+mod copied_invitations;
 mod email_tokens;
 mod invites;
 mod provider_sign_in;
 mod providers;
+mod reply_sweep;
 mod rotation;
 mod second_factor;
 mod sessions;

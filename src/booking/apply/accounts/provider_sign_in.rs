@@ -179,7 +179,7 @@ impl Entry<'_> {
             && !is_last_admin
         {
             if user.is_admin() {
-                self.withdraw_invitations_by(id);
+                self.withdraw_access_made_by(id);
             }
             user.role = role;
             self.note(Identity::RoleSet { user: id, role });

@@ -215,7 +215,7 @@ impl Entry<'_> {
             _ => {}
         }
         if could_invite && !user.is_admin() {
-            self.withdraw_invitations_by(id);
+            self.withdraw_access_made_by(id);
         }
         Ok(Outcome::User(user))
     }
@@ -259,7 +259,7 @@ impl Entry<'_> {
         self.forget_feed(user.id);
         self.forget_identities_of(user.id);
         self.drop_api_tokens_of(user.id);
-        self.withdraw_invitations_by(user.id);
+        self.withdraw_access_made_by(user.id);
         self.forget_emails_to(user.id);
         self.end_membership(&mut user);
         // Reminder timers are found through the user's reminder time, so it stays until the last booking is cancelled.
@@ -276,6 +276,7 @@ impl Entry<'_> {
         self.save_user(&mut user);
         self.note(Identity::Erased { user: user.id });
         self.totals().users -= 1;
+        self.schedule_reply_sweep();
     }
 
     pub(in crate::apply) fn save_user(&mut self, user: &mut User) {

@@ -52,7 +52,7 @@ impl Entry<'_> {
         invite: bool,
         invited: &mut u16,
     ) -> Result<RowOutcome, Refusal> {
-        let verdict = judge::member(self.store, self.actor, &row)?;
+        let verdict = judge::member(self.store, (self.stamp, self.actor), &row)?;
         let outcome = verdict.change.outcome();
         let user = match verdict.change {
             Change::Create(()) => self.create_user(row.email, row.name, None).id,

@@ -221,7 +221,8 @@ fn nothing_is_to_happen_any_more_to_an_erased_user() {
         };
         assert_eq!(more, more_is_left);
     }
-    assert_eq!(timers(&world), of_boris);
+    // The one that is left removes the stored replies.
+    assert_eq!(timers(&world), of_boris + 1);
     let wanted = query::preferences(&world.store, user);
     assert_eq!(wanted, Preferences::default());
 }

@@ -194,6 +194,9 @@ fn suspending_a_host_cancels_their_guests_and_erasing_leaves_no_text() {
     assert_eq!(traces(&world), 3);
     world.must(Actor::Member(anna), Command::DeleteUser { user: anna });
     assert_eq!((active(&world, anna), traces(&world)), (0, 0));
+    // Only the sweep of stored replies is left.
+    world.now = query::head(&world.store).next_due.unwrap();
+    world.must(Actor::System, Command::Noop);
     assert_eq!(query::head(&world.store).next_due, None);
 }
 

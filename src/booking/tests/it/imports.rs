@@ -2,14 +2,14 @@
 
 use mesto_booking::{
     Actor, Command, Instant, Outcome, Refusal,
-    accounts::account::Role,
+    accounts::{access::AccessCommand, account::Role},
     codec,
     command::{ImportRow, MAX_COMMAND_BYTES},
     format::Since,
     ids::{MembershipPlanId, UserId},
     imports::{Batch, BookingRow, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow, RowOutcome},
     query,
-    secret::TokenHash,
+    secret::{PasswordHash, TokenHash},
 };
 
 use crate::{
@@ -125,4 +125,32 @@ fn erasing_an_imported_member_leaves_no_name_title_or_invitation() {
     world.must(Actor::Operator, Command::DeleteUser { user });
     assert!(traces(&world) == 0 && !invited(&world));
     assert!(query::one_time_tokens_of_user(&world.store, user).is_empty());
+}
+
+#[test]
+fn the_emailed_link_outlasts_a_copied_one() {
+    let (mut world, _, anna) = office(None);
+    let row = member("gleb@example.org", "Gleb");
+    world.must(Actor::Operator, members(vec![row.clone()]));
+    let user = query::user_by_email(&world.store, &row.email).unwrap().id;
+    let set_role = |role| Command::SetRoleOf { user: anna, role };
+    world.must(Actor::Operator, set_role(Role::Admin));
+    world.must(Actor::System, token(user));
+    let copy = Command::PutInvitationToken {
+        since: Since,
+        user,
+        hash: TokenHash::new([8; 32]),
+        expires_at: Instant::MAX,
+    };
+    world.must(Actor::Member(anna), copy);
+    world.must(Actor::Operator, set_role(Role::Member));
+    let mut open = |byte| {
+        let reset = AccessCommand::ResetPassword {
+            token: TokenHash::new([byte; 32]),
+            password_hash: PasswordHash::new("$fake$gleb".to_owned()).unwrap(),
+        };
+        world.submit(Actor::System, reset.into()).result
+    };
+    assert_eq!(open(8), Err(Refusal::TokenInvalid));
+    assert_eq!(open(7), Ok(Outcome::Done));
 }

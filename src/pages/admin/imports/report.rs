@@ -55,6 +55,12 @@ impl Outcome {
                     div.bad[id == "import-refused" && count > 0] { dt { (locale.t(id)) } dd id=(id) { (count) } }
                 }
             }
+            @if !report.warnings.is_empty() {
+                @let rows = report.warnings.iter().take(PROBLEMS_SHOWN).filter_map(|it| Some(it.row?.to_string()));
+                @let more = (report.warnings.len() > PROBLEMS_SHOWN).then(|| "…".to_owned());
+                @let rows = rows.chain(more).collect::<Vec<_>>().join(", ");
+                p.alert #import-unverified { (locale.t_with("import-unverified", &[("rows", rows.into())])) }
+            }
         }
     }
 

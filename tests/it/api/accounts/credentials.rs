@@ -533,3 +533,13 @@ async fn credentials_are_in_the_export_and_gone_after_erasure() {
             .is_problem(401, "unauthenticated");
     }
 }
+
+#[tokio::test]
+async fn releasing_by_token_and_the_412_of_a_role_are_documented() {
+    let document = Fixture::new().send(get("/api/v1/openapi.json")).await.body;
+    let role = &document["paths"]["/api/v1/admin/users/{user}/role"]["put"];
+    assert!(role["responses"]["412"].is_object(), "{role}");
+    let docs = include_str!("../../../../docs/api/accounts.md");
+    let scope = docs.lines().find(|line| line.starts_with("| `book` |"));
+    assert!(scope.is_some_and(|line| line.contains("releasing an assigned desk")));
+}

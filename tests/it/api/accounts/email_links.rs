@@ -262,3 +262,21 @@ async fn a_full_mail_queue_refuses_before_anything_is_done() {
     let response: Value = app.send(forgot("anna@example.com")).await.body;
     assert_eq!(response["code"], "overloaded");
 }
+
+#[tokio::test]
+async fn without_mail_a_request_for_an_email_is_refused_for_good() {
+    let app = Fixture::new();
+    let token = app.member("anna@example.com").await;
+    app.mail_queue.set_capacity(0);
+    let verification = post("/api/v1/me/email/verification").token(&token);
+    for call in [
+        forgot("anna@example.com"),
+        forgot("nobody@example.com"),
+        verification,
+    ] {
+        let refused = app.send(call).await;
+        refused.is_problem(409, "mail_off");
+        assert_eq!(refused.body["retryable"], false);
+        assert!(refused.text.contains("mail.transport"), "{refused:?}");
+    }
+}

@@ -377,3 +377,41 @@ async fn a_bad_group_is_told_what_is_wrong_with_it() {
         missing.is_problem(404, "not_found");
     }
 }
+
+#[tokio::test]
+async fn a_refusal_tells_neither_whose_a_desk_is_nor_a_colleagues_limit() {
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let staff = app.front_desk("desk@example.com", "nevsky").await;
+    let (owner, limited) = ("boris@example.com", "vera@example.com");
+    app.register(owner).await;
+    app.register(limited).await;
+    app.give_plan(limited, &json!({"name": "Flex", "hours_per_month": 2}))
+        .await;
+    let assign = patch(&format!("/api/v1/admin/desks/{}", desks[0])).token(OPERATOR);
+    app.succeeds(assign.json(&json!({"assigned_to": owner})))
+        .await;
+    let ask = async |token: &str, wanted: &[(&str, Option<&str>)]| {
+        app.send(group(token, &seats("10:00", "13:00", wanted)))
+            .await
+    };
+    let must_fail = (&*desks[3], Some("nobody@example.com"));
+    for desk in [&*desks[0], &*desks[1]] {
+        let one = ask(&anna, &[(desk, Some(owner)), must_fail]).await;
+        let other = ask(&anna, &[(desk, Some(limited)), must_fail]).await;
+        one.is_problem(409, "conflicts");
+        assert_eq!(one.body["conflicts"], other.body["conflicts"], "{desk}");
+    }
+
+    let alone = [(&*desks[1], Some(limited))];
+    let refused = ask(&anna, &alone).await;
+    assert_eq!(conflicts(&refused), pairs(&[(0, "quota_exceeded")]));
+    let conflict = &refused.body["conflicts"][0];
+    assert!(conflict.get("quota").is_none(), "{conflict}");
+    assert!(!conflict["detail"].to_string().contains('2'), "{conflict}");
+    assert_eq!(
+        ask(&staff, &alone).await.body["conflicts"][0]["quota"]["max"],
+        2
+    );
+    assert_eq!(ask(&anna, &[(&*desks[0], Some(owner))]).await.status, 201);
+}

@@ -42,10 +42,11 @@ fn counts(report: &Value) -> [u64; 4] {
     ["created", "updated", "unchanged", "refused"].map(|name| report[name].as_u64().expect(name))
 }
 
-/// Each as `row column code`.
+/// Each as `row column code`, without the warnings about members who have registered themselves.
 fn problems(report: &Value) -> Vec<String> {
     let show = |it: &Value| format!("{} {} {}", it["row"], it["column"], it["code"]);
     let all = report["problems"].as_array().expect("problems").iter();
+    let all = all.filter(|it| it["code"] != "unverified_address");
     all.map(|it| show(it).replace('"', "")).collect()
 }
 

@@ -8,6 +8,7 @@ mod access;
 mod admin;
 mod branding;
 mod check_in_and_waitlist;
+mod copied_links;
 mod guests;
 mod mail_outage;
 mod memberships;

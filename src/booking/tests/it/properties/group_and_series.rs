@@ -14,7 +14,7 @@ use mesto_booking::{
 
 use crate::{
     properties::Pair,
-    properties::model::Model,
+    properties::model::{Model, is_active},
     properties::steps::{Step, Time},
     scenario::group_and_series::daily,
     world::moment,
@@ -24,13 +24,15 @@ use crate::{
 type Part = (Result<UserId, Refusal>, DeskId, Placement);
 
 impl Model {
-    /// Books all parts, or none; the id of what they belong to is the entry's first thing.
+    /// Books all parts, or none; the id of what they belong to is the entry's first thing. With `organiser`, the parts of others are
+    /// judged as anybody's, and by whether their user is free.
     fn book_all(
         &mut self,
         index: u64,
         actor: Actor,
         space: SpaceId,
         parts: &[Part],
+        organiser: Option<UserId>,
     ) -> Result<Vec<Booking>, Refusal> {
         let before = self.bookings.len();
         let (mut numbers, mut conflicts) = (Vec::new(), Vec::new());
@@ -41,7 +43,12 @@ impl Model {
                 if self.spaces[*number].0 != space {
                     return Err(Refusal::OtherSpace);
                 }
-                self.check((actor, user), *desk, placement, None)?;
+                if organiser.is_none_or(|organiser| organiser == user) {
+                    self.check((actor, user), *desk, placement, None)?;
+                } else {
+                    self.check((actor, UserId::NOBODY), *desk, placement, None)?;
+                    self.check_free(user, placement)?;
+                }
                 Ok(user)
             });
             match found {
@@ -75,6 +82,36 @@ impl Model {
             return Err(Refusal::Conflicts(conflicts));
         }
         Ok(self.bookings[before..].to_vec())
+    }
+
+    fn check_free(&self, user: UserId, placement: &Placement) -> Result<(), Refusal> {
+        let own = self
+            .bookings
+            .iter()
+            .filter(|b| is_active(b) && b.user == user);
+        let in_the_way = own.filter(|b| b.interval.overlaps(placement.interval));
+        match in_the_way.min_by_key(|b| b.interval) {
+            Some(first) => Err(Refusal::UserAlreadyBooked { booking: first.id }),
+            None => Ok(()),
+        }
+    }
+
+    /// As [`Self::book_all`]; a member is told what is wrong for anybody, if anything is.
+    fn book_group(
+        &mut self,
+        index: u64,
+        (actor, organiser): (Actor, UserId),
+        space: SpaceId,
+        parts: &[Part],
+    ) -> Result<Vec<Booking>, Refusal> {
+        let made = self.book_all(index, actor, space, parts, None);
+        if !matches!(made, Err(Refusal::Conflicts(_))) || self.manages(actor, Some(space)) {
+            return made;
+        }
+        let before = self.bookings.len();
+        let again = self.book_all(index, actor, space, parts, Some(organiser));
+        self.bookings.truncate(before);
+        again.and(made)
     }
 
     fn cancel_parts(
@@ -195,7 +232,9 @@ impl Pair {
             None => Err(Refusal::Invalid(Invalid::Seats)),
             Some((Err(refusal), _)) => Err(refusal),
             Some((Ok(organiser), space)) => {
-                let made = self.model.book_all(index, actor, space, &parts);
+                let made = self
+                    .model
+                    .book_group(index, (actor, organiser), space, &parts);
                 self.enter(made, organiser, |booking| {
                     booking.group = Some(GroupId::assigned(index, 0));
                 })
@@ -237,7 +276,7 @@ impl Pair {
                     .iter()
                     .map(|placement| (Ok(user), desk, *placement));
                 let parts: Vec<Part> = parts.collect();
-                let made = self.model.book_all(index, actor, first.space, &parts);
+                let made = self.model.book_all(index, actor, first.space, &parts, None);
                 self.enter(made, user, |booking| {
                     booking.series = Some(SeriesId::assigned(index, 0));
                 })

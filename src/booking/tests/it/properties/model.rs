@@ -319,7 +319,8 @@ impl Model {
         };
         let theirs = || others().filter(|b| b.user == user && b.space == *space);
         let here = self.zone_of.get(&desk).copied();
-        if let Some(max) = rules.open_bookings_per_user
+        let is_somebody = user != UserId::NOBODY;
+        if let Some(max) = rules.open_bookings_per_user.filter(|_| is_somebody)
             && theirs()
                 .filter(|b| b.interval.ends() > self.now)
                 .filter(|b| {
@@ -331,7 +332,7 @@ impl Model {
         {
             return Err(Refusal::QuotaExceeded(Quota::OpenBookings { max }));
         }
-        if let Some(max) = rules.hours_per_week {
+        if let Some(max) = rules.hours_per_week.filter(|_| is_somebody) {
             let weeks_of_hours = |interval: Interval| {
                 let hours = 0..interval.length_ms() / HOUR_MS;
                 hours.map(move |hour| week_of(interval.starts().plus_ms(hour * HOUR_MS)))

@@ -55,11 +55,13 @@ import-refused-rows = Abgelehnte Zeilen
 import-refused-why = Diese Zeilen werden ausgelassen. Laden Sie sie herunter, korrigieren Sie sie und importieren Sie diese Datei.
 import-refused-download = Abgelehnte Zeilen herunterladen
 import-refused-more = { $count } von { $all } werden angezeigt. Der Download enthält alle.
+import-unverified = Jemand hat die Adressen in diesen Zeilen registriert, ohne sie zu bestätigen; die Konten könnten Fremden gehören: { $rows }. Die Zeilen werden trotzdem übernommen.
 import-line = Zeile
 import-column = Spalte
 field-file-damaged = Die Datei ist nicht vollständig angekommen. Wählen Sie sie erneut.
 imported-link = Einladungslink
 imported-link-why = Senden Sie diesen Link nur an dieses Mitglied. Damit lässt sich einmal ein Passwort festlegen; er gilt mindestens { $days } Tage.
+imported-link-ends = Der Link wird ungültig, wenn Sie nicht mehr Administrator sind oder dieses Mitglied Administrator wird. Das Protokoll hält fest, dass Sie ihn kopiert haben.
 
 # What a column can hold
 import-field-email = E-Mail
@@ -141,6 +143,6 @@ import-row-slot-taken = Der Arbeitsplatz ist schon gebucht
 import-row-user-already-booked = Das Mitglied hat zu dieser Zeit eine andere Buchung
 import-row-member-suspended = Das Mitglied ist gesperrt
 import-row-own-role = Sie können Ihre eigene Rolle nicht ändern
-import-row-unverified-account = Jemand hat diese Adresse registriert, ohne sie zu bestätigen. Prüfen Sie das Konto und vergeben Sie die Rolle von Hand
+import-row-unverified-account = Jemand hat diese Adresse registriert, ohne sie zu bestätigen. Importieren Sie die Zeile nach der Bestätigung erneut oder ändern Sie das Konto von Hand
 import-row-archived = Archiviert
 import-row-full = Kein Platz mehr

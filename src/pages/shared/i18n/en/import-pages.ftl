@@ -55,11 +55,13 @@ import-refused-rows = Refused rows
 import-refused-why = These rows are left out. Download them, correct them, and import that file.
 import-refused-download = Download refused rows
 import-refused-more = Showing { $count } of { $all }. The download has all of them.
+import-unverified = Somebody has registered the addresses in these rows without verifying them, so the accounts may not be their owners': { $rows }. No row is refused for that.
 import-line = Row
 import-column = Column
 field-file-damaged = The file did not arrive whole. Choose it again.
 imported-link = Invitation link
 imported-link-why = Send this link only to this member. It lets them set a password, once, for at least { $days } days.
+imported-link-ends = The link stops working if you are no longer an administrator, or if this member becomes one. The audit log records that you copied it.
 
 # What a column can hold
 import-field-email = Email
@@ -141,6 +143,6 @@ import-row-slot-taken = The desk is already booked
 import-row-user-already-booked = The member has another booking at this time
 import-row-member-suspended = The member is suspended
 import-row-own-role = You can't change your own role
-import-row-unverified-account = Somebody has registered this address without verifying it. Check the account, and give it the role under Users
+import-row-unverified-account = Somebody has registered this address without verifying it. Import the row again once it is verified, or change the account by hand
 import-row-archived = Archived
 import-row-full = No room left

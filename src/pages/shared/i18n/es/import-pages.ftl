@@ -55,11 +55,13 @@ import-refused-rows = Filas rechazadas
 import-refused-why = Estas filas se omiten. Descárguelas, corríjalas e importe ese archivo.
 import-refused-download = Descargar las filas rechazadas
 import-refused-more = Se muestran { $count } de { $all }. La descarga las incluye todas.
+import-unverified = Alguien registró las direcciones de estas filas sin verificarlas, así que las cuentas pueden ser de otras personas: { $rows }. Ninguna fila se rechaza por ello.
 import-line = Fila
 import-column = Columna
 field-file-damaged = El archivo no llegó completo. Elíjalo de nuevo.
 imported-link = Enlace de invitación
 imported-link-why = Envíe este enlace solo a este miembro. Le permite crear una contraseña, una vez, durante al menos { $days } días.
+imported-link-ends = El enlace deja de funcionar si usted deja de ser administrador o si este miembro pasa a serlo. El registro de auditoría anota que lo ha copiado.
 
 # What a column can hold
 import-field-email = Correo
@@ -141,6 +143,6 @@ import-row-slot-taken = El puesto ya está reservado
 import-row-user-already-booked = El miembro tiene otra reserva a esa hora
 import-row-member-suspended = El miembro está suspendido
 import-row-own-role = No puede cambiar su propio rol
-import-row-unverified-account = Alguien registró esta dirección sin verificarla. Compruebe la cuenta y asigne el rol a mano
+import-row-unverified-account = Alguien registró esta dirección sin verificarla. Importe la fila de nuevo cuando esté verificada o cambie la cuenta a mano
 import-row-archived = Archivado
 import-row-full = No queda sitio

@@ -55,11 +55,13 @@ import-refused-rows = Lignes refusées
 import-refused-why = Ces lignes sont laissées de côté. Téléchargez-les, corrigez-les et importez ce fichier.
 import-refused-download = Télécharger les lignes refusées
 import-refused-more = { $count } sur { $all } sont affichées. Le téléchargement les contient toutes.
+import-unverified = Quelqu’un a enregistré les adresses de ces lignes sans les vérifier, les comptes peuvent donc appartenir à des tiers ({ $rows }). Aucune ligne n’est refusée pour cela.
 import-line = Ligne
 import-column = Colonne
 field-file-damaged = Le fichier n’est pas arrivé entier. Choisissez-le à nouveau.
 imported-link = Lien d’invitation
 imported-link-why = Envoyez ce lien uniquement à ce membre. Il permet de choisir un mot de passe, une fois, pendant au moins { $days } jours.
+imported-link-ends = Le lien cesse de fonctionner si vous n’êtes plus administrateur ou si ce membre le devient. Le journal d’audit indique que vous l’avez copié.
 
 # What a column can hold
 import-field-email = E-mail
@@ -141,6 +143,6 @@ import-row-slot-taken = Le poste est déjà réservé
 import-row-user-already-booked = Le membre a une autre réservation à cette heure
 import-row-member-suspended = Le membre est suspendu
 import-row-own-role = Vous ne pouvez pas changer votre propre rôle
-import-row-unverified-account = Quelqu’un a enregistré cette adresse sans la vérifier. Contrôlez le compte et attribuez le rôle à la main
+import-row-unverified-account = Quelqu’un a enregistré cette adresse sans la vérifier. Importez de nouveau la ligne une fois l’adresse vérifiée, ou modifiez le compte à la main
 import-row-archived = Archivé
 import-row-full = Plus de place

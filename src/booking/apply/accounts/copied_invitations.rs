@@ -1,0 +1,72 @@
+//! Invitation links that an administrator copies for an imported member. Each is separate from the emailed link, and from the links
+//! of other administrators, so that it can end with its maker's right.
+
+use crate::{
+    accounts::{
+        identity::Identity,
+        token::{Copier, MAX_COPIED_INVITATIONS, OneTimeToken, Purpose},
+    },
+    apply::{Entry, check_unknown},
+    command::Actor,
+    format::Added,
+    ids::UserId,
+    instant::Instant,
+    keys, query,
+    reply::{Outcome, Refusal},
+    secret::TokenHash,
+};
+
+impl Entry<'_> {
+    /// Stores a link, or only records that a stored one was copied again. The caller has checked the actor's role.
+    pub(super) fn copy_invitation(
+        &mut self,
+        user: UserId,
+        hash: TokenHash,
+        expires_at: Instant,
+    ) -> Result<Outcome, Refusal> {
+        if self.account(user)?.is_admin() {
+            return Err(Refusal::Forbidden);
+        }
+        let own = query::copied_invitations(self.store, user, self.actor);
+        if own.iter().all(|(known, _)| *known != hash) {
+            check_unknown(keys::one_time_token::get(self.store, hash).is_some())?;
+            self.add_copied_invitation(user, hash, expires_at);
+        }
+        self.note(Identity::InvitationCopied { user });
+        Ok(Outcome::OneTimeToken { user, expires_at })
+    }
+
+    fn add_copied_invitation(&mut self, user: UserId, hash: TokenHash, expires_at: Instant) {
+        let copier = match self.actor {
+            Actor::Member(user) => {
+                let term = keys::admin_term::get(self.store, user).unwrap_or(self.stamp.index);
+                keys::admin_term::put(self.store, user, term);
+                Copier::Admin { user, term }
+            }
+            Actor::Operator | Actor::System => Copier::Operator,
+        };
+        let token = OneTimeToken {
+            user,
+            purpose: Purpose::Invitation,
+            expires_at,
+            copied_by: Added(Some(copier)),
+        };
+        keys::one_time_token::put(self.store, hash, &token);
+        let mut hashes = keys::copied_invitation::get(self.store, user);
+        if hashes.len() >= MAX_COPIED_INVITATIONS {
+            keys::one_time_token::delete(self.store, hashes.remove(0));
+        }
+        hashes.push(hash);
+        keys::copied_invitation::put(self.store, user, &hashes);
+    }
+
+    pub(super) fn forget_copied_invitations(&mut self, user: UserId) {
+        let hashes = keys::copied_invitation::get(self.store, user);
+        for hash in &hashes {
+            keys::one_time_token::delete(self.store, *hash);
+        }
+        if !hashes.is_empty() {
+            keys::copied_invitation::delete(self.store, user);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! Removing stored replies on time after an erasure.
+//!
+//! A stored reply can hold a name and an address. Expired replies are swept as commands come in, so a quiet cluster would keep them
+//! for ever. An erasure therefore sets a timer for the moment when all replies until then have expired.
+
+use crate::{
+    apply::Entry,
+    format,
+    instant::Instant,
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+};
+
+/// How many replies of each kind one step removes.
+const STEP_REPLIES: usize = 256;
+const STEP_PAUSE_MS: u64 = 100;
+
+impl Entry<'_> {
+    /// All erasures of a day share one timer.
+    pub(super) fn schedule_reply_sweep(&mut self) {
+        if format::sweeps_replies_after_erasure(self.stamp.format) {
+            self.arm(timer(keys::answer::expiry(self.now())));
+        }
+    }
+
+    pub(in crate::apply) fn sweep_replies(&mut self) {
+        if keys::answer::sweep(self.store, self.stamp.now, STEP_REPLIES) {
+            self.arm(timer(self.now().plus_ms(STEP_PAUSE_MS)));
+        }
+    }
+}
+
+fn timer(due: Instant) -> Timer {
+    Timer {
+        due,
+        kind: TimerKind::SweepReplies,
+        id: 0,
+    }
+}
