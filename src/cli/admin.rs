@@ -5,7 +5,7 @@
 use std::io::{self, Read as _};
 use std::process::ExitCode;
 
-use anyhow::{Context as _, ensure};
+use anyhow::{Context as _, bail, ensure};
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Value, json};
 
@@ -29,7 +29,7 @@ pub(super) enum AdminCommand {
     Grant(GrantArgs),
     /// Replace the password of an account, and sign it out everywhere
     ///
-    /// Prints a random password, unless --password-stdin gives one. Two-factor authentication and API tokens stay.
+    /// Prints a random password, unless --password-stdin gives one. Two-factor authentication and API tokens stay, unless --take-over is given.
     ResetPassword(ResetPasswordArgs),
     /// Turn off two-factor authentication for an account
     ResetTotp(AccountArgs),
@@ -90,6 +90,9 @@ pub(super) struct InviteArgs {
 
 #[derive(Debug, Args)]
 pub(super) struct ResetPasswordArgs {
+    /// Also revoke its API tokens, calendar feed and two-factor authentication, so that whoever had the account keeps nothing
+    #[arg(long)]
+    take_over: bool,
     #[command(flatten)]
     password: PasswordArgs,
     #[command(flatten)]
@@ -181,11 +184,24 @@ pub(super) async fn run(command: AdminCommand) -> anyhow::Result<ExitCode> {
 async fn grant(args: &GrantArgs) -> anyhow::Result<()> {
     let AccountArgs { email, cluster } = &args.account;
     let client = cluster.client()?;
-    client
+    let account = client
         .expect(Method::PUT, &role_path(email), Some(&args.body()))
         .await?;
     say(&format!("{email} has {}", args.describe()));
+    if let Some(warning) = unverified_warning(email, &account) {
+        print_error(&warning);
+    }
     Ok(())
+}
+
+/// Anybody can register an address, so an unverified account may be a stranger's.
+fn unverified_warning(email: &str, account: &Value) -> Option<String> {
+    (account["email_verified"] == false).then(|| {
+        format!(
+            "warning: {email} is unverified, so somebody other than its owner may have registered it. \
+             If in doubt, take the account over: `mesto admin reset-password {email} --take-over`"
+        )
+    })
 }
 
 /// Registers with an invitation, so that the account gets its role in the same log entry.
@@ -240,10 +256,14 @@ async fn create_invitation(
     days: u16,
 ) -> anyhow::Result<Invitation> {
     let email = &grant.account.email;
-    ensure!(
-        find_account(client, email).await?.is_none(),
-        "{email} has an account already; use `mesto admin grant` or `mesto admin reset-password`"
-    );
+    if let Some(account) = find_account(client, email).await? {
+        if let Some(warning) = unverified_warning(email, &account) {
+            print_error(&warning);
+        }
+        bail!(
+            "{email} has an account already; use `mesto admin grant` or `mesto admin reset-password`"
+        );
+    }
     let mut body = grant.body();
     body["email"] = email.as_str().into();
     body["expires_in_days"] = days.into();
@@ -260,7 +280,11 @@ async fn reset_password(args: &ResetPasswordArgs) -> anyhow::Result<()> {
     let AccountArgs { email, cluster } = &args.account;
     let (client, password) = (cluster.client()?, args.password.choose()?);
     let path = format!("{}/password", account_to_rescue(&client, email).await?);
-    let body = json!({ "password": password });
+    let mut body = json!({ "password": password });
+    // A node of an earlier release refuses the field.
+    if args.take_over {
+        body["take_over"] = true.into();
+    }
     let answer = client.send(Method::PUT, &path, Some(&body)).await?;
     ensure!(
         answer.status != 404,
@@ -270,6 +294,9 @@ async fn reset_password(args: &ResetPasswordArgs) -> anyhow::Result<()> {
     print_error(&format!(
         "{email} has a new password, and is signed out everywhere"
     ));
+    if args.take_over {
+        print_error("its API tokens, calendar feed and two-factor authentication are revoked");
+    }
     args.password.print_if_random(&password);
     Ok(())
 }

@@ -170,3 +170,27 @@ async fn a_refused_command_names_the_cause_and_leaves_nothing() {
         );
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn invite_and_grant_warn_of_an_unverified_address() {
+    let cluster = Cluster::prepare(1, "").begin().await;
+    let stranger = json!({"email": ANNA, "password": PASSWORD});
+    send(&cluster, Method::POST, "/users", None, Some(&stranger)).await;
+    let invited = error_of(with_input(&cluster, &["admin", "invite", ANNA], ""));
+    let granted = with_input(&cluster, &["admin", "grant", ANNA], "");
+    assert!(granted.status.success(), "{granted:?}");
+    assert_eq!(
+        granted.stdout,
+        format!("{ANNA} has the role admin\n").as_bytes()
+    );
+    let remedy = format!("`mesto admin reset-password {ANNA} --take-over`");
+    for said in [invited, String::from_utf8(granted.stderr).expect("UTF-8")] {
+        assert!(
+            said.contains("is unverified") && said.contains(&remedy),
+            "{said}"
+        );
+    }
+    let password = cluster.done(&["admin", "reset-password", ANNA, "--take-over"]);
+    assert_eq!(sign_in(&cluster, PASSWORD).await.status, 401);
+    assert_eq!(sign_in(&cluster, password.trim_end()).await.status, 201);
+}
