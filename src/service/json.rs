@@ -153,7 +153,9 @@ pub fn show_utc(at: Instant) -> String {
     timestamp(at).to_string()
 }
 
-fn timestamp(at: Instant) -> Timestamp {
-    let ms = i64::try_from(at.as_ms()).expect("instants end with the year 9999");
-    Timestamp::from_millisecond(ms).expect("instants end with the year 9999, as timestamps do")
+/// The library's calendar ends a day before that of instants, so a later moment becomes its last whole second.
+pub(crate) fn timestamp(at: Instant) -> Timestamp {
+    let last_ms = Timestamp::MAX.as_second() * 1_000;
+    let ms = i64::try_from(at.as_ms()).map_or(last_ms, |ms| ms.min(last_ms));
+    Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX)
 }

@@ -9,8 +9,14 @@ use std::fmt::Display;
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{
-    Command, Instant, Interval, Outcome, accounts::account::User, bookings::booking::Booking,
-    ids::DeskId, instant::DAY_MS, query, secret::TokenHash, spaces::layout::Desk,
+    Command, Instant, Interval, Outcome,
+    accounts::account::User,
+    bookings::booking::Booking,
+    ids::DeskId,
+    instant::DAY_MS,
+    query,
+    secret::TokenHash,
+    spaces::layout::{Desk, DeskKind},
 };
 use sha2::{Digest, Sha256};
 
@@ -196,6 +202,7 @@ pub(crate) fn untitled_event_of(view: &ReadView<'_>, booking: &Booking) -> Event
         location: hall.map_or_else(|| space.clone(), |hall| format!("{space}, {hall}")),
         description: booking.id.to_string(),
         status,
+        is_busy: booking.kind() == DeskKind::Room,
         parties: None,
     }
 }
@@ -236,6 +243,7 @@ fn feed_of_desk(view: &ReadView<'_>, desk: &Desk) -> Calendar {
         location: String::new(),
         description: block.id.to_string(),
         status: Status::Confirmed,
+        is_busy: desk.kind() == DeskKind::Room,
         parties: None,
     }));
     events.sort_by(|a, b| (a.interval, &a.uid).cmp(&(b.interval, &b.uid)));
@@ -288,6 +296,7 @@ mod tests {
             location: String::new(),
             description: String::new(),
             status: Status::Confirmed,
+            is_busy: false,
             parties: None,
         };
         // How many there are, how many of them are over, and the first that is left.

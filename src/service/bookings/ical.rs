@@ -8,8 +8,9 @@
 
 use std::fmt::Write as _;
 
-use jiff::Timestamp;
 use mesto_booking::{Instant, Interval};
+
+use crate::json::timestamp;
 
 /// The longest line, in octets, its end not counted.
 const LINE_OCTETS: usize = 75;
@@ -39,6 +40,8 @@ pub struct Event {
     pub location: String,
     pub description: String,
     pub status: Status,
+    /// Whether the person is busy meanwhile, as in a room. At a desk they can still be invited to meetings.
+    pub is_busy: bool,
     /// Who sends it to whom, where it is sent.
     pub parties: Option<Parties>,
 }
@@ -125,7 +128,16 @@ impl Text {
             Status::Cancelled => "CANCELLED",
         };
         self.line("STATUS", status);
+        let (transparency, in_outlook) = if event.is_busy {
+            ("OPAQUE", "BUSY")
+        } else {
+            ("TRANSPARENT", "FREE")
+        };
+        self.line("TRANSP", transparency);
+        self.line("X-MICROSOFT-CDO-BUSYSTATUS", in_outlook);
         if let Some(parties) = &event.parties {
+            // Outlook gives an invitation this status in the attendee's calendar.
+            self.line("X-MICROSOFT-CDO-INTENDEDSTATUS", in_outlook);
             self.line("ORGANIZER", &mailto(&parties.organizer));
             let attendee = "ATTENDEE;PARTSTAT=ACCEPTED;RSVP=FALSE";
             self.line(attendee, &mailto(&parties.attendee));
@@ -190,9 +202,7 @@ fn mailto(address: &str) -> String {
 
 /// `20260303T083000Z`: to the second, for iCalendar knows no more.
 fn utc(at: Instant) -> String {
-    let second = i64::try_from(at.as_ms() / 1_000).expect("instants end with the year 9999");
-    let stamp =
-        Timestamp::from_second(second).expect("instants end with the year 9999, as timestamps do");
+    let stamp = timestamp(at.minus_ms(at.as_ms() % 1_000));
     let digits = stamp.to_string();
     let mut text = String::with_capacity(16);
     for character in digits.chars().filter(|it| !matches!(it, '-' | ':')) {
@@ -217,6 +227,7 @@ mod tests {
             location: "Nevsky".to_owned(),
             description: String::new(),
             status: Status::Cancelled,
+            is_busy: false,
             parties: None,
         }
     }
