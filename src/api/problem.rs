@@ -553,7 +553,7 @@ impl From<ProposeError> for Problem {
             ),
             ProposeError::TooLarge => Self::new(
                 Code::PayloadTooLarge,
-                "the request is longer than one log entry may be",
+                format!("one change takes at most {} KiB, such as a hall with its desks and its zones' closures", mesto_booking::command::MAX_COMMAND_BYTES >> 10),
             ),
             // A leader that has lost its quorum takes writes for a moment, and one that dies has taken some.
             ProposeError::Unknown => Self::new(

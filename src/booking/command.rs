@@ -84,10 +84,32 @@ impl Envelope {
         codec::encode_with(self, self.draw.as_ref())
     }
 
+    /// Whether what [`Self::encode`] wrote is within [`MAX_COMMAND_BYTES`]. Its length does not tell: the decoder counts each
+    /// number at its full width, which is at most nine times what it takes in the encoding.
+    #[must_use]
+    pub fn is_readable(bytes: &[u8]) -> bool {
+        bytes.len() <= MAX_COMMAND_BYTES / 16 || Self::decode(bytes).is_ok()
+    }
+
     /// Reads what [`Self::encode`] wrote.
     pub fn decode(bytes: &[u8]) -> Result<Envelope, codec::DecodeError> {
         let (envelope, draw) = codec::decode_with::<Envelope, _, MAX_COMMAND_BYTES>(bytes)?;
         Ok(Envelope { draw, ..envelope })
+    }
+}
+
+impl Command {
+    /// Whether any envelope with this command can be [read](Envelope::is_readable).
+    #[must_use]
+    pub fn fits(&self) -> bool {
+        let envelope = Envelope {
+            dedup: DedupKey::Node([0; 16]),
+            fingerprint: Fingerprint([0; 16]),
+            actor: Actor::Member(UserId::from_number(u64::MAX)),
+            command: self.clone(),
+            draw: None,
+        };
+        Envelope::is_readable(&envelope.encode())
     }
 }
 
@@ -577,6 +599,20 @@ pub enum Command {
     ChangeConfig {
         since: Since<8>,
         change: crate::cluster_config::ConfigChange,
+    },
+    /// Undoes a cancellation, under the rules for a new booking; any other booking stays as it is. As [`Self::CreateBooking`].
+    RestoreBooking {
+        since: Since<8>,
+        booking: BookingId,
+        /// Of the booking's own interval and desk.
+        placement: Placement,
+        /// The version that was placed. Refused as stale if the booking has another.
+        placed_from: u32,
+    },
+    /// Takes one step of a [recount](crate::spaces::recount). System only.
+    Recount {
+        since: Since<8>,
+        step: crate::spaces::recount::Step,
     },
 }
 

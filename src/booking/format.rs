@@ -33,6 +33,9 @@
 //! | 8 | where addresses must be verified, an unproven one gets nothing from an import, and no seat of a group |
 //! | 8 | a group's refusal does not depend on whose a desk is, and lists a colleague's limit only if nothing else is wrong |
 //! | 8 | a timer removes the stored replies that can name an erased account |
+//! | 8 | imports of guests' bookings, and of past bookings at desks that are out of service |
+//! | 8 | a cancelled booking can be restored |
+//! | 8 | after a change of its time zone, a space's bookings count in their new local months |
 
 use std::cell::Cell;
 
@@ -61,6 +64,28 @@ pub(crate) const fn hides_colleagues_in_conflicts(format: u32) -> bool {
 
 /// Whether erasing an account sets a timer that removes the stored replies of that day.
 pub(crate) const fn sweeps_replies_after_erasure(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether an imported booking can be a guest's.
+#[must_use]
+pub const fn imports_guests(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether a booking that has ended can be imported at a desk that is out of service.
+pub(crate) const fn imports_history_of_inactive_desks(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether [`Command::RestoreBooking`](crate::Command::RestoreBooking) exists.
+#[must_use]
+pub const fn restores_bookings(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether a change of a space's time zone begins a [recount](crate::spaces::recount).
+pub(crate) const fn recounts_after_time_zone_change(format: u32) -> bool {
     format >= 8
 }
 

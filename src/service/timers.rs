@@ -1,4 +1,4 @@
-//! The leader's timer loop: fires due timers while nobody writes, and re-resolves waitlists after a schedule changes.
+//! The leader's timer loop: fires due timers while nobody writes, and re-resolves waitlists and recounts bookings after a schedule changes.
 //!
 //! What is due happens in the next log entry, whatever that is. So that there is one, the leader looks a few times a second
 //! whether a timer of its state is due, and if so proposes an empty command. A leader that cannot reach a quorum, or is none
@@ -21,6 +21,7 @@ impl Service {
             if self.replica.leads() {
                 self.fire_due_timers().await;
                 self.resolve_waitlists().await;
+                self.recount_bookings().await;
             }
         }
     }

@@ -141,7 +141,7 @@ impl Service {
         envelope: &Envelope,
     ) -> Result<Reply, Failure> {
         let bytes = envelope.encode();
-        if bytes.len() > mesto_booking::command::MAX_COMMAND_BYTES {
+        if !Envelope::is_readable(&bytes) {
             return Err(ProposeError::TooLarge.into());
         }
         self.require_format(codec::format_of(&bytes)).await?;

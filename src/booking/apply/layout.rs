@@ -78,8 +78,12 @@ impl Entry<'_> {
             keys::space_by_slug::delete(self.store, &space.details.slug);
             keys::space_by_slug::put(self.store, &details.slug, space.id);
         }
+        let has_new_time_zone = space.details.time_zone != details.time_zone;
         space.details = details;
         space.schedule_revision += 1;
+        if has_new_time_zone {
+            self.begin_recount(&space);
+        }
         self.save_space(&space)
     }
 

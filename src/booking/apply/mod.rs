@@ -42,6 +42,7 @@ mod running;
 mod settings;
 mod statistics;
 mod timers;
+mod undo;
 mod waitlist;
 mod waitlist_promotion;
 mod webhooks;
@@ -395,6 +396,13 @@ impl Entry<'_> {
             Command::Rotate { command, .. } => self.rotate(command),
             Command::Sso { command, .. } => self.decide_sso(command),
             Command::ChangeConfig { change, .. } => self.change_config(&change),
+            Command::RestoreBooking {
+                booking,
+                placement,
+                placed_from,
+                ..
+            } => self.restore_booking(booking, &placement, placed_from),
+            Command::Recount { step, .. } => self.take_recount_step(&step),
         }
     }
 }

@@ -1,10 +1,17 @@
-//! Updating the statistics: see [`crate::statistics`].
+//! Updating the statistics: see [`crate::statistics`], and [`crate::spaces::recount`] for a change of time zone.
 
 use super::Entry;
 use crate::{
     bookings::booking::Booking,
-    ids::{DeskId, SpaceId},
+    command::Actor,
+    format,
+    ids::{BookingId, DeskId, SpaceId},
     keys,
+    reply::{Outcome, Refusal},
+    spaces::{
+        layout::Space,
+        recount::{MAX_STEP_BOOKINGS, Progress, Step},
+    },
     statistics::{Counts, Month},
 };
 
@@ -33,6 +40,56 @@ impl Entry<'_> {
             keys::desk_month::change(self.store, place(old), |month| month.take(&less));
             keys::desk_month::change(self.store, place(new), |month| month.add(&more));
         }
+    }
+
+    /// Notes that the bookings of a space with a new time zone must be counted again, if it has any.
+    pub(super) fn begin_recount(&mut self, space: &Space) {
+        if format::recounts_after_time_zone_change(self.stamp.format)
+            && keys::desk_scan::months(self.store, space.id, None)
+                .next()
+                .is_some()
+        {
+            let progress = Progress {
+                space: space.id,
+                revision: space.schedule_revision,
+                done: BookingId::from_number(0),
+            };
+            keys::pending_work::put_recount(self.store, &progress);
+        }
+    }
+
+    pub(super) fn take_recount_step(&mut self, step: &Step) -> Result<Outcome, Refusal> {
+        if self.actor != Actor::System {
+            return Err(Refusal::Forbidden);
+        }
+        if step.starts.len() > MAX_STEP_BOOKINGS {
+            return Err(Refusal::BadCommand);
+        }
+        let space = step.from.space;
+        if keys::pending_work::recount(self.store, space) != Some(step.from) {
+            return Ok(Outcome::Done);
+        }
+        for (id, starts, local) in step.starts.iter().copied() {
+            // A booking that has moved since was placed by the new time zone.
+            let old = keys::booking::get(self.store, id);
+            if let Some(old) = old.filter(|it| it.space == space && it.interval.starts() == starts)
+            {
+                // Nothing that clients see of the booking changes, so it keeps its version.
+                let new = Booking {
+                    local,
+                    ..old.clone()
+                };
+                self.recount(&old, &new);
+                keys::booking::put(self.store, &new);
+            }
+        }
+        match step.reached {
+            Some(done) => {
+                keys::pending_work::put_recount(self.store, &Progress { done, ..step.from })
+            }
+            None => keys::pending_work::delete_recount(self.store, space),
+        }
+        Ok(Outcome::Done)
     }
 }
 

@@ -75,6 +75,9 @@ impl DryRun {
         let booking = BookingId::from_number(u64::MAX - self.bookings);
         let (desk, interval) = (&place.desk, row.booking.interval);
         keys::desk_sheet::insert(scratch, desk.space, desk.id, Taken { interval, booking });
+        if row.is_guest() {
+            return;
+        }
         let stay = Stay {
             interval,
             booking,

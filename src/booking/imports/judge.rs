@@ -12,7 +12,7 @@ use crate::{
     authorization::{account_booked_for, check_role, require_admin},
     bookings::{
         booking::Booking,
-        judge::{Candidate, Case, Place, Rule},
+        judge::{Candidate, Case, Place, Rule, guests::may_host},
     },
     command::{Actor, Grid, ImportRow, Placement},
     format,
@@ -112,7 +112,9 @@ pub(crate) fn booking(
     schedule: (SpaceId, u32),
     row: &BookingRow,
 ) -> Result<Change<(Place, Placement), Booking>, Refusal> {
-    if let Some(booking) = stored(store, schedule.0, &row.booking) {
+    if let Some(booking) =
+        stored(store, schedule.0, &row.booking).filter(|it| has_guest_of(store, it, row))
+    {
         let title = || keys::booking_info::get(store, &booking).title;
         if row.title.is_none() || row.title == title() {
             return Ok(Change::Nothing);
@@ -121,7 +123,7 @@ pub(crate) fn booking(
         check_holder(store, (stamp, actor), booking.user, booking.desk)?;
         return Ok(Change::Update(booking));
     }
-    match new_booking(store, (stamp, actor), schedule, &row.booking) {
+    match new_row(store, (stamp, actor), schedule, row) {
         Ok(place) => Ok(Change::Create(place)),
         // With their reasons, the refusals of a batch would not fit into a stored reply.
         Err(Refusal::DeskBlocked { blocked, .. }) => Err(Refusal::DeskBlocked {
@@ -161,11 +163,61 @@ fn stored(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking>
     keys::booking::get(store, taken.booking).filter(|booking| booking.user == row.user)
 }
 
+/// Whether a stored booking is for the row's guest. What the row does not say, or what has been erased, is no difference.
+fn has_guest_of(store: &dyn Store, booking: &Booking, row: &BookingRow) -> bool {
+    let Some(guest) = &row.guest.0 else {
+        return true;
+    };
+    let stored = keys::booking_info::get(store, booking).guest;
+    let both = stored.zip(guest.as_ref());
+    booking.is_guest() && both.is_none_or(|(stored, guest)| stored.person.name == guest.name)
+}
+
+/// A row of a batch that is not stored yet.
+fn new_row(
+    store: &dyn Store,
+    (stamp, actor): (Stamp, Actor),
+    schedule: (SpaceId, u32),
+    row: &BookingRow,
+) -> Result<(Place, Placement), Refusal> {
+    let ImportRow { user, desk, .. } = row.booking;
+    let has_ended = row.booking.interval.ends() <= stamp.now;
+    let is_out_of_service =
+        || keys::desk::get(store, desk).is_some_and(|desk| !desk.active && !desk.is_archived());
+    let mut rules = Rule::OF_IMPORTS.to_vec();
+    if has_ended && format::imports_history_of_inactive_desks(stamp.format) && is_out_of_service() {
+        rules.retain(|rule| *rule != Rule::DeskActive);
+    }
+    let occupant = if row.is_guest() { UserId::NOBODY } else { user };
+    let placed = place(
+        store,
+        (stamp, actor),
+        schedule,
+        &row.booking,
+        (occupant, &rules),
+    )?;
+    if row.is_guest() && !has_ended {
+        may_host(store, stamp.now, actor, (user, None), desk)?;
+    }
+    Ok(placed)
+}
+
+/// A row of [`Command::ImportBookings`](crate::Command::ImportBookings).
 pub(crate) fn new_booking(
+    store: &dyn Store,
+    by: (Stamp, Actor),
+    schedule: (SpaceId, u32),
+    row: &ImportRow,
+) -> Result<(Place, Placement), Refusal> {
+    place(store, by, schedule, row, (row.user, Rule::OF_IMPORTS))
+}
+
+fn place(
     store: &dyn Store,
     (stamp, actor): (Stamp, Actor),
     (space, schedule_revision): (SpaceId, u32),
     row: &ImportRow,
+    (occupant, rules): (UserId, &[Rule]),
 ) -> Result<(Place, Placement), Refusal> {
     check_holder(store, (stamp, actor), row.user, row.desk)?;
     let (interval, slots) = (row.interval, row.slots);
@@ -181,7 +233,7 @@ pub(crate) fn new_booking(
         local: row.local,
     };
     let candidate = Candidate {
-        user: row.user,
+        user: occupant,
         desk: row.desk,
         placement: &placement,
         moving: None,
@@ -193,7 +245,7 @@ pub(crate) fn new_booking(
     if case.is_over_a_week() {
         return Err(Refusal::TooLong);
     }
-    let mut place = case.decide(Rule::OF_IMPORTS)?;
+    let mut place = case.decide(rules)?;
     // A booking that is imported after its start needs no check-in.
     place.check_in = place.check_in.filter(|_| interval.starts() > stamp.now);
     Ok((place, placement))

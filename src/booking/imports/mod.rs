@@ -9,8 +9,9 @@ pub use dry_run::DryRun;
 
 use crate::{
     accounts::account::{Role, User},
+    bookings::info::Guest,
     command::{Command, ImportRow},
-    format::Since,
+    format::{Added, Since},
     ids::{MembershipPlanId, SpaceId},
     keys,
     reply::Refusal,
@@ -23,6 +24,8 @@ use serde::{Deserialize, Serialize};
 pub const MAX_MEMBER_ROWS: usize = 180;
 /// The most bookings in one batch: so many of the longest fit into a command, and so many refusals into a stored reply.
 pub const MAX_BOOKING_ROWS: usize = 250;
+/// The longest row with a guest takes no more room in a command than this many of the longest without one.
+pub const ROWS_PER_GUEST: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Batch {
@@ -64,6 +67,14 @@ pub struct BookingRow {
     pub booking: ImportRow,
     /// `None` leaves the title of a stored booking unchanged.
     pub title: Option<Title>,
+    /// Set for a guest's booking, whose host the row's user is. `Some(None)` is a guest whose name has been erased.
+    pub guest: Added<8, Option<Guest>>,
+}
+
+impl BookingRow {
+    fn is_guest(&self) -> bool {
+        self.guest.0.is_some()
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

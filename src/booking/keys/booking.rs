@@ -28,7 +28,7 @@ pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking) {
 }
 
 /// At most `limit` records, oldest first, those newer than `after`.
-pub(crate) fn oldest(store: &dyn Store, after: BookingId, limit: usize) -> Vec<Booking> {
+pub fn oldest(store: &dyn Store, after: BookingId, limit: usize) -> Vec<Booking> {
     let from = super::after(&key(after));
     let pairs = store.scan(&from, &super::after(&[KIND]), Order::Ascending, limit);
     pairs

@@ -1,12 +1,13 @@
-//! Pending waitlist work: unfinished promotion, and lists to re-resolve.
+//! Pending work: unfinished waitlist promotion, lists to re-resolve, and recounts.
 //!
 //! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: promotion that one log entry left to the
 //! next ones. A timer that is due at once names it. Kind 1 has a space's id and an empty value: the space's schedule has changed,
-//! and its waitlist must be re-resolved.
+//! and its waitlist must be re-resolved. Kind 2 has a space's id and the value [`Progress`]: its time zone has changed.
 
 use crate::{
     ids::{DeskId, MembershipPlanId, SpaceId, WaitId},
     instant::Interval,
+    spaces::recount::Progress,
     store::{Order, Store, StoreMut},
 };
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,7 @@ use serde::{Deserialize, Serialize};
 const KIND: u8 = 0x2f;
 const PENDING_WORK: u8 = 0;
 const STALE: u8 = 1;
+const RECOUNT: u8 = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum PendingWork {
@@ -67,4 +69,26 @@ pub(crate) fn stale(store: &dyn Store, limit: usize) -> Vec<SpaceId> {
     let pairs = store.scan(&[KIND, STALE], &end, Order::Ascending, limit);
     let space = |key: &[u8]| SpaceId::from_number(super::number_at(key, 2));
     pairs.iter().map(|(key, _)| space(key)).collect()
+}
+
+pub(crate) fn recount(store: &dyn Store, space: SpaceId) -> Option<Progress> {
+    super::get(store, &key(RECOUNT, space.number()))
+}
+
+pub(crate) fn put_recount(store: &mut dyn StoreMut, progress: &Progress) {
+    super::put(store, &key(RECOUNT, progress.space.number()), progress);
+}
+
+pub(crate) fn delete_recount(store: &mut dyn StoreMut, space: SpaceId) {
+    store.delete(&key(RECOUNT, space.number()));
+}
+
+/// The unfinished recounts, in order of space.
+pub fn recounts(store: &dyn Store, limit: usize) -> Vec<Progress> {
+    let end = super::after(&[KIND, RECOUNT]);
+    let pairs = store.scan(&[KIND, RECOUNT], &end, Order::Ascending, limit);
+    pairs
+        .iter()
+        .map(|(key, value)| super::read(key, value))
+        .collect()
 }

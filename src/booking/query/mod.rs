@@ -71,6 +71,7 @@ pub use crate::keys::acme::{
 };
 pub use crate::keys::cluster_config::{get as cluster_config, secret as config_secret};
 pub use crate::keys::{block_sheet::Blocked, desk_sheet::Taken, user_sheet::Stay};
+pub use crate::keys::{booking::oldest as bookings_oldest, pending_work::recounts};
 pub use crate::keys::{
     branding::get as branding, image::get as image, image_chunk::bytes as image_bytes,
 };

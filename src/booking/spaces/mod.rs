@@ -4,5 +4,6 @@ pub mod block;
 pub mod calendar;
 pub mod desk_kind;
 pub mod layout;
+pub mod recount;
 pub mod removal;
 pub mod rules;

@@ -34,11 +34,10 @@ use crate::{
 };
 use mesto_booking::{
     Instant, accounts::account::User, bookings::booking::BookingStatus, ids::BookingId,
-    query::BookingDetails,
 };
 use mesto_service::{
-    Caller, Failure,
-    bookings::{booking::NewInfo, my_bookings::BookingWithPlace},
+    Caller,
+    bookings::my_bookings::BookingWithPlace,
     spaces::day::{Day, WhichDay},
 };
 
@@ -181,6 +180,7 @@ fn booking_main(
                     }
                 }
                 (running::check_in(ctx, placed, day.now))
+                (running::check_in_ahead(ctx, placed, day.now))
                 @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
                 @if booking.released_at.is_some() { p.fine { (locale.t_of("released", placed.desk.kind(), &[])) } }
                 @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
@@ -254,7 +254,7 @@ pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     }
 }
 
-/// Takes the desk of a cancelled booking again, if it is still to be had.
+/// Restores a cancelled booking, if its desk is still to be had.
 pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
@@ -262,29 +262,14 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
         .service()
         .booking(&caller, Default::default(), id)
         .await?;
-    let BookingDetails {
-        booking,
-        title,
-        guest,
-        ..
-    } = first.value.details;
-    if booking.is_guest() && guest.is_none() {
-        return Err(Failure::NotFound("guest").into());
-    }
-    let guest = guest.map(|guest| guest.person);
-    let info = NewInfo { title, guest };
-    let wanted = mesto_service::bookings::booking::NewBooking {
-        user: (booking.user != caller.user).then_some(booking.user),
-        desk: booking.desk,
-        starts_at: booking.interval.starts(),
-        ends_at: Some(booking.interval.ends()),
-    };
+    let details = first.value.details;
+    let booking = &details.booking;
     let keyed = form.write();
-    let call = || ctx.service().book_with(&caller, &keyed, wanted, &info);
+    let call = || ctx.service().restore_booking(&caller, &keyed, &details);
     match write(call).await {
         (Ok(indexed), waited) => Ok(done(indexed.value.details.booking.id, "back", waited)),
         // What is offered instead would be booked for the viewer, and not for whose booking it was.
-        (Err(failure), _) if wanted.user.is_some() || booking.is_guest() => {
+        (Err(failure), _) if booking.user != caller.user || booking.is_guest() => {
             Err(PageError::of_form(failure, &ctx, &form))
         }
         (Err(failure), _) => {

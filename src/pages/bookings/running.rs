@@ -33,6 +33,20 @@ pub(super) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instan
     }
 }
 
+/// When a check-in that is not possible yet opens, and its deadline.
+pub(super) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+    let booking = &placed.shown.details.booking;
+    let is_awaited = booking.is_active() && booking.checked_in_at.is_none();
+    html! {
+        @if let Some(window) = booking.check_in.filter(|it| is_awaited && now < it.starts()) {
+            p {
+                (with_time(ctx, placed, "check-in-opens", window.starts(), now)) " "
+                (with_time(ctx, placed, "check-in-by", window.ends(), now))
+            }
+        }
+    }
+}
+
 /// The buttons of a running booking.
 pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let booking = &placed.shown.details.booking;

@@ -19,4 +19,5 @@ pub mod running;
 pub mod series;
 pub mod suggestions;
 pub mod today;
+mod undo;
 pub mod waitlist;

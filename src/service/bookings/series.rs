@@ -14,6 +14,7 @@ use mesto_booking::{
         group_and_series::{MAX_OCCURRENCES, Series},
     },
     ids::{DeskId, SeriesId, UserId},
+    instant::DAY_MS,
     query,
     spaces::calendar::LocalDate,
     text::TimeZoneName,
@@ -159,6 +160,10 @@ fn prepare_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<PreparedCom
     let slot_end = || schedule.slot_end(wanted.starts_at);
     let ends_at = wanted.ends_at.unwrap_or_else(slot_end);
     let span = interval(wanted.starts_at, ends_at, "/ends_at")?;
+    if span.length_ms() > u64::from(MAX_SPAN_DAYS) * DAY_MS {
+        let why = "this is the end of the first booking, not of the series; it is too long after the start";
+        return Err(Failure::field("/ends_at", "out_of_range", why));
+    }
     let first = schedule.date_of(wanted.starts_at);
     let first = first.ok_or_else(beyond_the_calendar)?;
     let times = times(&schedule, first, wanted)?;

@@ -56,6 +56,17 @@ pub(crate) fn unguarded(cell: &str) -> Cow<'_, str> {
     text.into()
 }
 
+/// A text for a cell of a workbook. It needs apostrophes only if [`unguarded`] would change it.
+pub(super) fn guarded_for_workbook(text: &str) -> Cow<'_, str> {
+    if unguarded(text) == text {
+        text.into()
+    } else if would_be_converted(text.trim_start_matches('\'')) {
+        without_formulas(&format!("'{text}")).into()
+    } else {
+        without_formulas(text).into()
+    }
+}
+
 /// Whether a spreadsheet would turn a name into a number or a date that reads differently, as it does with `007`, `1.10` and `2-14`.
 fn would_be_converted(name: &str) -> bool {
     let is_plain_number = name

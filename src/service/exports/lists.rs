@@ -22,7 +22,10 @@ use super::{
         Heading, Sheet,
     },
 };
-use crate::{Failure, ReadView, Service, collation::sort_by_name, memberships::usage::Usage};
+use crate::{
+    Failure, ReadView, Service, collation::sort_by_name, imports::file::UNNAMED_GUEST,
+    memberships::usage::Usage,
+};
 
 const EMAIL: Heading<'_> = ("email", 32);
 const NAME: Heading<'_> = ("name", 24);
@@ -34,10 +37,18 @@ fn text(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 
-/// A file of one space does not name it, so that it can be imported into any.
-fn header(sheet: &mut Sheet, headings: &[Heading<'_>], spaces: &[Space]) -> Result<(), Failure> {
+/// A file of one space does not name it, so that it can be imported into any. `last` is a column that only some files need; it
+/// comes after all others, so that they keep their positions.
+fn header(
+    sheet: &mut Sheet,
+    headings: &[Heading<'_>],
+    spaces: &[Space],
+    last: Option<Heading<'_>>,
+) -> Result<(), Failure> {
     let space = (spaces.len() > 1).then_some(SPACE);
-    sheet.header(&Vec::from_iter(headings.iter().copied().chain(space)))
+    sheet.header(&Vec::from_iter(
+        headings.iter().copied().chain(space).chain(last),
+    ))
 }
 
 fn slug<'a>(space: &'a Space, spaces: &[Space]) -> Option<Cell<'a>> {
@@ -96,7 +107,17 @@ pub(super) fn desks(sheet: &mut Sheet, service: &Service, spaces: &[Space]) -> R
         ("x", 8),
         ("y", 8),
     ];
-    header(sheet, &headings, spaces)?;
+    let mut has_status = false;
+    for space in spaces {
+        let desks = service.read_local(|view| query::desks_of_space(view.store, space.id))?;
+        has_status |= desks.value.iter().any(|it| !it.active && !it.is_archived());
+    }
+    header(
+        sheet,
+        &headings,
+        spaces,
+        has_status.then_some(("status", 12)),
+    )?;
     for space in spaces {
         let halls = service.read_local(|view| query::halls(view.store, space.id))?;
         for hall in halls.value.iter().filter(|hall| !hall.is_archived()) {
@@ -118,7 +139,9 @@ pub(super) fn desks(sheet: &mut Sheet, service: &Service, spaces: &[Space]) -> R
                     Number(Some(desk.at.x.into())),
                     Number(Some(desk.at.y.into())),
                 ];
-                sheet.row(cells.into_iter().chain(slug(space, spaces)))?;
+                let status = if desk.active { "active" } else { "inactive" };
+                let status = has_status.then_some(Text(status));
+                sheet.row(cells.into_iter().chain(slug(space, spaces)).chain(status))?;
             }
         }
     }
@@ -142,77 +165,119 @@ pub(super) fn bookings(
         ("title", 32),
         ("guest", 24),
     ];
-    header(sheet, &headings, spaces)?;
+    let mut has_guest_email = false;
     for space in spaces {
-        let zone = TimeZone::get(space.details.time_zone.as_str());
-        let zone = zone.map_err(|_| Failure::Internal("a space's time zone is not known"))?;
-        let from = selection.from.and_then(|day| midnight(day, &zone));
-        let from = from.unwrap_or(Instant::from_ms(0));
-        let filter = BookingFilter {
-            from: Some(from),
-            to: selection
-                .until
-                .and_then(|day| midnight(day.tomorrow().ok()?, &zone)),
-            ..BookingFilter::default()
+        let is_given = |view: &ReadView<'_>, booking: &Booking| {
+            let guest = query::booking_info(view.store, booking).guest;
+            guest.is_some_and(|guest| guest.person.email.is_some())
         };
+        for_each_booking(service, (space, selection), is_given, |is_given| {
+            has_guest_email |= is_given;
+            Ok(())
+        })?;
+    }
+    header(
+        sheet,
+        &headings,
+        spaces,
+        has_guest_email.then_some(("guest_email", 32)),
+    )?;
+    for space in spaces {
+        let zone = time_zone(space)?;
         let halls = service
             .read_local(|view| query::halls(view.store, space.id))?
             .value;
         let halls = BTreeMap::from_iter(halls.into_iter().map(|hall| (hall.id, hall)));
-        let mut after = None;
-        loop {
-            let rows = service.read_local(|view| {
-                let page = query::bookings_by_start(
-                    view.store,
-                    space.id,
-                    &filter,
-                    after,
-                    MAX_PAGE_ITEMS,
-                    view.now,
-                );
-                after = page.next;
-                let listed = page
-                    .items
-                    .iter()
-                    .filter(|it| it.hold.is_none() && it.interval.starts() >= from);
-                Vec::from_iter(listed.map(|it| (it.interval, names(view, it, &halls))))
-            })?;
-            for (interval, [email, name, hall, desk, title, guest]) in &rows.value {
-                let [start, end] = [interval.starts(), interval.ends()].map(|at| zoned(at, &zone));
-                let cells = [
-                    Text(email),
-                    Text(name),
-                    Text(hall),
-                    Text(desk),
-                    Time(&start),
-                    Time(&end),
-                    Text(title),
-                    Text(guest),
-                ];
-                sheet.row(cells.into_iter().chain(slug(space, spaces)))?;
-            }
-            if after.is_none() {
-                break;
-            }
-        }
+        let read = |view: &ReadView<'_>, it: &Booking| (it.interval, names(view, it, &halls));
+        for_each_booking(service, (space, selection), read, |(interval, names)| {
+            let [email, name, hall, desk, title, guest, guest_email] = &names;
+            let [start, end] = [interval.starts(), interval.ends()].map(|at| zoned(at, &zone));
+            let cells = [
+                Text(email),
+                Text(name),
+                Text(hall),
+                Text(desk),
+                Time(&start),
+                Time(&end),
+                Text(title),
+                Text(guest),
+            ];
+            let guest_email = has_guest_email.then_some(Text(guest_email));
+            sheet.row(
+                cells
+                    .into_iter()
+                    .chain(slug(space, spaces))
+                    .chain(guest_email),
+            )
+        })?;
     }
     Ok(())
 }
 
-fn names(view: &ReadView<'_>, booking: &Booking, halls: &BTreeMap<HallId, Hall>) -> [String; 6] {
+fn time_zone(space: &Space) -> Result<TimeZone, Failure> {
+    let zone = TimeZone::get(space.details.time_zone.as_str());
+    zone.map_err(|_| Failure::Internal("a space's time zone is not known"))
+}
+
+/// Goes through the selected bookings of a space page by page. Only `read` runs while the state is held.
+fn for_each_booking<T>(
+    service: &Service,
+    (space, selection): (&Space, &Selection),
+    read: impl Fn(&ReadView<'_>, &Booking) -> T,
+    mut visit: impl FnMut(T) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let zone = time_zone(space)?;
+    let from = selection.from.and_then(|day| midnight(day, &zone));
+    let from = from.unwrap_or(Instant::from_ms(0));
+    let filter = BookingFilter {
+        from: Some(from),
+        to: selection
+            .until
+            .and_then(|day| midnight(day.tomorrow().ok()?, &zone)),
+        ..BookingFilter::default()
+    };
+    let mut after = None;
+    loop {
+        let rows = service.read_local(|view| {
+            let page = query::bookings_by_start(
+                view.store,
+                space.id,
+                &filter,
+                after,
+                MAX_PAGE_ITEMS,
+                view.now,
+            );
+            after = page.next;
+            let listed = page
+                .items
+                .iter()
+                .filter(|it| it.hold.is_none() && it.interval.starts() >= from);
+            Vec::from_iter(listed.map(|it| read(view, it)))
+        })?;
+        rows.value.into_iter().try_for_each(&mut visit)?;
+        if after.is_none() {
+            return Ok(());
+        }
+    }
+}
+
+fn names(view: &ReadView<'_>, booking: &Booking, halls: &BTreeMap<HallId, Hall>) -> [String; 7] {
     let user = query::user(view.store, booking.user);
     let (email, name) = user
         .map(|it| (it.email, it.display_name))
         .unwrap_or_default();
     let desk = query::desk(view.store, booking.desk);
     let info = query::booking_info(view.store, booking);
+    let guest = info.guest.map(|guest| guest.person);
+    let unnamed = booking.is_guest().then_some(UNNAMED_GUEST);
     [
         text(email),
         text(name),
         text(halls.get(&booking.hall).map(|hall| &hall.name)),
         text(desk.map(|desk| desk.label)),
         text(info.title),
-        text(info.guest.map(|guest| guest.person.name)),
+        text(guest.as_ref().map(|it| it.name.as_str()).or(unnamed)),
+        text(guest.and_then(|guest| guest.email)),
     ]
 }
 

@@ -5,7 +5,7 @@ use rust_xlsxwriter::{ExcelDateTime, Workbook, XlsxError};
 
 use super::{
     Export, Format, MAX_EXPORTED_ROWS,
-    csv::{Csv, Dialect},
+    csv::{Csv, Dialect, guarded_for_workbook},
 };
 use crate::Failure;
 
@@ -129,7 +129,9 @@ impl Xlsx {
         let sheet = self.workbook.worksheet_from_index(0)?;
         match *cell {
             Cell::Text("") | Cell::Number(None) => return Ok(()),
-            Cell::Text(text) => sheet.write_string_with_format(row, column, text, &self.text),
+            Cell::Text(text) => {
+                sheet.write_string_with_format(row, column, guarded_for_workbook(text), &self.text)
+            }
             Cell::Number(Some(number)) => {
                 sheet.write_number(row, column, u32::try_from(number).unwrap_or(u32::MAX))
             }

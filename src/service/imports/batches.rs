@@ -33,6 +33,11 @@ pub(super) trait Resolver: Send + 'static {
     type Row;
     const BATCH_ROWS: usize;
 
+    /// For how many of [`Self::BATCH_ROWS`] a record counts. The last one of a batch may go past that number.
+    fn size_in_rows(_record: &Record) -> usize {
+        1
+    }
+
     /// Divides a record that stands for several rows of a batch.
     fn split(
         &mut self,
@@ -167,8 +172,10 @@ impl<R: Resolver> Work<R> {
     }
 
     fn read_records(&mut self) -> Result<(), Failure> {
-        while self.records.len() < R::BATCH_ROWS {
+        let mut size = 0;
+        while size < R::BATCH_ROWS {
             if let Some(part) = self.waiting.pop_front() {
+                size += R::size_in_rows(&part.record);
                 self.records.push(part);
                 continue;
             }

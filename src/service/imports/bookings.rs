@@ -4,8 +4,10 @@ use std::collections::HashMap;
 
 use mesto_booking::{
     Refusal,
+    bookings::info::Guest,
+    format::{self, Added},
     ids::{DeskId, UserId},
-    imports::{Batch, BookingRow, MAX_BOOKING_ROWS},
+    imports::{Batch, BookingRow, MAX_BOOKING_ROWS, ROWS_PER_GUEST},
     query,
     text::{Email, Title},
 };
@@ -51,6 +53,13 @@ impl Resolver for Bookings {
     type Row = BookingRow;
     const BATCH_ROWS: usize = MAX_BOOKING_ROWS;
 
+    fn size_in_rows(record: &Record) -> usize {
+        match record {
+            Record::Booking(row) if row.guest.is_some() => ROWS_PER_GUEST,
+            _ => 1,
+        }
+    }
+
     /// Whole days are booked from opening to closing, so a night or a break divides them.
     fn split(
         &mut self,
@@ -67,6 +76,7 @@ impl Resolver for Bookings {
         }
         // A fault of the whole row is reported once.
         self.holder(service, row)?;
+        guest(service, row)?;
         let stretches = stretches?;
         let is_divided = stretches.len() > 1;
         let parts = stretches.into_iter().map(|(date, [start, end])| Part {
@@ -91,11 +101,16 @@ impl Resolver for Bookings {
             return Err(Failure::Internal("a file of bookings has another record").into());
         };
         let (user, title) = self.holder(service, row)?;
+        let guest = guest(service, row)?;
         let booking = self.places.place(user, row)?;
         let (starts, ends) = (booking.interval.starts(), booking.interval.ends());
         let key = (user, booking.desk, starts.as_ms(), ends.as_ms());
         match *self.first_rows.entry(key).or_insert(number) {
-            first if first == number => Ok(BookingRow { booking, title }),
+            first if first == number => Ok(BookingRow {
+                booking,
+                title,
+                guest,
+            }),
             first => Err(RowError::duplicate(None, "booking", first).into()),
         }
     }
@@ -118,6 +133,7 @@ impl Resolver for Bookings {
                 return RowError::new(Field::Email, "unverified_account", why);
             }
             Refusal::UserAlreadyBooked { .. } => Some(Field::Start),
+            Refusal::QuotaExceeded(_) => Some(Field::Guest),
             Refusal::TooLong => Some(Field::End),
             Refusal::SlotTaken { .. }
             | Refusal::BufferRequired { .. }
@@ -133,6 +149,23 @@ impl Resolver for Bookings {
         self.places = Places::read(service, self.places.space.id)?;
         Ok(())
     }
+}
+
+fn guest(service: &Service, row: &file::BookingRow) -> Result<Added<8, Option<Guest>>, RowError> {
+    let Some(cells) = &row.guest else {
+        return Ok(Added(None));
+    };
+    if !format::imports_guests(service.replica.format()) {
+        let why = "a guest's booking can be imported once all nodes are upgraded";
+        return Err(RowError::new(Field::Guest, "upgrade_pending", why));
+    }
+    let name = cells.name.as_deref().map(|it| parse(Field::Guest, it));
+    let email = cells
+        .email
+        .as_deref()
+        .map(|it| parse(Field::GuestEmail, it));
+    let (name, email) = (name.transpose()?, email.transpose()?);
+    Ok(Added(Some(name.map(|name| Guest { name, email }))))
 }
 
 impl Bookings {

@@ -23,7 +23,9 @@ use super::{
     preview::{self, Value},
     report::{RowError, Tally, check_space, parse},
 };
-use crate::{Failure, Indexed, Service, failure::unexpected, text};
+use crate::{
+    Failure, Indexed, Service, failure::unexpected, spaces::layout::preflight::hall_too_large, text,
+};
 
 /// So many desks with the longest amenities fit into one command, beside their hall.
 const DESKS_PER_COMMAND: usize = 50;
@@ -40,6 +42,10 @@ pub(super) async fn import(
     let merge = move || {
         let mut floors = Floors::read(&service, space)?;
         floors.merge(rows, &mut tally);
+        // Found now, so that no hall is saved before another is refused.
+        if !floors.floors.iter().all(|floor| floor.fits(id)) {
+            return Err(hall_too_large("/hall"));
+        }
         Ok::<_, Failure>((floors.floors, tally.finish()))
     };
     let (floors, value) = job.turn.blocking(merge).await??;
@@ -327,6 +333,26 @@ impl Floor {
         changed.map(|item| &item.draft)
     }
 
+    /// Whether every command that saves the hall is short enough.
+    fn fits(&self, space: SpaceId) -> bool {
+        let changed: Vec<FloorDesk> = self.changed().cloned().collect();
+        let mut pages = changed.chunks(DESKS_PER_COMMAND);
+        pages.all(|desks| self.command(space, desks, Added(Some(u64::MAX))).fits())
+    }
+
+    fn command(&self, space: SpaceId, desks: &[FloorDesk], names_seen: Added<7, u64>) -> Command {
+        Command::PutFloor {
+            space,
+            hall: self.id,
+            floor: FloorDraft {
+                hall: self.hall.clone(),
+                desks: desks.to_vec(),
+            },
+            expected_version: self.version,
+            names_seen,
+        }
+    }
+
     /// Saves the hall with some of its desks, and returns the log index. `names` are the names of the space's stored halls.
     async fn save(
         &mut self,
@@ -337,17 +363,9 @@ impl Floor {
     ) -> Result<u64, Failure> {
         let is_new = self.id.is_none();
         let digest = || digest_of_names(names.iter().map(Name::as_str));
-        let command = Command::PutFloor {
-            space,
-            hall: self.id,
-            floor: FloorDraft {
-                hall: self.hall.clone(),
-                desks: desks.to_vec(),
-            },
-            expected_version: self.version,
-            // The version of a stored hall covers its labels.
-            names_seen: Added(job.service.names_seen(digest).0.filter(|_| is_new)),
-        };
+        // The version of a stored hall covers its labels.
+        let names_seen = Added(job.service.names_seen(digest).0.filter(|_| is_new));
+        let command = self.command(space, desks, names_seen);
         let proposed = job.commit(command).await?;
         let Outcome::Hall { id, zones, version } = proposed.outcome else {
             return Err(unexpected());

@@ -5,7 +5,7 @@ use std::fmt;
 use jiff::{Timestamp, tz::TimeZone};
 use mesto_booking::{Instant, accounts::account::Role, imports::Batch, query, text::TimeZoneName};
 
-use super::file::Field;
+use super::file::{Field, UNNAMED_GUEST};
 use crate::ReadView;
 
 pub(super) const PREVIEW_ROWS: usize = 10;
@@ -81,6 +81,8 @@ pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<
                 .and_then(|it| query::hall(view.store, it.hall));
             let zone = query::space(view.store, *space).map(|it| it.details.time_zone);
             let time = |field, at| Some((field, Value::Time(at, zone.clone()?)));
+            let guest = rows[index].guest.0.as_ref().map(Option::as_ref);
+            let guest_name = guest.map(|it| it.map_or(UNNAMED_GUEST, |it| it.name.as_str()));
             vec![
                 text(Field::Email, email),
                 text(Field::Name, name),
@@ -89,6 +91,11 @@ pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<
                 time(Field::Start, booking.interval.starts()),
                 time(Field::End, booking.interval.ends()),
                 text(Field::Title, title.as_ref()),
+                text(Field::Guest, guest_name),
+                text(
+                    Field::GuestEmail,
+                    guest.flatten().and_then(|it| it.email.as_ref()),
+                ),
             ]
         }
     };

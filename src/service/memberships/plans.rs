@@ -188,16 +188,33 @@ fn places(view: &ReadView<'_>) -> Vec<Place> {
 
 fn allowance(view: &ReadView<'_>, user: UserId, month: Option<Month>) -> Allowance {
     let plan = query::plan_of_user(view.store, user);
-    let month = month.unwrap_or_else(|| {
-        let mut spaces = plan.iter().flat_map(|plan| &plan.spaces);
-        current_month(view, spaces.find_map(|id| query::space(view.store, *id)))
-    });
+    let month = month.unwrap_or_else(|| current_month(view, home_space(view, user, plan.as_ref())));
     let booked_ms = query::booked_in_month_ms(view.store, user, month);
     Allowance {
         plan,
         month,
         booked_ms,
     }
+}
+
+/// The space where a member books: that of their latest booking, of their own desk, or the first of their plan.
+fn home_space(view: &ReadView<'_>, user: UserId, plan: Option<&MembershipPlan>) -> Option<Space> {
+    let in_use = |id: SpaceId| {
+        let is_in_plan = plan.is_none_or(|it| it.spaces.is_empty() || it.spaces.contains(&id));
+        query::space(view.store, id).filter(|space| is_in_plan && !space.is_archived())
+    };
+    let latest = query::bookings_of_user(view.store, user, None, None, 1, view.now).items;
+    let booked = latest.first().and_then(|booking| in_use(booking.space));
+    booked.or_else(|| {
+        let own = query::desks_of_owner(view.store, user);
+        let listed = plan
+            .into_iter()
+            .flat_map(|plan| plan.spaces.iter().copied());
+        own.iter()
+            .map(|desk| desk.space)
+            .chain(listed)
+            .find_map(in_use)
+    })
 }
 
 /// The month that it is now in a space, by default the oldest one.

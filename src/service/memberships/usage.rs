@@ -98,7 +98,8 @@ impl Service {
                 Some(name) => vec![query::space_by_id_or_slug(view.store, name)?],
                 None => all_spaces(view),
             };
-            let month = month.unwrap_or_else(|| current_month(view, spaces.first().cloned()));
+            let named = space.and(spaces.first().cloned());
+            let month = month.unwrap_or_else(|| current_month(view, named));
             Some((spaces, month, view.now))
         });
         let Indexed { value, index } = first.await?.found_or(Failure::NotFound("space"))?;

@@ -126,11 +126,13 @@ impl Service {
         let Outcome::Space { id, .. } = proposed.outcome else {
             return Err(unexpected());
         };
-        self.after(&proposed, |view| {
+        let changed = self.after(&proposed, |view| {
             let space = query::space(view.store, id)?;
             Some(whole(view.store, space))
-        })
-        .await
+        });
+        let changed = changed.await?;
+        self.recount_bookings().await;
+        Ok(changed)
     }
 
     /// A whole space, by id or slug, for an administrator.

@@ -10,5 +10,6 @@ pub mod layout;
 pub mod local_time;
 pub(crate) mod names;
 pub mod people;
+mod recount;
 pub mod removal;
 pub mod schedule;

@@ -53,10 +53,10 @@ async fn a_desk_is_booked_cancelled_and_had_back_without_scripts() {
     let back = browser.submit(&gone.form(&format!("{id}/undo"))).await;
     let shown = browser.follow(&back).await;
     assert!(shown.text.contains("Booking restored"), "{}", shown.text);
-    assert_ne!(
+    assert_eq!(
         back.header("location").split('?').next(),
         Some(id.as_str()),
-        "it is a new booking"
+        "it is the same booking"
     );
 }
 

@@ -1,5 +1,12 @@
 //! Stories in an annex: a space that is always open, and that only one story uses. So each step can count on the one before.
 
+use mesto_booking::{
+    Command, Instant, Interval, Placement,
+    command::Grid,
+    format::Since,
+    instant::HOUR_MS,
+    spaces::calendar::{LocalDate, LocalStart},
+};
 use serde_json::{Value, json};
 
 use super::identity::text;
@@ -172,6 +179,50 @@ impl Client {
         ))
         .await
         .map(drop)
+    }
+
+    /// Cancels a booking and restores it. Then its space gets another time zone, so it is counted again.
+    pub(super) async fn undo_and_change_time_zone(&mut self) -> Option<()> {
+        let Annex { path, desks, .. } = self.annex().await?;
+        let (_, token) = self.somebody("undecided").await?;
+        let wanted = json!({"desk": desks[0], "starts_at": instant(SLOT)});
+        let id = text(
+            &self.body_of(post("bookings", wanted).token(&token)).await?,
+            "id",
+        );
+        let cancel = Request::new("POST", format!("/api/v1/bookings/{id}/cancel"));
+        let cancelled = self.body_of(cancel.token(&token)).await?;
+        let change = |body| Request::new("PATCH", &path).body(body);
+        let space = self.order(change(json!({"name": "Annex"}))).await?.body;
+        let number = |value: &Value| u32::try_from(value.as_u64()?).ok();
+        // Only the pages have Undo, so the command is made here.
+        let starts = Instant::from_ms(SLOT * HOUR_MS);
+        let interval = Interval::new(starts, starts.plus_ms(HOUR_MS)).ok()?;
+        let placement = Placement {
+            space: text(&space, "id").parse().ok()?,
+            schedule_revision: number(&space["schedule_revision"])?,
+            interval,
+            grid: Ok(Grid { slots: 1 }),
+            bookable_from: Instant::EPOCH,
+            week: interval,
+            local: LocalStart {
+                date: LocalDate::new(1970, 1, 1)
+                    .ok()?
+                    .plus_days(starts.day().number())?,
+                minute: u16::try_from(SLOT % 24 * 60).ok()?,
+            },
+        };
+        self.propose(Command::RestoreBooking {
+            since: Since,
+            booking: id.parse().ok()?,
+            placement,
+            placed_from: number(&cancelled["version"])?,
+        })
+        .await?;
+        self.switch();
+        self.order(change(json!({"time_zone": "Asia/Tokyo"})))
+            .await
+            .map(drop)
     }
 
     /// The owner of an assigned desk releases it and takes it back. Then the desk is switched off.

@@ -1,14 +1,18 @@
 //! Importing a batch of members or bookings. The rules are in [`crate::imports`].
 
-use super::{Entry, bookings::Links};
+use super::{Entry, bookings::Links, guests::erasure_timer};
 use crate::{
     accounts::{account::ProfileChange, identity::Identity},
-    bookings::info::BookingInfo,
+    bookings::{
+        booking::Booking,
+        info::{BookingInfo, Guest, StoredGuest},
+    },
     ids::SpaceId,
     imports::{
         Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome,
         judge::{self, Change},
     },
+    instant::DAY_MS,
     keys,
     ledger::EventKind,
     reply::{Outcome, Refusal},
@@ -88,15 +92,19 @@ impl Entry<'_> {
         let outcome = change.outcome();
         match change {
             Change::Create((place, placement)) => {
+                let is_guest = row.guest.0.is_some();
+                let guest = row.guest.0.flatten();
                 let links = Links {
-                    has_info: row.title.is_some(),
+                    is_guest,
+                    has_info: row.title.is_some() || guest.is_some(),
                     ..Links::default()
                 };
                 let booking = self.book(row.booking.user, &place, &placement, links);
                 if links.has_info {
                     let info = BookingInfo {
                         title: row.title,
-                        ..BookingInfo::default()
+                        guest: guest.map(|guest| self.import_guest(&booking, guest)),
+                        reason: None,
                     };
                     keys::booking_info::put(self.store, &booking, &info);
                 }
@@ -107,5 +115,16 @@ impl Entry<'_> {
             Change::Nothing => {}
         }
         Ok(outcome)
+    }
+
+    /// The record of an imported guest, who is sent no email. Sets the timer that erases it.
+    fn import_guest(&mut self, booking: &Booking, person: Guest) -> StoredGuest {
+        let timer_due = booking.interval.ends().max(self.now()).plus_ms(DAY_MS);
+        self.arm(erasure_timer(booking, timer_due));
+        StoredGuest {
+            person,
+            emailed: false,
+            timer_due,
+        }
     }
 }

@@ -37,7 +37,14 @@ fn bookings(world: &World, booking: ImportRow, title: &str, rows: usize) -> Comm
     Command::from(Batch::Bookings {
         space,
         schedule_revision: 1,
-        rows: vec![BookingRow { booking, title }; rows],
+        rows: vec![
+            BookingRow {
+                booking,
+                title,
+                guest: Default::default()
+            };
+            rows
+        ],
     })
 }
 

@@ -72,7 +72,8 @@ impl Kind {
             ],
             Self::Bookings => &[
                 Email, Name, FirstName, LastName, Desk, Hall, Start, End, Date, StartTime, EndDate,
-                EndTime, Time, TimeZone, AllDay, Title, Status, Active, Inactive, Space,
+                EndTime, Time, TimeZone, AllDay, Title, Guest, GuestEmail, Status, Active,
+                Inactive, Space,
             ],
         }
     }
@@ -109,6 +110,9 @@ pub enum Field {
     /// Yes or no.
     AllDay,
     Title,
+    /// The name of the member's guest, or yes or no.
+    Guest,
+    GuestEmail,
     /// Marks cancelled bookings, inactive members and desks that are out of service.
     Status,
     /// The status as yes or no.
@@ -149,6 +153,8 @@ impl Field {
             Self::TimeZone => "time_zone",
             Self::AllDay => "all_day",
             Self::Title => "title",
+            Self::Guest => "guest",
+            Self::GuestEmail => "guest_email",
             Self::Active => "active",
             Self::Inactive => "inactive",
             Self::Status => "status",
@@ -281,10 +287,22 @@ pub struct BookingRow {
     /// Exclusive. `23:59`, `24:00` and an end without a time are the following midnight already.
     pub end: Moment,
     pub title: Option<String>,
+    /// Set if the desk is for a guest of the member.
+    pub guest: Option<GuestCells>,
     /// The file marks it as cancelled: it must not be booked.
     pub cancelled: bool,
     /// As in [`DeskRow::space`].
     pub space: Option<String>,
+}
+
+/// What an export writes for a guest whose name has been erased.
+pub(crate) const UNNAMED_GUEST: &str = "yes";
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct GuestCells {
+    /// `None` if the file only says that there is a guest. Then there is no address either.
+    pub name: Option<String>,
+    pub email: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

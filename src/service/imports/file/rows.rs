@@ -5,8 +5,8 @@ use std::sync::Arc;
 use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
 
 use super::{
-    BookingRow, Column, DeskRow, Field, FileError, Kind, MemberRow, Problem, Record, Row, excerpt,
-    headers, places, statuses,
+    BookingRow, Column, DeskRow, Field, FileError, GuestCells, Kind, MemberRow, Problem, Record,
+    Row, excerpt, headers, places, statuses,
     table::Contents,
     times::{self, Spelling},
     unread,
@@ -42,6 +42,9 @@ const KINDS: [(DeskKind, &str); 3] = [
         "parking parkingspace parkingspot парковка парковочноеместо parkplatz aparcamiento plazadeaparcamiento placedeparking",
     ),
 ];
+/// Yes and no in the column of guests. The lists of statuses will not do: they have names, such as Nan.
+const IS_GUEST: &str = "yes true 1 x ✓ да ja sí oui";
+const IS_NO_GUEST: &str = "no false 0 - – — none null n/a нет nein non";
 /// What a formula leaves in its cell when it fails.
 const FORMULA_ERRORS: &str =
     "#N/A #REF! #VALUE! #NAME? #DIV/0! #NUM! #NULL! #Н/Д #ССЫЛКА! #ЗНАЧ! #ИМЯ?";
@@ -291,9 +294,25 @@ impl Values<'_> {
             start,
             end,
             title: self.text(Field::Title),
+            guest: self.guest()?,
             cancelled: self.is_active()? == Some(false),
             space: self.text(Field::Space),
         })
+    }
+
+    fn guest(&self) -> Result<Option<GuestCells>, Problem> {
+        let filled = |field| {
+            let cell = self.text(field);
+            cell.filter(|cell| !has(IS_NO_GUEST, &cell.to_lowercase()))
+        };
+        let (cell, email) = (filled(Field::Guest), filled(Field::GuestEmail));
+        let is_guest = cell.is_some();
+        let name = cell.filter(|cell| !has(IS_GUEST, &cell.to_lowercase()));
+        if name.is_none() && email.is_some() {
+            let fields = [Field::Guest, Field::GuestEmail];
+            return Err(self.problem(&fields, "missing", "the guest's name is missing"));
+        }
+        Ok(is_guest.then_some(GuestCells { name, email }))
     }
 
     /// Beside a last name, the column "Name" often holds the first name only.

@@ -106,6 +106,14 @@ fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
             "title subject тема titel titre titulo",
             "summary название betreff asunto objet",
         ),
+        Field::Guest => (
+            "guest guestname гость имягостя gast namedesgastes invitado nombredelinvitado nomdelinvite",
+            "visitor visitorname посетитель besucher visitante invite visiteur",
+        ),
+        Field::GuestEmail => (
+            "guestemail guestemailaddress почтагостя emaildesgastes correodelinvitado emaildelinvite",
+            "visitoremail",
+        ),
         Field::Status => (
             "status статус statut estado",
             match kind {

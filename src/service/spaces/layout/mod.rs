@@ -1,5 +1,6 @@
 //! Reading spaces with their halls and desks, through the layout cache. `put.rs` writes them.
 
+pub(crate) mod preflight;
 mod put;
 
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@
 //!
 //! A whole space is put in several commands: the space, each hall, the desks page by page. Each is a step towards what
 //! the document says and none undoes another, so a document that was interrupted is finished by putting it again; what
-//! is already as it should be is not proposed.
+//! is already as it should be is not proposed. A document of which a later step would be refused is refused before the first.
 //!
 //! That names are unique is for the state machine to keep, since what was read here may be old when a step is decided: a
 //! step that would make what someone else has just made is refused, and it is looked for and put again. With a client's
@@ -25,7 +25,7 @@ use mesto_booking::{
     text::{Amenity, Label, Name, Slug},
 };
 
-use super::{WholeSpace, whole, whole_with_archived};
+use super::{WholeSpace, preflight, whole, whole_with_archived};
 use crate::{
     Admin, Failure, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected,
@@ -132,7 +132,11 @@ impl HallPlan {
     }
 
     /// What to send, given what is there: zones that the plan leaves out stay, with their rules.
-    fn draft(&self, hall: Option<&Hall>, rules_of: impl Fn(ZoneId) -> ZoneRules) -> HallDraft {
+    pub(super) fn draft(
+        &self,
+        hall: Option<&Hall>,
+        rules_of: impl Fn(ZoneId) -> ZoneRules,
+    ) -> HallDraft {
         let present: &[Zone] = hall.map_or(&[], |hall| &hall.zones);
         let id_of = |name: &Name| {
             present
@@ -174,7 +178,7 @@ impl HallPlan {
 }
 
 impl DeskPlan {
-    fn draft(&self, desk: Option<&Desk>, zone: Option<ZoneId>) -> DeskDraft {
+    pub(super) fn draft(&self, desk: Option<&Desk>, zone: Option<ZoneId>) -> DeskDraft {
         DeskDraft {
             id: desk.map(|desk| desk.id),
             zone,
@@ -204,14 +208,14 @@ impl Service {
         let put = async {
             let stored = self.read_as_admin(admin, |view| {
                 let space = query::space_by_id_or_slug(view.store, plan.details.slug.as_str());
-                space.map_or_else(Vec::new, |space| {
-                    whole_with_archived(view.store, space).halls
-                })
+                space.map(|space| whole_with_archived(view.store, space))
             });
-            // A document with an unclear name changes nothing.
-            resolve_halls(&plan.halls, &stored.await?.value)?;
+            let Indexed { value, index } = stored.await?;
+            preflight::check(&plan.halls, value.as_ref(), index)?;
             let (space, is_new) = work.put_details(&plan).await?;
-            Ok((work.finish(space, &plan.halls).await?, is_new))
+            let whole = work.finish(space, &plan.halls).await?;
+            self.recount_bookings().await;
+            Ok((whole, is_new))
         };
         put.await.map_err(|failure| work.failed(failure))
     }
@@ -228,7 +232,8 @@ impl Service {
     ) -> Result<Indexed<WholeSpace>, Failure> {
         let mut work = Work::new(self, admin, write);
         let create = async {
-            resolve_halls(&plan.halls, &[])?;
+            let index = *self.replica.applied().borrow();
+            preflight::check(&plan.halls, None, index)?;
             let command = Command::PutSpace {
                 space: None,
                 details: plan.details.clone(),
@@ -506,7 +511,7 @@ fn space_of(proposed: &Proposed) -> Result<(SpaceId, bool), Failure> {
     }
 }
 
-fn is_as_drafted(hall: &Hall, whole: &WholeSpace, draft: &HallDraft) -> bool {
+pub(super) fn is_as_drafted(hall: &Hall, whole: &WholeSpace, draft: &HallDraft) -> bool {
     let same_zones = hall.zones.len() == draft.zones.len()
         && draft.zones.iter().all(|wanted| {
             hall.zones.iter().any(|zone| {

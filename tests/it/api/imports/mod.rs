@@ -4,6 +4,7 @@ mod bookings;
 mod desks;
 mod failover;
 mod members;
+mod round_trip;
 
 use serde_json::{Value, json};
 

@@ -1,6 +1,7 @@
 //! Tests of memberships: plans, assigned desks, and usage by member.
 
 mod assignments;
+mod months;
 mod plans;
 mod usage;
 

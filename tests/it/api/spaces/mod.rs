@@ -3,5 +3,6 @@
 mod availability_cache;
 mod blocks;
 pub(crate) mod hours;
+mod limits;
 mod privacy;
 mod removal;

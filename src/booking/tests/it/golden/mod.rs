@@ -16,6 +16,7 @@ mod privacy_and_removal;
 mod rooms;
 mod running;
 pub(crate) mod sso;
+mod undo_and_recount;
 
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,

@@ -326,6 +326,7 @@ fn imports() -> World {
         let row = |user| BookingRow {
             booking: import_row(user, desks[0], hour(1, 5), 1),
             title: title.parse().ok(),
+            guest: Default::default(),
         };
         let batch = Batch::Bookings {
             space: query::desk(&world.store, desks[0]).unwrap().space,

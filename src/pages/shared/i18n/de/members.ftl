@@ -199,6 +199,7 @@ check-in = Check-in
 check-in-here = Einchecken
 check-in-here-of-guest = Mitglied einchecken
 check-in-by = Checken Sie bis { $time } ein, sonst wird die Buchung freigegeben.
+check-in-opens = Das Einchecken ist ab { $time } möglich.
 scan-free = Jetzt frei.
 scan-until = Buchen bis
 scan-book = Buchen und einchecken

@@ -199,6 +199,7 @@ check-in = Check in
 check-in-here = Check in
 check-in-here-of-guest = Check in member
 check-in-by = Check in by { $time }, or the booking will be released.
+check-in-opens = Check-in opens at { $time }.
 scan-free = Available now.
 scan-until = Book until
 scan-book = Book and check in

@@ -199,6 +199,7 @@ check-in = Llegada
 check-in-here = Registrar llegada
 check-in-here-of-guest = Registrar llegada del miembro
 check-in-by = Registre su llegada antes de las { $time } o se liberará la reserva.
+check-in-opens = Puede registrar su llegada a partir de las { $time }.
 scan-free = Libre ahora.
 scan-until = Reservar hasta
 scan-book = Reservar y registrar llegada

@@ -199,6 +199,7 @@ check-in = Arrivée
 check-in-here = Confirmer mon arrivée
 check-in-here-of-guest = Confirmer l’arrivée du membre
 check-in-by = Confirmez votre arrivée avant { $time }, sinon la réservation sera libérée.
+check-in-opens = Vous pourrez confirmer votre arrivée à partir de { $time }.
 scan-free = Libre maintenant.
 scan-until = Réserver jusqu’à
 scan-book = Réserver et confirmer l’arrivée

@@ -211,6 +211,7 @@ check-in = Отметиться
 check-in-here = Отметиться
 check-in-here-of-guest = Отметить приход
 check-in-by = Отметьтесь до { $time }, иначе бронь будет снята.
+check-in-opens = Отметиться можно с { $time }.
 scan-free = Сейчас свободно.
 scan-until = Забронировать до
 scan-book = Забронировать и отметиться

@@ -8,6 +8,7 @@ use std::{
 use calamine::DataRef;
 
 use super::{Workbook, damaged, measure::Counter};
+use crate::exports::csv::unguarded;
 use crate::imports::file::{
     Column, Field, FileError, MAX_COLUMNS, Problem,
     cells::{Cells, HEAD_ROWS},
@@ -64,6 +65,13 @@ fn is_name(field: Field) -> bool {
     !(times::FIELDS.contains(&field)
         || field.may_repeat()
         || matches!(field, Field::Capacity | Field::X | Field::Y | Field::AllDay))
+}
+
+/// A spreadsheet that opens an exported CSV file keeps its apostrophes as text, and saves them in the workbook.
+fn without_guards(text: Cow<'_, str>) -> Cow<'_, str> {
+    let plain = Some(unguarded(&text)).filter(|plain| *plain != text);
+    let plain = plain.map(Cow::into_owned);
+    plain.map_or(text, Cow::Owned)
 }
 
 /// The row that is being read.
@@ -154,6 +162,7 @@ impl Workbook<'_> {
                 // The error of a formula keeps the row refused when it is downloaded, and the rows that are merged with it.
                 Cow::Borrowed("#VALUE!")
             });
+            let text = without_guards(text);
             // A stray cell far to the right has no header, so nothing that could be imported is lost with it.
             if text.is_empty() || (index >= MAX_COLUMNS && row.cells.len() < MAX_COLUMNS) {
                 continue;

@@ -1,0 +1,70 @@
+//! Undo: restoring a cancelled booking.
+
+use mesto_booking::{
+    Command,
+    bookings::dry_run::Question,
+    format::{self, Since},
+    query::{self, BookingDetails},
+};
+
+use super::{
+    booking::{NewBooking, NewInfo, Requested, ShownBooking},
+    placement::place_on,
+};
+use crate::{Caller, Failure, Indexed, ReadView, Service, Write};
+
+impl Service {
+    /// Restores a cancelled booking, with its series, group, title and guest. Until the cluster's format has that, it makes a new
+    /// booking with the same title and guest.
+    ///
+    /// # Errors
+    /// Those of a new booking. Also fails if the booking's guest has been erased.
+    pub async fn restore_booking(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        cancelled: &BookingDetails,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let booking = &cancelled.booking;
+        if booking.is_guest() && cancelled.guest.is_none() {
+            return Err(Failure::NotFound("guest"));
+        }
+        let for_user = (booking.user != caller.user).then_some(booking.user);
+        if !format::restores_bookings(self.replica.format()) {
+            let wanted = NewBooking {
+                user: for_user,
+                desk: booking.desk,
+                starts_at: booking.interval.starts(),
+                ends_at: Some(booking.interval.ends()),
+            };
+            let info = NewInfo {
+                title: cancelled.title.clone(),
+                guest: cancelled.guest.clone().map(|guest| guest.person),
+            };
+            return self.book_with(caller, write, wanted, &info).await;
+        }
+        let requested = Requested {
+            user: booking.user,
+            is_guest: booking.is_guest(),
+            question: Question {
+                actor: caller.actor(),
+                for_user,
+                desk: booking.desk,
+                moving: None,
+            },
+        };
+        let prepare = |view: &ReadView<'_>| {
+            let stored = query::booking(view.store, booking.id);
+            let stored = stored.ok_or(Failure::NotFound("booking"))?;
+            let span = (stored.interval.starts(), stored.interval.ends());
+            let command = Command::RestoreBooking {
+                since: Since,
+                booking: stored.id,
+                placement: place_on(view, stored.desk, |_| span)?,
+                placed_from: stored.version,
+            };
+            Ok((command, stored.interval))
+        };
+        self.placed(caller, write, requested, prepare).await
+    }
+}

@@ -1,0 +1,72 @@
+//! Proposing the steps of a [recount](mesto_booking::spaces::recount) after a change of a space's time zone.
+//!
+//! The request that changes the time zone takes the first steps, which in most clusters are all. The leader takes the rest.
+
+use mesto_booking::{
+    Actor, Command,
+    format::Since,
+    query,
+    spaces::recount::{MAX_STEP_BOOKINGS, Progress, Step},
+};
+
+use super::schedule::Schedule;
+use crate::{Context, Failure, ReadView, Service, Write};
+
+/// How many bookings, of any space, one step looks at.
+const STEP_RECORDS: usize = 1_000;
+/// How many steps are taken in a row, so that a request is answered and the leader gets back to its timers.
+const STEPS_IN_A_ROW: usize = 16;
+/// How many recounts are tried, of which this node may not know the time zone.
+const RECOUNTS_TRIED: usize = 8;
+
+impl Service {
+    /// Takes some steps of the recounts that are due. After a failure, the leader's next look goes on.
+    pub async fn recount_bookings(&self) {
+        if let Err(failure) = self.take_recount_steps().await {
+            tracing::debug!(?failure, "a recount failed; it will be retried");
+        }
+    }
+
+    async fn take_recount_steps(&self) -> Result<(), Failure> {
+        for _ in 0..STEPS_IN_A_ROW {
+            let next = self.read_local(|view| {
+                let mut due = query::recounts(view.store, RECOUNTS_TRIED).into_iter();
+                due.find_map(|progress| next_step(view, progress))
+            });
+            let Some(step) = next?.value else {
+                break;
+            };
+            let write = Write::unkeyed(&Context::new("recount"));
+            let command = Command::Recount { since: Since, step };
+            let index = self.propose(Actor::System, &write, command).await?.index;
+            // The next look must see what this one did.
+            self.replica
+                .wait_applied(index, self.read_deadline())
+                .await?;
+        }
+        Ok(())
+    }
+}
+
+fn next_step(view: &ReadView<'_>, from: Progress) -> Option<Step> {
+    let space = query::space(view.store, from.space)?;
+    let schedule = Schedule::of(&space).ok()?;
+    let bookings = query::bookings_oldest(view.store, from.done, STEP_RECORDS);
+    let last = bookings.last().filter(|_| bookings.len() == STEP_RECORDS);
+    let (mut reached, mut starts) = (last.map(|booking| booking.id), Vec::new());
+    for booking in bookings.iter().filter(|it| it.space == space.id) {
+        let at = booking.interval.starts();
+        if let Some(local) = schedule.clock(at).filter(|local| *local != booking.local) {
+            starts.push((booking.id, at, local));
+        }
+        if starts.len() == MAX_STEP_BOOKINGS {
+            reached = Some(booking.id);
+            break;
+        }
+    }
+    Some(Step {
+        from,
+        reached,
+        starts,
+    })
+}

@@ -1,0 +1,4 @@
+//! Tests of the pages of bookings.
+
+mod series_days;
+mod undo;
