@@ -18,7 +18,10 @@ use mesto_booking::{
     ids::{DeskId, SeriesId},
     spaces::layout::Desk,
 };
-use mesto_service::{Failure, RefusedPart, bookings::series::ShownSeries};
+use mesto_service::{
+    Failure, RefusedPart,
+    bookings::series::{NewSeries, ShownSeries},
+};
 
 use super::{groups::is_open, row, week::Week};
 use crate::{
@@ -176,10 +179,6 @@ fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup 
             .iter()
             .any(|date| usize::from(date.weekday()) == number),
     };
-    let details = &day.space.details;
-    let hours = &details.opening_hours;
-    let closures = details.closures.iter().map(|closure| closure.date);
-    let closures = closures.filter(|date| (day.date..=day.last).contains(date));
     html! {
         label.field { span { (locale.t("series-every")) }
             select name="every" {
@@ -188,10 +187,8 @@ fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup 
                 }
             }
         }
-        @for date in closures { input type="hidden" name="closed" value=(date); }
         fieldset.chips { legend { (locale.t("series-weekdays")) }
             @for (number, name) in WEEKDAYS.iter().enumerate() {
-                @if !hours.of_weekday(number).is_empty() { input type="hidden" name="open" value=(name); }
                 label.chip {
                     input type="checkbox" name="weekday" value=(name) checked[is_checked(number, name)];
                     span { (locale.t(&format!("weekday-{}-short", number + 1))) }
@@ -228,7 +225,7 @@ fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
 pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let keyed = form.write();
-    let booked = match request_of(&form).parse() {
+    let booked = match series_of(&ctx, &form).await {
         Ok(wanted) => {
             let service = ctx.service();
             let call = || service.book_series(&caller, &keyed, &wanted);
@@ -245,18 +242,36 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     }
 }
 
+async fn series_of(ctx: &PageContext, form: &Form) -> Result<NewSeries, Failure> {
+    let mut request = request_of(form);
+    if form.text("every") != "day" {
+        return request.parse();
+    }
+    // "Every day" is each day on which the desk can be booked. Its zone may have other hours and closures than the space.
+    let (slug, id) = (form.text("space"), request.desk.parse::<DeskId>().ok());
+    let whole = read(|consistency| ctx.service().space(ctx.viewer(), consistency, &slug)).await?;
+    let whole = whole.indexed.value;
+    let mut desks = whole.halls.iter().flat_map(|(_, desks)| desks);
+    let zone = desks
+        .find(|desk| Some(desk.id) == id)
+        .and_then(|desk| desk.zone);
+    let rules = zone.and_then(|zone| whole.zone_rules.get(&zone));
+    let details = whole.space.for_zone(rules).details;
+    let is_open = |number: &usize| !details.opening_hours.of_weekday(*number).is_empty();
+    let open = (0..WEEKDAYS.len()).filter(is_open);
+    let open: Vec<String> = open.map(|number| WEEKDAYS[number].to_owned()).collect();
+    request.weekdays = (!open.is_empty()).then_some(open);
+    let mut wanted = request.parse()?;
+    wanted
+        .except
+        .extend(details.closures.iter().map(|it| it.date));
+    Ok(wanted)
+}
+
 fn request_of(form: &Form) -> SeriesRequest {
     let every = form.text("every");
     let frequency = FREQUENCIES.iter().find(|(name, ..)| *name == every);
-    // "Each day" is each on which the space opens, as the page found it.
-    let (weekdays, closed) = match every.as_str() {
-        "day" => (form.all("open"), form.all("closed")),
-        _ => (form.all("weekday"), &[][..]),
-    };
-    // Those behind the end of the series are none of its dates, and only so many may be named. Dates sort as texts.
-    let until = form.optional("until");
-    let within = |date: &&String| until.as_ref().is_none_or(|until| *date <= until);
-    let closed = closed.iter().filter(within).cloned();
+    let weekdays = form.all("weekday");
     SeriesRequest {
         desk: form.text("desk"),
         starts_at: form.text("starts_at"),
@@ -265,8 +280,8 @@ fn request_of(form: &Form) -> SeriesRequest {
         interval: frequency.map(|(.., interval)| *interval),
         weekdays: (!weekdays.is_empty()).then(|| weekdays.to_vec()),
         rrule: None,
-        except: form.all("except").iter().cloned().chain(closed).collect(),
-        until,
+        except: form.all("except").to_vec(),
+        until: form.optional("until"),
         user: None,
     }
 }

@@ -9,7 +9,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Consistency, Failure,
-    spaces::day::{Day, WhichDay},
+    spaces::day::{Cell, Day, WhichDay},
 };
 
 use crate::{
@@ -43,7 +43,7 @@ impl Week {
                 let day = ctx
                     .service()
                     .day(ctx.caller(), Consistency::LOCAL, slug, which, None);
-                days.extend(Some(day.await?.value).filter(|day| !day.slots.is_empty()));
+                days.extend(Some(day.await?.value).filter(are_desks_open));
             }
         }
         Ok(Self::of(&days, usual, ctx.caller().map(|it| it.user)))
@@ -85,4 +85,11 @@ impl Week {
             desks,
         })
     }
+}
+
+/// Rooms and parking spaces may be open on a day when the desks are not.
+fn are_desks_open(day: &Day) -> bool {
+    let desks = day.desks.iter();
+    let mut desks = desks.filter(|(desk, _)| desk.active && desk.kind() == DeskKind::Desk);
+    desks.any(|(_, cells)| cells.iter().any(|cell| *cell != Cell::Closed))
 }
