@@ -339,6 +339,7 @@ fn due_email(
                 EventKind::HeldFor { until, .. } => Some(*until),
                 _ => None,
             },
+            check_in_by: about.check_in_by,
             displaced: matches!(
                 event.kind,
                 EventKind::WaitEnded {
@@ -368,6 +369,7 @@ struct About {
     kind: DeskKind,
     hall: String,
     interval: Interval,
+    check_in_by: Option<Instant>,
     /// What an administrator said who cancelled it.
     notice: Option<String>,
     title: Option<String>,
@@ -392,8 +394,18 @@ fn about_booking(
         | EventKind::NoShow { desk, interval, .. } => (*desk, *interval),
         _ => (booking.desk, booking.interval),
     };
+    // An email may be written long after its event. The deadline is that of the booking as it is now.
+    let is_as_described = (booking.desk, booking.interval) == (desk, interval);
+    let is_awaited =
+        booking.is_active() && booking.checked_in_at.is_none() && booking.hold.is_none();
+    let check_in = booking
+        .check_in
+        .filter(|_| is_as_described && is_awaited && !is_removal(topic));
     let desk = query::desk(view.store, desk)?;
     let mut details = query::booking_details(view.store, booking.clone());
+    // The reason belongs to the cancellation that is in force, and to no earlier event.
+    let is_of_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at);
+    details.notice.take_if(|_| !is_of_reason);
     let current = if may_quote(view, event, &booking) {
         event_of(view, &booking)
     } else {
@@ -410,6 +422,7 @@ fn about_booking(
         kind: desk.kind(),
         hall: query::hall(view.store, desk.hall)?.name.to_string(),
         interval,
+        check_in_by: check_in.map(Interval::ends),
         notice: details.notice.map(|notice| notice.to_string()),
         title: details.title.map(String::from),
         guest: details.guest.map(|guest| guest.person.name.into()),
@@ -511,6 +524,7 @@ fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
         kind: wanted.kind(),
         hall: hall.name.to_string(),
         interval,
+        check_in_by: None,
         notice: None,
         title: None,
         guest: None,

@@ -112,6 +112,8 @@ pub struct BookingEmail {
     pub interval: Interval,
     /// When the hold expires.
     pub until: Option<Instant>,
+    /// When the booking is released unless somebody checks in.
+    pub check_in_by: Option<Instant>,
     /// Whether a waitlist entry ended because the schedule no longer offers its desk or time.
     pub displaced: bool,
     /// The reason that an administrator gave.
@@ -144,6 +146,7 @@ impl BookingEmail {
         };
         let (place, when) = (format!("{}, {}", self.desk, self.space), when(self));
         let subject = format!("{title}: {place}, {when}");
+        let deadline = |at| texts.format("check-in-deadline", [("time", moment(self, at).into())]);
         let rows = [
             ("row-title", self.title.clone()),
             ("row-guest", self.guest.clone()),
@@ -151,6 +154,7 @@ impl BookingEmail {
             ("row-hall", Some(self.hall.clone())),
             ("row-time", Some(when)),
             ("row-held-until", self.until.map(|at| moment(self, at))),
+            ("row-check-in", self.check_in_by.map(deadline)),
             ("row-reason", self.notice.clone()),
         ];
         let rows = rows
@@ -320,6 +324,7 @@ mod tests {
             time_zone: "Europe/Moscow".parse().expect("a zone"),
             interval,
             until: None,
+            check_in_by: None,
             displaced: false,
             notice: None,
             link: None,
@@ -333,6 +338,7 @@ mod tests {
                 location: String::new(),
                 description: String::new(),
                 status,
+                is_busy: false,
                 parties: None,
             }),
             from: "mesto@example.com".to_owned(),

@@ -2,6 +2,7 @@
 
 mod branding;
 mod calendars;
+mod contents;
 mod guests;
 mod invitations;
 pub(crate) mod mock_server;
@@ -35,8 +36,8 @@ use crate::pages::admin::admin;
 
 /// A transport that returns its queued errors first, and then accepts emails.
 #[derive(Debug, Default)]
-struct MockTransport {
-    taken: Mutex<Vec<Email>>,
+pub(crate) struct MockTransport {
+    pub(crate) taken: Mutex<Vec<Email>>,
     responses: Mutex<VecDeque<SendError>>,
     /// How many emails are taken before one is taken and no answer is ever given.
     hang_after: Mutex<Option<usize>>,
@@ -60,13 +61,13 @@ impl Transport for MockTransport {
 }
 
 /// A node that leads, as far as mail goes.
-struct Leader {
+pub(crate) struct Leader {
     stop: watch::Sender<bool>,
     task: JoinHandle<()>,
 }
 
 impl Leader {
-    fn begin(app: &Fixture, transport: Arc<dyn Transport>) -> Self {
+    pub(crate) fn begin(app: &Fixture, transport: Arc<dyn Transport>) -> Self {
         let (stop, stopped) = watch::channel(false);
         let mailer = Mailer {
             service: Arc::clone(&app.service),
@@ -83,7 +84,7 @@ impl Leader {
     }
 
     /// As a signal stops it: what is under way is finished.
-    async fn end(self) {
+    pub(crate) async fn end(self) {
         self.stop.send_replace(true);
         self.task.await.expect("a mailer ends by itself");
     }

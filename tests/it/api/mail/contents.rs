@@ -1,0 +1,123 @@
+//! What booking emails say: the check-in deadline, the reason for a cancellation, and whether a calendar shows the time as busy.
+
+use std::sync::Arc;
+
+use mesto_service::mail::Email;
+use serde_json::json;
+
+use super::{Leader, MockTransport, pass, until};
+use crate::{
+    api::{
+        bookings::{
+            guests::path,
+            rooms::{set_up, with_rooms},
+        },
+        fixture::{Fixture, at, get, nevsky, post, put},
+    },
+    pages::browser::Browser,
+};
+
+/// Sends the emails that are due, which are so many.
+async fn sent(app: &Fixture, count: usize) -> Vec<Email> {
+    let transport = Arc::new(MockTransport::default());
+    let leader = Leader::begin(app, Arc::clone(&transport) as _);
+    until("the emails", || transport.taken.lock().len() == count).await;
+    pass(app, 2).await;
+    leader.end().await;
+    transport.taken.lock().clone()
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_the_cancellation_has_its_reason() {
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let staff = app.admin("root@example.com").await;
+    let first = app.book(&anna, &desks[0], "10:00", "11:00").await;
+    app.book(&anna, &desks[0], "12:00", "13:00").await;
+    let cancel = post(&format!("{}/cancel", path(&first))).token(&staff);
+    app.succeeds(cancel.json(&json!({"reason": "Painting"})))
+        .await;
+    let rest = json!({"space": "nevsky", "starts_at": at("08:00"), "ends_at": at("22:00"), "notice": "Painting"});
+    app.succeeds(
+        post("/api/v1/admin/bookings/cancel")
+            .token(&staff)
+            .json(&rest),
+    )
+    .await;
+    for email in sent(&app, 4).await {
+        let is_cancellation = email.subject.starts_with("Booking cancelled");
+        for body in [&email.text, &email.html] {
+            assert_eq!(body.contains("Painting"), is_cancellation, "{body}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_confirmation_the_page_and_the_reminder_name_the_check_in_deadline() {
+    let (app, mut space) = (Fixture::new(), nevsky());
+    space["rules"]["check_in"] = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
+    let [desk] = set_up(&app, &space, ["A-1"]).await;
+    let anna = app.member("anna@example.com").await;
+    let remind = put("/api/v1/me/notifications").token(&anna);
+    app.succeeds(remind.json(&json!({"reminder_minutes": 60})))
+        .await;
+    let booked = app.book(&anna, &desk, "10:00", "11:00").await;
+    let deadline =
+        "Check in by: 3 March 2026, 10:10 (Europe/Moscow), or the booking will be released";
+    let confirmation = sent(&app, 1).await.remove(0);
+    assert!(
+        confirmation.text.contains(deadline),
+        "{}",
+        confirmation.text
+    );
+
+    let mut browser = Browser::signed_in_as(&app, "anna@example.com").await;
+    let page = browser
+        .open(path(&booked).trim_start_matches("/api/v1"))
+        .await
+        .text;
+    assert!(
+        page.contains("Check-in opens at 09:45, Tue") && page.contains("Check in by 10:10, Tue"),
+        "{page}"
+    );
+
+    app.clock.advance_ms((23 * 60 + 30) * 60_000);
+    app.service.fire_due_timers().await;
+    let reminder = sent(&app, 1).await.remove(0);
+    assert!(
+        reminder.subject.starts_with("Reminder") && reminder.text.contains(deadline),
+        "{}",
+        reminder.text
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_a_room_makes_a_calendar_busy() {
+    for (label, ends, transparency, status) in [
+        ("A-1", "11:00", "TRANSPARENT", "FREE"),
+        ("P-1", "22:00", "TRANSPARENT", "FREE"),
+        ("Neva", "11:00", "OPAQUE", "BUSY"),
+    ] {
+        let app = Fixture::new();
+        let [desk] = set_up(&app, &with_rooms(), [label]).await;
+        let root = app.admin("root@example.com").await;
+        assert_eq!(app.book(&root, &desk, "08:00", ends).await.status, 201);
+        let feed = app
+            .succeeds(post("/api/v1/me/calendar-token").token(&root))
+            .await;
+        let own = app.send(get(feed["path"].as_str().expect("a path"))).await;
+        let of_desk = app
+            .send(get(&format!("/api/v1/desks/{desk}/calendar.ics")).token(&root))
+            .await;
+        let (attachment, _) = sent(&app, 1)
+            .await
+            .remove(0)
+            .calendar
+            .expect("an attachment");
+        assert!(attachment.contains(&format!("X-MICROSOFT-CDO-INTENDEDSTATUS:{status}\r\n")));
+        let lines = format!("\r\nTRANSP:{transparency}\r\nX-MICROSOFT-CDO-BUSYSTATUS:{status}\r\n");
+        for calendar in [own.text, of_desk.text, attachment] {
+            assert!(calendar.contains(&lines), "{label}: {calendar}");
+        }
+    }
+}
