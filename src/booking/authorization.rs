@@ -7,8 +7,9 @@ use crate::{
         account::{Role, User, UserStatus},
         invite::Invite,
     },
-    bookings::booking::Booking,
+    bookings::{booking::Booking, judge::only_shrinks},
     command::Actor,
+    format,
     ids::{BookingId, DeskId, SpaceId, UserId},
     instant::{Instant, Interval},
     keys,
@@ -199,9 +200,10 @@ fn manages_desk(store: &dyn Store, authority: Authority, desk: DeskId) -> bool {
     keys::desk::get(store, desk).is_some_and(|desk| desk.space == space)
 }
 
-/// Moving another user's booking requires managing the target desk too. Moving one's own requires the right to book there.
+/// Moving another user's booking requires managing the target desk too. A move that adds anything requires that its user may book.
 pub(crate) fn may_move_to(
     store: &dyn Store,
+    format: u32,
     actor: Actor,
     booking: &Booking,
     (desk, interval): (DeskId, Interval),
@@ -210,10 +212,17 @@ pub(crate) fn may_move_to(
     if !stays && !is_own && !manages_desk(store, authority(store, actor)?, desk) {
         return Err(Refusal::Forbidden);
     }
-    if stays && interval == booking.interval {
+    let judges_additions = format::judges_changes_on_what_they_add(format);
+    if stays && interval == booking.interval
+        || judges_additions && only_shrinks(booking, (desk, interval))
+    {
         return Ok(());
     }
-    check_verified(store, actor, &existing(store, booking.user)?)
+    let user = existing(store, booking.user)?;
+    if judges_additions && !user.is_active() {
+        return Err(Refusal::Forbidden);
+    }
+    check_verified(store, actor, &user)
 }
 
 /// A booking that the caller may act on. Others' bookings don't exist for a member, nor for the front desk of another space.

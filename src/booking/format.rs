@@ -36,6 +36,10 @@
 //! | 8 | imports of guests' bookings, and of past bookings at desks that are out of service |
 //! | 8 | a cancelled booking can be restored |
 //! | 8 | after a change of its time zone, a space's bookings count in their new local months |
+//! | 8 | a change of a booking is judged on what it adds, and keeps the check-in; a suspended member's booking cannot grow |
+//! | 8 | a block that has ended no longer keeps its slot from being booked |
+//! | 8 | a host's assigned desk and the desk's code work for their guest, who is told of every change and of a release |
+//! | 8 | a seat in somebody else's group can be declined until check-in |
 
 use std::cell::Cell;
 
@@ -86,6 +90,32 @@ pub const fn restores_bookings(format: u32) -> bool {
 
 /// Whether a change of a space's time zone begins a [recount](crate::spaces::recount).
 pub(crate) const fn recounts_after_time_zone_change(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether a change of a booking is judged only on the time and desk that it adds, and keeps the check-in.
+#[must_use]
+pub const fn judges_changes_on_what_they_add(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether a slot can be booked once the block in it has ended.
+pub(crate) const fn ignores_ended_blocks(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether a guest's booking counts as its host's at an assigned desk and at a desk's code.
+pub(crate) const fn treats_guests_as_their_hosts(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether a guest who got an email is told of a release, and of a change that an unverified host makes.
+pub(crate) const fn keeps_guests_informed(format: u32) -> bool {
+    format >= 8
+}
+
+/// Whether a seat in somebody else's group can be cancelled until check-in.
+pub(crate) const fn lets_seats_be_declined(format: u32) -> bool {
     format >= 8
 }
 

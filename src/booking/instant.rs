@@ -176,6 +176,15 @@ impl Interval {
         Interval::new(self.starts.max(other.starts), self.ends.min(other.ends)).ok()
     }
 
+    /// Its parts before and after another interval.
+    #[must_use]
+    pub fn without(self, other: Interval) -> [Option<Interval>; 2] {
+        [
+            Interval::new(self.starts(), self.ends().min(other.starts())).ok(),
+            Interval::new(self.starts().max(other.ends()), self.ends()).ok(),
+        ]
+    }
+
     #[must_use]
     pub fn contains(self, moment: Instant) -> bool {
         self.starts <= moment && moment < self.ends

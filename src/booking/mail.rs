@@ -283,7 +283,7 @@ impl From<MailCommand> for Command {
     }
 }
 
-/// The email that an event calls for, if any: its user is active and wants it, and the event is recent.
+/// The email that an event calls for, if any: its user wants it, and the event is recent.
 #[must_use]
 pub fn notification(store: &dyn Store, event: &Event, now: Instant) -> Option<Notification> {
     if event.at.plus_ms(MAX_AGE_MS) < now {
@@ -319,8 +319,10 @@ pub fn notification_of_any_age(
             _ => return None,
         },
     };
+    // A suspended member keeps their bookings, and must learn what becomes of them.
+    let is_news_of_booking = matches!(topic, Topic::Changed | Topic::Cancelled | Topic::NoShow);
     keys::user::get(store, user)
-        .filter(User::is_active)?
+        .filter(|user| user.is_active() || is_news_of_booking)?
         .email?;
     let preferences = keys::preferences::get(store, user);
     (!preferences.silent.contains(&topic)).then_some(Notification {

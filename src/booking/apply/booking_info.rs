@@ -43,7 +43,10 @@ impl Entry<'_> {
             placement,
             moving: None,
         };
-        let place = self.case(candidate)?.decide(Rule::ALL)?;
+        let place = self
+            .case(candidate)?
+            .hosted_by(is_guest.then_some(user))
+            .decide(Rule::ALL)?;
         let links = Links {
             is_guest,
             has_info: true,

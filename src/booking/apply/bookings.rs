@@ -2,16 +2,16 @@
 
 use super::{Entry, check_version};
 use crate::{
-    authorization::{account_booked_for, may_move_to, own_booking},
+    authorization::{Authority, account_booked_for, may_move_to, own_booking},
     bookings::{
         booking::{Booking, Hold},
         judge::{
             Candidate, Case, MAX_DAYS_TOUCHED, Moving, Place, Rule, check_coherent,
-            guests::may_move_guest, may_change, may_give_up, may_move,
+            guests::may_move_guest, may_change, may_decline, may_give_up, may_move, only_shrinks,
         },
     },
     command::{ImportRow, MAX_IMPORT_ROWS, Placement},
-    format::Added,
+    format::{self, Added},
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     imports,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
@@ -178,7 +178,7 @@ impl Entry<'_> {
         let authority = self.authority()?;
         let old = own_booking(self.store, self.actor, id)?;
         let to = (desk.unwrap_or(old.desk), placement.interval);
-        may_move_to(self.store, self.actor, &old, to)?;
+        may_move_to(self.store, self.stamp.format, self.actor, &old, to)?;
         check_version(expected_version, old.version)?;
         if placed_from.is_some_and(|version| version != old.version) {
             let space =
@@ -187,7 +187,13 @@ impl Entry<'_> {
             return Err(Refusal::StaleSchedule { current });
         }
         may_move(&old, self.now(), self.stamp.format)?;
-        may_move_guest(self.store, self.now(), self.actor, &old, to)?;
+        may_move_guest(
+            self.store,
+            (self.now(), self.stamp.format),
+            self.actor,
+            &old,
+            to,
+        )?;
         let moving = Moving {
             booking: &old,
             at_any_time: authority.manages(old.space),
@@ -220,6 +226,9 @@ impl Entry<'_> {
             hold: None,
             ..old.clone()
         };
+        if format::judges_changes_on_what_they_add(self.stamp.format) {
+            self.carry_over(&old, &mut new);
+        }
         if old.is_running(self.now()) {
             return Ok(Outcome::Booking(self.change_running(&old, new)));
         }
@@ -232,6 +241,19 @@ impl Entry<'_> {
         self.record_moved(&old, &new);
         self.email_guest(&new, Topic::Changed);
         Ok(Outcome::Booking(new))
+    }
+
+    /// Keeps what a change is not about.
+    fn carry_over(&self, old: &Booking, new: &mut Booking) {
+        // The desk may have another zone or kind by now, whose quotas a shorter booking was not asked about.
+        if only_shrinks(old, (new.desk, new.interval)) {
+            (new.zone, new.kind) = (old.zone, old.kind);
+        }
+        let is_same_visit = new.interval.overlaps(old.interval)
+            || new.check_in.is_some_and(|it| it.contains(self.now()));
+        if new.space == old.space && is_same_visit {
+            new.checked_in_at = old.checked_in_at;
+        }
     }
 
     pub(super) fn record_moved(&mut self, old: &Booking, new: &Booking) {
@@ -272,11 +294,27 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_version(expected_version, booking.version)?;
-        may_change(&booking, self.now())?;
-        if !self.authority()?.manages(booking.space) {
-            may_give_up(self.store, &booking, self.now())?;
+        if !may_decline(
+            self.store,
+            (self.now(), self.stamp.format),
+            self.actor,
+            &booking,
+        ) {
+            self.may_cancel(self.authority()?, &booking)?;
         }
         Ok(Outcome::Booking(self.cancel(booking)))
+    }
+
+    pub(super) fn may_cancel(
+        &self,
+        authority: Authority,
+        booking: &Booking,
+    ) -> Result<(), Refusal> {
+        may_change(booking, self.now())?;
+        if authority.manages(booking.space) {
+            return Ok(());
+        }
+        may_give_up(self.store, booking, self.now())
     }
 
     /// Cancels a booking that isn't cancelled yet.

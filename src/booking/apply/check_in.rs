@@ -12,9 +12,11 @@ use crate::{
     bookings::{
         booking::Booking,
         desk_code::DeskCode,
+        info::MAX_OPEN_GUESTS,
         judge::{Candidate, Rule, check_coherent},
     },
     command::{Actor, Placement},
+    format,
     ids::{BookingId, DeskId},
     instant::DAY_MS,
     keys::{
@@ -22,6 +24,7 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
+    mail::Topic,
     reply::{Kind, Outcome, Refusal},
 };
 
@@ -136,7 +139,7 @@ impl Entry<'_> {
         self.check_in_to(own.ok_or(Refusal::NoBookingHere)?)
     }
 
-    /// The booking that a caller means who scans the code of a desk.
+    /// The booking, their own or their guest's, that a caller means who scans the code of a desk.
     fn own_booking_at(&self, desk: DeskId, code: DeskCode) -> Result<Option<Booking>, Refusal> {
         authority(self.store, self.actor)?;
         let Actor::Member(user) = self.actor else {
@@ -152,12 +155,19 @@ impl Entry<'_> {
         let here = stays
             .iter()
             .filter(|stay| stay.space == desk.space && stay.interval.ends() > self.now());
-        let bookings = here.map(|stay| {
-            let booking = keys::booking::get(self.store, stay.booking);
-            booking.expect("a sheet names bookings that exist")
-        });
-        let bookings: Vec<Booking> = bookings.filter(|it| it.desk == desk.id).collect();
         let now = self.now();
+        let mut ids: Vec<BookingId> = here.map(|stay| stay.booking).collect();
+        if format::treats_guests_as_their_hosts(self.stamp.format) {
+            let guests =
+                keys::guest_of_host::ending_after(self.store, user, now, MAX_OPEN_GUESTS.into());
+            let soon = guests
+                .iter()
+                .filter(|it| it.space == desk.space && it.interval.starts().day() <= today.next());
+            ids.extend(soon.map(|stay| stay.booking));
+        }
+        let bookings = ids.into_iter().map(|id| self.stored_booking(id));
+        let mut bookings: Vec<Booking> = bookings.filter(|it| it.desk == desk.id).collect();
+        bookings.sort_by_key(|it| it.interval);
         let is_open = |it: &Booking| it.check_in.is_some_and(|open| open.contains(now));
         let is_expected =
             |it: &Booking| is_open(it) && it.interval.starts() <= now && it.checked_in_at.is_none();
@@ -213,6 +223,9 @@ impl Entry<'_> {
                 interval,
             },
         );
+        if format::keeps_guests_informed(self.stamp.format) {
+            self.email_guest(&booking, Topic::NoShow);
+        }
     }
 }
 

@@ -6,11 +6,11 @@
 use super::{Entry, bookings::Links};
 use crate::{
     accounts::{account::User, unproven::is_stranger},
-    authorization::{Authority, user_booked_for},
+    authorization::user_booked_for,
     bookings::{
         booking::Booking,
         group_and_series::{Conflict, Group, MAX_OCCURRENCES, MAX_SEATS, Seat, Series},
-        judge::{Candidate, Case, Place, Rule, check_coherent, may_change, may_give_up},
+        judge::{Candidate, Case, Place, Rule, check_coherent},
         recurrence::Recurrence,
     },
     command::Placement,
@@ -355,14 +355,6 @@ impl Entry<'_> {
         }
         let give_up = |(booking, goes)| if goes { self.cancel(booking) } else { booking };
         Ok(bookings.into_iter().map(give_up).collect())
-    }
-
-    fn may_cancel(&self, authority: Authority, booking: &Booking) -> Result<(), Refusal> {
-        may_change(booking, self.now())?;
-        if authority.manages(booking.space) {
-            return Ok(());
-        }
-        may_give_up(self.store, booking, self.now())
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Anybody's address can be typed in as a guest's. So an email to a guest holds no text of the host's choosing, and a member causes
 //! one only with a verified address, and only [`MAX_GUEST_EMAILS_PER_DAY`] a day. A guest who was told of a booking is always told
-//! of its cancellation.
+//! of its cancellation or release, and of its changes within the daily limit.
 //!
 //! The timer is first due a day after the booking, and then daily. So a change of the setting reaches every guest within a day.
 
@@ -12,6 +12,7 @@ use crate::{
         booking::Booking,
         info::{Guest, MAX_GUEST_EMAILS_PER_DAY, MAX_OPEN_GUESTS, StoredGuest},
     },
+    format::{self, Added},
     ids::{BookingId, UserId},
     instant::{DAY_MS, Instant},
     keys::{
@@ -28,9 +29,10 @@ impl Entry<'_> {
         let timer_due = over_at(booking).plus_ms(DAY_MS);
         self.arm(erasure_timer(booking, timer_due));
         StoredGuest {
-            emailed: person.email.is_some() && self.count_guest_email(booking),
+            emailed: person.email.is_some() && self.count_guest_email(booking, true),
             person,
             timer_due,
+            missed_change: Added(None),
         }
     }
 
@@ -38,7 +40,7 @@ impl Entry<'_> {
     pub(super) fn email_guest(&mut self, booking: &Booking, topic: Topic) {
         let guest = keys::booking_info::get(self.store, booking).guest;
         if guest.is_some_and(|guest| guest.emailed)
-            && (topic != Topic::Changed || self.count_guest_email(booking))
+            && (topic != Topic::Changed || self.may_email_change(booking))
         {
             let kind = EventKind::GuestEmailDue {
                 booking: booking.id,
@@ -48,8 +50,22 @@ impl Entry<'_> {
         }
     }
 
+    /// Whether a guest who has had an email can be told of a change. The answer is stored, so that the host can see it.
+    fn may_email_change(&mut self, booking: &Booking) -> bool {
+        if !format::keeps_guests_informed(self.stamp.format) {
+            return self.count_guest_email(booking, true);
+        }
+        let may = self.count_guest_email(booking, false);
+        let mut info = keys::booking_info::get(self.store, booking);
+        if let Some(guest) = info.guest.as_mut().filter(|it| it.is_informed() != may) {
+            guest.missed_change = Added((!may).then_some(()));
+            keys::booking_info::put(self.store, booking, &info);
+        }
+        may
+    }
+
     /// Whether the caller may cause one more email to a guest; if so, it is counted. Staff have no limit.
-    fn count_guest_email(&mut self, booking: &Booking) -> bool {
+    fn count_guest_email(&mut self, booking: &Booking, needs_verified_host: bool) -> bool {
         if self.require_staff_of(booking.space).is_ok() {
             return true;
         }
@@ -57,7 +73,7 @@ impl Entry<'_> {
         let is_verified =
             keys::user::get(self.store, host).is_some_and(|user| user.email_verified_at.is_some());
         let sent = keys::guest_emails::get(self.store, host, today);
-        let may = is_verified && sent < MAX_GUEST_EMAILS_PER_DAY;
+        let may = (is_verified || !needs_verified_host) && sent < MAX_GUEST_EMAILS_PER_DAY;
         if may {
             keys::guest_emails::put(self.store, host, today, sent + 1);
         }

@@ -85,7 +85,7 @@ impl Entry<'_> {
         }
         match step.reached {
             Some(done) => {
-                keys::pending_work::put_recount(self.store, &Progress { done, ..step.from })
+                keys::pending_work::put_recount(self.store, &Progress { done, ..step.from });
             }
             None => keys::pending_work::delete_recount(self.store, space),
         }

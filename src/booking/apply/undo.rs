@@ -57,7 +57,8 @@ impl Entry<'_> {
             placement,
             moving: None,
         };
-        let place = self.case(candidate)?.decide(Rule::ALL)?;
+        let host = old.is_guest().then_some(old.user);
+        let place = self.case(candidate)?.hosted_by(host).decide(Rule::ALL)?;
         let mut booking = Booking {
             cancelled_at: None,
             slots: place.slots,

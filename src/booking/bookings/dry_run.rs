@@ -6,8 +6,9 @@
 use super::{
     booking::Booking,
     judge::{
-        Candidate, Case, Moving, Rule, Verdict, ZoneContext, check_coherent,
-        guests::may_move_guest, may_move,
+        Candidate, Case, MAX_DAYS_TOUCHED, Moving, Rule, Verdict, ZoneContext, check_coherent,
+        guests::{may_host, may_move_guest},
+        may_move,
     },
 };
 use crate::{
@@ -18,7 +19,7 @@ use crate::{
     keys,
     reply::Refusal,
     secret::TokenHash,
-    spaces::layout::Desk,
+    spaces::layout::{Desk, DeskKind},
     store::Store,
     text::Email,
 };
@@ -33,6 +34,8 @@ pub struct Question {
     pub desk: DeskId,
     /// The booking that would move there; `None` for a new one.
     pub moving: Option<BookingId>,
+    /// Whether the desk is for a guest of the user. A booking that moves knows that itself.
+    pub for_guest: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,6 +47,8 @@ pub struct Finding {
 /// The user who would get the booking, by rule 1.
 struct Occupant {
     user: UserId,
+    /// The host, if a new booking is for a guest.
+    host: Option<UserId>,
     /// The booking that would move.
     booking: Option<Booking>,
     /// Whether the caller is exempt from the cancellation deadline.
@@ -54,26 +59,56 @@ impl Occupant {
     /// No user has this id, so none has bookings that would count or be passed over.
     const NOBODY: Occupant = Occupant {
         user: UserId::NOBODY,
+        host: None,
         booking: None,
         at_any_time: false,
     };
 
-    fn of(store: &dyn Store, question: &Question, interval: Interval) -> Result<Occupant, Refusal> {
+    fn of(
+        store: &dyn Store,
+        format: u32,
+        question: &Question,
+        interval: Interval,
+    ) -> Result<Occupant, Refusal> {
         let Question { actor, desk, .. } = *question;
         let Some(moving) = question.moving else {
             let user = user_booked_for(store, actor, question.for_user, desk)?;
             return Ok(Occupant {
-                user,
+                user: if question.for_guest {
+                    UserId::NOBODY
+                } else {
+                    user
+                },
+                host: question.for_guest.then_some(user),
                 ..Occupant::NOBODY
             });
         };
         let booking = own_booking(store, actor, moving)?;
-        may_move_to(store, actor, &booking, (desk, interval))?;
+        may_move_to(store, format, actor, &booking, (desk, interval))?;
         Ok(Occupant {
             user: booking.occupant(),
+            host: None,
             at_any_time: authority(store, actor)?.manages(booking.space),
             booking: Some(booking),
         })
+    }
+
+    /// Whether the caller may seat the guest there, if the booking is for one.
+    fn check_guest(
+        &self,
+        store: &dyn Store,
+        (now, format): (Instant, u32),
+        actor: Actor,
+        to: (DeskId, Interval),
+    ) -> Result<(), Refusal> {
+        match (&self.booking, self.host) {
+            // A booking that cannot move at all is refused for that.
+            (Some(booking), _) if may_move(booking, now, format).is_ok() => {
+                may_move_guest(store, (now, format), actor, booking, to)
+            }
+            (None, Some(host)) => may_host(store, now, actor, (host, None), to.0),
+            _ => Ok(()),
+        }
     }
 
     fn candidate<'a>(&'a self, desk: DeskId, placement: &'a Placement) -> Candidate<'a> {
@@ -119,6 +154,33 @@ impl<'a> DeskFilter<'a> {
         }
     }
 
+    /// For a user who looks for the desks of a group. Staff book for anybody. A member gets what their plan and quotas allow, but one
+    /// who has a desk at that time is looking for colleagues, whose quotas are their own.
+    #[must_use]
+    pub fn for_organiser(
+        store: &'a dyn Store,
+        (now, format): (Instant, u32),
+        user: UserId,
+        (space, interval): (SpaceId, Interval),
+    ) -> Self {
+        let actor = Actor::Member(user);
+        let mut filter = DeskFilter::for_anybody(store, now, format);
+        filter.actor = Some(actor);
+        if !authority(store, actor).is_ok_and(|it| it.manages(space)) {
+            let has_desk = interval.days().take(MAX_DAYS_TOUCHED).any(|day| {
+                let sheet = keys::user_sheet::get(store, user, DeskKind::Desk, day);
+                sheet.overlapping(interval).next().is_some()
+            });
+            filter.occupant.user = user;
+            filter.waived = if has_desk {
+                Rule::OF_OTHER_BOOKINGS
+            } else {
+                &[]
+            };
+        }
+        filter
+    }
+
     /// For whom the question names, by all rules. Rights are those at the question's desk, so it is good for the desks of that space.
     ///
     /// # Errors
@@ -131,7 +193,7 @@ impl<'a> DeskFilter<'a> {
         interval: Interval,
     ) -> Result<Self, Refusal> {
         Ok(DeskFilter {
-            occupant: Occupant::of(store, question, interval)?,
+            occupant: Occupant::of(store, format, question, interval)?,
             actor: Some(question.actor),
             waived: &[],
             ..DeskFilter::for_anybody(store, now, format)
@@ -150,9 +212,16 @@ impl<'a> DeskFilter<'a> {
             candidate,
             (desk, context),
         )
-        .asked_by(self.actor);
+        .asked_by(self.actor)
+        .hosted_by(self.occupant.host);
         let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Satisfied;
-        check_coherent(placement).is_ok() && Rule::ALL.iter().all(is_kept)
+        let may_seat = |actor| {
+            let (at, to) = ((self.now, self.format), (desk.id, placement.interval));
+            self.occupant.check_guest(self.store, at, actor, to).is_ok()
+        };
+        check_coherent(placement).is_ok()
+            && Rule::ALL.iter().all(is_kept)
+            && self.actor.is_none_or(may_seat)
     }
 }
 
@@ -186,16 +255,9 @@ pub fn check(
     placement: &Placement,
 ) -> Result<Vec<Finding>, Refusal> {
     check_coherent(placement)?;
-    let occupant = Occupant::of(store, question, placement.interval)?;
-    if let Some(booking) = &occupant.booking {
-        may_move_guest(
-            store,
-            now,
-            question.actor,
-            booking,
-            (question.desk, placement.interval),
-        )?;
-    }
+    let occupant = Occupant::of(store, format, question, placement.interval)?;
+    let to = (question.desk, placement.interval);
+    occupant.check_guest(store, (now, format), question.actor, to)?;
     let (candidate, booking) = (
         occupant.candidate(question.desk, placement),
         &occupant.booking,
@@ -205,7 +267,9 @@ pub fn check(
             may_move(booking, now, format)?;
             return Err(missing);
         }
-        (case, _) => case?.asked_by(Some(question.actor)),
+        (case, _) => case?
+            .asked_by(Some(question.actor))
+            .hosted_by(occupant.host),
     };
     let rules = Rule::ALL.iter();
     let applies = |rule: &&Rule| booking.is_some() || !Rule::OF_MOVES.contains(rule);

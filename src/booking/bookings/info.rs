@@ -4,6 +4,7 @@
 //! deleting one value erases it.
 
 use crate::{
+    format::Added,
     instant::Instant,
     text::{DisplayName, Email, Notice, Title},
 };
@@ -37,4 +38,14 @@ pub struct StoredGuest {
     pub emailed: bool,
     /// When the timer that erases the guest is due.
     pub timer_due: Instant,
+    /// Set if the host's daily limit kept the email about the last change from being sent.
+    pub missed_change: Added<8, ()>,
+}
+
+impl StoredGuest {
+    /// Whether the guest was sent an email about the booking as it is now.
+    #[must_use]
+    pub fn is_informed(&self) -> bool {
+        self.emailed && self.missed_change.0.is_none()
+    }
 }

@@ -245,7 +245,9 @@ fn place(
     if case.is_over_a_week() {
         return Err(Refusal::TooLong);
     }
-    let mut place = case.decide(rules)?;
+    let mut place = case
+        .hosted_by((occupant != row.user).then_some(row.user))
+        .decide(rules)?;
     // A booking that is imported after its start needs no check-in.
     place.check_in = place.check_in.filter(|_| interval.starts() > stamp.now);
     Ok((place, placement))

@@ -83,3 +83,11 @@ pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, blo
 pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId) {
     store.delete(&key(space, desk));
 }
+
+impl Blocked {
+    /// Whether it still keeps the slots that it touches from being booked.
+    #[must_use]
+    pub fn is_in_force(&self, now: crate::Instant, format: u32) -> bool {
+        self.interval.ends() > now || !crate::format::ignores_ended_blocks(format)
+    }
+}

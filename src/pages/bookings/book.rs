@@ -203,6 +203,7 @@ async fn refusal_preview(ctx: &PageContext, selection: &Selection) -> Option<Pro
     let caller = ctx.caller()?;
     let dry_run = DryRunQuery {
         user: None,
+        for_guest: false,
         moving: selection.moving,
         desk: Some(selection.desk),
         spans: vec![(selection.from, Some(selection.to))],

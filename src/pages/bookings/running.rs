@@ -71,6 +71,7 @@ pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
                     }
                 }
                 a.button.small href={ "/bookings/" (booking.id) "/move" } { (ctx.locale.t("change-desk")) }
+                @if placed.is_declinable && !is_anothers(ctx, placed) { (super::cancel_form(ctx, booking.id, booking.version)) }
             }
         }
     }

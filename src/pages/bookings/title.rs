@@ -52,7 +52,7 @@ pub(super) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
             dd.user-text {
                 (name)
                 @if let Some(guest) = &details.guest { @if let Some(email) = &guest.person.email {
-                    br; span.fine { (email) @if !guest.emailed { ". " (locale.t("guest-not-emailed")) } }
+                    br; span.fine { (email) @if !guest.is_informed() { ". " (locale.t("guest-not-emailed")) } }
                 } }
             }
         }

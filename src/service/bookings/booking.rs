@@ -88,8 +88,6 @@ pub struct ShownBooking {
 pub(super) struct Requested {
     pub(super) user: UserId,
     pub(super) question: Question,
-    /// Whether the desk is for a guest of that user.
-    pub(super) is_guest: bool,
 }
 
 impl Service {
@@ -136,13 +134,13 @@ impl Service {
             Ok((command, placement.interval))
         };
         let requested = Requested {
-            is_guest: info.guest.is_some(),
             user: wanted.user.unwrap_or(caller.user),
             question: Question {
                 actor: caller.actor(),
                 for_user: wanted.user,
                 desk: wanted.desk,
                 moving: None,
+                for_guest: info.guest.is_some(),
             },
         };
         self.placed(caller, write, requested, prepare).await
@@ -189,13 +187,13 @@ impl Service {
             Err(failure) => return self.first_booking(caller, write, failure).await,
         };
         let requested = Requested {
-            is_guest: booking.is_guest(),
             user: booking.user,
             question: Question {
                 actor: caller.actor(),
                 for_user: None,
                 desk: wanted.desk.unwrap_or(booking.desk),
                 moving: Some(booking.id),
+                for_guest: booking.is_guest(),
             },
         };
         let prepare = |view: &ReadView<'_>| {
@@ -338,17 +336,16 @@ impl Service {
         }
         let indexed = self.read_local(|view| {
             let own = match &refused.refusal {
-                Refusal::SlotTaken { taken } if !requested.is_guest => {
+                Refusal::SlotTaken { taken } if !requested.question.for_guest => {
                     own_conflict(view, (requested.user, requested.question.desk), *taken)
                 }
                 _ => None,
             };
-            let question = (!requested.is_guest).then_some(requested.question);
             let free = self.alternatives(
                 view,
                 requested.question.desk,
                 interval,
-                question,
+                Some(requested.question),
                 &BTreeSet::new(),
             );
             (own, free.unwrap_or_default())

@@ -87,7 +87,6 @@ impl Service {
                 Ok((command, placement.interval))
             };
             let requested = Requested {
-                is_guest: false,
                 user: caller.user,
                 question: walk_in(caller, desk),
             };
@@ -181,5 +180,6 @@ fn walk_in(caller: &Caller, desk: DeskId) -> Question {
         for_user: None,
         desk,
         moving: None,
+        for_guest: false,
     }
 }

@@ -26,6 +26,8 @@ use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::sc
 pub struct DryRunQuery {
     /// For whom, if not for the caller.
     pub user: Option<UserId>,
+    /// Whether a new booking would be for a guest of that user.
+    pub for_guest: bool,
     /// The booking that would move; `None` asks about a new one.
     pub moving: Option<BookingId>,
     /// Which desk; where a booking would move and this is left out, the one that it has.
@@ -80,6 +82,7 @@ fn judge(
         for_user: wanted.user,
         desk,
         moving: wanted.moving,
+        for_guest: wanted.for_guest,
     };
     let missing = Failure::NotFound("desk");
     let known = query::desk(view.store, desk).ok_or(missing.clone())?;

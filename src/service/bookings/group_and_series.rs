@@ -104,6 +104,7 @@ impl Service {
                 for_user,
                 desk,
                 moving: None,
+                for_guest: false,
             };
             let question = (!is_anothers).then_some(question);
             Some(RefusedPart {

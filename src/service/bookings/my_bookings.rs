@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, btree_map::Entry};
 
 use mesto_booking::{
+    Actor,
     accounts::account::User,
-    bookings::booking::Booking,
+    bookings::{booking::Booking, judge::may_decline},
     ids::{BookingId, DeskId, HallId, SpaceId},
     query::{self, Waiting},
     spaces::layout::{Desk, Hall, Space},
@@ -26,6 +27,8 @@ pub struct BookingWithPlace {
     pub desk: Desk,
     /// How it can be changed, if it is running.
     pub running: Option<Running>,
+    /// Whether it is a seat in somebody else's group that its user can still decline.
+    pub is_declinable: bool,
 }
 
 /// An entry of a waitlist and where its desk would be.
@@ -183,6 +186,12 @@ impl Places {
         })?;
         Some(BookingWithPlace {
             running: Running::of(view, booking),
+            is_declinable: may_decline(
+                view.store,
+                (view.now, view.format),
+                Actor::Member(booking.user),
+                booking,
+            ),
             desk,
             space,
             hall,

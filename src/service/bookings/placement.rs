@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use mesto_booking::{
-    Instant, Interval, Placement, bookings::booking::Booking, command::Grid, ids::DeskId, query,
-    spaces::layout::Space,
+    Instant, Interval, Placement, bookings::booking::Booking, command::Grid, format, ids::DeskId,
+    query, spaces::layout::Space,
 };
 
 use crate::{Failure, ReadView, failure::FieldError, spaces::schedule::Schedule};
@@ -31,13 +31,19 @@ pub(super) fn space_at(view: &ReadView<'_>, desk: DeskId) -> Result<Arc<Space>, 
 }
 
 /// The placement of a booking that moves to `desk`. A booking that was made on an earlier grid may keep its time at any desk of
-/// its space that is open then.
+/// its space that is open then, and at its own desk only the time that it adds must fit the schedule.
 pub(crate) fn for_move(
     view: &ReadView<'_>,
     booking: &Booking,
     desk: DeskId,
     mut placement: Placement,
 ) -> Placed {
+    let stays = desk == booking.desk && placement.interval.overlaps(booking.interval);
+    if stays && placement.grid.is_err() && format::judges_changes_on_what_they_add(view.format) {
+        let space = space_at(view, desk)?;
+        let grid = grid_of_change(&Schedule::of(&space)?, booking, placement.interval);
+        placement.grid = grid.map_or(placement.grid, Ok);
+    }
     let keeps_time = placement.interval == booking.interval && placement.space == booking.space;
     if keeps_time && placement.grid.is_err() {
         let (old, new) = (space_at(view, booking.desk)?, space_at(view, desk)?);
@@ -51,6 +57,29 @@ pub(crate) fn for_move(
         }
     }
     Ok(placement)
+}
+
+/// The slots of a booking with a new start or end, if those are edges of slots and the space is open in the time that it adds. What
+/// it keeps may lie in a closure, outside the hours or on an earlier grid.
+fn grid_of_change(schedule: &Schedule<'_>, booking: &Booking, new: Interval) -> Option<Grid> {
+    let old = booking.interval;
+    let own_slot_ms = old.length_ms() / u64::from(booking.slots.max(1));
+    let is_own_edge = |at: Instant| {
+        at == old.ends()
+            || old.contains(at) && at.ms_since(old.starts()).is_multiple_of(own_slot_ms)
+    };
+    let is_edge = |at| is_own_edge(at) || schedule.is_slot_edge(at);
+    let added = new.without(old).into_iter().flatten();
+    if !is_edge(new.starts())
+        || !is_edge(new.ends())
+        || !added.clone().all(|part| schedule.is_open_throughout(part))
+    {
+        return None;
+    }
+    let kept = new.intersection(old)?.length_ms().div_ceil(own_slot_ms);
+    let added = added.map(|part| part.length_ms().div_ceil(schedule.slot_ms()));
+    let slots = u16::try_from(kept + added.sum::<u64>()).ok()?;
+    Some(Grid { slots })
 }
 
 pub(crate) fn interval(

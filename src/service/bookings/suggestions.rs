@@ -1,15 +1,14 @@
 //! Suggestions of free desks near each other, for a group booking. Rooms and parking spaces are not suggested.
 //!
-//! A desk is free here if every rule that is not about a person would let it be booked. That is said by the state machine's own
-//! rules, over the state that is looked at; nothing is promised. Quotas and other bookings of those who will sit there are
-//! theirs, and come to light when the group is booked.
+//! A desk is free here if the caller could book it: see [`DeskFilter::for_organiser`]. The limits of the colleagues who will sit there
+//! come to light when the group is booked.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant, Interval, Placement,
     bookings::{dry_run::DeskFilter, nearby::clusters},
-    ids::ZoneId,
+    ids::{UserId, ZoneId},
     query,
     spaces::layout::{Desk, DeskKind, Hall, Space},
     text::{Amenity, Name},
@@ -68,7 +67,9 @@ impl Service {
         consistency: Consistency,
         wanted: &SuggestionQuery,
     ) -> Result<Indexed<Suggested>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| free(view, wanted));
+        let indexed = self.read(Some(caller), consistency, |view| {
+            free(view, caller.user, wanted)
+        });
         let Indexed { value, index } = indexed.await?;
         // Which of them are near each other is worked out when nothing has to wait for it any more.
         let value = value?.suggest(wanted.seats);
@@ -100,7 +101,7 @@ impl Free {
     }
 }
 
-fn free(view: &ReadView<'_>, wanted: &SuggestionQuery) -> Result<Free, Failure> {
+fn free(view: &ReadView<'_>, user: UserId, wanted: &SuggestionQuery) -> Result<Free, Failure> {
     let space = query::space_by_id_or_slug(view.store, &wanted.space);
     let space = space.filter(|space| !space.is_archived());
     let space = space.ok_or(Failure::NotFound("space"))?;
@@ -123,7 +124,12 @@ fn free(view: &ReadView<'_>, wanted: &SuggestionQuery) -> Result<Free, Failure> 
         ..AvailabilityQuery::day(as_space.local.date)
     };
     desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));
-    let mut desk_filter = DeskFilter::for_anybody(view.store, view.now, view.format);
+    let mut desk_filter = DeskFilter::for_organiser(
+        view.store,
+        (view.now, view.format),
+        user,
+        (space.id, interval),
+    );
     desks.retain(|desk| {
         let in_zone = desk.zone.and_then(|zone| in_zones.get(&zone));
         desk_filter.passes(desk, in_zone.unwrap_or(&as_space))

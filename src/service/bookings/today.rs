@@ -204,7 +204,9 @@ fn halls(
                 && !taken
                     .iter()
                     .any(|it| it.hinders(*slot, rules.buffer_minutes))
-                && !blocks.iter().any(|it| it.interval.overlaps(*slot));
+                && !blocks
+                    .iter()
+                    .any(|it| it.interval.overlaps(*slot) && it.is_in_force(view.now, view.format));
             if !is_free {
                 break;
             }

@@ -45,12 +45,12 @@ impl Service {
         }
         let requested = Requested {
             user: booking.user,
-            is_guest: booking.is_guest(),
             question: Question {
                 actor: caller.actor(),
                 for_user,
                 desk: booking.desk,
                 moving: None,
+                for_guest: booking.is_guest(),
             },
         };
         let prepare = |view: &ReadView<'_>| {

@@ -318,6 +318,8 @@ fn due_email(
             title: about.title,
             guest: about.guest,
             is_for_guest: about.is_for_guest,
+            is_guest_uninformed: about.is_guest_uninformed,
+            organiser: about.organiser,
             // Whoever registers somebody else's address does not get to write to them.
             name: user
                 .display_name
@@ -376,6 +378,8 @@ struct About {
     /// The name of the guest.
     guest: Option<String>,
     is_for_guest: bool,
+    is_guest_uninformed: bool,
+    organiser: Option<String>,
     /// The booking as an event of a calendar, where it is about one.
     event: Option<ical::Event>,
 }
@@ -406,6 +410,13 @@ fn about_booking(
     // The reason belongs to the cancellation that is in force, and to no earlier event.
     let is_of_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at);
     details.notice.take_if(|_| !is_of_reason);
+    let guest = details
+        .guest
+        .as_ref()
+        .filter(|it| it.person.email.is_some());
+    let is_guest_uninformed = guest.is_some_and(|it| !it.is_informed())
+        && !is_to_guest(event)
+        && matches!(topic, Topic::Booked | Topic::Changed);
     let current = if may_quote(view, event, &booking) {
         event_of(view, &booking)
     } else {
@@ -427,8 +438,19 @@ fn about_booking(
         title: details.title.map(String::from),
         guest: details.guest.map(|guest| guest.person.name.into()),
         is_for_guest: details.booking.is_guest(),
+        is_guest_uninformed,
+        organiser: organiser_of(view, &booking).filter(|_| topic == Topic::Booked),
         event: shown,
     })
+}
+
+/// Who gave a seat of a group to a colleague. An unverified organiser's name is left out if it could advertise anything.
+fn organiser_of(view: &ReadView<'_>, booking: &Booking) -> Option<String> {
+    let (group, _) = query::group(view.store, booking.group?)?;
+    let user = query::user(view.store, group.organiser).filter(|it| it.id != booking.user)?;
+    let name = user.display_name.map(String::from);
+    let name = name.filter(|name| user.email_verified_at.is_some() || !has_contact(name));
+    name.or(user.email.map(String::from))
 }
 
 /// The calendar event for an email. It is the booking as it is now, so the order in which emails arrive does not matter.
@@ -529,6 +551,8 @@ fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
         title: None,
         guest: None,
         is_for_guest: false,
+        is_guest_uninformed: false,
+        organiser: None,
         event: None,
     })
 }

@@ -93,6 +93,10 @@ pub struct BookingEmail {
     pub is_for_guest: bool,
     /// The name of that guest.
     pub guest: Option<String>,
+    /// Whether that guest has an address, and was not emailed about the booking as it is.
+    pub is_guest_uninformed: bool,
+    /// Who booked this seat of a group, if not the recipient.
+    pub organiser: Option<String>,
     /// The booking's title.
     pub title: Option<String>,
     /// The name in the greeting.
@@ -150,6 +154,12 @@ impl BookingEmail {
         let rows = [
             ("row-title", self.title.clone()),
             ("row-guest", self.guest.clone()),
+            (
+                "row-note",
+                self.is_guest_uninformed
+                    .then(|| texts.get("guest-not-emailed")),
+            ),
+            ("row-organiser", self.organiser.clone()),
             ("row-desk", Some(place)),
             ("row-hall", Some(self.hall.clone())),
             ("row-time", Some(when)),
@@ -214,6 +224,7 @@ impl BookingEmail {
             Topic::Booked => ("booked", actor),
             Topic::Changed => ("changed", actor),
             Topic::Cancelled => ("cancelled", actor),
+            Topic::NoShow if self.is_for_guest => ("no-show", actor),
             Topic::NoShow => ("no-show", ""),
             Topic::Promoted => ("promoted", ""),
             Topic::Held => ("held", ""),
@@ -309,6 +320,8 @@ mod tests {
             to_guest: false,
             is_for_guest: false,
             guest: None,
+            is_guest_uninformed: false,
+            organiser: None,
             title: None,
             id: "ltr_1@mesto".to_owned(),
             to: "anna@example.com".to_owned(),

@@ -11,7 +11,7 @@ use std::{
 
 use mesto_booking::{
     Instant, Interval,
-    ids::{BlockId, BookingId, HallId, SpaceId, ZoneId},
+    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, ZoneId},
     instant::MINUTE_MS,
     query::{self, Blocked, Taken},
     spaces::{
@@ -340,6 +340,7 @@ fn free(
     let buffers = desks.iter().map(|(_, desk)| of_desk(desk).buffer_ms());
     let buffer_ms = buffers.max().unwrap_or(0);
     let around = span(&slots).map(|span| span.widened(buffer_ms));
+    let blocked = blocks_in_force(view, space.id);
     let validity = Validity {
         space: space.id,
         is_private: space.is_private(),
@@ -349,16 +350,33 @@ fn free(
         until: slots
             .iter()
             .flat_map(|slot| [slot.interval.starts(), slot.interval.ends()])
+            .chain(blocked.values().flatten().map(|it| it.interval.ends()))
             .filter(|edge| *edge > view.now)
             .min(),
     };
     let free = match around {
-        Some(around) if space.details.open => {
-            free_desks(view, space.id, &desks, (&slots, around), of_desk)
-        }
+        Some(around) if space.details.open => free_desks(
+            view,
+            (space.id, &blocked),
+            &desks,
+            (&slots, around),
+            of_desk,
+        ),
         _ => Vec::new(),
     };
     Ok((Availability { whole, slots, free }, validity))
+}
+
+/// The blocks that keep the desks of a space from being booked.
+pub(crate) fn blocks_in_force(
+    view: &ReadView<'_>,
+    space: SpaceId,
+) -> BTreeMap<DeskId, Vec<Blocked>> {
+    let mut blocked = query::blocked(view.store, space);
+    for sheet in blocked.values_mut() {
+        sheet.retain(|it| it.is_in_force(view.now, view.format));
+    }
+    blocked
 }
 
 /// From when to when there are slots.
@@ -387,7 +405,7 @@ pub(crate) fn variant(
 
 fn free_desks<'a>(
     view: &ReadView<'_>,
-    space: SpaceId,
+    (space, blocked): (SpaceId, &BTreeMap<DeskId, Vec<Blocked>>),
     desks: &[((usize, usize), &Desk)],
     (slots, around): (&[Slot], Interval),
     of_desk: impl Fn(&Desk) -> &'a Variant,
@@ -397,7 +415,6 @@ fn free_desks<'a>(
         return Vec::new();
     };
     let taken = query::occupied_among(view.store, space, &(first..=last), around);
-    let blocked = query::blocked(view.store, space);
     let with_free = desks.iter().map(|(place, desk)| {
         let sheets = Sheets {
             bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),

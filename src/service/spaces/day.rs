@@ -372,7 +372,7 @@ fn cells(
     for row in taken.values_mut() {
         row.retain(|taken| Some(taken.booking) != moving);
     }
-    let blocked = query::blocked(view.store, space.id);
+    let blocked = super::availability::blocks_in_force(view, space.id);
     let mine: BTreeSet<BookingId> = view
         .caller
         .iter()

@@ -201,6 +201,15 @@ impl<'a> Schedule<'a> {
         slot.map_or(starts_at.plus_ms(self.slot_ms()), Interval::ends)
     }
 
+    /// Whether a slot starts or ends at an instant, closures aside.
+    pub(crate) fn is_slot_edge(&self, at: Instant) -> bool {
+        let dates = [at.minus_ms(1), at]
+            .into_iter()
+            .filter_map(|it| self.date_of(it));
+        let mut slots = dates.flat_map(|date| self.cells(date));
+        slots.any(|slot| slot.starts() == at || slot.ends() == at)
+    }
+
     /// The slot in which an instant lies, if the space is open then.
     #[must_use]
     pub fn slot_at(&self, at: Instant) -> Option<Interval> {
@@ -451,7 +460,7 @@ impl<'a> Schedule<'a> {
         Interval::new(starts, ends).ok()
     }
 
-    fn slot_ms(&self) -> u64 {
+    pub(crate) fn slot_ms(&self) -> u64 {
         u64::from(self.space.details.slot_minutes.max(1)) * MINUTE_MS
     }
 

@@ -39,6 +39,9 @@ pub struct CheckRequest {
     #[serde(default)]
     #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
     pub user: Option<String>,
+    /// Whether a new one would be for a guest of that user.
+    #[serde(default)]
+    pub for_guest: bool,
     /// At most 50; each is checked independently.
     #[schema(min_items = 1, max_items = 50)]
     pub intervals: Vec<IntervalRequest>,
@@ -146,6 +149,7 @@ impl CheckRequest {
         let all = desk.zip(moving).zip(user.zip(spans));
         fields.finish(all.map(|((desk, moving), (user, spans))| DryRunQuery {
             user,
+            for_guest: self.for_guest,
             moving,
             desk,
             spans,

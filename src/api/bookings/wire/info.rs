@@ -1,7 +1,7 @@
 //! The guest, the title and the reason for cancelling a booking, in requests and responses.
 
 use mesto_booking::{
-    bookings::info::Guest,
+    bookings::info::{Guest, StoredGuest},
     query::BookingDetails,
     text::{Notice, Title},
 };
@@ -32,7 +32,7 @@ pub struct GuestBody {
     pub name: Option<String>,
     /// `null` if none was given, or once it is erased.
     pub email: Option<String>,
-    /// Whether the guest is sent emails: not if a member booked whose address is unverified, or whose guests have had 20 that day.
+    /// Whether the guest was emailed about the booking as it is now: not if a member booked whose address is unverified, or whose guests have had 20 that day.
     pub emailed: bool,
 }
 
@@ -52,7 +52,7 @@ impl GuestBody {
         details.booking.is_guest().then(|| Self {
             name: guest.map(|guest| guest.person.name.to_string()),
             email: guest.and_then(|guest| guest.person.email.clone().map(String::from)),
-            emailed: guest.is_some_and(|guest| guest.emailed),
+            emailed: guest.is_some_and(StoredGuest::is_informed),
         })
     }
 }

@@ -7,6 +7,7 @@ use crate::{
         booking::Booking,
         info::{BookingInfo, Guest, StoredGuest},
     },
+    format::Added,
     ids::SpaceId,
     imports::{
         Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome,
@@ -125,6 +126,7 @@ impl Entry<'_> {
             person,
             emailed: false,
             timer_due,
+            missed_change: Added(None),
         }
     }
 }

@@ -1,9 +1,11 @@
 //! The rule for hosts: who may book a desk for a guest, and for how many at a time.
 
+use super::{Case, only_shrinks};
 use crate::{
     authorization::authority,
     bookings::{booking::Booking, info::MAX_OPEN_GUESTS},
     command::Actor,
+    format,
     ids::{BookingId, DeskId, UserId},
     instant::{Instant, Interval},
     keys,
@@ -45,13 +47,37 @@ pub(crate) fn may_host(
 /// As [`may_host`], for a booking that moves to this desk and interval. Anybody may shorten it.
 pub(crate) fn may_move_guest(
     store: &dyn Store,
-    now: Instant,
+    (now, format): (Instant, u32),
     actor: Actor,
     booking: &Booking,
     (desk, interval): (DeskId, Interval),
 ) -> Result<(), Refusal> {
-    if !booking.is_guest() || (booking.desk == desk && booking.interval.covers(interval)) {
+    if !booking.is_guest() || only_shrinks(booking, (desk, interval)) {
         return Ok(());
     }
-    may_host(store, now, actor, (booking.user, Some(booking.id)), desk)
+    let adds_no_guest = || {
+        let desk = keys::desk::get(store, desk);
+        format::judges_changes_on_what_they_add(format)
+            && desk.is_some_and(|desk| (desk.space, desk.zone) == (booking.space, booking.zone))
+    };
+    match may_host(store, now, actor, (booking.user, Some(booking.id)), desk) {
+        Err(Refusal::QuotaExceeded(_)) if adds_no_guest() => Ok(()),
+        verdict => verdict,
+    }
+}
+
+impl Case<'_> {
+    /// The same case, for a guest of this user if there is one.
+    pub(crate) fn hosted_by(mut self, host: Option<UserId>) -> Self {
+        self.host = host;
+        self
+    }
+
+    /// The host whose assigned desk the guest may have.
+    pub(super) fn host(&self) -> Option<UserId> {
+        let moving = self.candidate.moving.map(|moving| moving.booking);
+        let host = moving.filter(|it| it.is_guest()).map(|it| it.user);
+        host.or(self.host)
+            .filter(|_| format::treats_guests_as_their_hosts(self.format))
+    }
 }

@@ -32,13 +32,7 @@ impl Case<'_> {
         self.plan.get_or_init(read).as_deref()
     }
 
-    /// Whether a booking only gets shorter. A plan or an assignment that came after the booking does not prevent that.
-    fn only_shrinks(&self) -> bool {
-        self.candidate.moving.is_some_and(|moving| {
-            moving.booking.desk == self.desk.id && moving.booking.interval.covers(self.interval())
-        })
-    }
-
+    /// A plan that came after a booking does not prevent shortening it.
     pub(super) fn in_plan(&self) -> Verdict {
         let is_allowed = |plan: &MembershipPlan| {
             plan.allows(Some(self.candidate.user), &self.desk) || self.only_shrinks()
@@ -76,10 +70,10 @@ impl Case<'_> {
 
     /// Time that has passed is nobody's to keep, so past bookings can be imported.
     pub(super) fn not_assigned(&self) -> Verdict {
-        let interval = self.interval();
-        let ahead = Interval::new(interval.starts().max(self.now), interval.ends());
-        let user = Some(self.candidate.user);
-        let is_reserved = ahead.is_ok_and(|ahead| self.desk.is_reserved(user, ahead));
+        let ahead = |part: Interval| Interval::new(part.starts().max(self.now), part.ends()).ok();
+        let user = Some(self.host().unwrap_or(self.candidate.user));
+        let mut added = self.added_time().filter_map(ahead);
+        let is_reserved = added.any(|part| self.desk.is_reserved(user, part));
         kept(!is_reserved || self.only_shrinks(), || {
             Refusal::DeskAssigned
         })

@@ -15,17 +15,22 @@
 //! command takes the first broken rule (`Case::decide`); a dry run lists them all ([`crate::bookings::dry_run`]). Rule 1 (the caller
 //! may act for the user, who may book) and the desk's existence are checked before there is a case.
 //!
+//! A change of a booking is excused from the rules that it breaks no further (`changes.rs`).
+//!
 //! Limits are those of the desk's zone where it has rules of its own ([`ZoneRules`]), else the space's.
 //!
 //! Each rule reads a bounded number of keys, whatever the history: the desk's and the user's sheets of the days that the
 //! interval touches, with the buffer around it, the desk's sheet of blocks, and for quotas the user's sheets of the days that can be booked, and the
 //! rules of each zone on them.
 
+mod changes;
 pub(crate) mod guests;
 mod memberships;
 mod quotas;
 mod running;
 
+pub use changes::may_decline;
+pub(crate) use changes::only_shrinks;
 pub(crate) use running::{may_move, used_before};
 
 use super::booking::Booking;
@@ -166,6 +171,13 @@ impl Rule {
         Rule::HoursPerMonth,
         Rule::UserFree,
     ];
+    /// The rules about the user's other bookings.
+    pub(crate) const OF_OTHER_BOOKINGS: &'static [Rule] = &[
+        Rule::OpenBookings,
+        Rule::HoursPerWeek,
+        Rule::HoursPerMonth,
+        Rule::UserFree,
+    ];
     /// The rules about the booking that moves, not about its target.
     pub const OF_MOVES: &'static [Rule] =
         &[Rule::NotCancelled, Rule::NotBegun, Rule::CancelDeadline];
@@ -245,6 +257,8 @@ pub(crate) struct Case<'a> {
     rules: Rules,
     /// Who asks, if that is known: staff may book the running slot.
     actor: Option<Actor>,
+    /// The host, if the candidate is a new booking for a guest.
+    host: Option<UserId>,
     /// The user's membership plan, read on first use.
     plan: OnceCell<Option<Box<MembershipPlan>>>,
 }
@@ -338,6 +352,7 @@ impl<'a> Case<'a> {
             plan: OnceCell::new(),
             rules,
             actor: None,
+            host: None,
         })
     }
 
@@ -359,6 +374,7 @@ impl<'a> Case<'a> {
             plan: OnceCell::new(),
             rules: context.limits(),
             actor: None,
+            host: None,
         }
     }
 
@@ -400,6 +416,13 @@ impl<'a> Case<'a> {
         if self.stays_put() && !matches!(rule, Rule::NotCancelled | Rule::NotBegun) {
             return Verdict::Satisfied;
         }
+        match self.verdict(rule) {
+            Verdict::Broken(_) if self.is_excused(rule) => Verdict::Satisfied,
+            verdict => verdict,
+        }
+    }
+
+    fn verdict(&self, rule: Rule) -> Verdict {
         match rule {
             Rule::NotCancelled | Rule::NotBegun | Rule::CancelDeadline => self.leaving(rule),
             Rule::SpaceOpen => {
@@ -564,9 +587,9 @@ impl<'a> Case<'a> {
     fn not_blocked(&self) -> Verdict {
         let (space, interval) = (self.desk.space, self.interval());
         let sheet = keys::block_sheet::get(self.store, space, self.desk.id);
-        let in_the_way = sheet
-            .iter()
-            .find(|blocked| blocked.interval.overlaps(interval));
+        let in_the_way = sheet.iter().find(|blocked| {
+            blocked.interval.overlaps(interval) && blocked.is_in_force(self.now, self.format)
+        });
         in_the_way.map_or(Verdict::Satisfied, |blocked| {
             let block = keys::block::get(self.store, space, blocked.block);
             Verdict::Broken(Refusal::DeskBlocked {
@@ -605,7 +628,7 @@ impl<'a> Case<'a> {
                 .overlapping(around)
                 .filter(|taken| !taken.interval.overlaps(interval));
             for taken in near.filter(|taken| self.is_other(taken.booking)) {
-                if !self.is_the_users(&taken) {
+                if !self.is_the_users(&taken) && self.comes_closer_to(taken.interval) {
                     let taken = taken.interval;
                     return Verdict::Broken(Refusal::BufferRequired { taken, minutes });
                 }

@@ -2,6 +2,7 @@
 
 use super::{Case, Verdict, WEEK_MS, kept};
 use crate::{
+    bookings::booking::Booking,
     ids::{BookingId, ZoneId},
     instant::{HOUR_MS, Interval, UtcDay},
     keys::{self, user_sheet::Stay},
@@ -57,17 +58,33 @@ impl Case<'_> {
         })
     }
 
+    /// The booking that moves, if it counts towards this quota already.
+    fn counted_before(&self, sets: fn(&ZoneRules) -> bool) -> Option<&Booking> {
+        let space = self.desk.space;
+        let account = |zone: Option<ZoneId>| {
+            zone.filter(|zone| {
+                keys::zone_rules::get(self.store, space, *zone).is_some_and(|it| sets(&it))
+            })
+        };
+        self.changed().filter(|old| {
+            (old.space, old.kind()) == (space, self.desk.kind())
+                && account(old.zone) == account(self.desk.zone)
+        })
+    }
+
     pub(super) fn open_bookings(&self) -> Verdict {
         let Some(max) = self.rules.open_bookings_per_user else {
             return Verdict::Satisfied;
         };
         let today = self.now.day();
         let stays = self.stays(today, MAX_OPEN_SHEETS);
-        let counted = self.counted(&stays, |zone| zone.open_bookings_per_user.is_some());
+        let sets = |zone: &ZoneRules| zone.open_bookings_per_user.is_some();
+        let counted = self.counted(&stays, sets);
         let open = counted.filter(|stay| stay.interval.ends() > self.now);
-        kept(open.count() < usize::from(max), || {
-            Refusal::QuotaExceeded(Quota::OpenBookings { max })
-        })
+        kept(
+            open.count() < usize::from(max) || self.counted_before(sets).is_some(),
+            || Refusal::QuotaExceeded(Quota::OpenBookings { max }),
+        )
     }
 
     pub(super) fn hours_per_week(&self) -> Verdict {
@@ -80,9 +97,17 @@ impl Case<'_> {
         let next = next.filter(|next| self.format >= 7 && next.overlaps(self.interval()));
         let mut weeks = std::iter::once(week).chain(next);
         kept(
-            weeks.all(|week| self.booked_ms(week) <= u64::from(max) * HOUR_MS),
+            weeks.all(|week| {
+                self.booked_ms(week) <= u64::from(max) * HOUR_MS || !self.adds_time_to(week)
+            }),
             || Refusal::QuotaExceeded(Quota::HoursPerWeek { max }),
         )
+    }
+
+    fn adds_time_to(&self, week: Interval) -> bool {
+        let ms = |interval: Interval| interval.intersection(week).map_or(0, Interval::length_ms);
+        self.counted_before(|zone| zone.hours_per_week.is_some())
+            .is_none_or(|old| ms(self.interval()) + self.used().map_or(0, ms) > ms(old.interval))
     }
 
     /// The user's time in a week, with the candidate. In format 6, a booking counts whole in the week in which it starts.

@@ -1,6 +1,7 @@
 //! API tests of bookings: single, group and recurring bookings, check-in and waitlists.
 
 mod by_address;
+pub(crate) mod changes;
 mod check_in;
 mod dry_run;
 mod feeds;

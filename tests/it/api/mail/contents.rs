@@ -1,18 +1,21 @@
-//! What booking emails say: the check-in deadline, the reason for a cancellation, and whether a calendar shows the time as busy.
+//! What booking emails say: deadlines, reasons, guests, organisers, and whether a calendar shows the time as busy.
 
 use std::sync::Arc;
 
-use mesto_service::mail::Email;
+use mesto_booking::bookings::info::MAX_GUEST_EMAILS_PER_DAY;
+use mesto_service::{limits::Limits, mail::Email};
 use serde_json::json;
 
 use super::{Leader, MockTransport, pass, until};
 use crate::{
     api::{
         bookings::{
+            changes::{change, set_space},
             guests::path,
             rooms::{set_up, with_rooms},
+            running::today,
         },
-        fixture::{Fixture, at, get, nevsky, post, put},
+        fixture::{Fixture, OPERATOR, START_MS, at, get, nevsky, patch, post, put},
     },
     pages::browser::Browser,
 };
@@ -120,4 +123,98 @@ async fn only_a_room_makes_a_calendar_busy() {
             assert!(calendar.contains(&lines), "{label}: {calendar}");
         }
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_guest_is_told_of_changes_and_of_a_release_or_the_host_learns_that_they_were_not() {
+    let app = Fixture::with(Limits {
+        emails_unverified: 100,
+        ..Limits::default()
+    });
+    app.create_space().await;
+    let check_in = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
+    set_space(
+        &app,
+        json!({"rules": {"guests_per_member": 1, "check_in": check_in}}),
+    )
+    .await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let staff = app.front_desk("desk@example.com", "nevsky").await;
+    let body = json!({"desk": desks[0], "starts_at": today("10:00"), "user": "anna@example.com",
+                      "guest": {"name": "Gleb", "email": "gleb@example.org"}});
+    let booked = app
+        .send(post("/api/v1/bookings").token(&staff).json(&body))
+        .await;
+    let booked = path(&booked);
+    let to_guest = |emails: Vec<Email>| emails.into_iter().find(|it| it.to == "gleb@example.org");
+    assert!(to_guest(sent(&app, 2).await).is_some());
+
+    // The host's address is not verified.
+    let moved = change(&app, &anna, &booked, json!({"desk": desks[1]})).await;
+    assert_eq!(moved.body["guest"]["emailed"], true);
+    let email = to_guest(sent(&app, 2).await).expect("an email");
+    assert!(email.subject.starts_with("Booking changed: A-2"));
+
+    for number in 1..=usize::from(MAX_GUEST_EMAILS_PER_DAY) {
+        let moved = change(
+            &app,
+            &anna,
+            &booked,
+            json!({"desk": desks[(number + 1) % 2]}),
+        )
+        .await;
+        let is_within_limit = number < usize::from(MAX_GUEST_EMAILS_PER_DAY);
+        assert_eq!(moved.body["guest"]["emailed"], is_within_limit);
+    }
+    let mut emails = sent(&app, 2 * usize::from(MAX_GUEST_EMAILS_PER_DAY) - 1).await;
+    emails.retain(|it| it.to == "anna@example.com");
+    assert!(
+        emails
+            .iter()
+            .any(|it| it.text.contains("Your guest was not emailed"))
+    );
+
+    app.clock.set_ms(START_MS + 40 * 60_000);
+    app.service.fire_due_timers().await;
+    let email = to_guest(sent(&app, 2).await).expect("an email");
+    assert!(
+        email.text.contains("your visit was released"),
+        "{}",
+        email.text
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_seat_names_its_organiser_and_a_suspended_member_learns_of_a_cancellation() {
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    app.succeeds(
+        patch("/api/v1/me")
+            .token(&anna)
+            .json(&json!({"display_name": "Anna Lee"})),
+    )
+    .await;
+    app.register("boris@example.com").await;
+    let body = json!({"starts_at": at("10:00"), "seats": [{"desk": desks[0], "email": "boris@example.com"}]});
+    let group = app
+        .succeeds(post("/api/v1/bookings/group").token(&anna).json(&body))
+        .await;
+    let email = sent(&app, 1).await.remove(0);
+    assert!(
+        email.text.contains("Booked by: Anna Lee\n"),
+        "{}",
+        email.text
+    );
+
+    let suspend = patch("/api/v1/admin/users/boris@example.com").token(OPERATOR);
+    app.succeeds(suspend.json(&json!({"status": "disabled"})))
+        .await;
+    let id = group["id"].as_str().expect("an id");
+    app.succeeds(post(&format!("/api/v1/bookings/groups/{id}/cancel")).token(&anna))
+        .await;
+    assert!(
+        sent(&app, 1).await[0]
+            .subject
+            .starts_with("Booking cancelled")
+    );
 }

@@ -20,6 +20,7 @@ fn a_bookings_text_and_the_retention_keep_their_bytes() {
             },
             emailed: true,
             timer_due: Instant::from_ms(9),
+            missed_change: mesto_booking::format::Added(None),
         }),
         reason: Some("R".parse().unwrap()),
     };

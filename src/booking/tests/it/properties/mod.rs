@@ -336,6 +336,7 @@ impl Pair {
                     for_user,
                     desk,
                     moving: None,
+                    for_guest: false,
                 };
                 if quiet {
                     self.ask(&question, &placement, expected.as_ref());
@@ -375,6 +376,7 @@ impl Pair {
                     for_user: None,
                     desk: target,
                     moving: Some(booking),
+                    for_guest: false,
                 };
                 if quiet && !matches!(expected, Err(Refusal::VersionMismatch { .. })) {
                     self.ask(&question, &placement, expected.as_ref());

@@ -280,10 +280,17 @@ impl Model {
         }
         let (space, open, _, revision) = &self.spaces[*space];
         let rules = self.limits(desk);
-        if !open {
+        // A change is judged on what it adds.
+        let old = leaving.map(|leaving| &leaving.booking);
+        let at_same_desk = old.filter(|old| old.desk == desk);
+        let shrinks = at_same_desk.is_some_and(|old| old.interval.covers(interval));
+        let in_same_space = old.filter(|old| old.space == *space);
+        let before = in_same_space.map(|old| (old, self.limits(old.desk)));
+        let no_longer = before.filter(|(old, _)| old.interval.covers(interval));
+        if !open && !shrinks {
             return Err(Refusal::SpaceClosed);
         }
-        if !active {
+        if !active && !shrinks {
             return Err(Refusal::DeskInactive);
         }
         if placement.schedule_revision != *revision {
@@ -295,20 +302,33 @@ impl Model {
             Err(GridRefusal::OutsideOpeningHours) => return Err(Refusal::OutsideOpeningHours),
             Err(GridRefusal::Closed) => return Err(Refusal::Closed),
         };
-        self.check_start(actor, desk, interval, running)?;
+        let had_notice = before.is_some_and(|(old, it)| {
+            old.interval.contains(interval.starts())
+                && it.minimum_notice_minutes == rules.minimum_notice_minutes
+        });
+        match self.check_start(actor, desk, interval, running) {
+            Err(Refusal::TooShortNotice) if had_notice => {}
+            verdict => verdict?,
+        }
         let used = running.and_then(|booking| used(booking, interval));
         let day = |moment: Instant| moment.as_ms() / DAY_MS;
-        if day(interval.starts()) > day(self.now) + u64::from(rules.days_ahead) {
+        if day(interval.starts()) > day(self.now) + u64::from(rules.days_ahead)
+            && no_longer.is_none_or(|(_, it)| it.days_ahead != rules.days_ahead)
+        {
             return Err(Refusal::TooFarAhead);
         }
-        if rules.longest_slots.is_some_and(|longest| slots > longest)
-            || interval.length_ms() > 7 * DAY_MS
+        if (rules.longest_slots.is_some_and(|longest| slots > longest)
+            || interval.length_ms() > 7 * DAY_MS)
+            && no_longer.is_none_or(|(_, it)| it.longest_slots != rules.longest_slots)
         {
             return Err(Refusal::TooLong);
         }
         if let Some(min) = rules.shortest_slots
             && slots < min
             && used.is_none()
+            && !before.is_some_and(|(old, it)| {
+                old.slots < min && old.interval.overlaps(interval) && it.shortest_slots == Some(min)
+            })
         {
             return Err(Refusal::TooShort { min });
         }
@@ -319,8 +339,12 @@ impl Model {
         };
         let theirs = || others().filter(|b| b.user == user && b.space == *space);
         let here = self.zone_of.get(&desk).copied();
-        let is_somebody = user != UserId::NOBODY;
-        if let Some(max) = rules.open_bookings_per_user.filter(|_| is_somebody)
+        let has_quotas = user != UserId::NOBODY && !shrinks;
+        let counted = |sets| {
+            in_same_space.filter(|old| self.account(old.zone, sets) == self.account(here, sets))
+        };
+        if let Some(max) = rules.open_bookings_per_user.filter(|_| has_quotas)
+            && counted(|zone| zone.open_bookings_per_user.is_some()).is_none()
             && theirs()
                 .filter(|b| b.interval.ends() > self.now)
                 .filter(|b| {
@@ -332,7 +356,7 @@ impl Model {
         {
             return Err(Refusal::QuotaExceeded(Quota::OpenBookings { max }));
         }
-        if let Some(max) = rules.hours_per_week.filter(|_| is_somebody) {
+        if let Some(max) = rules.hours_per_week.filter(|_| has_quotas) {
             let weeks_of_hours = |interval: Interval| {
                 let hours = 0..interval.length_ms() / HOUR_MS;
                 hours.map(move |hour| week_of(interval.starts().plus_ms(hour * HOUR_MS)))
@@ -347,14 +371,21 @@ impl Model {
                 .chain(weeks_of_hours(interval))
                 .collect();
             let hours_in = |week| booked.iter().filter(|own| **own == week).count();
-            if weeks_of_hours(interval).any(|week| hours_in(week) > usize::from(max)) {
+            let part = |interval, week| weeks_of_hours(interval).filter(|it| *it == week).count();
+            let grows = |week| {
+                let stays = used.as_ref().map_or(0, |used| part(used.interval, week));
+                counted(|zone| zone.hours_per_week.is_some())
+                    .is_none_or(|old| part(interval, week) + stays > part(old.interval, week))
+            };
+            if weeks_of_hours(interval).any(|week| hours_in(week) > usize::from(max) && grows(week))
+            {
                 return Err(Refusal::QuotaExceeded(Quota::HoursPerWeek { max }));
             }
         }
         let mut blocks: Vec<_> = self.blocks.iter().filter(|block| block.1 == desk).collect();
         blocks.sort_by_key(|(id, _, interval)| (*interval, *id));
         let in_the_way = blocks.iter().find(|(_, _, blocked)| {
-            blocked.starts() < interval.ends() && interval.starts() < blocked.ends()
+            blocked.starts() < interval.ends() && interval.starts().max(self.now) < blocked.ends()
         });
         if let Some((_, _, blocked)) = in_the_way {
             let (blocked, reason) = (*blocked, None);
@@ -381,12 +412,19 @@ impl Model {
                     && interval.starts() < b.interval.ends().plus_ms(buffer_ms)
             })
             .map(|b| b.interval)
+            .filter(|other| {
+                let old = at_same_desk.map(|old| old.interval);
+                let gap = |own: Interval| {
+                    own.starts().ms_since(other.ends()) + other.starts().ms_since(own.ends())
+                };
+                old.is_none_or(|old| !old.overlaps(interval) || gap(interval) < gap(old))
+            })
             .min();
         if let Some(taken) = too_close {
             return Err(Refusal::BufferRequired { taken, minutes });
         }
         let first = overlapping()
-            .filter(|b| b.user == user)
+            .filter(|b| b.user == user && !shrinks)
             .min_by_key(|b| b.interval);
         match first {
             Some(booking) => Err(Refusal::UserAlreadyBooked {
@@ -527,6 +565,10 @@ impl Model {
         if goes_to.is_some_and(|desk| !self.may_act(actor, old.user, self.space_of(desk))) {
             return Err(Refusal::Forbidden);
         }
+        let shrinks = goes_to.is_none() && old.interval.covers(placement.interval);
+        if !shrinks && self.role(Actor::Member(old.user)).is_none() {
+            return Err(Refusal::Forbidden);
+        }
         if version.is_some_and(|version| version != old.version) {
             return Err(Refusal::VersionMismatch {
                 current: old.version,
@@ -548,7 +590,11 @@ impl Model {
             by_member: !self.manages(actor, Some(old.space)),
         };
         self.check((actor, old.user), desk, placement, Some(&leaving))?;
-        let zone = self.zone_of.get(&desk).copied();
+        let zone = if shrinks {
+            old.zone
+        } else {
+            self.zone_of.get(&desk).copied()
+        };
         let mut check_in = self.window(desk, placement.interval);
         if has_started && old.checked_in_at.is_some() {
             check_in = old.check_in;
@@ -563,9 +609,12 @@ impl Model {
             let id = BookingId::assigned(index, 0);
             self.bookings.push(Booking { id, index, ..used });
         }
+        let is_same_visit = old.space == placement.space
+            && (old.interval.overlaps(placement.interval)
+                || check_in.is_some_and(|it| it.contains(self.now)));
         let booking = &mut self.bookings[at];
         booking.check_in = check_in;
-        booking.checked_in_at = old.checked_in_at.filter(|_| has_started);
+        booking.checked_in_at = old.checked_in_at.filter(|_| has_started || is_same_visit);
         booking.desk = desk;
         booking.space = placement.space;
         booking.zone = zone;
@@ -587,6 +636,13 @@ impl Model {
         let at = self.find(actor, id)?;
         let by_member = !self.manages(actor, Some(self.bookings[at].space));
         let may_give_up = self.may_give_up(&self.bookings[at]);
+        let seat = &self.bookings[at];
+        let mut groups = self.groups_and_series.iter();
+        let declines = actor == Actor::Member(seat.user)
+            && groups.any(|(owner, _, ids)| ids.contains(&id) && *owner != seat.user)
+            && is_active(seat)
+            && seat.checked_in_at.is_none()
+            && seat.interval.ends() > self.now;
         let (now, booking) = (self.now, &mut self.bookings[at]);
         if booking.cancelled_at.is_none() {
             if version.is_some_and(|version| version != booking.version) {
@@ -594,10 +650,10 @@ impl Model {
                     current: booking.version,
                 });
             }
-            if booking.interval.starts() <= now {
+            if booking.interval.starts() <= now && !declines {
                 return Err(Refusal::AlreadyStarted);
             }
-            if by_member {
+            if by_member && !declines {
                 may_give_up?;
             }
             booking.cancelled_at = Some(now);

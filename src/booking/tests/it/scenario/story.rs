@@ -112,6 +112,7 @@ impl Story {
                     for_user: line.options.get("for").map(|name| self.user(name)),
                     desk,
                     moving: line.options.get("moving").map(|name| self.booking(name)),
+                    for_guest: false,
                 };
                 self.check(&question, &placement)
             }

@@ -11,6 +11,9 @@ row-desk = { $kind ->
 }
 row-title = Titel
 row-guest = Gast
+row-organiser = Gebucht von
+row-note = Hinweis
+guest-not-emailed = Ihr Gast hat keine E-Mail erhalten. Bitte informieren Sie ihn selbst.
 row-hall = Bereich
 row-time = Zeit
 row-held-until = Freigehalten bis
@@ -53,6 +56,8 @@ no-show = { $kind ->
     [parking] Ihr Parkplatz wurde freigegeben, weil Sie nicht rechtzeitig eingecheckt haben.
    *[desk] Ihr Arbeitsplatz wurde freigegeben, weil Sie nicht rechtzeitig eingecheckt haben.
 }
+no-show-to-guest = Die Buchung für Ihren Besuch wurde freigegeben, weil niemand rechtzeitig eingecheckt hat.
+no-show-to-host = Die Buchung für Ihren Gast wurde freigegeben, weil niemand rechtzeitig eingecheckt hat.
 
 promoted-subject = Über die Warteliste gebucht
 promoted = { $kind ->

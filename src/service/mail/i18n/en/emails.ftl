@@ -11,6 +11,9 @@ row-desk = { $kind ->
 }
 row-title = Title
 row-guest = Guest
+row-organiser = Booked by
+row-note = Note
+guest-not-emailed = Your guest was not emailed. Please tell them yourself.
 row-hall = Hall
 row-time = Time
 row-held-until = Held until
@@ -53,6 +56,8 @@ no-show = { $kind ->
     [parking] Your parking space was released because you did not check in on time.
    *[desk] Your desk was released because you did not check in on time.
 }
+no-show-to-guest = The booking for your visit was released because nobody checked in on time.
+no-show-to-host = The booking for your guest was released because nobody checked in on time.
 
 promoted-subject = Booked from waitlist
 promoted = { $kind ->

@@ -11,6 +11,9 @@ row-desk = { $kind ->
 }
 row-title = Título
 row-guest = Invitado
+row-organiser = Reservado por
+row-note = Nota
+guest-not-emailed = No se envió ningún correo a su invitado. Avísele usted.
 row-hall = Sala
 row-time = Horario
 row-held-until = Retenido hasta
@@ -53,6 +56,8 @@ no-show = { $kind ->
     [parking] Su plaza de aparcamiento se liberó porque no registró su llegada a tiempo.
    *[desk] Su puesto se liberó porque no registró su llegada a tiempo.
 }
+no-show-to-guest = La reserva para su visita se liberó porque nadie registró su llegada a tiempo.
+no-show-to-host = La reserva para su invitado se liberó porque nadie registró su llegada a tiempo.
 
 promoted-subject = Reserva desde la lista de espera
 promoted = { $kind ->

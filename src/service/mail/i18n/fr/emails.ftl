@@ -11,6 +11,9 @@ row-desk = { $kind ->
 }
 row-title = Titre
 row-guest = Invité
+row-organiser = Réservé par
+row-note = Remarque
+guest-not-emailed = Aucun e-mail n’a été envoyé à votre invité. Merci de le prévenir vous-même.
 row-hall = Salle
 row-time = Horaire
 row-held-until = Option jusqu’au
@@ -53,6 +56,8 @@ no-show = { $kind ->
     [parking] Votre place de parking a été libérée, car vous n’avez pas confirmé votre arrivée à temps.
    *[desk] Votre poste a été libéré, car vous n’avez pas confirmé votre arrivée à temps.
 }
+no-show-to-guest = La réservation pour votre visite a été libérée, car personne n’a confirmé son arrivée à temps.
+no-show-to-host = La réservation pour votre invité a été libérée, car personne n’a confirmé son arrivée à temps.
 
 promoted-subject = Réservé depuis la liste d’attente
 promoted = { $kind ->

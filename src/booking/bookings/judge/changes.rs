@@ -1,0 +1,116 @@
+//! A change of a booking is judged on the time and the desk that it adds. All of it is from format 8 on.
+//!
+//! A booking can break a rule that came after it, or that an import does not ask. Its user may still shorten it, and may change it in
+//! any way that breaks the rule no further.
+
+use super::{Case, Rule};
+use crate::{
+    bookings::booking::Booking,
+    command::Actor,
+    format,
+    ids::DeskId,
+    instant::{Instant, Interval},
+    keys,
+    spaces::layout::Rules,
+    store::Store,
+};
+
+/// Whether a booking that moves to this desk and interval only gives time back.
+pub(crate) fn only_shrinks(booking: &Booking, (desk, interval): (DeskId, Interval)) -> bool {
+    booking.desk == desk && booking.interval.covers(interval)
+}
+
+/// Whether this is the caller's seat in somebody else's group, which they can still decline. They never asked for it, so neither the
+/// cancellation deadline nor its start binds them until they check in.
+#[must_use]
+pub fn may_decline(
+    store: &dyn Store,
+    (now, format): (Instant, u32),
+    actor: Actor,
+    booking: &Booking,
+) -> bool {
+    let group = || keys::group::get(store, booking.group?);
+    format::lets_seats_be_declined(format)
+        && actor == Actor::Member(booking.user)
+        && booking.is_active()
+        && booking.checked_in_at.is_none()
+        && booking.interval.ends() > now
+        && group().is_some_and(|group| group.organiser != booking.user)
+}
+
+impl<'a> Case<'a> {
+    /// The booking that moves, in the formats that judge a change on what it adds.
+    pub(super) fn changed(&self) -> Option<&'a Booking> {
+        let moving = self.candidate.moving?;
+        format::judges_changes_on_what_they_add(self.format).then_some(moving.booking)
+    }
+
+    pub(super) fn only_shrinks(&self) -> bool {
+        let to = (self.desk.id, self.interval());
+        let moving = self.candidate.moving;
+        moving.is_some_and(|moving| only_shrinks(moving.booking, to))
+    }
+
+    /// Whether a change may break this rule, because the booking breaks it as much already. The quotas, the buffer and assigned desks
+    /// have that in their own verdicts.
+    pub(super) fn is_excused(&self, rule: Rule) -> bool {
+        let Some(old) = self.changed() else {
+            return false;
+        };
+        let new = self.interval();
+        let keeps = |limit: fn(&Rules) -> Option<u32>| {
+            self.limits_before(old)
+                .is_some_and(|before| limit(&before) == limit(&self.rules))
+        };
+        match rule {
+            Rule::SpaceOpen
+            | Rule::DeskActive
+            | Rule::OpenBookings
+            | Rule::HoursPerWeek
+            | Rule::HoursPerMonth
+            | Rule::UserFree => self.only_shrinks(),
+            Rule::MinimumNotice => {
+                old.interval.contains(new.starts()) && keeps(|it| Some(it.minimum_notice_minutes))
+            }
+            Rule::DaysAhead => old.interval.covers(new) && keeps(|it| Some(it.days_ahead.into())),
+            Rule::LongestBooking => {
+                old.interval.covers(new) && keeps(|it| it.longest_slots.map(u32::from))
+            }
+            // A booking that meets the minimum must go on meeting it, or there would be none.
+            Rule::ShortestBooking => {
+                old.interval.overlaps(new)
+                    && self.rules.shortest_slots.is_some_and(|min| old.slots < min)
+                    && keeps(|it| it.shortest_slots.map(u32::from))
+            }
+            _ => false,
+        }
+    }
+
+    /// The limits at the booking's present desk, if that is of the candidate's space and kind.
+    fn limits_before(&self, old: &Booking) -> Option<Rules> {
+        let desk = keys::desk::get(self.store, old.desk)?;
+        let is_alike = desk.space == self.desk.space && desk.kind() == self.desk.kind();
+        is_alike.then(|| keys::zone_rules::limits_of_desk(self.store, &self.context.space, &desk))
+    }
+
+    /// The time at this desk that the user does not have yet.
+    pub(super) fn added_time(&self) -> impl Iterator<Item = Interval> + use<> {
+        let kept = self.changed().filter(|old| old.desk == self.desk.id);
+        let parts = match kept {
+            Some(old) => self.interval().without(old.interval),
+            None => [Some(self.interval()), None],
+        };
+        parts.into_iter().flatten()
+    }
+
+    /// Whether the candidate is nearer to a neighbour at its desk than the booking that moves was.
+    pub(super) fn comes_closer_to(&self, neighbour: Interval) -> bool {
+        let new = self.interval();
+        let old = self.changed().filter(|old| old.desk == self.desk.id);
+        match old.map(|old| old.interval).filter(|old| old.overlaps(new)) {
+            Some(old) if neighbour.starts() < new.starts() => new.starts() < old.starts(),
+            Some(old) => new.ends() > old.ends(),
+            None => true,
+        }
+    }
+}
