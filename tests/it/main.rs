@@ -5,6 +5,7 @@ mod api;
 mod cluster;
 mod documents;
 mod history_checker;
+mod laws;
 mod manual;
 mod pages;
 mod released;

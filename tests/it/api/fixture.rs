@@ -75,17 +75,45 @@ impl Fixture {
         password_cost: PasswordCost,
     ) -> Self {
         let replica = Arc::new(LocalReplica::new(Arc::new(leader.clone())));
-        Self::over(replica, clock, 1, limits, password_cost)
+        Self::over(
+            (Arc::clone(&replica), replica),
+            clock,
+            1,
+            limits,
+            password_cost,
+        )
+    }
+
+    /// A node whose service reaches its replica through a wrapper.
+    pub(crate) fn through(
+        limits: Limits,
+        wrap: impl FnOnce(Arc<LocalReplica>) -> Arc<dyn Replica>,
+    ) -> Self {
+        let clock = ManualClock::new(START_MS);
+        let replica = Arc::new(LocalReplica::new(Arc::new(clock.clone())));
+        Self::over(
+            (Arc::clone(&replica), wrap(replica)),
+            clock,
+            1,
+            limits,
+            PasswordCost::LEAST,
+        )
     }
 
     /// Another node of the same cluster, with its own random numbers.
     pub(crate) fn beside(&self) -> Self {
         let (replica, clock) = (Arc::clone(&self.replica), self.clock.clone());
-        Self::over(replica, clock, 2, Limits::default(), PasswordCost::LEAST)
+        Self::over(
+            (Arc::clone(&replica), replica),
+            clock,
+            2,
+            Limits::default(),
+            PasswordCost::LEAST,
+        )
     }
 
     fn over(
-        replica: Arc<LocalReplica>,
+        (replica, wrapped): (Arc<LocalReplica>, Arc<dyn Replica>),
         clock: ManualClock,
         seed: u64,
         limits: Limits,
@@ -93,7 +121,7 @@ impl Fixture {
     ) -> Self {
         let mail_queue = Arc::new(MailQueue::new(MAIL_QUEUE_CAPACITY));
         let service = Service::new(Parts {
-            replica: Arc::clone(&replica) as Arc<dyn Replica>,
+            replica: wrapped,
             clock: Arc::new(clock.clone()),
             entropy: Arc::new(SeededEntropy::new(seed)),
             limits,

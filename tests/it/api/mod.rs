@@ -12,7 +12,7 @@ mod conventions;
 mod exports;
 pub(crate) mod fixture;
 mod idempotency;
-mod imports;
+pub(crate) mod imports;
 mod lagging_node;
 pub(crate) mod mail;
 mod memberships;

@@ -1,0 +1,57 @@
+//! The actions that a step draws from, with their weights.
+
+use futures_util::future::LocalBoxFuture;
+
+use super::{
+    Checked, administration, bookings, changes, emails, files, offers, rights, totals, world::World,
+};
+
+type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
+
+macro_rules! actions {
+    ($($weight:literal $action:path,)*) => {
+        &[$(($weight, |world| Box::pin($action(world))),)*]
+    };
+}
+
+pub(super) const ACTIONS: &[(u64, Action)] = actions![
+    60 offers::book,
+    16 offers::move_anywhere,
+    6 offers::suggest,
+    8 offers::availability,
+    8 bookings::book_group,
+    8 bookings::book_series,
+    6 bookings::cancel_group_or_series,
+    4 bookings::set_title,
+    10 bookings::check_in,
+    12 bookings::scan_code,
+    12 bookings::join_waitlist,
+    8 bookings::answer_waitlist,
+    6 bookings::release_or_take_back,
+    8 bookings::import_booking,
+    20 bookings::let_time_pass,
+    18 changes::shorten,
+    16 changes::extend,
+    12 changes::change_desk,
+    14 changes::cancel,
+    5 changes::leave_early,
+    5 changes::undo,
+    8 emails::read_mail,
+    2 files::export_and_import,
+    3 totals::recount,
+    7 rights::make_credential,
+    9 rights::change_account,
+    8 rights::try_credentials,
+    10 administration::toggle_feature,
+    6 administration::block,
+    5 administration::change_desk,
+    2 administration::bulk_cancel,
+    4 administration::remove_or_restore,
+];
+
+/// Every scenario ends with these.
+pub(super) const LAST_ACTIONS: &[(u64, Action)] = actions![
+    1 emails::read_mail,
+    1 totals::recount,
+    1 rights::try_credentials,
+];

@@ -1,0 +1,232 @@
+//! What administrators do to the spaces while members book.
+
+use mesto_booking::{Interval, instant::MINUTE_MS};
+use serde_json::{Value, json};
+
+use super::{
+    Checked,
+    features::{self, Feature},
+    world::{MEMBERS, STAFF, VISITOR, World, email, items, merged, span, text},
+};
+
+/// Makes a call that prepares a scenario, and must succeed.
+async fn arrange(world: &World, who: &str, request: &str, body: &Value) -> Checked {
+    let response = world.ask(who, request, body).await?;
+    assert!(response.status.is_success(), "{request}: {}", response.text);
+    Ok(())
+}
+
+pub(super) async fn set_up(world: &mut World) -> Checked {
+    for name in STAFF.into_iter().chain(MEMBERS).chain([VISITOR]) {
+        if name != "carl" {
+            arrange(world, name, "POST /me/email/verification", &Value::Null).await?;
+            let (_, token) = world.app.take_email().expect("a verification email");
+            arrange(
+                world,
+                "",
+                "POST /email-verifications/confirm",
+                &json!({"token": token}),
+            )
+            .await?;
+        }
+    }
+    put_spaces(world).await?;
+    for (name, role) in STAFF.into_iter().zip([
+        json!({"role": "admin"}),
+        json!({"role": "front_desk", "space": "spree"}),
+    ]) {
+        arrange(
+            world,
+            "operator",
+            &format!("PUT /admin/users/{}/role", email(name)),
+            &role,
+        )
+        .await?;
+    }
+    let plan = json!({"name": "Flex", "zones": ["Flex", "Rooms"], "hours_per_month": 8});
+    arrange(world, "operator", "POST /admin/plans", &plan).await?;
+    arrange(
+        world,
+        "anna",
+        "PATCH /me",
+        &json!({"display_name": "Anna Lee", "show_on_plan": true}),
+    )
+    .await?;
+    for feature in world.features.clone() {
+        world.coverage.note("feature", format!("{feature:?}"));
+        put_outside_spaces(world, feature).await?;
+    }
+    Ok(())
+}
+
+async fn put_spaces(world: &World) -> Checked {
+    let mut main = features::main_space(&world.features, true);
+    if !world.desks().is_empty() {
+        // The desks stay as steps have left them.
+        main["halls"][0]["desks"] = json!([]);
+    }
+    arrange(world, "operator", "PUT /admin/spaces/spree", &main).await?;
+    arrange(
+        world,
+        "operator",
+        "PUT /admin/spaces/thames",
+        &features::second_space(&world.features),
+    )
+    .await?;
+    world.app.service.resolve_waitlists().await;
+    Ok(())
+}
+
+/// Puts a feature into effect that is no part of a space's document. That fails for a member whose account is erased.
+async fn put_outside_spaces(world: &World, feature: Feature) -> Checked {
+    let is_on = world.has(feature);
+    let (who, request, body) = match feature {
+        Feature::VerifyEmail | Feature::Anonymizing => (
+            "operator",
+            "PATCH /admin/settings".to_owned(),
+            features::settings(&world.features),
+        ),
+        Feature::Plans => (
+            "operator",
+            format!("PATCH /admin/users/{}", email("anna")),
+            json!({"plan": is_on.then_some("Flex")}),
+        ),
+        Feature::AssignedDesk => {
+            let request = format!("PATCH /admin/desks/{}", world.desks()[0].id);
+            (
+                "operator",
+                request,
+                json!({"assigned_to": is_on.then(|| email("boris"))}),
+            )
+        }
+        Feature::Reminders => (
+            "anna",
+            "PUT /me/notifications".to_owned(),
+            json!({"reminder_minutes": is_on.then_some(60)}),
+        ),
+        _ => return Ok(()),
+    };
+    world.ask(who, request, &body).await.map(drop)
+}
+
+/// Rules also change after the bookings that they would have refused.
+pub(super) async fn toggle_feature(world: &mut World) -> Checked {
+    let feature = *world.rng.pick(Feature::ALL);
+    let is_on = !world.features.remove(&feature) && world.features.insert(feature);
+    world.log.push(format!(
+        "{feature:?} is {}",
+        if is_on { "on" } else { "off" }
+    ));
+    put_spaces(world).await?;
+    put_outside_spaces(world, feature).await
+}
+
+/// Blocks a desk, often for a few minutes from now on, or removes a block.
+pub(super) async fn block(world: &mut World) -> Checked {
+    let (who, desk, mut interval) = (world.pick_staff(), world.pick_desk(), world.pick_interval());
+    let path = format!("/admin/spaces/{}/blocks", desk.space);
+    match world.rng.below(5) {
+        0 => {
+            let blocks = world.get(who, &path).await?.body;
+            if let Some(block) = items(&blocks["items"]).first() {
+                world
+                    .call(
+                        who,
+                        format!("DELETE {path}/{}", text(&block["id"])),
+                        Value::Null,
+                    )
+                    .await?;
+            }
+            return Ok(());
+        }
+        1 | 2 => {
+            interval =
+                Interval::new(world.now(), world.now().plus_ms(5 * MINUTE_MS)).expect("in order");
+        }
+        _ => {}
+    }
+    let body = json!({"desks": [desk.id.to_string()], "cancel_bookings": world.rng.chance(0.5), "reason": "Repairs"});
+    world
+        .call(who, format!("POST {path}"), merged(body, span(interval)))
+        .await
+        .map(drop)
+}
+
+/// Takes a desk out of service or back, or moves it to another zone or kind.
+pub(super) async fn change_desk(world: &mut World) -> Checked {
+    let desk = world.pick_desk();
+    if world.rng.chance(0.6) {
+        let request = format!("PATCH /admin/desks/{}", desk.id);
+        return world
+            .call("operator", request, json!({"active": !desk.active}))
+            .await
+            .map(drop);
+    }
+    let path = "/admin/spaces/spree/halls/Main";
+    let shown = world.get("operator", path).await?.body;
+    let mut hall = features::main_space(&world.features, false)["halls"][0].take();
+    let zones = hall["zones"].as_array_mut().expect("zones");
+    for zone in zones {
+        let stored = items(&shown["zones"])
+            .iter()
+            .find(|it| it["name"] == zone["name"]);
+        zone["id"] = stored.expect("a zone of the hall")["id"].clone();
+    }
+    let (field, value) = *world.rng.pick(&[
+        ("zone", "Flex"),
+        ("zone", "Lounge"),
+        ("kind", "desk"),
+        ("kind", "room"),
+    ]);
+    let is_picked = |it: &&Value| it["label"] == desk.label.as_str();
+    let Some(old) = items(&shown["desks"]).iter().find(is_picked) else {
+        return Ok(());
+    };
+    let kept = ["id", "label", "x", "y", "zone", "features", "kind"];
+    hall["desks"] = json!([Value::from_iter(kept.map(|name| (name, old[name].clone())))]);
+    hall["desks"][0][field] = value.into();
+    let status = world
+        .ask("operator", format!("PUT {path}"), &hall)
+        .await?
+        .status;
+    world
+        .log
+        .push(format!("the {field} of {} is {value} -> {status}", desk.id));
+    world.app.service.resolve_waitlists().await;
+    Ok(())
+}
+
+pub(super) async fn bulk_cancel(world: &mut World) -> Checked {
+    let (who, interval) = (world.pick_staff(), world.pick_interval());
+    let body = merged(
+        json!({"space": "spree", "notice": "Painting"}),
+        span(interval),
+    );
+    world
+        .call(who, "POST /admin/bookings/cancel", body)
+        .await
+        .map(drop)
+}
+
+/// Restores an archived desk, or else removes the last desk of the main space.
+pub(super) async fn remove_or_restore(world: &mut World) -> Checked {
+    let Some(desk) = world
+        .desks()
+        .into_iter()
+        .find(|desk| desk.label.as_str() == "R-2")
+    else {
+        return Ok(());
+    };
+    let (request, body) = if desk.is_archived() {
+        (
+            format!("POST /admin/desks/{}/restore", desk.id),
+            Value::Null,
+        )
+    } else {
+        (
+            format!("DELETE /admin/desks/{}", desk.id),
+            json!({"cancel_bookings": true}),
+        )
+    };
+    world.call("operator", request, body).await.map(drop)
+}

@@ -1,0 +1,244 @@
+//! Law 1: giving back is never refused, a change is judged on what it adds, and it keeps what it is not about.
+
+use mesto_booking::{
+    Interval,
+    bookings::booking::Booking,
+    instant::{HOUR_MS, MINUTE_MS},
+    query,
+};
+use mesto_service::{Context, Write};
+use serde_json::{Value, json};
+
+use super::{
+    Checked, Law,
+    features::{CANCEL_NOTICE_MINUTES, Feature, SHORTEST_SLOTS},
+    offers,
+    world::{Name, World, merged, span, text},
+};
+use crate::api::fixture::Response;
+
+/// Moves a booking, and checks what holds for every move.
+pub(super) async fn change(
+    world: &mut World,
+    who: Name,
+    old: &Booking,
+    body: Value,
+) -> Checked<Response> {
+    let path = format!("/bookings/{}", old.id);
+    let before = world.get(who, &path).await?.body;
+    let response = world.call(who, format!("PATCH {path}"), body).await?;
+    if !response.status.is_success() {
+        return Ok(response);
+    }
+    let new = world
+        .app
+        .look(|store| query::booking(store, old.id))
+        .expect("it was moved");
+    let stays = new.space == old.space && new.interval.overlaps(old.interval);
+    let kept = [
+        "/title",
+        "/guest/name",
+        "/guest/email",
+        "/series",
+        "/group",
+        "/user",
+    ];
+    for field in kept.into_iter().chain(stays.then_some("/checked_in_at")) {
+        let holds = before.pointer(field) == response.body.pointer(field);
+        Law::GivingBack.require(holds, format!("a change loses {field}"), &response.text)?;
+    }
+    let adds = new.desk != old.desk || !old.interval.covers(new.interval);
+    let is_active = world
+        .name_of(old.user)
+        .is_some_and(|name| world.user(name).is_active());
+    Law::Rights.require(
+        is_active || !adds,
+        "a suspended member gets more",
+        &response.text,
+    )?;
+    Ok(response)
+}
+
+/// The length of each slot of a booking, unless they are whole days, which differ.
+fn slot_ms(booking: &Booking) -> Option<u64> {
+    let ms = booking.interval.length_ms() / u64::from(booking.slots);
+    [30 * MINUTE_MS, HOUR_MS].contains(&ms).then_some(ms)
+}
+
+/// Whether the cancellation deadline may refuse this person.
+fn is_past_deadline(world: &World, who: Name, booking: &Booking) -> bool {
+    let left_ms = booking.interval.starts().ms_since(world.now());
+    world.has(Feature::CancelDeadline)
+        && !world.manages(who, booking)
+        && left_ms < CANCEL_NOTICE_MINUTES * MINUTE_MS
+}
+
+pub(super) async fn shorten(world: &mut World) -> Checked {
+    let Some((booking, who)) = world.pick_open_booking() else {
+        return Ok(());
+    };
+    let Some(slot_ms) = slot_ms(&booking) else {
+        return Ok(());
+    };
+    let (starts, ends, now) = (
+        booking.interval.starts(),
+        booking.interval.ends(),
+        world.now(),
+    );
+    let shorter = if starts > now && world.rng.one_in(3) {
+        Interval::new(starts.plus_ms(slot_ms), ends)
+    } else {
+        Interval::new(starts, ends.minus_ms(slot_ms))
+    };
+    let Some(shorter) = shorter.ok().filter(|it| it.ends() > now) else {
+        return Ok(());
+    };
+    let response = change(world, who, &booking, span(shorter)).await?;
+    let code = text(&response.body["code"]);
+    let is_right = match code {
+        "too_late_to_cancel" => starts > now && is_past_deadline(world, who, &booking),
+        // Otherwise the minimum would mean nothing.
+        "too_short" => booking.slots >= SHORTEST_SLOTS,
+        _ => response.status.is_success(),
+    };
+    Law::GivingBack.require(
+        is_right,
+        format!("shortening is refused with {code}"),
+        &response.text,
+    )
+}
+
+/// An extension is allowed if the added slot alone could be booked, and the whole is not too long.
+pub(super) async fn extend(world: &mut World) -> Checked {
+    let Some((booking, who)) = world.pick_open_booking() else {
+        return Ok(());
+    };
+    let (starts, ends) = (booking.interval.starts(), booking.interval.ends());
+    let added = Interval::new(ends, ends.plus_ms(HOUR_MS)).expect("in order");
+    let question = json!({"desk": booking.desk.to_string(), "user": booking.user.to_string()});
+    let broken = offers::broken_rules(world, who, question, added).await?;
+    let not_about_the_slot = ["open_bookings", "minimum_notice", "shortest_booking"];
+    let is_free = broken.is_some_and(|rules| {
+        rules
+            .iter()
+            .all(|it| not_about_the_slot.contains(&it.as_str()))
+    });
+    let longer = Interval::new(starts, added.ends()).expect("in order");
+    let response = change(world, who, &booking, span(longer)).await?;
+    let code = text(&response.body["code"]);
+    let desk = world
+        .app
+        .look(|store| query::desk(store, booking.desk))
+        .expect("a desk");
+    // A desk of another zone or kind takes the whole booking into other quotas.
+    let is_alike =
+        (desk.zone, desk.kind()) == (booking.zone, booking.kind()) && !booking.is_guest();
+    let holds = response.status.is_success() || !is_free || !is_alike || code == "too_long";
+    Law::GivingBack.require(
+        holds,
+        format!("an extension by a free slot is refused with {code}"),
+        &response.text,
+    )
+}
+
+/// Another desk under the same rules adds no time, so no limit on time refuses it.
+pub(super) async fn change_desk(world: &mut World) -> Checked {
+    let Some((booking, who)) = world.pick_open_booking() else {
+        return Ok(());
+    };
+    let mut desks = world.desks();
+    desks.retain(|it| {
+        (it.space, it.zone, it.kind()) == (booking.space, booking.zone, booking.kind())
+    });
+    if desks.is_empty() || slot_ms(&booking).is_none() {
+        return Ok(());
+    }
+    let body = json!({"desk": world.rng.pick(&desks).id.to_string()});
+    let response = change(world, who, &booking, merged(body, span(booking.interval))).await?;
+    let code = text(&response.body["code"]);
+    let is_about_time = ["quota_exceeded", "too_short_notice", "too_far_ahead"].contains(&code);
+    let adds_time = booking.is_running(world.now()) && world.has(Feature::WholeDaySlots);
+    let holds = !is_about_time || adds_time || response.body["quota"]["kind"] == "guests";
+    Law::GivingBack.require(
+        holds,
+        format!("another desk at the same time is refused with {code}"),
+        &response.text,
+    )
+}
+
+pub(super) async fn cancel(world: &mut World) -> Checked {
+    let Some((booking, who)) = world.pick_open_booking() else {
+        return Ok(());
+    };
+    let body = if world.rng.one_in(3) {
+        json!({"reason": "Painting"})
+    } else {
+        Value::Null
+    };
+    let response = world
+        .call(who, format!("POST /bookings/{}/cancel", booking.id), body)
+        .await?;
+    let group = booking
+        .group
+        .and_then(|id| world.app.look(|store| query::group(store, id)));
+    let is_unasked = group.is_some_and(|(group, _)| group.organiser != booking.user)
+        && world.user(who).id == booking.user
+        && booking.checked_in_at.is_none();
+    let code = text(&response.body["code"]);
+    let is_right = match code {
+        "too_late_to_cancel" => !is_unasked && is_past_deadline(world, who, &booking),
+        "already_started" => !is_unasked && booking.interval.starts() <= world.now(),
+        _ => response.status.is_success(),
+    };
+    Law::GivingBack.require(
+        is_right,
+        format!("cancelling is refused with {code}"),
+        &response.text,
+    )
+}
+
+pub(super) async fn leave_early(world: &mut World) -> Checked {
+    let now = world.now();
+    let running = world.pick_booking(|it| it.is_running(now));
+    let Some((who, booking)) = running.and_then(|it| Some((world.name_of(it.user)?, it))) else {
+        return Ok(());
+    };
+    let response = world
+        .call(
+            who,
+            format!("POST /bookings/{}/end", booking.id),
+            Value::Null,
+        )
+        .await?;
+    let holds = response.status.is_success() || !world.user(who).is_active();
+    Law::GivingBack.require(holds, "leaving early is refused", response.text)
+}
+
+/// Undo brings a booking back as it was. Only the pages offer it, so this calls the service.
+pub(super) async fn undo(world: &mut World) -> Checked {
+    let cancelled = world.pick_booking(|it| it.cancelled_at.is_some());
+    let Some((who, old)) = cancelled.and_then(|it| Some((world.name_of(it.user)?, it))) else {
+        return Ok(());
+    };
+    let service = &world.app.service;
+    let Ok(caller) = service.authenticate(world.token(who)).await else {
+        return Ok(());
+    };
+    let before = world
+        .app
+        .look(|store| query::booking_details(store, old.clone()));
+    let write = Write::unkeyed(&Context::new("undo"));
+    let restored = service.restore_booking(&caller, &write, &before).await;
+    world
+        .log
+        .push(format!("{who} restores {} -> {}", old.id, restored.is_ok()));
+    let Ok(after) = restored.map(|it| it.value.details) else {
+        return Ok(());
+    };
+    let new = &after.booking;
+    let holds = new.is_active()
+        && (new.series, new.group, new.interval) == (old.series, old.group, old.interval)
+        && after.title == before.title
+        && after.notice.is_none();
+    Law::GivingBack.require(holds, "undo brings another booking back", after)
+}

@@ -1,0 +1,145 @@
+//! What a run has reached: commands that succeeded, booking rules that refused, and features that were on.
+
+#[path = "../../sim/commands.rs"]
+mod commands;
+
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
+
+use bytes::Bytes;
+use futures_util::{FutureExt, future::BoxFuture};
+use mesto_booking::{Envelope, Store, bookings::judge::Rule, decode_reply};
+use mesto_service::replica::{
+    ClusterView, Decided, LocalReplica, ProposeError, ReadError, Replica, ViewPosition,
+};
+use parking_lot::Mutex;
+use serde_json::Value;
+
+use self::commands::Kind;
+use super::features::{self, Feature};
+
+/// The beginnings of the names of commands that no law is about. The simulator sends them all. Any other command must be reached.
+const UNRELATED: &[&str] = &[
+    // The cluster's keys and settings, and deliveries that failed.
+    "Rotate",
+    "PutAcmeRecord",
+    "ChangeConfig",
+    "Webhook",
+    "Mail SettleEmails",
+    "Mail RetryEmail",
+    "Mail DropEmail",
+    "Mail ReportOutage",
+    // Pictures.
+    "AppendImage",
+    "SetHallImage",
+    "ChangeBranding",
+    // Other ways to sign in and out.
+    "Sso",
+    "Access SetUpSecondFactor",
+    "Access ConfirmSecondFactor",
+    "Access RemoveSecondFactor",
+    "RotateRefreshToken",
+    "CloseSession",
+    "ChangePassword",
+    "Membership DeletePlan",
+    // Only older builds send it.
+    "SetUserDisabled",
+];
+
+#[derive(Clone, Default)]
+pub(super) struct Coverage(Arc<Mutex<BTreeSet<String>>>);
+
+impl Coverage {
+    pub(super) fn note(&self, what: &str, name: impl std::fmt::Display) {
+        self.0.lock().insert(format!("{what} {name}"));
+    }
+
+    pub(super) fn missing(&self) -> Vec<String> {
+        let commands = Kind::all().map(|kind| kind.to_string());
+        let commands = commands.filter(|name| !UNRELATED.iter().any(|it| name.starts_with(it)));
+        // A dry run does not show the rule about stale schedules.
+        let rules = Rule::ALL.iter().filter(|rule| **rule != Rule::Schedule);
+        let wanted = (commands.map(|name| format!("command {name}")))
+            .chain(rules.map(|rule| format!("rule {}", rule.name())))
+            .chain(Feature::ALL.iter().map(|it| format!("feature {it:?}")));
+        let reached = self.0.lock();
+        let missing = wanted.filter(|name| !reached.contains(name));
+        missing.chain(rules_without_a_feature()).collect()
+    }
+}
+
+/// The rules of a space in the OpenAPI document that no feature switches.
+fn rules_without_a_feature() -> Vec<String> {
+    let document: Value = serde_json::from_str(mesto_api::openapi_document()).expect("JSON");
+    let schemas = document["components"]["schemas"]
+        .as_object()
+        .expect("schemas");
+    let mut all = schemas
+        .values()
+        .filter_map(|schema| schema["properties"].as_object());
+    let is_of_space = |names: &&serde_json::Map<_, _>| {
+        names.contains_key("days_ahead") && !names.contains_key("slot_minutes")
+    };
+    let names = all.find(is_of_space).expect("the schema of rules").keys();
+    let on = features::rules(&Feature::ALL.iter().copied().collect());
+    let off = features::rules(&BTreeSet::new());
+    let unswitched = names.filter(|name| on[name] == off[name]);
+    unswitched.map(|name| format!("setting {name}")).collect()
+}
+
+/// A replica that notes each kind of command that succeeds.
+pub(super) struct RecordingReplica(pub(super) Arc<LocalReplica>, pub(super) Coverage);
+
+impl Replica for RecordingReplica {
+    fn propose<'a>(
+        &'a self,
+        command: Bytes,
+        deadline: Duration,
+        request_id: &'a str,
+    ) -> BoxFuture<'a, Result<Decided, ProposeError>> {
+        async move {
+            let kind = Kind::of(&Envelope::decode(&command).expect("a command").command);
+            let decided = self.0.propose(command, deadline, request_id).await?;
+            if decode_reply(&decided.reply)
+                .expect("a reply")
+                .result
+                .is_ok()
+            {
+                self.1.note("command", kind);
+            }
+            Ok(decided)
+        }
+        .boxed()
+    }
+
+    fn read_barrier(&self, deadline: Duration) -> BoxFuture<'_, Result<u64, ReadError>> {
+        self.0.read_barrier(deadline)
+    }
+
+    fn wait_applied(&self, index: u64, deadline: Duration) -> BoxFuture<'_, Result<(), ReadError>> {
+        self.0.wait_applied(index, deadline)
+    }
+
+    fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
+        self.0.view(f)
+    }
+
+    fn applied(&self) -> tokio::sync::watch::Receiver<u64> {
+        self.0.applied()
+    }
+
+    fn staleness(&self) -> Option<Duration> {
+        self.0.staleness()
+    }
+
+    fn cluster(&self) -> ClusterView {
+        self.0.cluster()
+    }
+
+    fn leads(&self) -> bool {
+        true
+    }
+
+    fn format(&self) -> u32 {
+        self.0.format()
+    }
+}

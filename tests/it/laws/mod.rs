@@ -1,0 +1,184 @@
+//! The laws that hold between features, as seeded properties. docs/internals/laws.md states them.
+//!
+//! A scenario switches features on at random and makes random calls to the API of one node. Each law's file has the calls that
+//! it judges. A scenario that breaks a law is shrunk to the few calls and features that it needs.
+//!
+//! `MESTO_LAWS_STEPS` sets the length of the run, and `MESTO_LAWS_SEED` its first seed.
+
+mod actions;
+mod administration;
+mod bookings;
+mod changes;
+mod coverage;
+mod emails;
+mod features;
+mod files;
+mod offers;
+mod rights;
+mod totals;
+mod world;
+
+use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+
+use self::{
+    actions::{ACTIONS, LAST_ACTIONS},
+    coverage::Coverage,
+    features::Feature,
+    world::World,
+};
+use crate::rng::Rng;
+
+const QUICK_STEPS: u64 = 6_000;
+const STEPS_PER_SCENARIO: u64 = 100;
+
+#[derive(Debug, Clone, Copy)]
+enum Law {
+    GivingBack,
+    Offers,
+    Emails,
+    Files,
+    Totals,
+    Rights,
+    /// No call ends in a server error.
+    NoServerError,
+}
+
+#[derive(Debug)]
+struct Violation {
+    law: Law,
+    /// The kind of fault, without ids or times. Shrinking preserves it.
+    kind: String,
+    detail: String,
+}
+
+type Checked<T = ()> = Result<T, Violation>;
+
+impl Law {
+    fn require(
+        self,
+        holds: bool,
+        kind: impl Into<String>,
+        detail: impl std::fmt::Debug,
+    ) -> Checked {
+        if holds {
+            return Ok(());
+        }
+        Err(Violation {
+            law: self,
+            kind: kind.into(),
+            detail: format!("{detail:?}"),
+        })
+    }
+}
+
+#[derive(Debug, Clone)]
+struct Scenario {
+    features: BTreeSet<Feature>,
+    /// Each step draws its action and arguments from its own seed, so it means the same when other steps are removed.
+    steps: Vec<u64>,
+}
+
+struct Failure {
+    violation: Violation,
+    calls: Vec<String>,
+}
+
+impl Scenario {
+    fn new(seed: u64) -> Self {
+        let mut rng = Rng::new(seed, "laws");
+        // Few features let most calls succeed, and many make them meet.
+        let density = *rng.pick(&[0.15, 0.35, 0.6]);
+        let features = Feature::ALL.iter().copied();
+        Self {
+            features: features.filter(|_| rng.chance(density)).collect(),
+            steps: (0..STEPS_PER_SCENARIO).map(|_| rng.next()).collect(),
+        }
+    }
+
+    /// The first violation of each kind. The run goes on after one, so that a common fault hides no rare one.
+    async fn run(&self, coverage: &Coverage, stop_at: Option<&str>) -> BTreeMap<String, Failure> {
+        let mut world = World::new(self.features.clone(), coverage).await;
+        let mut failures = BTreeMap::new();
+        let random = self.steps.iter().map(|seed| (*seed, None));
+        for (seed, action) in random.chain(LAST_ACTIONS.iter().map(|(_, it)| (0, Some(*it)))) {
+            world.begin_step(seed);
+            let action = action.unwrap_or_else(|| *world.rng.weighted(ACTIONS));
+            if let Err(violation) = action(&mut world).await {
+                let (kind, calls) = (violation.kind.clone(), world.log.clone());
+                failures.entry(kind).or_insert(Failure { violation, calls });
+            }
+            if stop_at.is_some_and(|kind| failures.contains_key(kind)) {
+                break;
+            }
+        }
+        failures
+    }
+
+    /// Removes steps and features for as long as the same kind of violation remains.
+    async fn shrink(mut self, mut failure: Failure) -> (Self, Failure) {
+        let mut size = self.steps.len().div_ceil(2);
+        loop {
+            let (before, mut at) = (self.steps.len() + self.features.len(), 0);
+            while at < self.steps.len() {
+                let mut smaller = self.clone();
+                smaller.steps.drain(at..(at + size).min(self.steps.len()));
+                if !self.replace_by(smaller, &mut failure).await {
+                    at += size;
+                }
+            }
+            if size > 1 {
+                size = size.div_ceil(2);
+                continue;
+            }
+            for feature in self.features.clone() {
+                let mut smaller = self.clone();
+                smaller.features.remove(&feature);
+                self.replace_by(smaller, &mut failure).await;
+            }
+            if self.steps.len() + self.features.len() == before {
+                return (self, failure);
+            }
+        }
+    }
+
+    async fn replace_by(&mut self, smaller: Self, failure: &mut Failure) -> bool {
+        let kind = failure.violation.kind.as_str();
+        let same = smaller
+            .run(&Coverage::default(), Some(kind))
+            .await
+            .remove(kind);
+        same.map(|same| (*self, *failure) = (smaller, same))
+            .is_some()
+    }
+}
+
+fn setting(name: &str) -> Option<u64> {
+    let text = std::env::var(name).ok()?;
+    Some(text.parse().expect("the variable holds a number"))
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_laws_hold_with_random_features_and_calls() {
+    let first = setting("MESTO_LAWS_SEED").unwrap_or(1);
+    let steps = setting("MESTO_LAWS_STEPS").unwrap_or(QUICK_STEPS);
+    let (coverage, mut found) = (Coverage::default(), BTreeMap::new());
+    for seed in first..first + steps.div_ceil(STEPS_PER_SCENARIO) {
+        let scenario = Scenario::new(seed);
+        for (kind, failure) in scenario.run(&coverage, None).await {
+            if let Entry::Vacant(entry) = found.entry(kind) {
+                entry.insert(seed);
+                let (small, Failure { violation, calls }) = scenario.clone().shrink(failure).await;
+                let Violation { law, kind, detail } = violation;
+                let (features, calls) = (small.features, calls.join("\n  "));
+                eprintln!(
+                    "{law:?}: {kind}\n  seed {seed}, with {features:?}\n  {calls}\n  {detail}\n"
+                );
+            }
+        }
+    }
+    assert!(found.is_empty(), "broken laws and their seeds: {found:#?}");
+    // A replay of a few seeds need not reach everything.
+    if steps >= QUICK_STEPS {
+        assert_eq!(coverage.missing(), Vec::<String>::new(), "never reached");
+    }
+}

@@ -1,0 +1,97 @@
+//! Law 5: allowances, usage and statistics equal a recount of the bookings.
+
+use jiff::{ToSpan, civil::Date, tz::TimeZone};
+use mesto_booking::{Interval, bookings::booking::Booking, instant::MINUTE_MS};
+use serde_json::Value;
+
+use super::{
+    Checked, Law,
+    world::{MEMBERS, World, instant, items},
+};
+
+fn month_in(first: Date, zone: &TimeZone) -> Interval {
+    let midnight = |date: Date| instant(date.to_zoned(zone.clone()).expect("a day").timestamp());
+    Interval::new(midnight(first), midnight(first + 1.month())).expect("in order")
+}
+
+fn sum(numbers: &Value) -> u64 {
+    let numbers = numbers.as_object().into_iter().flat_map(|it| it.values());
+    numbers.filter_map(Value::as_u64).sum()
+}
+
+pub(super) async fn recount(world: &mut World) -> Checked {
+    let (all, main) = (world.bookings(), world.space().id);
+    world.log.push("recount".to_owned());
+    for first in [Date::constant(2026, 3, 1), Date::constant(2026, 4, 1)] {
+        let month = first.strftime("%Y-%m").to_string();
+        let here = month_in(first, &world.time_zone());
+        let there = month_in(first, &TimeZone::get("Europe/London").expect("a time zone"));
+        let minutes = |wanted: &dyn Fn(&Booking) -> bool| -> u64 {
+            let counted = all.iter().filter(|it| it.is_active() && wanted(it));
+            let parts = counted.filter_map(|it| {
+                it.interval
+                    .intersection(if it.space == main { here } else { there })
+            });
+            parts.map(|part| part.length_ms() / MINUTE_MS).sum()
+        };
+        let usage = world
+            .get("operator", format!("/admin/usage?month={month}"))
+            .await?
+            .body;
+        for name in MEMBERS {
+            let id = world.user(name).id;
+            let row = items(&usage["members"])
+                .iter()
+                .find(|row| row["user"] == id.to_string())
+                .unwrap_or(&Value::Null);
+            let shown = sum(&row["minutes"])
+                + sum(&row["guest_minutes"])
+                + row["upcoming_minutes"].as_u64().unwrap_or(0);
+            let counted = minutes(&|it| it.user == id);
+            Law::Totals.require(
+                shown == counted,
+                "the usage differs from a recount",
+                (name, &month, shown, counted),
+            )?;
+            let plan = world.get(name, format!("/me/plan?month={month}")).await?;
+            let (shown, counted) = (
+                &plan.body["booked_minutes"],
+                minutes(&|it| it.occupant() == id),
+            );
+            let holds = !plan.status.is_success() || *shown == counted;
+            Law::Totals.require(
+                holds,
+                "an allowance differs from a recount",
+                (name, &month, shown, counted),
+            )?;
+        }
+        let path = format!("/admin/spaces/spree/analytics?from={month}&to={month}");
+        let total = world.get("operator", path).await?.body["total"].take();
+        let begun = Vec::from_iter(
+            all.iter()
+                .filter(|it| it.space == main && here.contains(it.interval.starts())),
+        );
+        let count =
+            |wanted: fn(&Booking) -> bool| begun.iter().filter(|it| wanted(it)).count() as u64;
+        let until_released = begun
+            .iter()
+            .filter_map(|it| Some(it.released_at?.ms_since(it.interval.starts()) / MINUTE_MS));
+        for (name, counted) in [
+            ("bookings", count(|it| it.cancelled_at.is_none())),
+            ("cancelled", count(|it| it.cancelled_at.is_some())),
+            ("no_shows", count(|it| it.released_at.is_some())),
+            (
+                "minutes",
+                minutes(&|it| it.space == main) + until_released.sum::<u64>(),
+            ),
+        ] {
+            let kind = format!("the statistics differ from a recount in {name}");
+            Law::Totals.require(
+                total[name] == counted,
+                kind,
+                (&month, &total[name], counted),
+            )?;
+        }
+    }
+    Ok(())
+}
