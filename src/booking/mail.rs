@@ -320,7 +320,7 @@ pub fn notification_of_any_age(
         },
     };
     // A suspended member keeps their bookings, and must learn what becomes of them.
-    let is_news_of_booking = matches!(topic, Topic::Changed | Topic::Cancelled | Topic::NoShow);
+    let is_news_of_booking = matches!(subject, Subject::Booking(_)) && topic != Topic::Reminder;
     keys::user::get(store, user)
         .filter(|user| user.is_active() || is_news_of_booking)?
         .email?;
