@@ -36,7 +36,7 @@ pub(crate) struct Token {
     pub(crate) spent_on: Option<(NodeId, StorageId)>,
 }
 
-/// Why a learner is one.
+/// The reason why a member is a learner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Role {
     /// It never votes.

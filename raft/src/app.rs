@@ -19,15 +19,15 @@ pub struct Stamp {
 ///
 /// `apply` must be a pure function of the state behind `transaction`, of `stamp` and of `command`: no clock, no
 /// randomness, no configuration, no iteration in an order that differs between runs. Two replicas that applied the same
-/// log then have the same bytes, and the state's digest proves it. What it refuses, it refuses in its reply; a panic
-/// stops the node, which is better than letting replicas drift apart. Where the transaction has failed, it may unwind with
-/// that error, which stops the node without a panic.
+/// log then have the same bytes, and the state's digest proves it. It reports a refusal in its reply; a panic stops the
+/// node, which is better than letting replicas drift apart. Where the transaction has failed, it may unwind with that
+/// error, which stops the node without a panic.
 pub trait App: Send + Sync + 'static {
     /// The formats that this build can run. A format numbers everything that `apply` reads, writes and decides by: under one
     /// [`Stamp::format`], all builds that run it must come to the same bytes.
     fn formats(&self) -> RangeInclusive<u32>;
 
-    /// Decides one command and gives the encoded reply.
+    /// Decides one command and returns the encoded reply.
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8>;
 
     /// Adjusts a restored state whose time is set back to `now_ms`.

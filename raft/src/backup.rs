@@ -1,10 +1,9 @@
 //! Backups: streams a snapshot file of this node's state, unchanged.
 //!
-//! A snapshot file has what a backup needs: the state at one log index, read while entries are applied;
-//! checksums of every part; the digest of the whole, which is compared when it is built and whenever it is read; a
-//! version in front and an end that cannot be missed. So a backup is no format of its own. What a snapshot says besides
-//! is where it comes from ([`Provenance`]): whoever restores one wants to know, and the reader of a backup must run its
-//! format.
+//! A snapshot file has what a backup needs: the state at one log index, read while entries are applied; checksums of
+//! every part; the digest of the whole, which is compared when it is built and whenever it is read; a version in front
+//! and an end that cannot be missed. So a backup needs no format of its own. A snapshot also records its origin
+//! ([`Provenance`]): an operator who restores it wants to know that, and the reader of a backup must run its format.
 //!
 //! Not here: who may have one. It holds everything, the keys that sign access tokens among it.
 
@@ -21,12 +20,12 @@ use crate::codec;
 use crate::history::Predecessor;
 use crate::types::ClusterId;
 
-/// What is read of a backup at a time, in bytes.
+/// The number of bytes read from a backup at a time.
 const PIECE_BYTES: usize = 256 << 10;
 /// The format from which a header may name the cluster's predecessors. Older builds refuse bytes after the provenance.
 const PREDECESSORS_FORMAT: u32 = 8;
 
-/// Where a snapshot comes from; the caller's bytes in its header.
+/// The origin of a snapshot, stored as the caller's bytes in its header.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Provenance {
     pub(crate) cluster: Option<ClusterId>,
@@ -101,11 +100,11 @@ impl BackupInfo {
         })
     }
 
-    /// Reads all of a backup: every checksum, the order of the keys, the counts, the digest. Gives what it says of itself
-    /// and how many key-value entries it has.
+    /// Verifies a whole backup: every checksum, the order of the keys, the counts and the digest. Returns its metadata
+    /// and its number of key-value entries.
     ///
     /// # Errors
-    /// What of it is damaged; what keeps it from being read.
+    /// Fails if the backup is damaged, naming the damaged part, or if it cannot be read.
     pub fn check(reader: &dyn SnapshotReader) -> io::Result<(Self, u64)> {
         let info = Self::read(reader)?;
         let summary = snapshot::check(reader).map_err(io::Error::other)?;
@@ -156,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn where_a_snapshot_comes_from_has_stable_bytes() {
+    fn provenance_has_stable_bytes() {
         let from = Provenance {
             cluster: Some(ClusterId(7)),
             version: "0.1.0".to_owned(),

@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_encoded_is_decoded() {
+    fn encoded_value_round_trips() {
         let value = (7_u64, "seven".to_owned(), vec![1_u8, 2, 3]);
         assert_eq!(
             decode::<(u64, String, Vec<u8>)>(&encode(&value)).expect("a round trip"),

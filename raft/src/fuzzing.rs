@@ -225,7 +225,7 @@ fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
     codec::decode(bytes).ok()
 }
 
-/// What decodes must encode to something that decodes to the same: its encoding must not change a second time.
+/// Checks that a decoded value round-trips: encoding it, decoding that and encoding again must give the same bytes.
 fn again<T: DeserializeOwned + Serialize>(bytes: &[u8]) -> Result<(), String> {
     let Some(value) = decode::<T>(bytes) else {
         return Ok(());

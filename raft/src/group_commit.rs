@@ -1,8 +1,8 @@
 //! Group commit: commands that arrive while others are on their way travel together.
 //!
-//! A batcher takes what waits in its queue, up to a bound in count and bytes, and sends it as one batch: on the leader
-//! into the log, on any other node to the leader. At most a few batches are on their way at once; what arrives
-//! meanwhile gathers. There is no timer, so a lone command is never delayed.
+//! A batcher takes the commands in its queue, up to a bound in count and bytes, and sends them as one batch: on the
+//! leader into the log, on any other node to the leader. At most a few batches are in flight at once; commands that
+//! arrive meanwhile accumulate. There is no timer, so a lone command is never delayed.
 //!
 //! A command that nobody waits for any more is dropped before it is sent, and its proposer may then conclude that it
 //! was not applied; see [`Ticket::withdraw`].
@@ -24,7 +24,7 @@ pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
 pub(crate) struct Pipelining {
     /// The most batches on their way at once.
     in_flight: usize,
-    /// None follows a batch of so many commands until that is answered.
+    /// After a batch of this many commands, no other batch is sent until it completes.
     large_batch: Option<usize>,
 }
 
@@ -35,7 +35,7 @@ impl Pipelining {
         in_flight: 3,
         large_batch: Some(32),
     };
-    /// To the leader, which gathers anew.
+    /// For forwarding to the leader, which batches the commands again.
     pub(crate) const FORWARD: Self = Self {
         in_flight: 3,
         large_batch: None,
@@ -44,7 +44,7 @@ impl Pipelining {
 
 pub(crate) struct Submission {
     pub(crate) command: TracedCommand,
-    /// Set by whoever comes first: the batcher that sends it, or the proposer that gives it up.
+    /// Set by whichever comes first: the batcher that sends the command, or the proposer that withdraws it.
     claimed: Arc<AtomicBool>,
     answer: oneshot::Sender<Outcome>,
 }
@@ -54,7 +54,7 @@ impl Submission {
         !self.claimed.swap(true, Ordering::AcqRel)
     }
 
-    /// Answers the proposer; one that gave up does not hear it.
+    /// Sends the outcome to the proposer, unless it has stopped waiting.
     pub(crate) fn answer(self, outcome: Outcome) {
         let _ = self.answer.send(outcome);
     }
@@ -67,7 +67,7 @@ pub(crate) struct Ticket {
 }
 
 impl Ticket {
-    /// Gives the command up. `true`: it was not sent, and never will be.
+    /// Withdraws the command. Returns `true` if it was not sent and never will be.
     pub(crate) fn withdraw(&self) -> bool {
         !self.claimed.swap(true, Ordering::AcqRel)
     }
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_arrives_meanwhile_travels_together() {
+    async fn commands_that_arrive_meanwhile_form_one_batch() {
         let gate = Arc::new(Semaphore::new(0));
         let (queue, sizes) = recorder(100, ONE_BY_ONE, &gate);
         let first = queue.put(traced(b"a")).expect("room");
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn nothing_follows_a_crowd_until_it_is_answered() {
+    async fn large_batch_blocks_the_next_until_it_completes() {
         let gate = Arc::new(Semaphore::new(0));
         let (queue, sizes) = recorder(100, Pipelining::LOG, &gate);
         // A paused clock goes on only when no task can.

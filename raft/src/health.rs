@@ -60,12 +60,12 @@ impl ProblemKind {
     }
 }
 
-/// What a problem does to a node's service.
+/// The effect of a problem on a node's service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
     /// The node serves whenever it reaches a leader.
     Warning,
-    /// The node is not ready, but what it answers is right.
+    /// The node is not ready, but its responses are correct.
     NotReady,
     /// The node's answers could be wrong, so it must refuse requests.
     Refusing,

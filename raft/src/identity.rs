@@ -28,7 +28,7 @@ pub(crate) type OwnCluster = Arc<RwLock<Option<ClusterId>>>;
 /// Is told each format of a disk before anything else can see it.
 pub(crate) type OnFormat = Box<dyn Fn(u32) + Send + Sync>;
 
-/// Who this node is: its id, the incarnation of its disk, and the cluster that it belongs to, once it does.
+/// This node's identity: its id, the incarnation of its disk, and its cluster, once it belongs to one.
 pub(crate) struct Identity {
     pub(crate) node: NodeId,
     pub(crate) storage: StorageId,
@@ -148,7 +148,7 @@ impl Identity {
         *self.cluster.read()
     }
 
-    /// The same, for whoever looks at it again and again.
+    /// Returns a shared handle to the cluster id, for callers that read it repeatedly.
     pub(crate) fn own_cluster(&self) -> OwnCluster {
         Arc::clone(&self.cluster)
     }
@@ -172,8 +172,9 @@ impl Identity {
         get_meta(&self.log, BOOTSTRAP_META)
     }
 
-    /// Begins the bootstrap of `cluster`, or goes on with one that was begun, and gives its id. That it began here is
-    /// stored first: a disk that another node admitted must never be taken for one that may bootstrap.
+    /// Begins the bootstrap of `cluster`, or goes on with one that was begun, and returns its id. The disk first
+    /// records that the bootstrap began here: a disk that another node admitted must never be taken for one that may
+    /// bootstrap.
     pub(crate) async fn begin_bootstrap(
         &self,
         cluster: ClusterId,
@@ -198,7 +199,7 @@ pub(crate) fn stored_format(log: &Log, ours: &RangeInclusive<u32>) -> Result<u32
     Err(IdentityError::OtherFormat { stored, ours })
 }
 
-/// Whose disk it is, by what is stored there: the node and its cluster.
+/// Returns the node id and cluster id stored on the disk.
 pub(crate) fn stored(log: &Log) -> Result<(Option<NodeId>, Option<ClusterId>), MetaError> {
     Ok((get_meta(log, NODE_META)?, get_meta(log, CLUSTER_META)?))
 }

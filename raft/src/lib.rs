@@ -1,7 +1,7 @@
 //! Raft replication for Mesto, built on openraft.
 //!
 //! A [`Node`] replicates commands, which are bytes to it, through Raft, and applies them to an [`App`], a deterministic
-//! function over a store of keys and values. What it promises: every acknowledged command is on a quorum's disk,
+//! function over a store of keys and values. It guarantees that every acknowledged command is on a quorum's disk,
 //! synced; one log order decides everything; any node answers linearizable reads; a command is forwarded over one hop
 //! at most; a new leader is found within a second of losing the old one.
 //!
@@ -21,9 +21,8 @@
 //! A call that reaches consensus gives a boxed future. The code of an `async fn` is compiled again in every package that
 //! awaits it, and here it would bring all of openraft along.
 //!
-//! What this package does not do: it knows no booking, no client route and no configuration file;
-//! it does not remember which command it has seen, the application does; it never lets a wiped disk back in under its
-//! old id.
+//! This package knows nothing of bookings, client routes or configuration files. It does not deduplicate commands; the
+//! application does. It never lets a wiped disk rejoin under its old id.
 
 mod admissions;
 mod app;

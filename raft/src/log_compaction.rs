@@ -14,7 +14,7 @@ use parking_lot::Mutex;
 
 use crate::types::NodeId;
 
-/// Who still needs entries that a snapshot covers.
+/// Tracks the members and the backup archive that still need entries covered by a snapshot.
 #[derive(Clone, Default)]
 pub(crate) struct LogRetention(Arc<Mutex<Holds>>);
 
@@ -32,7 +32,7 @@ impl LogRetention {
         self.0.lock().members.insert(member, index);
     }
 
-    /// It did not arrive; if it is sent again, it is another one.
+    /// Releases the hold for a snapshot that did not arrive. A retry sends another snapshot.
     pub(crate) fn give_up(&self, member: NodeId) {
         self.0.lock().members.remove(&member);
     }
@@ -41,7 +41,7 @@ impl LogRetention {
         self.0.lock().archive = index;
     }
 
-    /// Keeps only what `needed` still says of a member and its snapshot, and gives the lowest index among them and the archive.
+    /// Keeps only the holds for which `needed` returns `true`, and returns the lowest index among them and the archive.
     pub(crate) fn lowest(&self, needed: impl Fn(NodeId, u64) -> bool) -> Option<u64> {
         let mut held = self.0.lock();
         held.members.retain(|member, index| needed(*member, *index));
@@ -70,21 +70,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_snapshot_covers_goes_but_for_what_is_kept() {
+    fn compaction_purges_up_to_the_snapshot_except_kept_entries() {
         assert_eq!(compaction_limit(100, 20, None, 130, 1_000), Some(80));
         assert_eq!(compaction_limit(100, 0, None, 130, 1_000), Some(100));
         assert_eq!(compaction_limit(10, 20, None, 30, 1_000), None);
     }
 
     #[test]
-    fn what_a_member_needs_stays_up_to_the_bound() {
+    fn entries_that_a_member_needs_are_kept_up_to_the_bound() {
         assert_eq!(compaction_limit(300, 20, Some(100), 330, 1_000), Some(100));
         assert_eq!(compaction_limit(300, 20, Some(290), 330, 1_000), Some(280));
         assert_eq!(compaction_limit(300, 20, Some(100), 330, 150), Some(180));
     }
 
     #[test]
-    fn the_one_that_is_furthest_behind_counts_until_it_has_caught_up() {
+    fn slowest_member_holds_the_log_until_it_catches_up() {
         let retention = LogRetention::default();
         retention.begin(2, 100);
         retention.begin(3, 50);

@@ -1,9 +1,9 @@
 //! openraft's log storage, on `mesto_storage`'s log: entries become records, and the vote becomes durable metadata.
 //!
-//! What must be durable before it is answered is: the vote, and every append whose callback is called. What was
-//! appended is readable at once. Entries are purged only as far as the state on the disk has come, since whatever it
-//! lacks is in them alone. This module adds no state of its own; everything is in [`Log`], so its clones all see the
-//! same.
+//! The vote is durable before its write returns, and an append is durable before its callback is called. Appended
+//! entries are readable at once. Entries are purged only up to the index of the state on disk, because later changes
+//! exist only in the log. This module adds no state of its own; everything is in [`Log`], so all clones see the same
+//! data.
 
 use std::fmt::Debug;
 use std::io;
@@ -24,15 +24,16 @@ use crate::codec::{self, CodecError};
 use crate::types::{Entry, LogId, NodeId, StoredLogId, Types, Vote, decode_entry, encode_entry};
 
 const VOTE_META: &str = "vote";
-/// So many entries in one append are written by a follower's thread of consensus itself, where the disk is quick: to change threads
-/// twice would take longer than it has to do meanwhile. More come from many clients, for whom it has.
+/// On a fast disk, a follower's consensus thread itself writes an append of up to this many entries, because two thread
+/// switches would cost more than it could do meanwhile. Larger appends come from many clients, and then it has other
+/// work.
 const FEW_ENTRIES: usize = 2;
 
 /// The log as openraft sees it.
 #[derive(Clone)]
 pub(crate) struct LogStore {
     log: Log,
-    /// What the entries are applied to.
+    /// The state that the entries are applied to.
     state: State,
     /// The most that one AppendEntries message carries, in bytes of encoded entries.
     max_append_bytes: usize,

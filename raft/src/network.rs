@@ -58,7 +58,7 @@ pub(crate) struct Network {
     pub(crate) blocking: Blocking,
     /// Told when a follower waits to hear what is committed.
     pub(crate) commit_wanted: Arc<Notify>,
-    /// Whom snapshots are sent to.
+    /// Tracks the members that are sent snapshots, so that the log keeps the entries they need next.
     pub(crate) retention: LogRetention,
     /// Set once consensus runs. openraft keeps a client when its member's address changes, so each call looks the address up.
     pub(crate) server: Arc<OnceLock<ServerMetrics>>,
@@ -271,8 +271,8 @@ where
     })
 }
 
-/// Keeps a request that carries no entries, but only tells what is committed, for a moment: the next entries tell it as
-/// well. Whoever writes one booking after the other then costs each follower one message a booking instead of two.
+/// Briefly delays a request that carries only the commit index, because the next entries carry it as well. A client
+/// that writes bookings in sequence then costs each follower one message per booking instead of two.
 fn merge_commits<S>(
     input: S,
     wanted: Arc<Notify>,
@@ -359,7 +359,7 @@ impl Client {
                 data: Bytes::from(data),
             };
             let last = offset + chunk.data.len() as u64 == total_bytes;
-            // The last piece is answered after the whole file was installed, for which there is what is left of all the time.
+            // The last chunk is acknowledged only after the whole file is installed, so it gets all the remaining time.
             let timeout = if last { limit } else { SNAPSHOT_CHUNK_TIMEOUT };
             match self
                 .ask(Lane::Snapshot, Kind::SnapshotChunk, &chunk, timeout)
@@ -396,7 +396,7 @@ mod tests {
         StoredLogId { term: 1, index }.into()
     }
 
-    /// A request with so many entries, which says that all up to `committed` is.
+    /// Builds a request with `entries` entries and the commit index `committed`.
     fn request(entries: u64, committed: u64) -> AppendEntriesRequest<Types> {
         let entry = |index| Entry {
             log_id: log_id(index),
@@ -465,7 +465,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn what_is_committed_travels_with_the_next_entries() {
+    async fn commit_index_is_sent_with_the_next_entries() {
         let both = merged([(0, request(0, 1)), (0, request(2, 1))], SECOND).await;
         assert_eq!(both, [(0, 1)], "one request for the two");
         let entries = merged([(0, request(1, 1)), (0, request(1, 2))], SECOND).await;
@@ -477,7 +477,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn without_entries_it_travels_soon_and_once() {
+    async fn commit_index_without_entries_is_sent_soon_and_once() {
         let delay = u64::try_from(COMMIT_DELAY.as_millis()).expect("short");
         let alone = merged([(10, request(0, 1))], SECOND).await;
         assert_eq!(alone, [(10 + delay, 1)]);
@@ -486,7 +486,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn it_does_not_wait_where_somebody_wants_to_know_or_the_stream_ends() {
+    async fn commit_index_is_not_delayed_when_wanted_or_at_stream_end() {
         let wanted = merged([(10, request(0, 1)), (10, request(0, 2))], 10).await;
         assert_eq!(wanted, [(10, 2)]);
         let last = merged([(SECOND, request(0, 1))], 2 * SECOND).await;

@@ -1,7 +1,7 @@
 //! [`Node`], the public interface of this package.
 //!
 //! [`Node::propose`] has a command decided, wherever the leader is; [`Node::read_barrier`] makes a local read
-//! linearizable; [`Node::state`] is what was applied. Everything else is for operators: bootstrap, membership,
+//! linearizable; [`Node::state`] is the applied state. Everything else is for operators: bootstrap, membership,
 //! hand-over, status.
 
 use std::collections::BTreeMap;
@@ -73,7 +73,7 @@ const RETRY_PAUSE: Duration = Duration::from_millis(20);
 /// How long a node that stops may take to put on its disk what it applied.
 const PERSIST_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// What a node is made of. Clock, transport, store and application are injected, so that whole nodes run in a
+/// The components of a node. Clock, transport, store and application are injected, so that whole nodes run in a
 /// simulation.
 pub struct NodeParts {
     pub id: NodeId,
@@ -101,11 +101,11 @@ pub struct Node {
     inner: Arc<Inner>,
     receiver: Arc<Receiver>,
     tasks: Arc<Mutex<Vec<JoinHandle<()>>>>,
-    /// Tasks that write log and state, where these are no threads.
+    /// The tasks that write the log and the state, when those writers are not threads.
     writers: Arc<Mutex<Vec<JoinHandle<()>>>>,
 }
 
-/// What the tasks of a node share.
+/// The state shared by a node's tasks.
 pub(crate) struct Inner {
     pub(crate) raft: Raft<Types, StateMachine>,
     pub(crate) files: Arc<dyn SnapshotFiles>,
@@ -117,7 +117,7 @@ pub(crate) struct Inner {
     peers: Peers,
     /// Told when a follower waits to hear what is committed.
     pub(crate) commit_wanted: Arc<Notify>,
-    /// Whom snapshots are sent to.
+    /// Tracks the members that are sent snapshots, so that the log keeps the entries they need next.
     pub(crate) retention: LogRetention,
     local: Queue,
     remote: Queue,
@@ -146,12 +146,12 @@ enum Route {
 }
 
 impl Node {
-    /// What this node has applied.
+    /// Returns this node's applied state.
     pub fn state(&self) -> &State {
         &self.inner.state
     }
 
-    /// What of the state is in memory only, and how much was flushed to the disk.
+    /// Returns how much of the state is only in memory, and how much was flushed to disk.
     pub fn state_stats(&self) -> StateStats {
         self.inner.state.stats()
     }
@@ -192,8 +192,8 @@ impl Node {
         })
     }
 
-    /// Stops this node at once; see [`Node::step_down`]. What was applied is put on the disk if that does not take long,
-    /// so that the next start need not apply it again.
+    /// Stops this node at once; see [`Node::step_down`]. The applied state is flushed to disk if that does not take
+    /// long, so that the next start need not apply it again.
     pub fn stop(&self) -> BoxFuture<'_, ()> {
         Box::pin(self.end())
     }

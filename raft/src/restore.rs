@@ -19,10 +19,10 @@
 //!   numbered by the log (ids of bookings and sessions, positions in event streams) may be remembered by somebody. The new
 //!   log therefore begins at least [`INDEX_LEAP`] further, so that no index means two things.
 //!
-//! The format stays. Unless the application adjusts it, the state is not changed: its digest afterwards is that of the backup.
-//! From a surviving disk, the entries behind the stored state are applied first, all of them: an entry on one disk may have
-//! been on a quorum's, and so acknowledged, and one that was not may be applied, too, because whoever proposed it was never
-//! told that it would not be.
+//! The format stays. Unless the application adjusts it, the state is not changed: its digest afterwards is that of the
+//! backup. From a surviving disk, the entries behind the stored state are applied first, all of them: an entry on one
+//! disk may have been on a quorum's, and so acknowledged, and one that was not may be applied, too, because its
+//! proposer was never told that it would not be.
 //!
 //! # Not here
 //! Whether the old cluster is really gone, which nobody can know from one disk. Each target records the old cluster's addresses
@@ -66,7 +66,7 @@ pub const INDEX_LEAP: u64 = 1_000_000_000;
 const INDEX_SPREAD: u64 = 1 << 40;
 /// No log may come near what an index can be.
 const INDEX_MAX: u64 = 1 << 47;
-/// What is read of a log or a read snapshot at a time, in bytes.
+/// The number of bytes read from a log or a read snapshot at a time.
 const PIECE_BYTES: usize = 1 << 20;
 
 /// The empty store of one node of the new cluster.
@@ -110,7 +110,7 @@ pub enum RestoreError {
     Storage(#[from] StorageError),
     #[error("reading what is stored: {0}")]
     Io(#[from] io::Error),
-    /// It can be read, and will not do.
+    /// The source is readable, but unsuitable.
     #[error("{0}")]
     Unfit(String),
 }
@@ -132,7 +132,7 @@ pub struct Restored {
     pub inherited_addresses: BTreeSet<String>,
 }
 
-/// What a stopped node's disk holds of its cluster. Opening it changes nothing that a start of the node would not.
+/// The cluster data on a stopped node's disk. Opening it changes nothing that starting the node would not.
 pub struct SurvivingDisk {
     log: Log,
     state: State,
@@ -148,10 +148,11 @@ pub struct SurvivingDisk {
 pub struct SurvivingDiskInfo {
     pub node: Option<NodeId>,
     pub cluster: Option<String>,
-    /// What the stored state contains was committed: the cluster's history up to here, whole.
+    /// The applied index of the stored state. The cluster's history up to here is committed and complete.
     pub applied: u64,
-    /// The last entry of the log, and its term. What lies between may have been acknowledged or not; what lies behind was
-    /// never here. Of several nodes, the one with the greater term, and of equal terms with the greater index, has more.
+    /// The term and index of the log's last entry. Entries after `applied` may or may not have been acknowledged;
+    /// entries after this one never reached this disk. Of several nodes, the most complete has the greatest term, and
+    /// then the greatest index.
     pub last: (u64, u64),
     /// The newest term that the node knew.
     pub term: u64,
@@ -163,7 +164,7 @@ impl SurvivingDisk {
     /// Opens what `engine` holds in one of these formats.
     ///
     /// # Errors
-    /// What keeps log or state from being read; that they do not belong together, or are another format's.
+    /// Fails if the log or the state cannot be read, if they do not belong together, or if their format is unsupported.
     pub fn open(
         engine: Arc<dyn Engine>,
         formats: &RangeInclusive<u32>,
@@ -272,7 +273,7 @@ impl SurvivingDisk {
 /// cluster's format. A restore on trial needs no `options`. When this returns, everything is durable.
 ///
 /// # Errors
-/// What keeps a store from being read or written. The targets are of no use then.
+/// Fails if a store cannot be read or written. The targets are then unusable.
 pub fn restore(
     source: RestoreSource,
     targets: Vec<RestoreTarget>,
@@ -574,7 +575,7 @@ impl OpenTarget {
     }
 }
 
-/// One state becoming another, page by page.
+/// A page-by-page copy of one state into another.
 struct StateCopy {
     snapshot: ReadSnapshot,
     import: Option<Import>,

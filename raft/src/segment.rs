@@ -75,7 +75,7 @@ impl LogSegment {
     }
 
     /// # Errors
-    /// The bytes are no segment, or are damaged.
+    /// The bytes are not a segment, or are damaged.
     pub fn decode(bytes: &[u8]) -> io::Result<Self> {
         let invalid = |why: &str| io::Error::new(io::ErrorKind::InvalidData, why);
         let (content, checksum) = bytes

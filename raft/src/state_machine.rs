@@ -40,11 +40,11 @@ use crate::types::{
     StoredMembership, Types,
 };
 
-/// A group ends with the command that brings it to so many bytes. A long command is much work: a few hundred of them at once
-/// would keep consensus from its heartbeats for seconds.
+/// A group ends with the command that brings it to this many bytes. A long command is much work: a few hundred of them
+/// at once would keep consensus from its heartbeats for seconds.
 const MAX_GROUP_BYTES: usize = 32 << 10;
 
-/// What the state records about itself, beside the application's data. A part of every snapshot.
+/// The state's metadata, stored beside the application's data. It is part of every snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AppliedRecord {
     pub(crate) log_id: Option<StoredLogId>,
@@ -148,7 +148,7 @@ impl AppliedRecord {
     }
 }
 
-/// What this node applied last, shared with everyone who asks.
+/// This node's progress in applying entries, shared with all readers.
 pub(crate) struct Progress {
     pub(crate) applied: watch::Sender<u64>,
     pub(crate) record: Mutex<AppliedRecord>,
@@ -401,7 +401,7 @@ impl RaftStateMachine<Types> for StateMachine {
         while let Some(item) = entries.next().await {
             let (entry, responder) = item?;
             if std::mem::take(&mut is_first) && responder.is_none() {
-                // Nobody here waits for what a follower decides, but the leader may wait for its answer.
+                // No client here waits for a follower to apply entries, but the leader may be waiting for its response.
                 tokio::task::yield_now().await;
             }
             self.take(entry, responder).await?;

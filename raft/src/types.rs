@@ -42,7 +42,7 @@ const MAX_TIME_MS: u64 = (1 << TIME_BITS) - 1;
 /// The bit of a stamp that marks a command of this package's own.
 const INTERNAL_BIT: u64 = 1 << 63;
 
-/// What a client wants done, with the time and the format that the leader stamped on it.
+/// A client's command, with the time and the format that the leader stamped on it.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Command {
     /// Milliseconds since the epoch in the low bits. The format is above them, or zero for [`FIRST_FORMAT`], so that entries of

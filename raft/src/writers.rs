@@ -11,7 +11,7 @@ use tokio::task::JoinHandle;
 use crate::blocking::Blocking;
 use crate::runtime::random_u64;
 
-/// What writes in the background: of the log, or of the state.
+/// A background writer of the log or of the state.
 pub(crate) trait Writer: Send + 'static {
     const NAME: &'static str;
 
@@ -70,7 +70,7 @@ pub(crate) fn run_writer<W: Writer>(
 ) -> Option<JoinHandle<()>> {
     match blocking {
         Blocking::Threads => {
-            // It ends by itself when the last handle of what it writes is gone.
+            // The thread ends when the last handle to its log or state is dropped.
             std::thread::Builder::new()
                 .name(W::NAME.to_owned())
                 .spawn(move || writer.run())

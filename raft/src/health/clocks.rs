@@ -19,7 +19,7 @@ use crate::types::NodeId;
 /// How long a reading of another node's clock counts.
 const READING_LIFE: Duration = Duration::from_secs(5);
 
-/// What a wall clock showed.
+/// A reading of a wall clock.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Reading {
     pub(crate) clock_ms: u64,
@@ -158,7 +158,7 @@ impl Clocks {
     }
 }
 
-/// What a clock shows now, if it has not jumped since the reading.
+/// Estimates a clock's current time, assuming that it has not jumped since the reading.
 fn carried_forward((at, reading): (Instant, Reading)) -> Reading {
     let elapsed_ms = u64::try_from(at.elapsed().as_millis()).unwrap_or(u64::MAX);
     Reading {

@@ -1,4 +1,4 @@
-//! What continuous backup needs of a node: its committed entries, a hold on log compaction, and an alarm.
+//! A node's support for continuous backup: its committed entries, a hold on log compaction, and an alarm.
 
 use std::io;
 

@@ -17,15 +17,16 @@ use crate::runtime::random_u128;
 use crate::types::{Address, ClusterId, Member, NodeId};
 
 impl Node {
-    /// Bootstraps a cluster of `initial_members`, this node among them, and gives its id. All of them must be running and
-    /// belong to no cluster.
+    /// Bootstraps a cluster of `initial_members`, this node among them, and returns its id. All of them must be running
+    /// and belong to no cluster.
     pub fn initialize(
         &self,
         initial_members: BTreeMap<NodeId, Address>,
     ) -> BoxFuture<'_, Result<String, ControlError>> {
         Box::pin(async {
             let inner = Arc::clone(&self.inner);
-            // It goes on when nobody waits for it any more: half a bootstrap is worse than a whole one.
+            // The bootstrap continues even if the caller stops waiting, because half a bootstrap is worse than a whole
+            // one.
             let work = tokio::spawn(async move { inner.bootstrap(initial_members).await });
             work.await.unwrap_or(Err(ControlError::Unknown))
         })

@@ -18,7 +18,7 @@ pub enum StartError {
     /// The settings contradict each other.
     #[error("the timing of consensus: {0}")]
     Tuning(String),
-    /// What is stored cannot be used.
+    /// The stored data cannot be used.
     #[error(transparent)]
     Storage(#[from] StorageError),
     #[error("reading what is stored: {0}")]
@@ -78,7 +78,7 @@ pub(super) fn refused(error: &RaftError<Types, ClientWriteError<Types>>) -> Cont
     })
 }
 
-/// Why nothing can be asked of this node any more. The details are for its log: they may name files.
+/// Converts a fatal error into a refusal. The details go only to the log, because they may name files.
 pub(super) fn broken(error: &dyn std::fmt::Display) -> ControlError {
     tracing::error!(%error, "an operator's request failed");
     ControlError::Refused("this node cannot do that any more; its log says why".to_owned())

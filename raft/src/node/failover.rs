@@ -153,8 +153,9 @@ impl Inner {
     }
 }
 
-/// Who stands for election, if the witnesses are a majority of each group of voters. It has the longest log among them, so all of
-/// them can vote for it. Every witness picks the same node, so their votes are not split.
+/// Picks the candidate for election, if the witnesses are a majority of each group of voters. The candidate has the
+/// longest log among them, so all of them can vote for it. Every witness picks the same node, so their votes are not
+/// split.
 fn successor(witnesses: &BTreeMap<NodeId, Witness>, groups: &[BTreeSet<NodeId>]) -> Option<NodeId> {
     let is_majority = |voters: &BTreeSet<NodeId>| {
         2 * witnesses.keys().filter(|id| voters.contains(id)).count() > voters.len()

@@ -11,7 +11,8 @@ use super::Node;
 const FAILURE_INTERVAL: Duration = Duration::from_millis(50);
 
 impl Node {
-    /// Ends when consensus or the store has stopped because of a failure, with what is known about it; never otherwise.
+    /// Returns a description of the failure once consensus or the store has stopped because of one. It never returns
+    /// otherwise.
     pub async fn failed(&self) -> String {
         // Every step of consensus changes its metrics, so waiting for a change would wake the caller for each of them.
         let metrics = self.inner.raft.metrics();

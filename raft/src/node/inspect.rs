@@ -1,6 +1,6 @@
 //! Cheap, read-only inspection of a node, for the simulator's checks.
 //!
-//! [`Node::status`] is for people and costs accordingly; what is here is read at every step of a simulation.
+//! [`Node::status`] is for people and costs accordingly; these values are read at every step of a simulation.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -17,7 +17,7 @@ pub struct Vitals {
     /// Whether consensus runs; it ends for good when the disk fails.
     pub running: bool,
     pub leads: bool,
-    /// Whom it takes for the leader.
+    /// The node that this node believes to be the leader.
     pub leader: Option<NodeId>,
     pub term: u64,
     pub first_log: Option<u64>,
@@ -62,7 +62,7 @@ impl Node {
             .state
             .read(|view| (view.applied().index, view.digest().to_bytes()));
         let last = inner.log.last().map(|record| record.index);
-        // Of an empty log, what was purged. Consensus' own metrics tell of a purge later than it is done.
+        // For an empty log, this is the purge point. Consensus' own metrics report a purge only after a delay.
         let durable_log = inner.log.stats().durable.unwrap_or(0);
         Vitals {
             running,

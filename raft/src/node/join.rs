@@ -156,7 +156,7 @@ fn refuse<T>(why: impl Into<String>) -> Result<T, ControlError> {
 }
 
 impl Inner {
-    /// Confirms that this node leads, waits until it has applied what earlier leaders committed, and gives the time.
+    /// Confirms that this node leads, waits until it has applied what earlier leaders committed, and returns the time.
     async fn catch_up_as_leader(&self) -> Result<u64, ControlError> {
         let caught_up = async {
             let index = self.read_index_as_leader().await.ok()?;

@@ -21,14 +21,14 @@ use crate::types::{Command, Member, NodeId};
 
 /// How long a change of the membership may take, with a learner catching up.
 pub(super) const MEMBERSHIP_TIMEOUT: Duration = Duration::from_secs(60);
-/// How long a learner may take to catch up before whoever asks is told to ask again.
+/// How long a learner may take to catch up before the caller is told to retry.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(50);
 /// How often a learner that has the log is asked how far it has applied it.
 const APPLIED_INTERVAL: Duration = Duration::from_millis(100);
 
 impl Inner {
-    /// Waits for the changes of the membership that are under way: whoever asks again because no answer came is told
-    /// how what was begun has ended.
+    /// Waits for membership changes in progress, so that a caller that retries after a lost response learns how its
+    /// first attempt ended.
     pub(super) async fn lock_membership(&self) -> Result<MutexGuard<'_, ()>, ControlError> {
         let turn = async {
             let turn = self.changing.lock().await;
@@ -81,7 +81,8 @@ impl Inner {
                 introduction.node
             )));
         }
-        // One that is in ours and no member was on its way in when the leader that had begun it lost its place.
+        // A node that is in our cluster but is not a member was being added when the leader that began adding it lost
+        // leadership.
         if introduction
             .cluster
             .is_some_and(|theirs| self.peers.identity.cluster() != Some(theirs))
@@ -144,8 +145,8 @@ impl Inner {
         changed.map(drop).map_err(|error| refused(&error))
     }
 
-    /// Takes a node in. Asked again, it goes on where it was left: a learner is waited for and, unless it has a `role`,
-    /// promoted; a voter is what was wanted.
+    /// Adds a node. A retry resumes where the last attempt stopped: it waits for a learner and, unless there is a
+    /// `role`, promotes it. For a voter there is nothing left to do.
     pub(super) async fn add_member(
         &self,
         id: NodeId,
@@ -359,8 +360,8 @@ impl Inner {
     }
 }
 
-/// What a failure means once the first of two steps was decided: that there is no leader any more would say that nothing
-/// was done.
+/// Converts an error that occurs after the first of two steps was committed. `NoLeader` becomes `Unknown`, because it
+/// would imply that nothing was done.
 fn half_done(error: ControlError) -> ControlError {
     match error {
         ControlError::NoLeader => ControlError::Unknown,

@@ -19,8 +19,8 @@ use crate::types::{Address, NodeId};
 
 /// How often the monitor checks.
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);
-/// After so many checks without a commit, a leader with uncommitted entries is stalled. Checks are counted and not time, so that
-/// a process that was paused does not blame its followers.
+/// After this many checks without a commit, a leader with uncommitted entries is stalled. Checks are counted and not
+/// time, so that a process that was paused does not blame its followers.
 const STALLED_CHECKS: u32 = 20;
 /// How long a leader must be unfit before it hands over. When all clocks jump together, each seems skewed for a moment.
 const HANDOVER_DELAY: Duration = Duration::from_secs(1);
@@ -113,7 +113,7 @@ impl Monitor {
 }
 
 impl Node {
-    /// What this node knows to be wrong, the worst first.
+    /// Returns this node's known problems, the most severe first.
     pub fn problems(&self) -> Vec<Problem> {
         self.inner.monitor.problems.read().clone()
     }

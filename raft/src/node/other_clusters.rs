@@ -286,7 +286,7 @@ impl Inner {
         })
     }
 
-    /// Answers a question from anybody, and notes the caller if it counts.
+    /// Responds to a query from any sender, and records the caller if it counts.
     pub(super) fn announce(&self, question: &[u8]) -> Bytes {
         if let Some((caller, has_secret)) = Caller::open(question, &self.peers.keys) {
             self.note_caller(caller, has_secret);

@@ -2,7 +2,7 @@
 //!
 //! Two rules decide what an error means. A command that was certainly never appended may be tried elsewhere at once. A
 //! command whose fate is unknown is tried again only because the application remembers it by a key of its own and
-//! answers the second try as the first; an application without such keys must not be run on this.
+//! returns the first reply to the retry; an application without such keys must not be run on this.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -35,7 +35,7 @@ pub struct Decided {
 }
 
 impl Node {
-    /// Has `command` decided and gives its reply; ends within `deadline`.
+    /// Proposes `command` and returns its reply within `deadline`.
     ///
     /// The command may be handed to consensus more than once, after a failure that leaves its fate unknown. The
     /// application must therefore know it again. `request_id` is for log lines, on this node and on the leader.

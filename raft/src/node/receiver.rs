@@ -53,7 +53,7 @@ impl Receive for Receiver {
                     if let Some(silenced) = self.log_throttle.due() {
                         tracing::warn!(%error, silenced, "a peer was refused");
                     }
-                    // Who is no peer learns nothing, not even which part was wrong.
+                    // A sender that is not a peer learns nothing, not even which part was wrong.
                     return match error {
                         FrameError::Protocol { answer, .. } => Some(answer),
                         FrameError::NotAuthentic | FrameError::Malformed(_) => None,
@@ -107,7 +107,7 @@ impl Receiver {
         match self.identity.cluster() {
             Some(ours) if ours != cluster => return Err(Refusal::Cluster),
             Some(_) => {}
-            // Whoever knows this disk by its name was told to admit it.
+            // A sender that knows this disk's id was told to admit it.
             None => {
                 self.identity
                     .join(cluster)
@@ -205,7 +205,8 @@ impl Receiver {
         }
     }
 
-    /// Drops what came of a snapshot before there was another leader, who has a way of its own to bring this node up.
+    /// Drops a partly received snapshot from an earlier leader. The new leader brings this node up to date in its own
+    /// way.
     fn forget_what_others_sent(&self, node: &Inner, vote: &Vote) {
         let Ok(mut slot) = self.incoming.try_lock() else {
             return;
@@ -352,7 +353,7 @@ fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Refusal> {
     codec::decode(body).map_err(|_| Refusal::Malformed)
 }
 
-/// What openraft answers; that it has stopped is a refusal.
+/// Encodes openraft's response. An error means that openraft has stopped, and becomes a refusal.
 fn reply<T: Serialize, E>(answer: Result<T, E>) -> Result<Vec<u8>, Refusal> {
     answer
         .map(|value| codec::encode(&value))

@@ -29,7 +29,7 @@ impl Node {
     async fn take_snapshot(&self) -> Result<u64, ControlError> {
         let wanted = *self.inner.progress.applied.borrow();
         let mut newest = self.inner.progress.snapshot_index.subscribe();
-        // One that is being taken already makes consensus ignore the wish, and may cover less.
+        // If a snapshot is already in progress, consensus ignores the trigger, and that snapshot may cover less.
         loop {
             let triggered = self.inner.raft.trigger().snapshot().await;
             triggered.map_err(|error| broken(&error))?;

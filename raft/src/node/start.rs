@@ -37,8 +37,8 @@ use crate::state_machine::StateMachine;
 use crate::writers::run_writer;
 
 impl Node {
-    /// Starts a node on what its disk holds. It takes part in a cluster as soon as it belongs to one: since an earlier
-    /// run, by [`Node::initialize`], or when a cluster admits it.
+    /// Starts a node from the data on its disk. It takes part in a cluster as soon as it belongs to one: since an
+    /// earlier run, by [`Node::initialize`], or when a cluster admits it.
     pub fn start(parts: NodeParts) -> BoxFuture<'static, Result<Self, StartError>> {
         Box::pin(Self::assemble(parts))
     }

@@ -46,11 +46,11 @@ pub struct MemberStatus {
     pub voter: bool,
     /// Whether it is a learner for good.
     pub read_only: bool,
-    /// What it said of itself last, where it answered lately.
+    /// The member's last reported status, if it responded recently.
     pub seen: Option<ObservedStatus>,
 }
 
-/// What a member said of itself.
+/// The status that a member reported.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ObservedStatus {
     /// `leader`, `follower`, `candidate`, `learner` or `stopped`.
@@ -95,11 +95,11 @@ impl ObservedStatus {
     }
 }
 
-/// What came of asking one member.
+/// The results of polling one member for its status.
 #[derive(Default)]
 pub(super) struct Answers {
     last: Option<(Instant, ObservedStatus)>,
-    /// Why the last question got none.
+    /// The error of the last poll, if it got no response.
     error: Option<CallError>,
 }
 
@@ -162,13 +162,13 @@ impl Inner {
     /// Whether consensus goes on. One that has panicked leaves its last words as they were, and nobody who could change them.
     pub(super) fn runs(&self) -> bool {
         let mut metrics = self.raft.metrics();
-        // The first look tells of what has changed before.
+        // The first poll consumes any earlier change.
         let _ = metrics.changed().now_or_never();
         let is_abandoned = matches!(metrics.changed().now_or_never(), Some(Err(_)));
         !is_abandoned && metrics.borrow_watched().running_state.is_ok()
     }
 
-    /// What this node says of itself.
+    /// Returns the status that this node reports to its peers.
     pub(crate) fn own_status(&self) -> PeerStatus {
         let metrics = self.raft.metrics();
         let (state, last_log) = {
@@ -230,7 +230,7 @@ impl Inner {
         ObservedStatus::new(self.own_status(), Some(self.report()))
     }
 
-    /// What another member said of itself, where it answered lately.
+    /// Returns another member's reported status, if it responded recently.
     pub(super) fn seen(&self, id: NodeId) -> Option<ObservedStatus> {
         self.answers.lock().get(&id)?.recent().cloned()
     }

@@ -40,7 +40,7 @@ pub(super) async fn compact_log(inner: Arc<Inner>, keep: u64, most: u64) {
             let replication = metrics.replication.as_ref();
             let held = inner.retention.lowest(|member, index| {
                 let matched = replication.and_then(|all| all.get(&member));
-                // Who does not lead brings up nobody.
+                // A node that is not the leader replicates to no member, so it holds no entries for one.
                 matched.is_some_and(|matched| {
                     let matched = matched.as_ref().map_or(0, |id| id.index);
                     matched < index || last - matched.min(last) > keep

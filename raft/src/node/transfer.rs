@@ -88,7 +88,7 @@ impl Inner {
         let metrics = metrics.borrow_watched();
         let replication = metrics.replication.as_ref()?;
         let heard = |id: &NodeId| *metrics.heartbeat.as_ref()?.get(id)?;
-        // Of two that are equally far, the one heard of last is the likelier to be up.
+        // Of two equally advanced voters, the one heard from last is more likely to be up.
         voters.into_iter().max_by_key(|id| {
             let matched = replication.get(id).copied().flatten();
             (matched.map(|log| log.index), heard(id))

@@ -95,7 +95,7 @@ impl Peers {
         report::decode(&answer).ok_or_else(|| lost(&to.1.peer))
     }
 
-    /// Asks whoever listens at `address` who it is; needs no cluster.
+    /// Asks the node at `address` for its identity. This works without a cluster.
     pub(crate) async fn identify(
         &self,
         node: NodeId,

@@ -75,7 +75,7 @@ pub(crate) struct JoinRequest {
     pub(crate) newcomer: Newcomer,
 }
 
-/// What a node gets for its token. It is a learner by then.
+/// The response to a valid join token. The joining node is a learner by then.
 #[derive(Serialize, Deserialize)]
 pub struct Welcome {
     pub node: NodeId,

@@ -3,9 +3,10 @@
 //! The first byte tells TLS from the protocol in clear. TLS is always accepted, because a blank node, or one that has missed the
 //! raise of the format, is called by peers that speak nothing else. The protocol in clear ends when this node's format rises.
 //!
-//! The port may be within reach of strangers, so nothing that they do may cost a node much. Whoever connects has a few seconds
-//! to show a certificate or to meet the challenge, and only so many may be about it at once. No frame is read before that,
-//! except one short request: that of a newcomer with a join token, or the question for the node's announcement.
+//! The port may be within reach of strangers, so nothing that they do may cost a node much. A client has a few seconds
+//! to show a certificate or to meet the challenge, and the number of concurrent handshakes is limited. No frame is read
+//! before that, except one short request: that of a newcomer with a join token, or the question for the node's
+//! announcement.
 
 use std::future::pending;
 use std::io;
@@ -42,10 +43,10 @@ const MAX_HANDSHAKES: usize = 256;
 const MAX_JOINS: usize = 16;
 /// How many connections of peers a node has at the most: one for each call at a time, and nodes forward what clients ask.
 const MAX_CONNECTIONS: usize = 4_096;
-/// How long a node waits for the next frame on a connection. Longer than a peer keeps one, so that it is the peer who closes; what
-/// is left are machines that went without a word.
+/// How long a node waits for the next frame on a connection. It is longer than a peer keeps an idle connection, so the
+/// peer closes first, and this timeout only catches machines that vanished.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
-/// How long to wait before accepting again, where the process has run out of what a connection needs.
+/// How long to wait before accepting again when the process has run out of resources for a connection.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
 /// The connections of peers, which end with this.
@@ -127,7 +128,7 @@ async fn handshake(stream: TcpStream, peers: Arc<Peers>, router: Router) {
     server.timer(TokioTimer::new()).keep_alive(false);
     let service = TowerToHyperService::new(router);
     let connection = server.serve_connection(TokioIo::new(stream), service);
-    // Whoever breaks off is their own affair.
+    // A client that breaks the connection off needs no handling.
     let _ = connection.with_upgrades().await;
 }
 
@@ -279,7 +280,7 @@ mod tests {
     };
     use crate::peer::wire::ClusterKey;
 
-    /// Answers with what it was asked, but nothing to "stranger", and to "slow" only after a while.
+    /// Echoes each request, except that it does not respond to "stranger" and responds to "slow" after a delay.
     struct Echo;
 
     impl Receive for Echo {
@@ -485,7 +486,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn strangers_and_frames_without_end_are_hung_up_on() {
+    async fn strangers_and_oversized_frames_are_disconnected() {
         let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
         let stranger = ask(&transport, &server, "stranger").await;
         assert!(matches!(stranger, Err(TransportError::Lost(_))));
@@ -505,11 +506,11 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn who_has_no_key_is_read_no_frame_of() {
+    async fn no_frame_is_read_from_a_client_without_the_key() {
         let server = serve("127.0.0.1:0").await;
         let other = ask(&transport(b"another"), &server, "hello").await;
         assert!(matches!(other, Err(TransportError::Lost(_))));
-        // What a peer once said to a challenge is of no use for the next.
+        // A recorded response to one challenge is not valid for the next.
         let handshake = || async {
             let request = http_client().get(format!("http://{}/peer", server.address));
             let request = request.header(header::CONNECTION, "upgrade");
@@ -529,14 +530,14 @@ mod tests {
         let (_, mut stream) = handshake().await;
         stream.write_all(&recorded).await.expect("it listens");
         let mut stranger = Frames::new(stream);
-        // It may be hung up on before it has said all.
+        // The server may close the connection before the stranger has sent everything.
         let _ = stranger.send(b"hello").await;
         assert!(!matches!(stranger.receive().await, Ok(Some(_))));
         server.stop().await;
     }
 
     #[tokio::test(start_paused = true)]
-    async fn who_says_nothing_for_long_is_hung_up_on() {
+    async fn silent_client_is_disconnected() {
         let (peer, node) = tokio::io::duplex(READ_BYTES);
         let (mut peer, began) = (Frames::new(peer), Instant::now());
         let serves = tokio::spawn(answer(Frames::new(node), &Echo, pending()));
@@ -550,7 +551,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_peer_that_came_back_is_spoken_to_at_once() {
+    async fn restarted_peer_is_reachable_at_once() {
         let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
         assert!(ask(&transport, &server, "before").await.is_ok());
         let address = server.address.clone();

@@ -24,7 +24,7 @@ pub(crate) struct SnapshotChunk {
 
 #[derive(Serialize, Deserialize)]
 pub(crate) enum SnapshotAnswer {
-    /// It wants the piece at this offset next: 0 where it lost what it had.
+    /// The receiver wants the chunk at this offset next; 0 if it lost the earlier chunks.
     Continue { offset: u64 },
     /// The file was whole, and is installed, or refused because of a higher vote.
     Done(openraft::raft::SnapshotResponse<Types>),
@@ -32,7 +32,7 @@ pub(crate) enum SnapshotAnswer {
     Failed,
 }
 
-/// What became of a forwarded command.
+/// The outcome of a forwarded command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Outcome {
     /// In the log at `index`, and answered.
@@ -161,7 +161,7 @@ pub(crate) struct TransferLeader {
     pub(crate) last_log_id: Option<StoredLogId>,
 }
 
-/// What a voter that takes the leader for dead says of itself.
+/// The report of a voter that believes the leader is dead.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct Witness {
     pub(crate) last_log: Option<StoredLogId>,

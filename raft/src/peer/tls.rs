@@ -44,7 +44,7 @@ const NODE_NAME: &str = "node.mesto.invalid";
 pub(crate) const JOIN_PROTOCOL: &[u8] = b"mesto-join";
 /// The application protocol of anybody who asks for the node's announcement.
 pub(crate) const ANNOUNCEMENT_PROTOCOL: &[u8] = b"mesto-announcement";
-/// What PKCS #8 puts before the seed of an Ed25519 key (RFC 8410, section 7).
+/// The PKCS #8 prefix before the seed of an Ed25519 key (RFC 8410, section 7).
 const ED25519_PKCS8_PREFIX: [u8; 16] = [
     0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x04, 0x22, 0x04, 0x20,
 ];

@@ -44,9 +44,9 @@ pub enum Lane {
 }
 
 const LANES: usize = 4;
-/// What a connection is asked to become.
+/// The protocol name in the HTTP `Upgrade` header.
 pub(crate) const UPGRADE: HeaderValue = HeaderValue::from_static("mesto-peer");
-/// What whoever asks for it has to meet first.
+/// The header with the challenge that a client must answer before it uses the upgraded connection.
 pub(crate) const CHALLENGE: HeaderName = HeaderName::from_static("mesto-challenge");
 /// The `Upgrade` header with which a node refuses a connection in clear.
 pub(crate) const TLS_REQUIRED: HeaderValue = HeaderValue::from_static("TLS/1.3");
@@ -148,8 +148,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Frames<S> {
         self.stream.flush().await
     }
 
-    /// The next frame; none where the other end has closed the connection. What was read of a frame is kept when this is
-    /// dropped.
+    /// Returns the next frame, or `None` if the peer has closed the connection. A partly read frame is kept if this
+    /// future is dropped.
     pub(crate) async fn receive(&mut self) -> io::Result<Option<Bytes>> {
         loop {
             if let Some((length, rest)) = self.read.split_first_chunk() {
@@ -210,7 +210,7 @@ pub(crate) struct Connection {
 
 #[derive(Default)]
 struct Pool {
-    /// Those that wait for the next call, each with the time since when.
+    /// The idle connections, each with the time at which it became idle.
     idle: Vec<(Instant, Connection)>,
     /// Held while one is being opened, so that a silent peer is not sent one attempt for each call.
     opening: Arc<tokio::sync::Mutex<()>>,
@@ -312,7 +312,7 @@ impl HttpTransport {
         }
     }
 
-    /// Gives `None` if the peer asks for TLS instead.
+    /// Returns `None` if the peer asks for TLS instead.
     async fn connect_in_clear(&self, address: &str) -> Result<Option<Connection>, TransportError> {
         let request = self.client.get(format!("http://{address}/peer"));
         let request = request

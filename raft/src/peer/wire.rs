@@ -72,7 +72,7 @@ impl Keyring {
         self.0.read()[0].clone()
     }
 
-    /// Opens a request, and gives the key that it was sealed with, for the answer.
+    /// Opens a request, and returns the key that it was sealed with, for sealing the response.
     pub(crate) fn open_request(&self, frame: &[u8]) -> Result<(Request, ClusterKey), FrameError> {
         for key in self.0.read().iter() {
             match open_request(key, frame) {
@@ -84,8 +84,8 @@ impl Keyring {
     }
 }
 
-/// What a node asks of whoever connects before it reads a frame: a number that it has never asked before, which only who has the
-/// cluster's key can answer.
+/// The nonce that a node sends to a connecting client before it reads a frame. It is never reused, and only a holder of
+/// the cluster key can answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Challenge(u128);
 
@@ -132,7 +132,8 @@ pub(crate) enum Kind {
     /// Commands for the leader to propose; one hop, never forwarded again.
     Propose,
     ReadIndex,
-    /// What this node is and has; answered to a node of the same secret even before there is a cluster.
+    /// Asks for the node's id, disk id and cluster. A node with the same secret gets a response even before there is a
+    /// cluster.
     Identify,
     /// The node's place in the cluster, for the status page.
     Status,
@@ -178,7 +179,7 @@ pub enum Refusal {
     Cluster,
     #[error("the peer is another node")]
     Node,
-    /// It has another disk than the cluster knows it by: it was wiped or replaced.
+    /// The peer's disk is not the one that the cluster knows: it was wiped or replaced.
     #[error(
         "the peer has another disk than the cluster knows: it was wiped, and needs `mesto rejoin`"
     )]
@@ -209,14 +210,14 @@ pub(crate) enum FrameError {
     NotAuthentic,
     #[error("the frame is malformed: {0}")]
     Malformed(#[from] codec::CodecError),
-    /// It is authentic, and more than its number cannot be read. The answer says so.
+    /// The frame is authentic, but only its protocol number can be read. `answer` tells the sender so.
     #[error(
         "a peer speaks version {protocol} of the protocol, and this node version {PROTOCOL}: run the same build on all nodes"
     )]
     Protocol { protocol: u16, answer: Bytes },
 }
 
-/// A sealed request, and what is needed to open its answer.
+/// A sealed request, and the MAC needed to open its response.
 pub(crate) struct Sealed {
     pub(crate) frame: Bytes,
     mac: [u8; MAC_BYTES],
@@ -399,7 +400,7 @@ mod tests {
             let (mac, _) = split(&frame).expect("a frame");
             let refused = Sealed { frame, mac }.open_answer(&key, &answer);
             assert_eq!(refused.expect("authentic"), Err(Refusal::Protocol));
-            // What every build must be able to read of the answer, behind its MAC.
+            // Every build must be able to read these bytes, which follow the response's MAC.
             assert_eq!(answer[MAC_BYTES..], [1, 1, 0]);
         }
     }

@@ -41,7 +41,8 @@ pub(crate) enum SnapshotData {
     Received { name: String, filled: Filled },
 }
 
-/// What was read of a received file into the state already, beside what counts there. Whoever installs the snapshot takes it.
+/// The part of a received snapshot file that is already imported, beside the live state. The task that installs the
+/// snapshot takes it.
 pub(crate) type Filled = Arc<Mutex<Option<SnapshotRestore>>>;
 
 /// An open snapshot file. It stays readable when it is removed.
@@ -72,7 +73,7 @@ pub(crate) struct Snapshots {
     blocking: Blocking,
     progress: Arc<Progress>,
     cluster: OwnCluster,
-    /// Those of the cluster's history, for the headers of new files.
+    /// The predecessors in the cluster's history, for the headers of new files.
     pub(crate) predecessors: Mutex<Vec<Predecessor>>,
     current: Mutex<Current>,
     /// Held while a file is checked or written. It holds the name of the file that was checked last, and when.
@@ -213,7 +214,7 @@ impl Snapshots {
     }
 
     async fn write_file(&self) -> Result<SnapshotFile, io::Error> {
-        // The read snapshot is what the state is now; from here on it is read while entries are applied.
+        // The read snapshot captures the current state, and is read while later entries are applied.
         let view = self.state.read_snapshot();
         let record = AppliedRecord::decode(view.applied())?;
         let meta = record.snapshot_meta()?;

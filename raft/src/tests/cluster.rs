@@ -220,7 +220,7 @@ async fn members_come_and_go_and_a_removed_id_never_returns() {
         "a removed node is not heard"
     );
     assert_eq!(cluster.value(leader, "desk").as_deref(), Some("=after"));
-    // Asked again, as a client does that heard no answer, what was done stays done.
+    // A retry, as from a client that got no response, leaves the removal in place.
     cluster.nodes[&leader]
         .remove_node(gone)
         .await
@@ -235,8 +235,8 @@ async fn members_come_and_go_and_a_removed_id_never_returns() {
     assert!(matches!(back, Err(ControlError::Refused(_))), "{back:?}");
 }
 
-/// Consensus takes one change at a time and refuses the next. Who asks again because no answer came, or asks for
-/// something else meanwhile, need not know.
+/// Consensus accepts one change at a time and refuses the next. A caller that retries after a lost response, or
+/// requests another change meanwhile, does not see that refusal.
 #[tokio::test(start_paused = true)]
 async fn changes_of_the_membership_wait_for_each_other() {
     seed_this_thread(28);
@@ -312,7 +312,7 @@ async fn a_wiped_disk_is_refused_under_its_old_id() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nobody_is_removed_whom_the_majority_of_the_rest_needs() {
+async fn removal_that_would_lose_the_majority_is_refused() {
     seed_this_thread(31);
     let mut cluster = Cluster::new(3, Tuning::default()).await;
     let leader = cluster.leader().await;
@@ -378,10 +378,11 @@ async fn a_receiver_says_why_it_refuses() {
     assert_eq!(ask(ours, wiped, 1, us).await, Err(Refusal::Sender));
     let removed = party(4, storage(4));
     assert_eq!(ask(ours, removed, 1, us).await, Err(Refusal::Removed));
-    // A member that this node has not heard of yet may be newer than what it knows.
+    // An unknown sender may be a member that joined after this node's latest membership.
     let unknown = party(5, StorageId(random_u128()));
     assert_eq!(ask(ours, unknown, 1, us).await, Ok(()));
-    // Whatever else is wrong: nothing of what it says can be trusted to mean the same.
+    // A format mismatch is reported whatever else is wrong, because the rest of the message may mean something else in
+    // that format.
     let format = format + 1;
     let newer = Party { format, ..removed };
     assert_eq!(
@@ -463,7 +464,7 @@ async fn a_command_that_is_too_long_is_refused() {
         .expect("within the bound");
 }
 
-/// What happens in a run that is the same for the same seed.
+/// Returns the trace of a run, which must be the same for the same seed.
 fn trace(seed: u64) -> Vec<String> {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_time()
@@ -519,7 +520,7 @@ async fn writes_through_a_follower_do_not_wait_for_a_leader_that_is_cut_off() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_crowd_that_a_deposed_leader_lost_does_not_hold_up_its_next_term() {
+async fn large_batch_lost_by_a_deposed_leader_does_not_block_its_next_term() {
     seed_this_thread(28);
     // Its entries give way to the next leader's log, or to a snapshot.
     for (tuning, by_snapshot) in [(Tuning::default(), false), (snapshots_every(10, 0), true)] {
@@ -576,7 +577,7 @@ async fn a_learner_that_does_not_answer_is_not_made_a_voter() {
     cluster.propose(1, "desk=before").await;
     cluster.start(4).await;
     let leader = cluster.leader().await;
-    // It says who it is, and nothing more.
+    // The node can report its identity, and do nothing more.
     cluster.disks[&4].0.fail_writes(true);
     let refused = cluster.nodes[&leader].add_node(4, place(4)).await;
     assert!(
@@ -638,7 +639,7 @@ async fn a_node_whose_admission_was_lost_can_be_admitted_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn power_is_lost_everywhere_and_nothing_acknowledged_is() {
+async fn power_loss_on_all_nodes_loses_no_acknowledged_write() {
     for seed in 100..120 {
         seed_this_thread(seed);
         let mut cluster = Cluster::new(3, Tuning::default()).await;

@@ -53,7 +53,7 @@ enum Store {
     InMemory,
 }
 
-/// What has to live as long as a store: the folder of one on sled.
+/// The resources that must live as long as a store: the directory of a store on sled.
 type StoreFixture = Option<(TempDir, DataDir)>;
 
 impl StoreBuilder<Types, LogStore, StateMachine, StoreFixture> for Store {
@@ -82,7 +82,8 @@ fn blanks(count: u64) -> impl Iterator<Item = Entry> {
     })
 }
 
-/// Applies so many entries on a disk, two at a time, and writes a snapshot file after each two. Answers their names and bytes.
+/// Applies `entries` entries on a disk, two at a time, and writes a snapshot file after each pair. Returns the files'
+/// names and bytes.
 async fn snapshots_on(disk: &MemoryDisk, entries: u64) -> Vec<(String, Vec<u8>)> {
     let files = disk.snapshots();
     let (mut log, mut machine) = open_with(disk.engine(), Arc::clone(&files), Blocking::Inline);

@@ -12,10 +12,10 @@ use crate::node::{Node, Tuning};
 use crate::types::NodeId;
 use crate::writers::Writer;
 
-/// Nobody has this number.
+/// An id that no node has.
 const NOBODY: NodeId = 0;
 
-/// Whose disk does not answer a sync, and whose takes the thread that asks down with it.
+/// The ids of the node whose syncs hang and of the node whose syncs panic in the calling thread.
 #[derive(Default)]
 struct Faults {
     hangs: AtomicU64,

@@ -19,9 +19,9 @@ use crate::peer::transport::{Lane, NoAnnouncement, Receive, Transport, Transport
 use crate::peer::wire::ClusterKey;
 use crate::types::{Address, NodeId, StorageId};
 
-/// A register a key: `key=value` writes and answers `old>new@index`. The same command again answers as the first time,
-/// which is what an application must do. `format` holds the active format, blanks do nothing, and `defect=N` is decided
-/// otherwise on node N.
+/// One register per key: `key=value` writes and returns `old>new@index`. A repeated command returns its first reply, as
+/// every application must. `format` holds the active format, blanks do nothing, and `defect=N` gives a different result
+/// on node N.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Register {
     newest_format: u32,
@@ -33,7 +33,7 @@ pub(crate) const REGISTER: Register = Register {
     newest_format: 6,
     node: 0,
 };
-/// That of the next build.
+/// The register of the next build.
 pub(crate) const NEW: Register = Register {
     newest_format: 7,
     node: 0,
@@ -92,7 +92,7 @@ impl Clock for NodeClock {
     }
 }
 
-/// A frame from so many bytes on is a large one.
+/// The size from which a frame counts as large.
 const LARGE_FRAME_BYTES: usize = 64 << 10;
 
 /// A network in memory. Frames take two milliseconds each way; a link that is cut swallows them.
@@ -179,7 +179,7 @@ impl Transport for Endpoint {
     }
 }
 
-/// What is to lie between a node and its disk.
+/// A function that wraps a node's storage engine.
 pub(crate) type WrapEngine = Box<dyn Fn(NodeId, Arc<dyn Engine>) -> Arc<dyn Engine> + Send + Sync>;
 
 /// A cluster in one process.
@@ -193,7 +193,7 @@ pub(crate) struct Cluster {
     pub(crate) secret: &'static [u8],
     /// With threads, time must be real.
     pub(crate) blocking: Blocking,
-    /// What lies over the disks of nodes that are started.
+    /// Wraps the engine of each node that is started.
     pub(crate) wrap_engine: Option<WrapEngine>,
     /// The build that nodes are started with.
     pub(crate) app: Register,
@@ -212,7 +212,7 @@ pub(crate) fn place(id: NodeId) -> Address {
     }
 }
 
-/// A snapshot every so many entries, and so many kept behind it.
+/// Returns a tuning that takes a snapshot every `entries` entries, and keeps `kept` entries behind it.
 pub(crate) fn snapshots_every(entries: u64, kept: u64) -> Tuning {
     Tuning {
         snapshot_every_entries: entries,
@@ -347,7 +347,7 @@ impl Cluster {
         self.end(id, MemoryDisk::process_crash).await;
     }
 
-    /// Cuts node `id`'s power: of what it had not flushed, only a part that follows from `seed` is there afterwards.
+    /// Cuts node `id`'s power. `seed` determines which part of its unflushed writes survives.
     pub(crate) async fn lose_power(&mut self, id: NodeId, seed: u64) {
         self.end(id, |disk| {
             disk.power_cut(seed);
@@ -370,7 +370,7 @@ impl Cluster {
         self.cut_from(id, &all, cut);
     }
 
-    /// The same from some nodes only; it may be among them.
+    /// Cuts or restores the links between node `id` and `others` only, which may include `id`.
     pub(crate) fn cut_from(&self, id: NodeId, others: &[NodeId], cut: bool) {
         let mut links = self.network.cut.lock();
         for other in others.iter().filter(|other| **other != id) {
@@ -424,7 +424,7 @@ impl Cluster {
         self.propose(id, &command).await
     }
 
-    /// Waits until all running nodes have applied the same index, where their states must be the same, and gives that
+    /// Waits until all running nodes have applied the same index, where their states must be the same, and returns that
     /// index and the digest.
     pub(crate) async fn converge(&self) -> (u64, String) {
         let converged = async {
@@ -452,7 +452,7 @@ impl Cluster {
         seen.into_iter().next().expect("a node runs")
     }
 
-    /// What node `id` holds under `key`.
+    /// Returns the value of `key` on node `id`.
     pub(crate) fn value(&self, id: NodeId, key: &str) -> Option<String> {
         let key = format!("key/{key}");
         let stored = self.nodes[&id]

@@ -149,7 +149,7 @@ async fn distant_followers_restart_without_an_election() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_follower_that_was_put_back_from_a_copy_is_sent_what_it_lost() {
+async fn follower_restored_from_a_copy_is_sent_its_lost_entries() {
     let (mut cluster, leader, [restored, other]) = three(73).await;
     let copy = cluster.disks[&restored].0.copy();
     for number in 0..40 {

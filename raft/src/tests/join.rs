@@ -18,7 +18,7 @@ async fn token(cluster: &Cluster, through: NodeId) -> JoinToken {
     token.expect("a token")
 }
 
-/// Presents a token for the disk `disk` at the addresses of node `at`, and gives the new id.
+/// Presents a token for the disk `disk` at the addresses of node `at`, and returns the new id.
 async fn join(
     cluster: &Cluster,
     through: NodeId,
@@ -44,7 +44,7 @@ async fn join(
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_token_admits_one_disk_whoever_leads() {
+async fn token_admits_one_disk_under_any_leader() {
     seed_this_thread(62);
     let mut cluster = upgraded(snapshots_every(5, 0)).await;
     let first = cluster.leader().await;

@@ -348,7 +348,7 @@ async fn old_addresses_are_reserved_until_a_restored_cluster_has_its_size_again(
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_that_was_set_up_anew_during_a_partition_stops_after_it() {
+async fn node_reinitialised_during_a_partition_stops_after_it() {
     for is_restored in [false, true] {
         let mut site = Site::new(11, false).await;
         site.stop(&[1]).await;

@@ -59,7 +59,7 @@ async fn a_snapshot_travels_in_pieces() {
     cluster.converge().await;
     let value = cluster.value(away, "long-0");
     assert_eq!(value, Some(format!("={long}")));
-    // Its file stays, for whoever needs one from there.
+    // Its snapshot file stays, in case another node needs one from it.
     let files = cluster.disks[&away].0.snapshots().list();
     assert_eq!(files.map(|names| names.len()).ok(), Some(1));
     // Replicated time came along.

@@ -72,7 +72,7 @@ async fn a_restart_in_the_middle_of_memtables_applies_the_rest_again() {
             cluster.propose(other, &format!("desk-{count}=taken")).await;
             count += 1;
             cluster.start(victim).await;
-            // Where it comes back is what its disk has, and only the log can have brought it further since.
+            // The node restarts from the state on its disk, and only the log can have advanced that since.
             behind += u64::from(flushed < applied);
             assert!(persisted(&cluster, victim) >= flushed);
         }
@@ -124,7 +124,7 @@ async fn a_snapshot_takes_over_in_the_middle_of_memtables() {
     for seed in 230..236 {
         seed_this_thread(seed);
         let tuning = Tuning {
-            // What is under way to a node that is cut off is given up soon.
+            // A snapshot transfer to a node that is cut off times out quickly.
             snapshot_timeout_ms: 1_000,
             ..snapshots_every(40, 5)
         };

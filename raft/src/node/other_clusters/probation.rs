@@ -42,7 +42,7 @@ impl Inner {
                 && probation.began_within(PROBATION_MS, now_ms))
     }
 
-    /// Starts the probation anew. It writes to the disk at most once a day.
+    /// Restarts the probation. It writes to the disk at most once a day.
     pub(in crate::node) async fn renew_probation(&self) -> Result<(), MetaError> {
         let now_ms = self.monitor.now_ms();
         if self.others.lock().probation.began_within(DAY_MS, now_ms) {
