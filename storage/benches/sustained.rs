@@ -65,7 +65,7 @@ fn main() {
     state_writer.join().expect("the writer ends");
 }
 
-/// Books `count` in groups of `group` as fast as it goes, and tells what it cost.
+/// Books `count` in groups of `group` as fast as it goes, and reports the cost.
 fn run(state: &State, group: u64, count: u64, next: &mut u64) {
     let (before, began) = (processor_times(), Instant::now());
     let mut times = Vec::new();
@@ -210,7 +210,7 @@ fn desk_and_day(number: u64) -> (u64, u64) {
     (scramble(number) % DESKS, scramble(number) / DESKS % 60)
 }
 
-/// Puts `existing` bookings there at once, and gives the number of entries.
+/// Imports `existing` bookings at once, and returns the number of entries.
 fn fill(state: &State, existing: u64) -> u64 {
     let mut import = state.import().expect("no other import is alive");
     let mut digest = Digest::EMPTY;

@@ -16,12 +16,11 @@
 //! same id, or the open is refused. The reverse, a database with content but without a marker,
 //! is refused as well.
 //!
-//! A damaged sled directory can also open *cut off*: sled takes the first page that it cannot
-//! read for the end of what was written. So the store is *sealed* now and then and when it is
-//! closed: a count in the database is raised and flushed, and only then written into the marker.
-//! The database keeps the order of writes; if its count is behind the marker's, something that
-//! was durable before the last seal is missing, and the open is refused. What came after the
-//! last seal (of a process that was killed) is not covered.
+//! A damaged sled directory can also open *cut off*: sled takes the first page that it cannot read for the end of the
+//! data. So the store is *sealed* now and then and when it is closed: a count in the database is raised and flushed,
+//! and only then written into the marker. The database keeps the order of writes; if its count is behind the marker's,
+//! something that was durable before the last seal is missing, and the open is refused. Writes after the last seal (of
+//! a process that was killed) are not covered.
 //!
 //! A directory that is filled from elsewhere, from a backup for instance, is of no use until that is
 //! done. It holds a file that says so from before anything else is in it, and no node opens it
@@ -52,7 +51,7 @@ const DATABASE: &str = "db";
 const SNAPSHOTS: &str = "snapshots";
 const ID_KEY: &[u8] = b"storage.id";
 const SEAL_KEY: &[u8] = b"storage.seal";
-/// What the marker begins with; behind it comes [`FORMAT`].
+/// The prefix of the marker file, which is followed by [`FORMAT`].
 const MARKER_TITLE: &str = "mesto storage ";
 /// The number of the format in which everything in a data directory is stored, its layout included. The bytes of the callers
 /// have a number of their own, which they check themselves.
@@ -356,7 +355,7 @@ fn stored_number<const BYTES: usize>(
     }
 }
 
-/// What the marker file says, `None` when there is no marker.
+/// Reads the marker file. Returns `None` if there is none.
 pub(crate) fn read_marker(path: &Path) -> Result<Option<Marker>, StorageError> {
     let marker = path.join(MARKER_FILE);
     let bytes = match fs::read(&marker) {
@@ -459,7 +458,7 @@ fn sync_directories(directory: &Path) -> Result<(), StorageError> {
     sync_directory(directory)
 }
 
-/// Makes the directory for its owner alone: what is in it opens every account.
+/// Creates the directory with access for its owner only, because its contents give access to every account.
 fn make_directory(path: &Path) -> Result<(), StorageError> {
     DirBuilder::new()
         .recursive(true)

@@ -27,8 +27,8 @@ pub(crate) struct DiskEngine {
     journal: Journal,
     state: SledEngine,
     state_writes: AtomicU64,
-    /// How many of them are durable. Held while the state is flushed, since whoever finds nothing
-    /// left to flush must wait for the flush that is under way.
+    /// How many of them are durable. Held while the state is flushed, since a caller that finds nothing left to flush
+    /// must wait for the flush that is under way.
     state_durable: Mutex<u64>,
     failure: RwLock<Option<StorageError>>,
     flushes: AtomicU64,
@@ -73,7 +73,7 @@ impl DiskEngine {
         self.write_state(|state| state.insert(Tree::Meta, key, meta_value.clone()))
     }
 
-    /// What [`DiskEngine::stamp`] wrote, in the journal and beside the state.
+    /// Returns the two values that [`DiskEngine::stamp`] wrote: the one in the journal and the one beside the state.
     pub(crate) fn stamped(&self, key: &[u8]) -> Result<[Option<Vec<u8>>; 2], StorageError> {
         Ok([self.get(Tree::Meta, key)?, self.state.get(Tree::Meta, key)?])
     }
@@ -226,7 +226,7 @@ mod tests {
 
     /// The two parts are one store: when one has failed, nothing is believed of the other either.
     #[test]
-    fn what_failed_in_the_journal_closes_the_state_too() {
+    fn journal_failure_also_fails_the_state() {
         let root = tempfile::tempdir().expect("a temporary directory");
         let engine =
             DiskEngine::open(root.path(), 1 << 20, SEGMENT_BYTES).expect("the engine opens");
@@ -250,7 +250,7 @@ mod tests {
         assert!(poisoned(engine.flush()));
     }
 
-    /// Whoever finds that another flush covers all that it wrote is not done before that one is.
+    /// A caller whose writes are all covered by a flush in progress must wait for that flush to finish.
     #[test]
     fn a_flush_waits_for_the_one_that_is_under_way() {
         let root = tempfile::tempdir().expect("a temporary directory");

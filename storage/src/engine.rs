@@ -144,7 +144,7 @@ pub trait Engine: Send + Sync + 'static {
         self.flush()
     }
 
-    /// Whether a write or flush has failed, whoever asked for it. It stays so.
+    /// Returns whether any caller's write or flush has failed. The failure is permanent.
     fn is_failed(&self) -> bool;
 
     fn stats(&self) -> EngineStats;

@@ -15,7 +15,7 @@ use std::sync::Arc;
 pub enum StorageError {
     #[error("could not {action}: {source}")]
     Io {
-        /// What was attempted, and on which file.
+        /// The attempted operation and its file.
         action: Arc<str>,
         /// The system's own answer.
         source: Arc<io::Error>,
@@ -23,7 +23,7 @@ pub enum StorageError {
     /// Stored bytes are not what was written. Names the tree, key, index or file.
     #[error("stored data is damaged: {what}")]
     Corruption {
-        /// What is damaged, and where.
+        /// A description of the damage and its location.
         what: Arc<str>,
     },
     /// An earlier write or flush failed. That is final: the store answers nothing any more.
@@ -41,7 +41,7 @@ pub enum StorageError {
     /// The directory may not be opened as it is; the reason says what to do.
     #[error("refusing to open the data directory: {reason}")]
     Refused {
-        /// Why, and what would help.
+        /// The reason, and a suggested remedy.
         reason: Arc<str>,
     },
     #[error("the data directory {path} is in use by another process")]

@@ -28,7 +28,7 @@ pub(crate) fn frame(key: &[u8], content: &[u8]) -> Result<Value, StorageError> {
     Value::try_from(bytes)
 }
 
-/// The content of what was stored under `key`.
+/// Returns the content of the framed value stored under `key`.
 ///
 /// # Errors
 /// `Corruption` that names the tree and key.

@@ -9,17 +9,16 @@
 //!
 //! # The durability contract
 //!
-//! 1. **What was acknowledged is there.** A [`Done`] of the log comes after the flush that made
-//!    its change durable. A failed flush is final: everything after it is refused, nothing is
-//!    tried again, because after a failed sync nobody knows what the disk holds.
-//! 2. **What was not acknowledged is there as a prefix.** Writes of the log and its metadata become
-//!    durable in the order in which they were made, each whole; so do those of the state,
-//!    which is flushed to the disk in the background, after the log records that it contains are
-//!    durable ([`Log::when_durable`]), and so can never outrun the log. The log in turn keeps
-//!    whatever the state on the disk lacks ([`State::persist_to`]).
-//! 3. **Data, applied index and digest are one.** [`State::commit`] changes them in one step in
-//!    memory, and what a crash leaves of the state is a commit that was. Two replicas that
-//!    applied the same index have the same digest, or differ.
+//! 1. **Acknowledged writes are durable.** A [`Done`] of the log comes after the flush that made its change durable. A
+//!    failed flush is final: everything after it is refused, nothing is tried again, because after a failed sync nobody
+//!    knows what the disk holds.
+//! 2. **Unacknowledged writes survive as a prefix.** Writes of the log and its metadata become durable in the order in
+//!    which they were made, each whole; so do those of the state, which is flushed to the disk in the background, after
+//!    the log records that it contains are durable ([`Log::when_durable`]), and so can never outrun the log. The log in
+//!    turn keeps whatever the state on the disk lacks ([`State::persist_to`]).
+//! 3. **Data, applied index and digest are one.** [`State::commit`] changes them in one step in memory, and a crash
+//!    leaves the state at some complete commit. Two replicas that applied the same index have the same digest, or
+//!    differ.
 //! 4. **Damage is noticed, and never taken for an empty store.** Log chunks, metadata, the
 //!    state's head and tables, and snapshot pages have checksums; the log must be contiguous;
 //!    the entries must have their digest; the database must be whole up to its last seal
@@ -27,10 +26,9 @@
 //! 5. **Memory is bounded**, whatever is stored: recent records, queues, memtables of the state
 //!    and caches each by an option. sled evicts late, and may hold some hundred megabytes more than it is told.
 //!
-//! The log lies in a journal of its own (`journal/`), one `fdatasync` away from whoever waits for
-//! it. The state lies in sled 0.34, whose own flush does not reach the disk on Linux; how that is
-//! repaired, and proved at each open, is told in [`sync_repair`]. sled is named in one file, so
-//! that it can be replaced.
+//! The log lies in a journal of its own (`journal/`), one `fdatasync` away from a waiting caller. The state lies in
+//! sled 0.34, whose own flush does not reach the disk on Linux; how that is repaired, and proved at each open, is told
+//! in [`sync_repair`]. sled is named in one file, so that it can be replaced.
 //!
 //! [`MemoryDisk`] keeps the same contract in memory, and can lose, tear, fail, fill up and lie:
 //! whole nodes run on it in simulation, from a seed and without threads.

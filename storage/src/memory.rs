@@ -32,7 +32,7 @@ pub struct MemoryDisk {
     inner: Arc<Mutex<Disk>>,
 }
 
-/// What the disk has done so far; also what a fault's position is counted in.
+/// Counters of the disk's operations. The position of an injected fault is given in these counts.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct DiskCounts {
     /// Inserts and removals that took effect.
@@ -49,27 +49,27 @@ pub struct DiskCounts {
     pub faults: u64,
 }
 
-/// What a power cut took away.
+/// The writes lost in a power cut.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct PowerLoss {
-    /// Of the log and the metadata.
+    /// The loss in the log and the metadata.
     pub log: TailLoss,
     pub state: TailLoss,
 }
 
-/// What a power cut took of one order of writes.
+/// The loss that a power cut caused in one ordered sequence of writes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct TailLoss {
     /// Writes that were not flushed.
     pub unflushed: usize,
-    /// Those of them that are gone; the others stayed.
+    /// The unflushed writes that were lost; the others survived.
     pub lost: usize,
     /// Entries that lost writes had added, where there was none before.
     pub lost_entries: usize,
 }
 
 impl TailLoss {
-    /// Whether a part of what was not flushed is gone, and a part is there.
+    /// Returns whether some unflushed writes were lost and some survived.
     #[must_use]
     pub fn is_torn(&self) -> bool {
         0 < self.lost && self.lost < self.unflushed
@@ -132,8 +132,8 @@ impl MemoryDisk {
         })
     }
 
-    /// Cuts the power: what was flushed stays, and of the writes since then a prefix that
-    /// `seed` chooses, of either order its own. Returns what was lost.
+    /// Cuts the power. Flushed writes survive, and so does a prefix of the later ones, which `seed` chooses separately
+    /// for each of the two write orders. Returns the loss.
     pub fn power_cut(&self, seed: u64) -> PowerLoss {
         let mut disk = self.inner.lock();
         let [log, state] = [0, 1].map(|order| disk.lose_tail(order, seed));

@@ -1,6 +1,6 @@
 //! The sled 0.34 adapter for [`Engine`], and the only file that names sled.
 //!
-//! Each setting here answers a measured trap:
+//! Each setting here avoids a measured problem:
 //!
 //! - the sync that sled lacks is supplied by `sync_repair.rs` and proved at open;
 //! - a leftover `snap.*.generating` (the process was killed while sled wrote it) makes every
@@ -30,7 +30,7 @@ const LOCK_PATIENCE: Duration = Duration::from_secs(5);
 const LOCK_PAUSE: Duration = Duration::from_millis(5);
 const PROBE_KEY: &[u8] = b"storage.probe";
 
-/// What is open of sled. The last of these that is dropped closes the database.
+/// The open sled handles. Dropping the last of them closes the database.
 struct Open {
     db: sled::Db,
     trees: [sled::Tree; 3],
@@ -303,9 +303,9 @@ mod tests {
         assert_eq!(left, names[..3]);
     }
 
-    /// What lies before sled's last checkpoint is not read when it opens, so damage there is met later.
+    /// sled does not read data before its last checkpoint when it opens, so damage there is found later.
     #[test]
-    fn noise_in_a_page_is_an_error_for_whoever_meets_it() {
+    fn reading_a_corrupt_page_returns_an_error() {
         use std::os::unix::fs::FileExt as _;
         let root = tempfile::tempdir().expect("a temporary directory");
         let engine = open(root.path());
@@ -334,14 +334,14 @@ mod tests {
     }
 
     #[test]
-    fn a_panic_of_the_database_is_told_as_an_error() {
+    fn database_panic_is_returned_as_an_error() {
         let error = guarded::<()>(|| panic!("a broken tree")).expect_err("it is caught");
         assert!(failed("read", error).to_string().contains("a broken tree"));
     }
 
     /// Only a lock that is held a moment longer is waited for.
     #[test]
-    fn what_cannot_be_opened_is_reported_at_once() {
+    fn open_failure_is_reported_at_once() {
         let root = tempfile::tempdir().expect("a temporary directory");
         fs::create_dir(root.path().join("db")).expect("a directory where the file should be");
         let began = Instant::now();

@@ -1,7 +1,7 @@
 //! Storage for snapshot files: the traits, and their implementation on a directory.
 //!
-//! A file is written aside, synced, renamed to its name, and the directory synced: after a
-//! power cut it is there whole or not at all. What a crash left aside is removed at open.
+//! A file is written aside, synced, renamed to its name, and the directory synced: after a power cut it is there whole
+//! or not at all. Temporary files that a crash left are removed at open.
 
 use std::fs::{self, File};
 use std::io::{self, Write};
@@ -18,8 +18,9 @@ const MAX_NAME_BYTES: usize = 128;
 /// of this disk, and so every write of the cluster, waiting for all of it.
 const SYNC_EVERY_BYTES: usize = 2 * 1024 * 1024;
 
-/// What large files leave free on their disk. The log and the state grow meanwhile, by some mebibytes at a time, and a disk that is
-/// full is the end of them; of a snapshot it is not. A small one is written wherever it fits twice: the log behind it can go then.
+/// The space that large files must leave free on their disk. The log and the state grow meanwhile, by some mebibytes at
+/// a time, and a full disk is fatal to them but not to a snapshot. A small snapshot is written whenever it fits twice,
+/// because the log that it covers can then be purged.
 const RESERVE_BYTES: u64 = 64 * 1024 * 1024;
 
 /// A place for whole, immutable files. Names consist of letters, digits, `-`, `_` and `.`.
@@ -39,8 +40,8 @@ pub trait SnapshotFiles: Send + Sync + 'static {
     /// The names of all committed files, sorted.
     fn list(&self) -> Result<Vec<String>, StorageError>;
 
-    /// Fails as a full disk would, while there is still room for everything else, if more should not be written after so many
-    /// bytes of one thing: a file, or the state that a file is read into.
+    /// Fails as a full disk would, while there is still room for everything else, if writing should stop after
+    /// `written_bytes` bytes of one file, or of the state that a file is imported into.
     ///
     /// # Errors
     /// `Io`, of the kind `StorageFull`.
@@ -108,7 +109,7 @@ impl DirSnapshots {
         Ok(DirSnapshots::existing(directory))
     }
 
-    /// The same, where large files leave so much free on the disk.
+    /// Sets the space that large files must leave free on the disk.
     #[must_use]
     pub fn leaving(mut self, reserve_bytes: u64) -> DirSnapshots {
         self.reserve_bytes = reserve_bytes;

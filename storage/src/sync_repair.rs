@@ -57,7 +57,7 @@ pub(crate) fn sync_data(file: &File) -> io::Result<()> {
 #[doc(hidden)]
 pub type Observer = Arc<dyn Fn(i32) + Send + Sync>;
 
-/// What the repaired symbol does; anything but `On` is for tests.
+/// The behaviour of the repaired symbol. All variants but `On` are for tests.
 #[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Repair {

@@ -4,14 +4,13 @@
 //! database beside it (`DIR/verify.aside`, removed afterwards), and needs as much free space as
 //! the database takes. The directory is locked meanwhile: a running node is refused.
 //!
-//! What is checked: the marker against the database, every log record's checksum and
-//! continuity, every entry of the state against its digest, every snapshot file, that the log
-//! reaches as far as the state, unless that was installed as a snapshot, and that it begins no later
-//! than where the state ends.
+//! The check covers the marker against the database, every log record's checksum and continuity, every entry of the
+//! state against its digest, every snapshot file, that the log reaches as far as the state, unless that was installed
+//! as a snapshot, and that it begins no later than where the state ends.
 //!
-//! What is not: log records that were written after the last seal and are gone altogether. A node that
-//! was stopped has sealed last of all; nothing on disk tells whether one was killed, so the report
-//! always says how far it vouches.
+//! The check cannot detect the complete loss of log records written after the last seal. A node that stops cleanly
+//! seals last of all, but nothing on disk shows whether a node was killed, so the report always says how far its
+//! guarantee reaches.
 //!
 //! Sled may panic on damaged files. Such a panic is damage, too, and is reported as such.
 
@@ -46,7 +45,7 @@ pub struct VerifyReport {
     pub purged_index: Option<u64>,
     pub applied_index: u64,
     pub entries: u64,
-    /// The state's digest, computed anew.
+    /// The state's recomputed digest.
     pub digest: Digest,
     /// Each sound snapshot file, with its name.
     pub snapshots: Vec<(String, SnapshotSummary)>,
@@ -111,8 +110,8 @@ pub fn verify(path: &Path) -> Result<VerifyReport, StorageError> {
     verify_with(path, &mut |_, _| {})
 }
 
-/// As [`verify`]; shows each entry of the state to `visit`, in order of key, for whoever knows what they mean. Of a damaged
-/// state it may be shown some or none.
+/// Like [`verify`], and passes each entry of the state to `visit` in key order, for a caller that can interpret them.
+/// If the state is damaged, `visit` may see only some entries, or none.
 pub fn verify_with(
     path: &Path,
     visit: &mut dyn FnMut(&[u8], &[u8]),

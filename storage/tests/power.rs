@@ -7,9 +7,9 @@
 //! disk copy is put into a directory of its own and opened there, as after a real cut, and the next
 //! life goes on from it.
 //!
-//! A shadow belongs to a file and not to its name: the journal's segments are renamed when they begin and when their turn is
-//! over, and are used again with what an earlier use left in them. Segments are so small here that this happens all the
-//! time.
+//! A shadow belongs to a file and not to its name: the journal's segments are renamed when they begin and when their
+//! turn is over, and are used again with the data of an earlier use still in them. Segments are so small here that this
+//! happens all the time.
 //!
 //! Syncs that sled makes in other ways (every half second, and while it recovers) are not seen,
 //! so they count as not made: the test is stricter than the disk. Its small files (`conf`,
@@ -53,7 +53,7 @@ const SEGMENT_BYTES: u32 = 64 << 10;
 /// The repair's switches are for the whole process, so these tests go one at a time.
 static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
 
-/// What the disk surely holds of each file under `root`.
+/// Records the contents of each file under `root` that are certainly on disk.
 #[derive(Default)]
 struct Recorder {
     root: PathBuf,
@@ -85,7 +85,7 @@ fn record_syncs() -> SharedRecorder {
     recorder
 }
 
-/// A file and what is in it, if there is one.
+/// Returns a file's inode and contents, if it exists.
 fn read(path: &Path) -> Option<(u64, Vec<u8>)> {
     let mut file = File::open(path).ok()?;
     let inode = file.metadata().ok()?.ino();
@@ -128,8 +128,8 @@ fn cut(
     let recorder = recorder.lock();
     let promised = told.lock().clone();
     copy(&recorder, &recorder.root, disk_copy, rng);
-    // What is promised was promised before the cut; what may have been asked for, until its end,
-    // since writes that need no sync go on meanwhile.
+    // Acknowledgements count up to the start of the cut. Purge requests count up to its end, because writes that need
+    // no sync continue meanwhile.
     let purge_asked = told.lock().purge_asked;
     Acknowledgements {
         purge_asked,
@@ -189,7 +189,7 @@ fn mix(shadow: &[u8], live: &[u8], rng: &mut Rng) -> Vec<u8> {
     mixed
 }
 
-/// What the store has promised, and what was asked of it.
+/// The writes that the store has acknowledged, and the purge that was requested.
 #[derive(Clone, Default)]
 struct Acknowledgements {
     /// Index and epoch of each record that was acknowledged and not taken back since.
@@ -212,7 +212,7 @@ fn bytes_of(index: u64, epoch: u64) -> Vec<u8> {
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
-/// What entry `index` does to the state.
+/// Returns the change that entry `index` makes to the state: a key, and its new value or `None` to delete it.
 fn effect(index: u64) -> (Vec<u8>, Option<Vec<u8>>) {
     let key = format!("desk/{}", index.wrapping_mul(0x9e37_79b9) % 400).into_bytes();
     // Some are so long that blocks have several pieces, and pages of the database are as large as they get.
@@ -419,7 +419,7 @@ fn apply(log: &Log, state: &State, horizon: &Mutex<u64>, count: u64) {
         .expect("a commit succeeds");
 }
 
-/// Everything that was promised is there, and what is there fits together.
+/// Checks that every acknowledged write is present, and that the recovered data is consistent.
 fn check(directory: &DataDir, told: &Acknowledgements) -> Result<(), String> {
     let said = |error: StorageError| error.to_string();
     let (log, _writer) = Log::open(directory.engine(), LogOptions::default()).map_err(said)?;
@@ -537,7 +537,7 @@ fn from_environment(name: &str, otherwise: u64) -> u64 {
 }
 
 #[test]
-fn no_power_cut_loses_what_was_acknowledged() {
+fn no_power_cut_loses_acknowledged_writes() {
     let _one = ONE_AT_A_TIME.lock();
     let cuts = from_environment("MESTO_POWER_CUTS", 40);
     let seed = from_environment("MESTO_POWER_SEED", 1);

@@ -75,7 +75,7 @@ struct Segment {
     live: u64,
 }
 
-/// A metadata value and the segment that its last record stands in.
+/// A metadata value and the segment that holds its last record.
 struct MetaValue {
     sequence: u64,
     value: Vec<u8>,
@@ -89,17 +89,17 @@ struct Inner {
     segments: BTreeMap<u64, Segment>,
     /// The sequence number of the segment that is written to.
     active: u64,
-    /// What was not handed to the kernel yet, from `buffer_at` on.
+    /// The bytes not yet written to the kernel, starting at offset `buffer_at`.
     buffer: Vec<u8>,
     buffer_at: u32,
-    /// How far the active segment is filled with zeros, or with what an earlier use left.
+    /// How far the active segment is filled with zeros, or with data from an earlier use.
     filled_to: u32,
     synced_to: u32,
     /// Something was written since the last sync.
     dirty: bool,
     retired: Option<PathBuf>,
-    /// The first failure of the disk. Final: the kernel tells of a failed sync once, so whoever
-    /// comes next and finds nothing left to sync must not take that for success.
+    /// The first disk failure, which is permanent. The kernel reports a failed sync only once, so a later caller that
+    /// finds nothing left to sync must not take that for success.
     failed: Option<StorageError>,
 }
 
@@ -233,11 +233,11 @@ impl Journal {
         let (sequence, end) = (inner.active, inner.buffer_at);
         let (file, path) = inner.active_file();
         drop(inner);
-        // Nobody waits for the disk who only reads, or who writes what a later flush covers.
+        // Sync without the lock, so that readers, and writers whom a later flush covers, do not wait for the disk.
         let synced = sync(&file, &path);
         let mut inner = self.inner.lock();
-        // Before anybody else may flush. The system reports a failed sync once; whoever began another segment meanwhile may
-        // have been told in our place.
+        // Check before another thread may flush. The kernel reports a failed sync only once, and may have reported it
+        // to a thread that began another segment meanwhile.
         inner.healthy()?;
         inner.latched(synced)?;
         if inner.active == sequence {
@@ -254,7 +254,7 @@ impl Journal {
     }
 }
 
-/// Where the bytes of a value are to be had.
+/// The location of a value's bytes.
 enum Source {
     Bytes(Vec<u8>),
     File(Arc<File>, PathBuf, Location),
@@ -435,7 +435,7 @@ impl Inner {
         let path = self.directory.join(recovery::file_name(sequence));
         let (temp, reused) = match self.retired.take() {
             Some(retired) => {
-                // It must have lost its old name for good before it says that it is another.
+                // The file's rename must be durable before its header identifies it as another segment.
                 sync_directory(&self.directory)?;
                 (retired, true)
             }

@@ -44,7 +44,7 @@ pub(super) fn list(directory: &Path) -> Result<BTreeMap<u64, PathBuf>, StorageEr
     Ok(segments)
 }
 
-/// Reads the journal in `directory`; removes what a crash left aside, and what was trimmed.
+/// Reads the journal in `directory`, and removes trimmed segments and the temporary files that a crash left.
 ///
 /// # Errors
 /// `Corruption` where something that was synced is missing or damaged; `Io`.
@@ -66,14 +66,14 @@ pub(super) fn read(directory: &Path) -> Result<Recovered, StorageError> {
         .first()
         .is_some_and(|(header, _)| header.sequence < oldest)
     {
-        // What came back after it was trimmed says nothing any more, and what followed it may be
-        // gone: its values could seem to live.
+        // A trimmed segment that reappeared must be ignored. The segments after it may be gone, so its values could
+        // appear to be live.
         let needed = headers.partition_point(|(header, _)| header.sequence < oldest);
         doomed.extend(headers.drain(..needed).map(|(_, segment)| segment.path));
         (found, oldest) = replayed(&headers, oldest)?;
     }
-    // What was read may be in the kernel only. The next segment will say that it is on the disk,
-    // and what it makes dispensable goes only after that is true.
+    // The data just read may be only in the page cache. The next segment will record it as synced, and the segments
+    // that it makes obsolete may be removed only once that is true.
     if let Some((_, last)) = headers.last() {
         sync(&last.file, &last.path)?;
     }
@@ -84,8 +84,8 @@ pub(super) fn read(directory: &Path) -> Result<Recovered, StorageError> {
     Ok(found)
 }
 
-/// What the segments hold together, and the oldest of them that is still needed, `oldest` at
-/// least.
+/// Replays the segments. Returns their combined contents and the oldest segment still needed, which is at least
+/// `oldest`.
 fn replayed(
     headers: &[(Header, Segment)],
     mut oldest: u64,

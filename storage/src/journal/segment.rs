@@ -19,8 +19,8 @@
 //!          8..     key, value; of a trim: 8 bytes, the oldest segment that is still needed
 //! ```
 //!
-//! Since the checksum covers sequence number and offset, a record is valid only where it was
-//! written: what is left from an earlier use of a file never passes for one.
+//! Since the checksum covers sequence number and offset, a record is valid only where it was written: data left from an
+//! earlier use of a file never passes for a record.
 
 use crate::Tree;
 use crate::engine::{MAX_KEY_BYTES, MAX_VALUE_BYTES};
@@ -33,7 +33,7 @@ const WRITE_HEADER_BYTES: usize = 8;
 const ALIGNMENT: usize = 8;
 const TRIM: u8 = 255;
 
-/// What a segment says of itself and of the one before it.
+/// A segment's header, which describes the segment and its predecessor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Header {
     pub(super) sequence: u64,
@@ -64,7 +64,7 @@ impl Header {
     }
 }
 
-/// What a record does, with its places in the segment.
+/// One operation of a record, with its offsets in the segment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Step<'a> {
     /// Sets `key` to the value at `value_at`.
@@ -178,7 +178,7 @@ impl<'a> Record<'a> {
         record.steps().all(|step| step.is_some()).then_some(record)
     }
 
-    /// What the record does, in order; `None` at the place where it makes no sense.
+    /// Returns the record's operations in order. Yields `None` at the point where the record is malformed.
     pub(super) fn steps(&self) -> impl Iterator<Item = Option<Step<'a>>> + use<'a> {
         let (body, body_at) = (self.body, self.body_at);
         let mut at = 0;

@@ -80,9 +80,9 @@ fn act() -> impl Strategy<Value = Act> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
 
-    /// It answers as a map does, across segments, trims and opens.
+    /// The journal behaves like a map, across segments, trims and reopens.
     #[test]
-    fn it_is_a_map(acts in prop::collection::vec(act(), 1..200)) {
+    fn journal_behaves_like_a_map(acts in prop::collection::vec(act(), 1..200)) {
         let root = tempfile::tempdir().expect("a temporary directory");
         let mut journal = open(root.path());
         let mut models: [BTreeMap<Vec<u8>, Vec<u8>>; 2] = Default::default();
@@ -135,7 +135,7 @@ proptest! {
         prop_assert_eq!(descending.expect("a scan"), expected);
     }
 
-    /// Wherever the end is torn, what was synced is there, and of the rest a prefix.
+    /// Wherever the end is torn, the synced records survive, followed by a prefix of the rest.
     #[test]
     fn a_torn_end_leaves_a_prefix(synced in 0..12_usize, unsynced in 1..12_usize, cut in any::<prop::sample::Index>(), tear in 0..3) {
         let root = tempfile::tempdir().expect("a temporary directory");
@@ -157,7 +157,7 @@ proptest! {
         match tear {
             0 => bytes[torn_at..].fill(0),
             1 => bytes.truncate(torn_at),
-            // What was written last may have reached the disk first.
+            // The last write may have reached the disk first.
             _ => bytes[torn_at] ^= 1,
         }
         fs::write(&path, &bytes).expect("it is torn");
@@ -179,7 +179,7 @@ proptest! {
 
 /// A later sync vouches for an earlier one.
 #[test]
-fn damage_to_what_was_synced_is_not_taken_for_a_torn_end() {
+fn damage_to_synced_records_is_not_taken_for_a_torn_end() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let journal = open(root.path());
     for key in 0..3 {
@@ -265,7 +265,7 @@ fn space_is_bounded_and_metadata_outlives_its_segment() {
 
 /// A sync need not write the file's length: it stays what it is for many writes.
 #[test]
-fn a_segment_is_longer_than_what_is_written_to_it() {
+fn segment_is_extended_ahead_of_its_records() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let journal = Journal::open_with(root.path(), 4 << 20).expect("it opens");
     let mut lengths = Vec::new();
@@ -419,7 +419,7 @@ fn a_record_fits_its_segment_exactly() {
     assert_eq!(all(&open(root.path()), Tree::Log).len(), 2);
 }
 
-/// What is written by others while a sync is on its way is not taken for synced.
+/// Data that other threads write during a sync does not count as synced.
 #[test]
 fn writers_readers_and_flushes_go_on_side_by_side() {
     let root = tempfile::tempdir().expect("a temporary directory");
@@ -446,14 +446,14 @@ fn writers_readers_and_flushes_go_on_side_by_side() {
     assert_eq!(all(&open(root.path()), Tree::Log).len(), 300);
 }
 
-/// The kernel reports a failed sync once. Whoever flushes after that has nothing left to write, and must hear of it all
-/// the same: what it wrote before may be lost.
+/// The kernel reports a failed sync only once. A later flush has nothing left to write but must still fail, because its
+/// caller's earlier writes may be lost.
 #[test]
 fn after_a_failed_sync_nothing_counts_as_durable() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let journal = open(root.path());
     put(&journal, Tree::Log, b"a", b"1");
-    // It takes what is written to it and cannot be synced.
+    // `/dev/null` accepts writes and cannot be synced.
     let null = File::options()
         .read(true)
         .write(true)
@@ -474,8 +474,8 @@ fn after_a_failed_sync_nothing_counts_as_durable() {
     assert!(matches!(more, Err(StorageError::Poisoned { .. })));
 }
 
-/// A trimmed segment whose removal never reached the disk is there again after a power cut, and what followed it, with
-/// the removals of what is in it, may be gone.
+/// A trimmed segment whose removal never reached the disk reappears after a power cut, and its successor, which holds
+/// the removals of its keys, may be gone.
 #[test]
 fn a_trimmed_segment_brings_nothing_back_without_its_successor() {
     let root = tempfile::tempdir().expect("a temporary directory");

@@ -1,7 +1,7 @@
 //! The in-memory part of the log: the cached tail and the queue of unwritten changes.
 //!
-//! Every change gets a sequence number when it is queued. What is written is measured in these,
-//! not in indexes: after a truncation the same index may be written a second time.
+//! Every change gets a sequence number when it is queued. Write progress is measured in sequence numbers, not in
+//! indexes: after a truncation the same index may be written a second time.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -9,7 +9,7 @@ use super::recovery::Recovered;
 use super::{Done, LogOptions, LogStats, MAX_RECORD_BYTES, Record, reader};
 use crate::{Engine, StorageError, Value};
 
-/// What one record costs in memory besides its bytes.
+/// The memory overhead of one record, in addition to its bytes.
 const RECORD_OVERHEAD_BYTES: usize = 64;
 
 pub(super) enum Change {
@@ -98,7 +98,8 @@ impl Core {
             closed: false,
             groups: 0,
             records: 0,
-            // What a crash left may not be flushed yet, but it is with the next group, before anything is answered.
+            // Records that survived a crash may not be flushed yet, but the next group flushes them before anything is
+            // acknowledged.
             durable: found,
         }
     }
@@ -195,8 +196,8 @@ impl Core {
         Ok(())
     }
 
-    /// The record that becomes the last one when `from` and what follows goes. If it is not in
-    /// memory it is written, so the engine has it, whatever else is still queued.
+    /// The record that becomes the last one when the log is truncated at `from`. If it is not in memory it is written,
+    /// so the engine has it, whatever else is still queued.
     fn record_before(
         &self,
         from: u64,

@@ -31,7 +31,7 @@ pub(crate) fn chunk(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// What was read must be what is read when it is written again.
+/// Checks that the records are unchanged after they are packed and read again.
 fn repack(records: &[Record]) -> Result<(), String> {
     let entries = chunk::pack(records).map_err(|error| error.to_string())?;
     let mut assembler = Assembler::new(None);

@@ -29,7 +29,7 @@
 //! bounding what it has in flight.
 //!
 //! # Not here
-//! What a record means; terms and votes; threads (the caller runs [`LogWriter::run`] on one, or
+//! The meaning of a record; terms and votes; threads (the caller runs [`LogWriter::run`] on one, or
 //! [`LogWriter::write`] and [`LogWriter::flush`] in a simulation).
 
 mod chunk;
@@ -57,7 +57,7 @@ pub const MAX_RECORD_BYTES: usize = 1024 * 1024;
 
 #[derive(Clone, PartialEq, Eq)]
 pub struct Record {
-    /// Its place; consecutive from record to record.
+    /// The record's index; consecutive from record to record.
     pub index: u64,
     /// The caller's bytes, at most [`MAX_RECORD_BYTES`].
     pub bytes: Bytes,
@@ -106,7 +106,7 @@ pub struct LogStats {
     pub cached_bytes: usize,
     pub groups: u64,
     pub records: u64,
-    /// The last record that is known to be durable; what was purged counts as durable.
+    /// The last record that is known to be durable; purged records count as durable.
     pub durable: Option<u64>,
     /// How long the disk takes.
     pub syncs: SyncTimes,
@@ -129,7 +129,7 @@ struct Shared {
     core: Mutex<Core>,
     work: Condvar,
     wake: Mutex<Option<Arc<dyn Fn() + Send + Sync>>>,
-    /// The writer, while it runs; held by whoever writes.
+    /// The writer, while it runs. The thread that writes holds this lock.
     writer: Mutex<Option<LogWriter>>,
     sync_timer: SyncTimer,
 }
@@ -153,7 +153,7 @@ impl Shared {
         }
     }
 
-    /// Stops the log for good and answers everyone who waits.
+    /// Stops the log permanently, and passes the error to all waiting callers.
     fn fail(&self, error: &StorageError) {
         let waiting = self.core.lock().fail(error);
         for done in waiting {
@@ -163,9 +163,8 @@ impl Shared {
 }
 
 impl Log {
-    /// Reads what `engine` holds, checks every record's checksum and continuity, and gives a
-    /// handle and the writer. A record that a crash cut off at the very end is removed: it was
-    /// never acknowledged.
+    /// Reads the log in `engine`, checks every record's checksum and continuity, and returns a handle and the writer. A
+    /// record that a crash cut off at the very end is removed: it was never acknowledged.
     ///
     /// # Errors
     /// `Corruption` that names the damaged or missing record; `Io` or `Poisoned` of the engine.
@@ -282,7 +281,7 @@ impl Log {
         });
     }
 
-    /// What was last put under `key`, written or not.
+    /// Returns the last value put under `key`, whether or not it is written yet.
     ///
     /// # Errors
     /// `Corruption` that names the key; `Io` or `Poisoned` of the engine.
@@ -331,9 +330,8 @@ impl Log {
         self.shared.core.lock().mark.clone()
     }
 
-    /// Calls `done` once every record up to `index` that was appended by now is durable. Whoever
-    /// writes the state into the engine waits for this, so that on disk the state never outruns
-    /// the log.
+    /// Calls `done` once every record up to `index` that was appended by now is durable. The state's writer waits for
+    /// this, so that on disk the state never outruns the log.
     ///
     /// `done` gets the failure that stopped the log.
     pub fn when_durable(&self, index: u64, done: Done) {
@@ -346,14 +344,14 @@ impl Log {
     #[must_use]
     pub fn stats(&self) -> LogStats {
         let mut stats = self.shared.core.lock().stats();
-        // What has nothing to write for a while does not hear of it by itself.
+        // An idle log would not otherwise notice that the engine has failed.
         stats.failed |= self.shared.engine.is_failed();
         stats.flushing = self.shared.sync_timer.is_busy();
         stats.syncs = self.shared.sync_timer.times();
         stats
     }
 
-    /// Applies `change` in memory and has it written, or answers `done` at once.
+    /// Applies `change` in memory and has it written, or calls `done` at once.
     fn submit(
         &self,
         done: Done,
@@ -364,7 +362,7 @@ impl Log {
         }
     }
 
-    /// Applies `change` in memory and queues it, which the writer is yet to be told; or answers `done` at once.
+    /// Applies `change` in memory and queues it without waking the writer, or calls `done` at once.
     fn queue(
         &self,
         done: Done,

@@ -22,7 +22,7 @@ pub(super) fn read(
     }
 }
 
-/// What was read, unless records went away or were replaced meanwhile.
+/// Reads the records. Returns `None` if records were removed or replaced during the read.
 fn try_read(
     shared: &Shared,
     from: u64,
@@ -62,7 +62,7 @@ fn try_read(
                 "log record {next} is missing"
             )));
         };
-        // Of what is read at least one record is given, however large it is.
+        // At least one record is returned, however large it is.
         if !records.is_empty() && front.bytes.len() > room {
             break;
         }

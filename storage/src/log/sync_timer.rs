@@ -5,11 +5,11 @@ use std::time::{Duration, Instant};
 
 /// A flush that takes no longer than this is quick: a heartbeat may wait for it.
 const QUICK_FLUSH: Duration = Duration::from_millis(1);
-/// So many flushes in a row must have been quick before the next one is taken to be.
+/// The number of consecutive fast flushes after which the next one is expected to be fast.
 const QUICK_FLUSHES: u32 = 32;
 
-/// The upper bounds by which [`SyncTimes`] counts, in microseconds: close to each other where disks with flash are, up to
-/// what a disk takes that is about to fail.
+/// The upper bounds of the buckets of [`SyncTimes`], in microseconds. They are dense in the range of flash disks, and
+/// reach the latency of a disk that is about to fail.
 pub const SYNC_BOUNDS_US: [u64; 20] = [
     60, 80, 100, 125, 150, 200, 250, 300, 400, 500, 750, 1_000, 2_000, 5_000, 10_000, 25_000,
     50_000, 100_000, 250_000, 1_000_000,
@@ -24,7 +24,7 @@ pub struct SyncTimes {
     pub total_us: u64,
 }
 
-/// What is known of the disk's pace.
+/// Measurements of the disk's sync latency.
 #[derive(Default)]
 pub(super) struct SyncTimer {
     /// How many flushes since the last slow one, up to [`QUICK_FLUSHES`].

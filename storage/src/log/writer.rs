@@ -1,4 +1,4 @@
-//! The log writer: group commit. It writes all queued changes in order, syncs once, and answers every caller.
+//! The log writer: group commit. It writes all queued changes in order, syncs once, and notifies every caller.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ const REMOVE_CHUNKS: usize = 128;
 /// the log for good.
 pub struct LogWriter {
     shared: Arc<Shared>,
-    /// What is purged on disk; the handles may be ahead.
+    /// The purge point on disk; the handles may be ahead.
     floor: Option<u64>,
     /// Purged chunks that still take space.
     backlog: bool,
@@ -99,7 +99,7 @@ impl LogWriter {
         }
     }
 
-    /// Writes, flushes and answers one change, the first that waits.
+    /// Writes, flushes and acknowledges only the first queued change.
     pub(super) fn write_one(&mut self) {
         self.finish_group();
         let one = self.shared.core.lock().take_group(0);
@@ -139,8 +139,8 @@ impl LogWriter {
         true
     }
 
-    /// The second half: what is written is made durable, everyone is answered, and some of what
-    /// purges left is removed.
+    /// The second half of a step: makes the written group durable, notifies its callers, and removes some purged
+    /// records.
     pub fn flush(&mut self) {
         self.finish_group();
         let failed = self.shared.core.lock().failed.is_some();
@@ -184,7 +184,7 @@ impl LogWriter {
         }
     }
 
-    /// Flushes what is written, if anybody is promised that, and answers it.
+    /// Flushes the written group if it needs to be durable, and notifies its callers.
     fn finish_group(&mut self) {
         let Some(group) = self.written.take() else {
             return;

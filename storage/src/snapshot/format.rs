@@ -3,7 +3,7 @@
 use crate::{Applied, Digest, Entry, SnapshotReader, StorageError};
 
 pub(super) const MAGIC: &[u8; 8] = b"MESTOSN2";
-/// Of files whose digest was made with another hash.
+/// The magic number of files whose digest uses another hash.
 const MAGIC_BEFORE: &[u8; 8] = b"MESTOSN1";
 /// The largest payload of a block, in bytes.
 pub(super) const MAX_BLOCK_BYTES: usize = 4 * 1024 * 1024;

@@ -33,8 +33,8 @@ impl SnapshotRestore {
         })
     }
 
-    /// Reads one page, beside the live state. `true` once all are read and are what the header says; only [`Self::step`] makes
-    /// them count, and has little left to do then.
+    /// Imports one page beside the live state. Returns `true` once all pages are read and match the header. They take
+    /// effect only in [`Self::step`], which then has little left to do.
     ///
     /// # Errors
     /// `Corruption` that names the block; `Io` or `Poisoned`.

@@ -13,7 +13,7 @@ const BITS_PER_KEY: u32 = 6;
 pub(super) struct BloomFilter(Box<[u64]>);
 
 impl BloomFilter {
-    /// An empty filter for so many keys. It takes more, and errs more often then.
+    /// Creates an empty filter sized for `keys` keys. It accepts more, with more false positives.
     pub(super) fn with_capacity(keys: usize) -> BloomFilter {
         BloomFilter(vec![0; keys.div_ceil(KEYS_PER_WORD).max(1)].into())
     }
@@ -60,7 +60,7 @@ mod tests {
     use crate::state::key::hash;
 
     #[test]
-    fn it_holds_what_was_added_and_little_else() {
+    fn filter_holds_added_keys_with_few_false_positives() {
         let hashes = |numbers: std::ops::Range<u32>| numbers.map(|it| hash(&it.to_be_bytes()));
         let mut filter = BloomFilter::with_capacity(10_000);
         hashes(0..10_000).for_each(|hash| filter.add(hash));

@@ -8,12 +8,13 @@ use rustc_hash::FxBuildHasher;
 
 use crate::StorageError;
 
-/// What an entry costs besides its weight: its allocation, and its places in the map and in the order of eviction.
+/// The overhead of an entry in addition to its weight: its allocation, and its slots in the map and in the eviction
+/// order.
 const ENTRY_OVERHEAD_BYTES: usize = 96;
 /// Parts with a lock each. Few, because nothing is kept that is larger than one of them.
 const SHARDS: usize = 4;
 
-/// What can be kept under keys of the type `K`.
+/// A value that can be cached under keys of type `K`.
 pub(super) trait Weight<K>: Clone {
     /// Its bytes, and those of its key.
     fn weight(&self, key: &K) -> usize;
@@ -28,7 +29,7 @@ impl<K, V: Weight<K>> Weighter<K, V> for Weigher {
     }
 }
 
-/// It forgets the same in each process, so that a simulation can be repeated.
+/// A cache whose evictions are the same in every process, so that a simulation can be repeated.
 pub(super) struct Cache<K, V>(quick_cache::sync::Cache<K, V, Weigher, FxBuildHasher>);
 
 impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
@@ -49,7 +50,7 @@ impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
         ))
     }
 
-    /// What is kept under `key`, else what `read` gives.
+    /// Returns the cached value of `key`, or calls `read` and caches its result.
     pub(super) fn get(
         &self,
         key: &K,

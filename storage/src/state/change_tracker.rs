@@ -1,8 +1,8 @@
 //! Tracks when groups of keys last changed, so that a cache can tell whether a response is still valid.
 //!
-//! The caller says which keys belong together: [`StateOptions::mark`](super::StateOptions::mark). What is known is in
+//! The caller says which keys belong together: [`StateOptions::mark`](super::StateOptions::mark). The tracker is in
 //! memory only. After a start or an import, and when there are too many groups to remember, all of them count as having
-//! changed just then, which makes answers be worked out anew and never lets an old one pass for a new one.
+//! changed just then, so cached results are recomputed and a stale one never passes for current.
 
 use std::collections::BTreeMap;
 
@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_forgotten_counts_as_changed() {
+    fn forgotten_groups_count_as_changed() {
         let mut tracker = ChangeTracker::new(Some(|key| Some(key)), 7);
         assert_eq!(tracker.changed_at(b"a"), Some(7));
         tracker.note(b"a", 8);
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn where_groups_are_not_told_apart_nothing_is_promised() {
+    fn tracker_without_groups_promises_nothing() {
         let mut tracker = ChangeTracker::new(None, 7);
         tracker.note(b"a", 8);
         assert_eq!(tracker.changed_at(b"a"), None);

@@ -1,9 +1,8 @@
 //! The state's digest: a checksum of all entries, updated with each change.
 //!
-//! The digest is the sum, in two wrapping 64-bit halves, of a 128-bit hash of every entry
-//! (XXH3 of the value, seeded with the hash of the key). A sum does not depend
-//! on the order, so a put adds and a delete subtracts, and whoever reads all entries again gets
-//! the same number. This is the additive multiset hash of Clarke et al. (Asiacrypt 2003); it
+//! The digest is the sum, in two wrapping 64-bit halves, of a 128-bit hash of every entry (XXH3 of the value, seeded
+//! with the hash of the key). A sum does not depend on the order, so a put adds and a delete subtracts, and recomputing
+//! it from all entries gives the same number. This is the additive multiset hash of Clarke et al. (Asiacrypt 2003); it
 //! finds accidents and divergence, not forgers, who could craft colliding sums.
 
 use std::fmt;
@@ -74,7 +73,7 @@ mod tests {
 
     /// The hash treats short, middling and long values differently.
     #[test]
-    fn it_counts_which_key_has_which_value_whatever_its_length() {
+    fn digest_binds_each_value_to_its_key_at_any_length() {
         for bytes in [1, 4, 9, 17, 129, 241, 5_000] {
             let digest = |keys: [&[u8]; 2]| {
                 let mut digest = Digest::EMPTY;

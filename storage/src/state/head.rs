@@ -20,7 +20,7 @@ use crate::{Engine, StorageError, Tree};
 const KEY: &[u8] = &[0];
 const VERSION: u8 = 3;
 
-/// What is true of the state after a commit.
+/// The digest and the applied position of the state after a commit.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Head {
     pub(super) digest: Digest,

@@ -1,7 +1,7 @@
 //! Imports a whole state: new tables are written beside the live ones, and then replace them in one atomic step.
 //!
-//! Until then nothing of them can be seen, and commits go on. After a crash half-way, or when the import is dropped, what was
-//! written is left over and removed bit by bit.
+//! Until then nothing of them can be seen, and commits go on. After a crash half-way, or when the import is dropped,
+//! the written data is garbage and is removed gradually.
 
 use std::sync::Arc;
 
@@ -67,7 +67,7 @@ impl Import {
         self.entries
     }
 
-    /// Whether what was imported so far is what it should be.
+    /// Checks the entries imported so far against `digest`.
     ///
     /// # Errors
     /// `Corruption` when the entries do not have `digest`.
@@ -81,8 +81,8 @@ impl Import {
         )))
     }
 
-    /// Makes what was imported the live state, atomically and durably; what was not flushed of
-    /// the old one is forgotten. A transaction begun before cannot be committed any more.
+    /// Makes the imported entries the live state, atomically and durably; unflushed changes to the old state are
+    /// discarded. A transaction begun before cannot be committed any more.
     ///
     /// # Errors
     /// `Corruption` when the entries do not have `digest` (nothing changes then); `TooLarge` for
@@ -101,7 +101,7 @@ impl Import {
         let old = inner.live.write().replace(imported);
         drop((turn, old));
         engine.flush()?;
-        // Whatever was waited for is part of the past now.
+        // The import satisfies all waiting callers.
         let waiting = inner.waiting.lock().take_all();
         answer(waiting, &Ok(()));
         Ok(())

@@ -96,7 +96,7 @@ fn halves(short: &[u8; SHORT_BYTES + 1]) -> (u128, u128) {
     (number(short.first_chunk()), number(short.last_chunk()))
 }
 
-/// What filters know a key by: XXH3. They are stored, so this is part of the format.
+/// Hashes a key for the Bloom filters, with XXH3. The filters are stored, so this hash is part of the format.
 pub(super) fn hash(key: &[u8]) -> u64 {
     xxhash_rust::xxh3::xxh3_64(key)
 }

@@ -40,28 +40,28 @@ impl Weight<Key> for Arc<[u8]> {
     }
 }
 
-/// A memtable that no longer changes, and what is true of the state once it is flushed.
+/// A memtable that no longer changes, and the head of the state once it is flushed.
 pub(super) struct FrozenMemtable {
     pub(super) memtable: Memtable,
     pub(super) head: Head,
 }
 
-/// The state as it is: its head, its tables, and what is not in them yet.
+/// The current state: its head, its tables, and the changes that are not in them yet.
 pub(super) struct Live {
     pub(super) head: Head,
     /// Whether anything was ever applied.
     pub(super) begun: bool,
     /// Grows with each commit and import; a transaction must have seen the last.
     pub(super) commits: u64,
-    /// What the engine would come back with: the index of its head.
+    /// The index of the stored head, which the state would recover to after a crash.
     pub(super) persisted: Option<u64>,
     pub(super) active: Memtable,
     /// The oldest first.
     pub(super) frozen: VecDeque<Arc<FrozenMemtable>>,
     max_memtable_bytes: usize,
-    /// Those that the engine's head names.
+    /// The tables that the engine's head refers to.
     pub(super) tables: Arc<Tables>,
-    /// What the tables say, as far as it was read lately.
+    /// A cache of the entries recently read from the tables.
     pub(super) entry_cache: Arc<Cache<Key, Arc<[u8]>>>,
     /// When groups of keys last changed.
     pub(super) tracker: ChangeTracker,
@@ -88,7 +88,7 @@ impl Live {
         }
     }
 
-    /// What `read` makes of the value of a key.
+    /// Looks up a key, passes its value to `read`, and returns the result.
     pub(super) fn get<T>(
         &self,
         blobs: &BlobStore,
@@ -159,7 +159,7 @@ impl Live {
         self.memtables().map(Memtable::bytes).sum()
     }
 
-    /// Makes way for what was imported, and gives what was here: to let go of that takes a while.
+    /// Replaces this state with the imported one. Returns the old state, because dropping it takes a while.
     pub(super) fn replace(&mut self, mut imported: Live) -> Live {
         imported.commits = self.commits + 1;
         imported.failed = self.failed.take();

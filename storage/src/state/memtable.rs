@@ -11,7 +11,7 @@ use hashbrown::HashTable;
 use super::key::{Hashed, Key};
 use super::merge::{Changes, Range};
 
-/// What an entry costs besides its bytes: its slot, and its places in the hash table and in a node of the B-tree.
+/// The overhead of an entry in addition to its bytes: its slot, and its space in the hash table and in a B-tree node.
 const ENTRY_OVERHEAD_BYTES: usize = 120;
 /// The longest value in the arena.
 const MAX_ARENA_VALUE_BYTES: usize = 256;
@@ -69,7 +69,7 @@ impl Memtable {
         };
     }
 
-    /// What the memtable says of a key, if anything.
+    /// Looks up a key. Returns `Some(None)` for a tombstone, and `None` if the memtable has no entry for it.
     pub(super) fn get(&self, key: Hashed<'_>) -> Option<Option<&[u8]>> {
         let position = self.find(key)?;
         Some(self.value(&self.slots[position as usize]))
@@ -165,7 +165,7 @@ mod tests {
     proptest! {
         /// All keys of one length have the same hash.
         #[test]
-        fn it_agrees_with_a_map_when_hashes_collide(
+        fn memtable_agrees_with_a_map_when_hashes_collide(
             writes in vec((vec(0..3_u8, 0..3), prop::option::of(vec(any::<u8>(), 250..262))), 0..80),
         ) {
             let (mut memtable, mut model) = (Memtable::default(), BTreeMap::new());

@@ -61,7 +61,7 @@ impl Range<'_> {
         }
     }
 
-    /// Of two changes the one whose key comes first; of one key, `newer`.
+    /// Returns the change whose key comes first, or `newer` if the keys are equal.
     fn first<'a>(&self, newer: Change<'a>, older: Change<'a>) -> Change<'a> {
         match self.order {
             Order::Ascending if older.0 < newer.0 => older,
@@ -71,7 +71,8 @@ impl Range<'_> {
     }
 }
 
-/// Shows `visit` the newest change of each key in `range` until it says `false`, and gives the key at which it did.
+/// Passes the newest change of each key in `range` to `visit` until it returns `false`, and returns the key at which it
+/// stopped.
 ///
 /// `above` has the newest first. `below` gives the tables of one partition after the other, in the order of the range.
 pub(super) fn walk<'a>(

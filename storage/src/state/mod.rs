@@ -10,10 +10,9 @@
 //!   import()        ─► page by page into new tables, then one atomic flip
 //! ```
 //!
-//! The log makes everything durable that is applied, so the state is *written behind*: a commit
-//! is memory only, and a key that changes often is flushed into the engine once for many
-//! commits. After a crash the state is what the engine has, an earlier commit, and whoever
-//! applies the log goes on from [`State::applied`].
+//! The log makes everything durable that is applied, so the state is *written behind*: a commit is memory only, and a
+//! key that changes often is flushed into the engine once for many commits. After a crash the state is the earlier
+//! commit that the engine holds, and the caller resumes applying the log from [`State::applied`].
 //!
 //! To *flush a memtable* is to write it into the engine as tables. They are durable only after
 //! [`Engine::flush`], which syncs the disk.
@@ -28,9 +27,9 @@
 //! - A table is written once, and removed only when neither the head nor a read snapshot needs it.
 //!
 //! # Bounds
-//! Memtables hold some [`StateOptions::max_memtable_bytes`] twice; whoever commits waits for
-//! [`State::when_room`] first. Replay after a crash is bounded by the same, and so are the memtables that a read snapshot
-//! keeps. Only the list of tables grows with the data, by some hundred bytes a megabyte.
+//! Memtables hold some [`StateOptions::max_memtable_bytes`] twice; a caller that commits waits for [`State::when_room`]
+//! first. Replay after a crash is bounded by the same, and so are the memtables that a read snapshot keeps. Only the
+//! list of tables grows with the data, by some hundred bytes a megabyte.
 //!
 //! # Locks
 //! `head_turn`, then `live`, then `waiting`, never the other way round. Readers hold `live` shared,
@@ -38,7 +37,7 @@
 //! exchange memtables.
 //!
 //! # Not here
-//! What keys and values mean; values above [`crate::MAX_VALUE_BYTES`], which are refused.
+//! The meaning of keys and values; values above [`crate::MAX_VALUE_BYTES`], which are refused.
 
 mod bloom;
 mod cache;
@@ -142,7 +141,7 @@ impl Default for StateOptions {
     }
 }
 
-/// What the state holds in memory and what its writer has done; for metrics.
+/// The state's memory use and its writer's counters, for metrics.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct StateStats {
     /// Memtables of changes in memory.
@@ -205,8 +204,8 @@ impl Drop for WakeOnDrop {
 }
 
 impl State {
-    /// Opens the state in `engine`, and gives a handle and the writer. `log` is the one that the
-    /// state is applied from, in the same engine.
+    /// Opens the state in `engine`, and returns a handle and the writer. `log` is the one that the state is applied
+    /// from, in the same engine.
     ///
     /// # Errors
     /// `Corruption` when head or manifest is damaged, one of them or a table is missing, or the log has
@@ -461,8 +460,8 @@ impl View<'_> {
         read
     }
 
-    /// The log index at which a key of this group ([`StateOptions::mark`]) last changed, or a later one: what was worked out
-    /// from the group's keys at that index or after it still holds. `None` where groups are not told apart.
+    /// The log index at which a key of this group ([`StateOptions::mark`]) last changed, or a later one: a result
+    /// computed from the group's keys at that index or after it still holds. `None` where groups are not told apart.
     #[must_use]
     pub fn changed_at(&self, mark: &[u8]) -> Option<u64> {
         self.live.tracker.changed_at(mark)

@@ -7,7 +7,7 @@ use super::Inner;
 use super::tables::Scrub;
 use crate::StorageError;
 
-/// So many blocks of 4 KiB after each [`PAUSE`] make some 1.5 MiB a second.
+/// Scrubbing this many 4 KiB blocks after each [`PAUSE`] gives about 1.5 MiB a second.
 const BLOCKS: usize = 4;
 const PAUSE: Duration = Duration::from_millis(10);
 

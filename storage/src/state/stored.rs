@@ -35,8 +35,8 @@ pub(super) fn open(engine: &Arc<dyn Engine>, cache_bytes: usize) -> Result<Store
     })
 }
 
-/// What is wrong when the log no longer has records that the state lacks. The log is purged only behind a durable state, so
-/// then a damaged disk has come back with an earlier one.
+/// Describes the gap if the log has purged records that the state lacks. The log is purged only behind a durable state,
+/// so a gap means that a damaged disk has reverted to an earlier state.
 pub(crate) fn gap(applied: u64, purged: Option<u64>) -> Option<String> {
     let purged = purged.filter(|purged| applied < *purged)?;
     Some(format!(
@@ -51,7 +51,7 @@ pub(crate) struct Recomputed {
     pub(crate) entries: u64,
 }
 
-/// Reads all live entries, shows each to `visit` in order of key, and computes their digest anew: what a checker compares.
+/// Reads all live entries, passes each to `visit` in key order, and recomputes their digest for a checker to compare.
 pub(crate) fn recompute(
     engine: &Arc<dyn Engine>,
     visit: &mut dyn FnMut(&[u8], &[u8]),

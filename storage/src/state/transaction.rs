@@ -1,7 +1,7 @@
 //! Transactions: changes on top of the last commit, kept in memory until they are committed.
 //!
-//! The interface is infallible on purpose: the domain's decision cannot handle a failed disk. The
-//! first storage error is latched, every later `get` answers `None`, and the commit refuses.
+//! The interface is infallible on purpose: the domain's decision cannot handle a failed disk. The first storage error
+//! is latched, every later `get` returns `None`, and the commit refuses.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ use super::merge::Range;
 use super::{Digest, Inner, check_change};
 use crate::{Entry, Order, StorageError};
 
-/// What a transaction makes of a key.
+/// A transaction's pending write to one key.
 pub(super) struct Write {
     pub(super) hash: u64,
     pub(super) value: Option<Vec<u8>>,
@@ -21,9 +21,9 @@ pub(super) struct Write {
     is_new: bool,
 }
 
-/// What a commit needs of a transaction.
+/// The parts of a transaction that a commit needs.
 pub(super) struct Prepared {
-    /// Those that change something, in order of key.
+    /// The writes that change something, in key order.
     pub(super) writes: Vec<(Key, Write)>,
     /// The digest after them.
     pub(super) digest: Digest,

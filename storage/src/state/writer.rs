@@ -24,7 +24,7 @@ use crate::{Done, Log, StorageError};
 /// The longest pause between two portions, whatever the last one took.
 const LONGEST_PAUSE: Duration = Duration::from_millis(20);
 
-/// Who waits for the writer, and whether it has work.
+/// The callers that wait for the writer, and whether the writer has work.
 #[derive(Default)]
 pub(super) struct Waiting {
     /// Until the engine holds the state up to an index.
@@ -89,7 +89,7 @@ impl Inner {
         self.notify();
     }
 
-    /// Ends the state for good and answers everyone who waits.
+    /// Stops the state permanently, and passes the error to all waiting callers.
     pub(super) fn fail(&self, error: &StorageError) {
         self.live
             .write()
@@ -160,9 +160,8 @@ impl StateWriter {
         StateWriter { inner, log, task }
     }
 
-    /// Works until every handle of the state is gone or a write failed; what is not flushed then
-    /// comes back from the log. While it is idle it scrubs the tables, and damage ends the state.
-    /// Blocks: give it a thread of its own.
+    /// Works until every handle of the state is gone or a write failed; unflushed changes are then recovered from the
+    /// log. While it is idle it scrubs the tables, and damage ends the state. Blocks: give it a thread of its own.
     pub fn run(mut self) {
         let mut scrubber = Scrubber::new();
         loop {

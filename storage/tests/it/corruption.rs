@@ -84,7 +84,7 @@ fn every_missing_chunk_in_the_middle_is_noticed() {
         .into_iter()
         .map(|(key, _)| key)
         .collect();
-    // What is cut off at the end looks like a shorter log; the caller knows its commits.
+    // A missing last chunk looks like a shorter log; only the caller knows its commits.
     let last = keys.len() - 1;
     for key in &keys[..last] {
         let disk = filled();
@@ -265,9 +265,9 @@ fn a_damaged_or_lost_head_of_the_state_is_noticed() {
     ));
 }
 
-/// A file that was cut off may well hold a sound state of earlier. What the log has purged since is in no other place.
+/// A truncated file may well hold a valid earlier state. The entries that the log has purged since exist nowhere else.
 #[test]
-fn a_state_that_lacks_what_the_log_has_purged_is_refused() {
+fn state_behind_the_purged_log_is_refused() {
     let disk = filled();
     let (log, mut writer) = Log::open(disk.engine(), LogOptions::default()).expect("the log opens");
     log.purge_to(4, b"mark".to_vec(), ignore());
@@ -336,7 +336,7 @@ fn values_and_keys_above_their_limits_are_refused() {
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
-    /// Whatever stands in the trees, opening them answers and never panics.
+    /// Opening the trees never panics, whatever they contain.
     #[test]
     fn rubbish_never_panics(
         stored in prop::collection::vec(
@@ -368,8 +368,8 @@ fn rubbish_key() -> impl Strategy<Value = Vec<u8>> {
     ]
 }
 
-/// A disk that refuses a memtable ends the state: whoever waits is told, and nothing is committed
-/// any more. What was there before is there after the next open.
+/// A failed memtable write stops the state: waiting callers get the error, and nothing more is committed. The earlier
+/// data is intact after the next open.
 #[test]
 fn a_memtable_that_cannot_be_written_ends_the_state() {
     // Two tables of three pieces, the manifest, the head; then the old manifest is removed.
@@ -408,7 +408,7 @@ fn a_memtable_that_cannot_be_written_ends_the_state() {
     }
 }
 
-/// Who cannot read all of the state must not decide by it, though the read was only somebody's question.
+/// A node that cannot read all of its state must not make decisions from it, even if the failed read was only a query.
 #[test]
 fn an_entry_that_cannot_be_read_ends_the_state() {
     let disk = filled();
@@ -427,7 +427,7 @@ fn an_entry_that_cannot_be_read_ends_the_state() {
     assert!(matches!(commit, Err(StorageError::Poisoned { .. })));
 }
 
-/// Whatever of tables and manifest is damaged or gone, that is said at the open or by the read that needs it.
+/// A damaged or missing table or manifest is reported at open, or by the read that needs it.
 #[test]
 fn every_flipped_bit_in_a_piece_is_noticed() {
     let disk = filled();

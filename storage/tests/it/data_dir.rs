@@ -49,7 +49,7 @@ fn report(path: &Path) -> VerifyReport {
 }
 
 #[test]
-fn it_is_the_same_store_after_each_opening() {
+fn store_keeps_its_identity_across_opens() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let path = root.path().join("deep/node-1");
     let first = open(&path).expect("the directory opens");
@@ -66,7 +66,7 @@ fn it_is_the_same_store_after_each_opening() {
 }
 
 #[test]
-fn two_cannot_have_it_open() {
+fn directory_cannot_be_opened_twice() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let first = open(root.path()).expect("the directory opens");
     assert!(matches!(
@@ -337,8 +337,8 @@ fn a_scribbled_database_is_whole_or_reported() {
     assert!(report(root.path()).is_sound());
 }
 
-/// Both parts of the store take what they cannot read for the end of what was written, unless
-/// something later vouches for it; the seal shows that it is not.
+/// Both parts of the store treat unreadable data as the end of their writes, unless a later write proves otherwise. The
+/// seal provides that proof.
 #[test]
 fn a_database_that_lost_its_end_is_refused() {
     let root = tempfile::tempdir().expect("a temporary directory");
@@ -364,7 +364,7 @@ fn a_database_that_lost_its_end_is_refused() {
 }
 
 #[test]
-fn what_is_no_data_directory_is_not_checked() {
+fn verify_refuses_a_path_that_is_not_a_data_directory() {
     let root = tempfile::tempdir().expect("a temporary directory");
     assert!(matches!(
         verify(root.path()),
@@ -377,7 +377,7 @@ fn what_is_no_data_directory_is_not_checked() {
 }
 
 #[test]
-fn a_directory_that_is_being_filled_is_of_no_use_until_that_is_done() {
+fn directory_is_unusable_until_it_is_filled() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let path = root.path().join("node-1");
     DataDir::check_empty(&path).expect("what does not exist is empty");

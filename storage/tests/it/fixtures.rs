@@ -116,7 +116,7 @@ impl StateFixture {
     }
 }
 
-/// Waits for room, as whoever commits must.
+/// Waits for room, as a caller must before it commits.
 pub(crate) fn wait_for_room(state: &State) {
     let (done, room) = answer();
     state.when_room(done);

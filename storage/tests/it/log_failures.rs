@@ -91,7 +91,7 @@ fn a_gap_is_refused() {
         result.try_recv(),
         Ok(Err(StorageError::Misuse { .. }))
     ));
-    // Whoever asks for that knows another log, so nothing that waits is believed either.
+    // A caller that appends after a gap has a different view of the log, so the pending appends fail too.
     assert!(matches!(before.try_recv(), Ok(Err(_))));
     assert!(log.stats().failed);
 }
@@ -162,7 +162,7 @@ fn purged_records_cannot_be_truncated() {
 }
 
 #[test]
-fn a_dropped_writer_answers_whoever_waits() {
+fn dropped_writer_notifies_waiting_callers() {
     let disk = MemoryDisk::new();
     let (log, writer) = open(&disk);
     let (done, result) = answer();
@@ -210,7 +210,7 @@ impl EngineLayer for Interrupted {
     }
 }
 
-/// What went away, or was replaced, while it was read is not answered.
+/// A read does not return records that were removed or replaced while it ran.
 #[test]
 fn a_read_that_was_overtaken_reads_again() {
     for replaced in [true, false] {
@@ -252,7 +252,7 @@ fn a_read_that_was_overtaken_reads_again() {
     }
 }
 
-/// What leaves the memory while the part before it is read from the disk is on the disk by then.
+/// Records that leave memory while earlier records are being read from disk are on disk by then.
 #[test]
 fn a_read_is_whole_though_records_are_written_meanwhile() {
     let engine = Arc::new(Interrupted {
@@ -313,9 +313,9 @@ fn when_durable_waits_for_the_record_that_counts() {
     assert!(matches!(last.try_recv(), Ok(Err(_))));
 }
 
-/// Of a batch that is cut off on its way, only what is left becomes durable.
+/// If a queued batch is truncated, only its remaining records become durable.
 #[test]
-fn what_was_truncated_before_it_was_written_is_not_durable() {
+fn records_truncated_before_their_write_are_not_durable() {
     let disk = MemoryDisk::new();
     let one_at_a_time = LogOptions {
         max_group_bytes: 0,
@@ -347,7 +347,7 @@ fn records_are_flushed_whatever_is_written_with_them() {
 }
 
 #[test]
-fn a_group_is_bounded_and_what_is_truncated_takes_no_memory() {
+fn group_is_bounded_and_truncated_records_take_no_memory() {
     let disk = MemoryDisk::new();
     let options = LogOptions {
         max_group_bytes: 1000,
@@ -384,7 +384,7 @@ fn a_log_that_was_purged_to_its_end_is_empty_when_it_is_opened_again() {
 }
 
 #[test]
-fn a_log_of_which_nothing_says_where_it_begins_is_damaged() {
+fn log_without_a_recorded_start_is_damaged() {
     let disk = MemoryDisk::new();
     let (log, mut writer) = open(&disk);
     log.append(vec![record(3, vec![1])], ignore());
@@ -525,8 +525,8 @@ fn written_here(log: &Log, records: RangeInclusive<u64>) -> u64 {
     u64::try_from(written).expect("a count fits 64 bits")
 }
 
-/// Appends until this thread has made something durable, and answers how many records that took. A busy machine makes any disk
-/// look slow for a while.
+/// Appends until this thread has made something durable, and returns how many records that took. A busy machine makes
+/// any disk look slow for a while.
 fn append_until_written_here(log: &Log) -> u64 {
     let deadline = Instant::now() + Duration::from_secs(60);
     let mut records = 0;
@@ -541,7 +541,7 @@ fn append_until_written_here(log: &Log) -> u64 {
 }
 
 #[test]
-fn whoever_appends_writes_where_the_disk_is_quick_and_nowhere_else() {
+fn appending_thread_writes_only_on_a_fast_disk() {
     for (flush, is_quick) in [(Duration::ZERO, true), (Duration::from_millis(3), false)] {
         let disk = MemoryDisk::new();
         let engine = disk.engine();
@@ -556,7 +556,7 @@ fn whoever_appends_writes_where_the_disk_is_quick_and_nowhere_else() {
         };
         assert_eq!(log.stats().durable, Some(records));
 
-        // What was answered is there after the power was cut.
+        // Acknowledged records survive a power cut.
         disk.power_cut(7);
         let (after, _writer) = open(&disk);
         let kept = after
@@ -570,7 +570,7 @@ fn whoever_appends_writes_where_the_disk_is_quick_and_nowhere_else() {
 }
 
 #[test]
-fn a_failure_of_whoever_writes_is_final_for_everyone() {
+fn write_failure_in_an_appending_thread_fails_the_log() {
     let disk = MemoryDisk::new();
     let (log, writer) = open(&disk);
     let thread = std::thread::spawn(move || writer.run());

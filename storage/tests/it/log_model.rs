@@ -55,7 +55,7 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// What a log is, as simply as can be.
+/// A minimal model of a log.
 #[derive(Default)]
 struct Model {
     records: BTreeMap<u64, Vec<u8>>,

@@ -1,6 +1,6 @@
-//! Power cuts on the memory disk, over hundreds of seeds: whatever prefix of the un-flushed
-//! writes survives, what was acknowledged is there, and log and state fit together. And a disk
-//! that lies about its flushes is found out, so these tests can fail.
+//! Power cuts on the memory disk, over hundreds of seeds: whatever prefix of the un-flushed writes survives,
+//! acknowledged writes are present, and log and state are consistent. And a disk that lies about its flushes is found
+//! out, so these tests can fail.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ use crate::state_model::{self, random_commit};
 type Versions = BTreeMap<u64, Vec<u8>>;
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
-/// What the log promised: acknowledged records that were not taken back since.
+/// The log's promises: acknowledged records that have not been truncated since.
 #[derive(Default)]
 struct Acknowledgements {
     acknowledged: Versions,

@@ -354,7 +354,7 @@ fn an_import_takes_over_in_the_middle_of_a_memtable() {
             import
                 .finish(applied(index), digest_of(&new))
                 .expect("the digest is right");
-            // What was durable before the flip and was overtaken by it cannot come back.
+            // A state that was durable before the import and was replaced by it cannot come back.
             models.retain(|old, _| *old >= index);
             model = new;
             models.insert(index, model.clone());

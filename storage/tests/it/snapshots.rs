@@ -118,7 +118,7 @@ fn every_damage_is_noticed() {
     assert!(check(files.open("snap").expect("the file is there").as_ref()).is_ok());
 }
 
-/// What is read beside the live state changes nothing of it until the last step, which finds all the rest done.
+/// A restore leaves the live state unchanged until its last step, by which time all other work is done.
 #[test]
 fn a_restore_fills_while_the_state_goes_on() {
     let disk = MemoryDisk::new();

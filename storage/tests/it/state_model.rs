@@ -27,7 +27,8 @@ pub(crate) fn applied(index: u64) -> Applied {
     }
 }
 
-/// Of several kinds, the first and the last that can be among them; short ones, long ones, and such as begin others.
+/// Returns a key of one of several kinds: the smallest and largest possible keys, short keys, long keys, and prefixes
+/// of other keys.
 fn random_key(rng: &mut Rng) -> Vec<u8> {
     match rng.below(10) {
         0 => vec![0; rng.index(4)],
@@ -220,7 +221,7 @@ fn on_sled() {
     }
 }
 
-/// A memtable that is full is flushed by itself, and whoever commits waits while two are.
+/// A full memtable is flushed automatically, and commits wait while two are full.
 #[test]
 fn memory_is_bounded_by_waiting_for_the_writer() {
     let options = StateOptions {
@@ -264,8 +265,8 @@ fn memory_is_bounded_by_waiting_for_the_writer() {
     check(&state, &model, 400);
 }
 
-/// Whoever waits for an index is told when the engine has it, not earlier, and not when more was
-/// asked for than was applied.
+/// A caller that waits for an index is notified when the engine has it, and no earlier. It does not wait for more than
+/// was applied.
 #[test]
 fn persisting_waits_for_the_engine() {
     let opened = Disk::memory().open();
@@ -295,7 +296,7 @@ fn persisting_waits_for_the_engine() {
     check(&state, &model, 2);
 }
 
-/// The same entries give the same digest whatever way led there; other entries another.
+/// The same entries give the same digest regardless of their history, and other entries give another.
 #[test]
 fn the_digest_depends_on_the_entries_only() {
     let mut one = Digest::EMPTY;
@@ -341,7 +342,7 @@ fn the_applied_index_always_advances() {
 }
 
 #[test]
-fn what_is_too_large_is_latched_and_refused() {
+fn oversized_write_is_latched_and_refused() {
     let opened = Disk::memory().open();
     let state = open(&opened, StateOptions::default());
     let mut transaction = state.transaction();

@@ -37,7 +37,7 @@ impl EngineLayer for Counting {
     }
 }
 
-/// A state with partitions of 64 KiB, and what it should hold.
+/// A state with partitions of 64 KiB, and a model of its expected contents.
 struct Counted {
     engine: Arc<Counting>,
     state: StateFixture,
@@ -65,7 +65,7 @@ impl Counted {
         }
     }
 
-    /// One memtable that gives all these keys this value, or removes them.
+    /// Flushes one memtable that sets all these keys to `value`, or removes them.
     fn flush_memtables(&mut self, keys: impl IntoIterator<Item = Vec<u8>>, value: Option<&[u8]>) {
         self.commit(keys, value);
         self.state.flush_memtables().expect("all is flushed");
@@ -219,7 +219,7 @@ fn the_writer_and_a_read_snapshot_go_in_portions() {
     assert!((10..20).contains(&steps), "{steps} steps");
 }
 
-/// What the caches hold shows in how much has to be read a second time.
+/// The test measures the contents of the caches by how much must be read a second time.
 #[test]
 fn blocks_and_filters_are_kept_while_they_fit_and_no_longer() {
     let again = |cache_kib: usize, value: &[u8], read: &dyn Fn(&mesto_storage::View<'_>)| {
@@ -289,7 +289,7 @@ fn commits_wait_behind_two_full_memtables_or_four_small_ones_until_the_writer_is
 }
 
 #[test]
-fn what_is_flushed_outlives_a_power_cut_and_is_not_taken_for_empty_without_its_head() {
+fn flushed_state_survives_a_power_cut_and_a_missing_head_is_detected() {
     let disk = MemoryDisk::new();
     let mut state = StateFixture::open(disk.engine());
     let mut transaction = state.transaction();

@@ -12,9 +12,9 @@
 //! LZ4 decompresses a block in about a microsecond, so reads hardly notice it.
 //!
 //! # Invariant
-//! What lies under an id stays for as long as its [`Lease`] lives, and is left over after that. The live state holds the
-//! leases of all that the stored head names, and lets go of them only after another head was written. The engine keeps the order
-//! of writes, so no crash leaves a head that names what is gone.
+//! The blobs under an id are kept as long as its [`Lease`] lives, and are garbage after that. The live state holds the
+//! leases of all ids that the stored head refers to, and releases them only after another head was written. The engine
+//! preserves the order of writes, so no crash leaves a head that refers to a removed blob.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -157,7 +157,7 @@ impl BlobStore {
         Ok(())
     }
 
-    /// What `decode` makes of a blob. One that is missing, damaged or not understood is `Corruption`.
+    /// Reads a blob and decodes it with `decode`. A missing, damaged or undecodable blob is `Corruption`.
     pub(super) fn read<T>(
         &self,
         lease: &Lease,

@@ -112,7 +112,7 @@ impl Block {
             .partition_point(|(other, _)| part(&self.keys, other) < key)
     }
 
-    /// What it takes in memory.
+    /// Returns the block's size in memory.
     pub(super) fn bytes(&self) -> usize {
         self.stored.capacity() + self.keys.capacity() + size_of_val(self.changes.as_slice())
     }
@@ -156,7 +156,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_was_written_is_read(
+        fn block_round_trips(
             all in btree_map(vec(0..3_u8, 0..6), prop::option::of(vec(any::<u8>(), 0..200)), 0..20),
         ) {
             let changes = || all.iter().map(|(key, value)| (key.as_slice(), value.as_deref()));
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_writer_writes_is_refused() {
+    fn malformed_block_is_refused() {
         for (bytes, what) in [
             (&[0, 1, 0][..], "a key that is cut off"),
             (&[0, 1, 3, 7, 7], "a value that is cut off"),

@@ -1,8 +1,9 @@
 //! Compaction of sorted tables: merges a flushed memtable into them, partition by partition, a few entries a step.
 //!
-//! What the memtable has for a partition is merged with the newest tables there into one new table. With how many is a matter of
-//! cost alone ([`depth`]): few tables make reads quick, few merges make writes cheap. Where it is all of them, tombstones have
-//! nothing left to hide and are dropped, and what has grown too large becomes several partitions.
+//! The memtable's changes to a partition are merged with the partition's newest tables into one new table. The number
+//! of tables to merge affects only cost ([`depth`]): few tables make reads fast, and few merges make writes cheap. When
+//! all tables are merged, tombstones have nothing left to hide and are dropped, and a partition that has grown too
+//! large is split.
 //!
 //! Nothing of this counts before a head names it, so it can be given up at any moment.
 
@@ -19,14 +20,15 @@ use crate::state::merge::{self, Change, Range};
 
 /// The most tables of a partition, and so the most that a read looks into.
 const MAX_TABLES: usize = 12;
-/// The most tombstones that a partition keeps. Whoever takes keys off the front of a queue reads past all of them each time.
+/// The most tombstones that a partition keeps. A caller that takes keys off the front of a queue reads past all of them
+/// each time.
 const MAX_TOMBSTONES: usize = 256;
-/// So many tables of like size are worth a merge.
+/// The number of similarly sized tables that is worth a merge.
 const TIER_TABLES: usize = 3;
 /// A merge of less than this part of a partition's size is always worth it.
 const SMALL_PART: usize = 64;
-/// Of each kind of keys, a memtable merges so many partitions' worth by choice. Partitions that grow alike are all due at once, and
-/// commits would wait for that; the others have their turn with later memtables.
+/// For each kind of key, a memtable flush does optional merges of this many partitions' worth of data. Partitions that
+/// grow alike are all due at once, which would stall commits; the others are merged with later memtables.
 const BUDGET_PARTITIONS: usize = 2;
 
 /// The way from the tables without a memtable to those with it.

@@ -17,7 +17,7 @@
 //! - Partitions do not overlap, and all keys of one begin with the same byte: callers tell kinds of records apart by it, and
 //!   kinds change at different paces.
 //! - Of a key, the newest table that holds it is right. The oldest table of a partition holds no tombstone.
-//! - [`Tables`] never change, and whoever holds them can read them, whatever the state has become since.
+//! - [`Tables`] never change, and stay readable for as long as they are held, however the state changes.
 //!
 //! # Not here
 //! Partitions that have shrunk are not joined; one that is empty is gone.
@@ -63,7 +63,7 @@ pub(super) struct Tables {
 }
 
 impl Tables {
-    /// Those that the manifest under this id lists.
+    /// Opens the tables that the manifest under `id` lists.
     pub(super) fn open(blobs: &BlobStore, id: u64) -> Result<Tables, StorageError> {
         let lease = blobs.claim(id)?;
         let claim = |(id, size)| blobs.claim(id).map(|lease| Arc::new(Table { lease, size }));
@@ -87,7 +87,7 @@ impl Tables {
         })
     }
 
-    /// Writes the manifest of these partitions; gives its id, too.
+    /// Writes the manifest of these partitions. Returns the tables and the manifest's id.
     pub(super) fn write(
         blobs: &BlobStore,
         partitions: Vec<Partition>,
@@ -124,7 +124,8 @@ impl Tables {
         Ok(None)
     }
 
-    /// Shows `visit` the entries in `range`, as `above` (the newest first) makes them of what is here, while it says `true`.
+    /// Passes the entries in `range` to `visit` while it returns `true`. The changes in `above` (newest first) override
+    /// the tables.
     pub(super) fn visit(
         &self,
         blobs: &BlobStore,
@@ -243,8 +244,8 @@ impl PartitionWriter {
     }
 }
 
-/// What a partition has at the most when it is made. It follows from the size of a memtable, so that the writer is done with a few
-/// of them before the next memtable is full.
+/// Returns the maximum size of a new partition. It is derived from the memtable size, so that the writer finishes a few
+/// partitions before the next memtable is full.
 fn partition_bytes(options: &StateOptions) -> usize {
     (options.max_memtable_bytes / 4).max(1024)
 }

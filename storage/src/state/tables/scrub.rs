@@ -68,7 +68,7 @@ impl Open {
         })
     }
 
-    /// Gives itself back unless that block was the last.
+    /// Checks the next block. Returns `self` unless that block was the last.
     fn check_next(
         mut self,
         blobs: &BlobStore,
@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_would_hide_a_key_is_noticed_though_the_caches_are_right() {
+    fn scrub_finds_damage_that_hides_a_key_despite_correct_caches() {
         let is_sound = |last: &[u8], replaced: Option<(u32, &[u8])>| {
             let (blobs, tables) = stored(last);
             let table = &tables.partitions[0].tables[0];

@@ -27,7 +27,7 @@ pub(super) struct Size {
     /// With every key in full.
     pub(super) bytes: usize,
     pub(super) changes: usize,
-    /// Those of the changes that remove a key.
+    /// The number of changes that remove a key.
     pub(super) tombstones: usize,
 }
 
@@ -56,7 +56,7 @@ pub(in crate::state) struct Table {
 }
 
 impl Table {
-    /// What the table says of a key, if anything.
+    /// Looks up a key. Returns `None` if the table has neither a value nor a tombstone for it.
     pub(super) fn get(
         &self,
         blobs: &BlobStore,
@@ -123,7 +123,7 @@ impl<'a> Cursor<'a> {
         };
         let found = match range.order {
             Order::Ascending => range.reaches(cursor.change().0),
-            // It stands just behind the range.
+            // The cursor is just past the range.
             Order::Descending => cursor.advance()?,
         };
         Ok(found.then_some(cursor))
