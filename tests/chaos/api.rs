@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::checker::history::{Action, BookingView, Id, Outcome, Refusal};
 use crate::nodes::{Cluster, OPERATOR};
 
-/// Somebody who is signed in.
+/// A signed-in user.
 #[derive(Clone, Debug)]
 pub(crate) struct Person {
     pub(crate) name: Id,
@@ -29,20 +29,20 @@ const PASSWORD: &str = "a-password-of-chaos";
 /// The slug of the space that everybody books in.
 pub(crate) const SPACE: &str = "chaos";
 
-/// What one try came to.
+/// The outcome of one attempt.
 #[derive(Debug)]
 pub(crate) enum Attempt {
     /// An answer that settles it.
     Settled(Option<u64>, Outcome),
     /// A promise that nothing happened; it may be tried again.
     NotApplied,
-    /// Nobody knows.
+    /// The outcome is unknown.
     Unknown,
     /// An answer that a correct system never gives.
     Unexpected(String),
 }
 
-/// One try, all that it needs.
+/// The parameters of one attempt.
 pub(crate) struct Request<'a> {
     pub(crate) http: &'a reqwest::Client,
     /// `http://HOST:PORT` of the node.

@@ -1,8 +1,8 @@
 //! The faults and their schedule.
 //!
-//! A fault is injected, held for a while that the seed decides, and healed; then the cluster has a bounded time to serve
-//! on all members again. What must hold meanwhile is asserted here: a node without a quorum neither acknowledges writes
-//! nor answers linearizable reads, a node whose disk fails stops, a wiped disk is refused.
+//! A fault is injected, held for a while that the seed decides, and healed; then the cluster has a bounded time to
+//! serve on all members again. This module asserts the properties that must hold meanwhile: a node without a quorum
+//! neither acknowledges writes nor answers linearizable reads, a node whose disk fails stops, a wiped disk is refused.
 
 mod disk;
 mod links;
@@ -43,7 +43,7 @@ pub(crate) enum Fault {
     LeaderCannotAsk,
     /// Nobody reaches the leader; it reaches others.
     LeaderCannotBeAsked,
-    /// What one node answers to the others is lost; what it is asked arrives.
+    /// One node's responses to the others are lost, while their requests still arrive.
     AnswersLost,
     /// One node can only ask, another only be asked.
     Ring,
@@ -117,7 +117,7 @@ impl Fault {
         }
     }
 
-    /// Why it cannot be had here, if so.
+    /// Returns the reason why this fault is unavailable on this machine, if it is.
     pub(crate) fn missing(self, tools: &Tools) -> Option<&'static str> {
         match self {
             Self::LeaderClockAhead | Self::FollowerClockBehind if tools.faketime.is_none() => {
@@ -188,7 +188,7 @@ pub(crate) struct Event {
     pub(crate) healed: u64,
     /// When every member served again.
     pub(crate) recovered: u64,
-    /// What was asserted meanwhile, and how often.
+    /// The assertions made during the fault, and how often they were made.
     pub(crate) note: String,
 }
 
@@ -199,7 +199,7 @@ pub(crate) struct Chaos<'a> {
     pub(crate) rng: Rng,
 }
 
-/// What a fault came to, before it is known how long the recovery takes.
+/// The result of a fault, before its recovery time is known.
 struct Held {
     nodes: Vec<u64>,
     healed: u64,

@@ -1,8 +1,9 @@
 //! The workload: clients that book, cancel, move and read through all nodes, retry with the same key, and sometimes give up.
 //!
-//! A client does one thing after another. What fails is tried again elsewhere; an operation counts as failed for
-//! availability if it is not settled within two seconds, but a client goes on for longer, since knowing how it ended makes
-//! a sharper history. One in ten clients gives up after the first failure; these operations stay unknown for ever.
+//! A client does one thing after another. A failed request is retried on another node; an operation counts as failed
+//! for availability if it is not settled within two seconds, but a client goes on for longer, since knowing how it
+//! ended makes a sharper history. One in ten clients gives up after the first failure; these operations stay unknown
+//! for ever.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,7 +28,7 @@ const OPERATION_LIMIT: Duration = Duration::from_secs(12);
 pub(crate) struct Shared {
     pub(crate) http: reqwest::Client,
     pub(crate) recorder: Recorder,
-    /// Where the nodes are that clients may ask.
+    /// The ids and addresses of the nodes that clients may use.
     pub(crate) nodes: Mutex<Vec<(u64, String)>>,
     pub(crate) plant: Option<Plant>,
     keys: AtomicU64,
@@ -162,7 +163,7 @@ impl Client {
             tries += 1;
             let call = recorder.now();
             let (tried, answer) = self.try_once(action, min_index, tries).await;
-            // What became of a read that was not answered says nothing.
+            // An unanswered read carries no information, so it is not recorded.
             let note = match tried {
                 Attempt::Settled(..) => true,
                 Attempt::NotApplied | Attempt::Unknown => action.is_write(),
@@ -273,7 +274,7 @@ impl Client {
                     (view.desk.clone(), view.slots.clone()),
                 );
             } else if !self.rng.one_in(8) {
-                // Some go on asking for what they have cancelled.
+                // Some clients keep requesting bookings that they have cancelled.
                 known.remove(&view.booking);
             }
         }

@@ -86,7 +86,7 @@ pub(crate) struct Options {
     /// Fail if fewer operations than this, in percent, are served within 2 s while one node at a time fails
     #[arg(long, default_value_t = 95.0)]
     least_available: f64,
-    /// Where reports, and what is left of a failure, are kept
+    /// Where to keep reports and the files of a failed run
     #[arg(long, default_value = "artifacts/chaos")]
     out: PathBuf,
     /// Check a history that was kept, and do nothing else

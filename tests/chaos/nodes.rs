@@ -66,7 +66,7 @@ struct Node {
     proxy: u16,
     child: Option<Child>,
     paused: bool,
-    /// What `strace` does to it.
+    /// The `strace` process attached to the node.
     tracer: Option<Child>,
     member: bool,
     gone: bool,
@@ -160,7 +160,7 @@ impl Cluster {
         self.folder.join(format!("node-{id}.log"))
     }
 
-    /// What libfaketime reads the node's clock from.
+    /// Returns the file from which libfaketime reads the node's clock.
     fn clock_file(&self, id: u64) -> PathBuf {
         self.folder.join(format!("node-{id}.clock"))
     }
@@ -396,7 +396,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Sets a node's wall clock ahead by so many seconds, or back.
+    /// Offsets a node's wall clock by `seconds`, which may be negative.
     pub(crate) fn set_clock(&self, id: u64, seconds: i64) -> anyhow::Result<()> {
         Ok(fs::write(self.clock_file(id), format!("{seconds:+}"))?)
     }
@@ -447,11 +447,11 @@ impl Cluster {
             .count()
     }
 
-    /// What nodes have logged of panics. None may panic, whatever is done to it.
+    /// Returns the panics in the nodes' logs. No node may panic, under any fault.
     pub(crate) fn panics(&self) -> anyhow::Result<Vec<String>> {
         let mut found = Vec::new();
         for id in self.nodes.keys() {
-            // One that was never started has none.
+            // A node that was never started has no log.
             let Ok(log) = fs::File::open(self.log(*id)) else {
                 continue;
             };
@@ -466,7 +466,7 @@ impl Cluster {
         Ok(found)
     }
 
-    /// What `strace` says of what it did to a node.
+    /// Returns the path of the `strace` log for a node.
     fn strace_log(&self, id: u64) -> PathBuf {
         self.folder.join(format!("node-{id}.strace"))
     }

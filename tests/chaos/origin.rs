@@ -12,13 +12,13 @@ use std::sync::{Arc, mpsc};
 use parking_lot::Mutex;
 use tokio::sync::oneshot;
 
-/// Who is at the other end of a connection.
+/// The process at the other end of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
     Node(u64),
-    /// Nobody: it has been closed already.
+    /// The connection is already closed.
     Gone,
-    /// A process that is no node.
+    /// A process that is not a node.
     Stranger,
 }
 
@@ -58,7 +58,7 @@ impl Origins {
         self.processes.lock().insert(id, pid);
     }
 
-    /// Who made the connection from `from` to `to`.
+    /// Finds the process that made the connection from `from` to `to`.
     pub(crate) async fn asks(&self, from: SocketAddr, to: SocketAddr) -> Origin {
         let (answer, answered) = oneshot::channel();
         let Some(ends) = hexadecimal(from).zip(hexadecimal(to)) else {
@@ -82,7 +82,7 @@ fn answer(questions: Vec<Question>, processes: &BTreeMap<u64, u32>) {
             Some(Some(node)) => Origin::Node(*node),
             Some(None) => Origin::Stranger,
         };
-        // Whoever asked may be gone as well.
+        // The caller may be gone as well.
         let _ = question.answer.send(caller);
     }
 }

@@ -88,7 +88,8 @@ impl Probe {
         Ok(made)
     }
 
-    /// Whether a healthy cluster takes and answers what a minority must not: a probe that is refused anyway would show nothing.
+    /// Checks that a healthy cluster accepts the requests that a minority must refuse. A probe that is always refused
+    /// would prove nothing.
     pub(crate) async fn must_work(&self, cluster: &Cluster) -> anyhow::Result<()> {
         let node = cluster.ids()[0];
         let patience = Duration::from_secs(10);

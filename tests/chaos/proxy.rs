@@ -4,9 +4,10 @@
 //! a connection comes from is asked of the kernel ([`crate::origin`]). So each link from one node to another has a rule of its
 //! own, without any help of the nodes.
 //!
-//! A link carries what its first node asks and what the second answers. Either direction can be blocked, delayed or
-//! narrowed by itself. What is blocked is held and goes on when the block ends, as TCP would send it again; a cut link
-//! refuses connections and drops those it has. Loss makes connections break at random, in the middle of messages too.
+//! A link carries its first node's requests and the second node's responses. Either direction can be blocked, delayed
+//! or narrowed by itself. Blocked data is held and delivered when the block ends, as TCP would send it again; a cut
+//! link refuses connections and drops those it has. Loss makes connections break at random, in the middle of messages
+//! too.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
@@ -26,18 +27,18 @@ use tokio::time::Instant;
 use crate::origin::{Origin, Origins};
 use crate::rng::Rng;
 
-/// What happens to what goes over a link in one direction.
+/// The faults applied to one direction of a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Flow {
     /// Nothing passes.
     pub(crate) blocked: bool,
     /// Everything comes later by a time between these two, in milliseconds.
     pub(crate) delay_ms: (u64, u64),
-    /// At most so many bytes pass in a second.
+    /// The bandwidth limit, in bytes per second.
     pub(crate) bytes_per_s: Option<u64>,
 }
 
-/// What happens on a link.
+/// The faults applied to a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Rule {
     /// On the way there.
@@ -48,7 +49,7 @@ pub(crate) struct Rule {
     pub(crate) connect_ms: u64,
     /// No connection is taken, and none stays.
     pub(crate) cut: bool,
-    /// One piece of data in so many breaks its connection; 0 for none.
+    /// On average, one in this many chunks of data breaks its connection; 0 for none.
     pub(crate) lossy: u64,
 }
 
@@ -86,7 +87,7 @@ pub(crate) struct Net {
 struct Inner {
     links: Mutex<BTreeMap<Direction, watch::Sender<Rule>>>,
     origins: Origins,
-    /// What takes connections to each node.
+    /// The task that accepts connections for each node.
     open: Mutex<BTreeMap<u64, JoinHandle<()>>>,
     pieces: AtomicU64,
     strangers: AtomicU64,
@@ -288,9 +289,9 @@ async fn listen(port: u16) -> std::io::Result<TcpListener> {
     }
 }
 
-/// A connection that is begun while nothing passes is not made until something does, as the system would ask for it
-/// again and again; if its maker gives up, nothing of it ever arrives. Gives what was said meanwhile, or nothing if there
-/// is to be no connection.
+/// Delays a connection that is opened while the link is blocked until the block ends, as the kernel's retries would. If
+/// the client gives up, nothing ever arrives. Returns the data sent meanwhile, or `None` if there is to be no
+/// connection.
 async fn wait_for_way(stream: &mut TcpStream, rule: &mut watch::Receiver<Rule>) -> Option<Vec<u8>> {
     let mut early = Vec::new();
     let mut piece = vec![0; PIECE_BYTES];

@@ -17,21 +17,21 @@ pub(crate) struct Run {
     pub(crate) seed: u64,
     pub(crate) length_ns: u64,
     pub(crate) samples: Vec<Sample>,
-    /// Those that no stall of the machine touched.
+    /// The samples that no stall of the machine affected.
     pub(crate) calm: Vec<Sample>,
     pub(crate) stalls: Vec<Stall>,
     pub(crate) events: Vec<Event>,
     pub(crate) leaders_over_time: Vec<Leadership>,
     pub(crate) judgements: Vec<Judgement>,
-    /// What could not be had here, and why.
+    /// The faults that are unavailable on this machine, and why.
     pub(crate) skipped: Vec<(Fault, &'static str)>,
     /// How many pieces of data the proxies carried.
     pub(crate) pieces: u64,
-    /// What failed; empty if the run passed.
+    /// The failures; empty if the run passed.
     pub(crate) failures: Vec<String>,
 }
 
-/// Writes the report into `folder`; gives the page.
+/// Writes the report into `folder`, and returns the path of its page.
 pub(crate) fn write(run: &Run, folder: &Path) -> anyhow::Result<PathBuf> {
     std::fs::create_dir_all(folder)?;
     let drawing = svg::draw(

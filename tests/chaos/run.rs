@@ -31,12 +31,12 @@ use crate::tools::{self, Tools};
 const EPOCH: Duration = Duration::from_secs(120);
 const QUICK: Duration = Duration::from_secs(20);
 const DESKS: usize = 8;
-/// A full run has each fault at least once in so many minutes.
+/// A full run has each fault at least once in this many minutes.
 const FULL_MINUTES: f64 = 3.0;
 /// Each kind of operation must succeed this often in a minute.
 const LEAST_A_MINUTE: f64 = 20.0;
 
-/// What a quick run has.
+/// The faults of a quick run.
 const QUICK_FAULTS: [Fault; 6] = [
     Fault::KillLeader,
     Fault::PauseLeader,
@@ -75,7 +75,7 @@ pub(crate) fn run(options: &Options) -> anyhow::Result<bool> {
     Ok(passed)
 }
 
-/// Prints the outcome. With a planted bug, a failure is what is wanted.
+/// Prints the outcome. With a planted bug, a failure is the expected result.
 fn tell(options: &Options, run: &Run, page: &Path) -> bool {
     for failure in &run.failures {
         println!("FAILED: {failure}");
@@ -118,7 +118,7 @@ fn tell(options: &Options, run: &Run, page: &Path) -> bool {
     run.failures.is_empty()
 }
 
-/// What is made once and lives through the run.
+/// The fixtures that are created once and last for the whole run.
 struct World {
     cluster: Cluster,
     shared: Arc<Shared>,
@@ -251,7 +251,7 @@ fn never_tried(options: &Options, judgements: &[Judgement]) -> BTreeSet<String> 
         .collect()
 }
 
-/// What happened too seldom to prove anything.
+/// Lists the operations and faults that occurred too rarely to prove anything.
 fn too_little(
     options: &Options,
     samples: &[crate::recorder::Sample],
@@ -294,7 +294,7 @@ fn too_little(
     found
 }
 
-/// So many minutes, the last one begun counted whole.
+/// Rounds `minutes` up to whole minutes.
 fn whole_minutes(minutes: f64) -> u64 {
     Duration::from_secs_f64(minutes * 60.0)
         .as_secs()

@@ -10,7 +10,7 @@ use crate::stalls::Stall;
 pub(crate) const SERVED_NS: u64 = 2_000_000_000;
 /// How long after its recovery an event is looked at.
 const AFTER_NS: u64 = 500_000_000;
-/// Nobody tries for longer.
+/// The longest time for which a client keeps trying.
 const LONGEST_TRY_NS: u64 = 15_000_000_000;
 
 /// Times in nanoseconds.
@@ -38,7 +38,7 @@ impl Percentiles {
     }
 }
 
-/// Of operations of one kind.
+/// The counts for one kind of operation.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Tally {
     pub(crate) done: u64,
@@ -89,8 +89,8 @@ pub(crate) fn calm(samples: &[Sample], stalls: &[Stall]) -> Vec<Sample> {
         .collect()
 }
 
-/// Of all operations of careful clients, how many were settled within two seconds; and of those that no fault touched
-/// that takes away more than one node.
+/// The share of careful clients' operations that were settled within two seconds: of all of them, and of those
+/// unaffected by any fault that takes away more than one node.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Availability {
     pub(crate) served: u64,
@@ -153,7 +153,7 @@ pub(crate) fn longest_waits(samples: &[Sample], events: &[Event]) -> Vec<u64> {
     events.iter().map(longest).collect()
 }
 
-/// Of each fault: the longest waits of its events, and how long recovery took.
+/// Returns, for each fault, the longest waits of its events and the recovery times.
 pub(crate) fn without_service(
     samples: &[Sample],
     events: &[Event],

@@ -126,7 +126,7 @@ impl Drawing {
             {
                 let tall = rate(count) / most * (CHART - 14.0);
                 if count > 0 {
-                    // What is rare must still be seen.
+                    // A minimum height keeps rare outcomes visible.
                     let tall = tall.max(1.5);
                     base -= tall;
                     self.line(format_args!(

@@ -20,7 +20,7 @@ pub(crate) struct Leadership {
 
 const INTERVAL: Duration = Duration::from_millis(150);
 
-/// Looks until told to stop; gives each change.
+/// Polls the leadership until told to stop, and returns each change.
 pub(crate) async fn watch(shared: Arc<Shared>, stop: Arc<AtomicBool>) -> Vec<Leadership> {
     let mut leaders_over_time: Vec<Leadership> = Vec::new();
     while !stop.load(Ordering::Relaxed) {

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// Which of them there are. What is missing makes faults that need it be skipped, and the report says so.
+/// The tools that are available. Faults that need a missing tool are skipped, and the report says so.
 #[derive(Clone, Debug)]
 pub(crate) struct Tools {
     /// libfaketime, which sets clocks.

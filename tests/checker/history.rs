@@ -30,8 +30,8 @@ pub(crate) struct Record {
     /// `Mesto-Min-Index`, if it sent one.
     pub(crate) min_index: Option<u64>,
     pub(crate) action: Action,
-    /// What it was told. `None` is unknown: a time-out, a broken connection, a problem with `outcome: unknown`. The
-    /// action may take effect at any later time, or never.
+    /// The response. `None` means that the outcome is unknown: a time-out, a broken connection, a problem with
+    /// `outcome: unknown`. The action may take effect at any later time, or never.
     pub(crate) answer: Option<Answer>,
 }
 
@@ -44,14 +44,14 @@ pub(crate) struct Answer {
     pub(crate) outcome: Outcome,
 }
 
-/// What a client asked.
+/// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Action {
     /// A booking of consecutive slots. Slots are named by when they start, in any unit.
     Create {
         user: Id,
         desk: Id,
-        /// Of which slots; at least one.
+        /// The slots to book; at least one.
         slots: Vec<u64>,
         key: Option<Id>,
     },
@@ -91,7 +91,7 @@ pub(crate) enum Action {
     },
 }
 
-/// What a client was told.
+/// The result that a client received.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
     /// The booking that was made, cancelled, moved or asked for, as it is after that.
@@ -153,7 +153,7 @@ impl Action {
         }
     }
 
-    /// Whose action it is, if it is anybody's.
+    /// Returns the acting user, if the action has one.
     pub(crate) fn user(&self) -> Option<&Id> {
         match self {
             Self::Create { user, .. }

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use super::history::{Action, Answer, History, Id, Outcome, Record, Refusal};
 use super::verdict::Violation;
 
-/// What took effect at one moment, or was refused at one moment, or is unknown.
+/// An operation that took effect at one moment, was refused at one moment, or has an unknown outcome.
 #[derive(Clone, Debug)]
 pub(crate) struct Operation {
     /// The first of its records.
@@ -71,7 +71,7 @@ pub(crate) fn merged(history: &History) -> Result<Vec<Operation>, Violation> {
     Ok(operations)
 }
 
-/// One operation of all its tries; none if nothing can have come of it.
+/// Merges all attempts into one operation. Returns `None` if they cannot have had any effect.
 fn operation(tries: &[&Record]) -> Result<Option<Operation>, Violation> {
     let first = tries[0];
     if tries.iter().any(|other| other.action != first.action) {

@@ -10,23 +10,24 @@
 //!
 //! 1. Tries under one idempotency key become one operation, and each booking that clients met without ever having been
 //!    told of its making is ascribed to an unknown create, or nobody asked for it ([`merge`], [`attribute`]).
-//! 2. Indexes keep to real time ([`order`]): who asks after an answer with index *i* is answered with *i* at least, a
-//!    write with more than *i*; `Mesto-Min-Index` is kept.
+//! 2. Indexes keep to real time ([`order`]): a request sent after a response with index *i* is answered with at least
+//!    *i*, a write with more than *i*; `Mesto-Min-Index` is kept.
 //! 3. The history falls apart into objects ([`object`]): each slot of a desk (who holds it), each slot of a user (which
 //!    booking), each booking (absent, active at a place, cancelled; with its version).
 //! 4. For each object, a search for an order that explains all answers ([`search`]): Wing and Gong's algorithm with
 //!    Lowe's memory of configurations ("Testing for Linearizability", 2017).
 //! 5. Step 4 once more with log indexes in the place of time. There, each write has exactly one moment for all the
-//!    objects that it touches, each read one moment at which it saw them all. What this adds: reads of several slots
-//!    that mix two states, a move that is half done, and local reads, which may be late but must be *some* state.
+//!    objects that it touches, each read one moment at which it saw them all. This step also checks for reads of
+//!    several slots that mix two states, a move that is half done, and local reads, which may be late but must be
+//!    *some* state.
 //!
 //! # Why object by object, and what that cannot see
 //!
 //! Linearizability is local: a history is linearizable if and only if, for each object, the operations on it are
 //! (theorem 1 of Herlihy and Wing), as long as an operation touches one object. A booking of three slots touches seven.
-//! Taking it apart never raises a false alarm: an order of the whole history orders the parts, too. It may miss
-//! a violation that shows only in how objects stand to each other. Step 5 sees those wherever the answers carry their
-//! index. What remains unseen: disagreement between objects about an operation that was never answered, as far as
+//! Taking it apart never raises a false alarm: an order of the whole history orders the parts, too. It may miss a
+//! violation that shows only in how objects stand to each other. Step 5 sees those wherever the answers carry their
+//! index. The checker cannot see a disagreement between objects about an operation that was never answered, as far as
 //! neither a later reading of the booking nor its index shows it.
 //!
 //! A refusal asserts what can be asserted of one object:

@@ -18,7 +18,7 @@ use super::verdict::Violation;
 pub(crate) use derive::objects;
 use steps::{BookingStep, HolderStep};
 
-/// What counts as time.
+/// The measure of time that orders operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Clock {
     /// When clients called and were answered.
@@ -91,7 +91,7 @@ impl Object {
         record
     }
 
-    /// What to say when there is none.
+    /// Builds the violation to report when no valid order exists.
     pub(crate) fn violation(
         &self,
         operations: &[Operation],

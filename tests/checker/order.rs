@@ -1,13 +1,13 @@
 //! Checks that log indexes agree with real time.
 //!
-//! Whoever asks after an answer with index *i* was given must be answered by a state that includes *i*: a linearizable
-//! read with index *i* or more, a write with more than *i*, since it is an entry of its own, decided later. That holds
+//! A request sent after a response with index *i* must be served from a state that includes *i*: a linearizable read
+//! with index *i* or more, a write with more than *i*, since it is an entry of its own, decided later. That holds
 //! across all clients, and contains "read your writes" and "reads never go back". A read with `Mesto-Min-Index` is
-//! answered with that index at least, a local one too. No two writes have one index, but for those that one client asked
-//! for in one request (a group, a series): they are decided in one entry, and known by having been asked at one moment.
+//! answered with that index at least, a local one too. No two writes have one index, except those of a single request
+//! (a group or a series): they are decided in one entry, and are recognised by their equal call time.
 //!
-//! Of refusals only those are looked at that the log order decides; others may be decided by the node that was asked,
-//! and speak for no index.
+//! Only refusals that the log order decides are checked. Others may be decided by the receiving node, and imply no
+//! index.
 
 use std::collections::BTreeMap;
 

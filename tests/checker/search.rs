@@ -19,7 +19,7 @@ use std::hash::Hash;
 
 use crate::rng::Rng;
 
-/// What operations do to an object of one kind.
+/// An operation's effect on an object of one kind.
 pub(crate) trait Step {
     type State: Copy + Eq + Hash + std::fmt::Debug;
     const START: Self::State;
@@ -40,7 +40,7 @@ pub(crate) struct Item<S> {
     pub(crate) step: S,
 }
 
-/// What came of a search.
+/// The result of a search.
 #[derive(Debug)]
 pub(crate) enum Found<T = String> {
     /// There is an order.
@@ -82,7 +82,7 @@ struct Run<'a, S: Step> {
     marks: Vec<u128>,
     /// Configurations that were tried.
     seen: HashSet<(u128, S::State)>,
-    /// What was taken, in order.
+    /// The steps taken so far, in order.
     taken: Vec<Taken<S::State>>,
     must_left: usize,
     state: S::State,
@@ -131,7 +131,7 @@ impl<'a, S: Step> Run<'a, S> {
         }
     }
 
-    /// Looks at one node. Gives the end of it if there is no order.
+    /// Processes one node. Returns the point where the search got stuck if no order exists.
     fn step(&mut self) -> Option<Stuck<S::State>> {
         let Node {
             item,
@@ -211,7 +211,7 @@ impl<'a, S: Step> Run<'a, S> {
         }
     }
 
-    /// Puts back what was taken last, and the reads that followed from it. If nothing was taken, there is no order.
+    /// Undoes the last step and the reads that followed from it. If there is no step to undo, no order exists.
     fn go_back(&mut self) -> Option<Stuck<S::State>> {
         loop {
             let Some(last) = self.taken.pop() else {
@@ -230,8 +230,9 @@ impl<'a, S: Step> Run<'a, S> {
     }
 }
 
-/// Two lists, each a ring: calls and returns of what must happen, and calls of what may, both by time, with what was taken
-/// lifted off. Node 0 heads the first, node 1 the second; the others are numbered by time.
+/// Two circular lists, both ordered by time: the calls and returns of operations that must happen, and the calls of
+/// those that may. Operations already taken are unlinked. Node 0 heads the first list and node 1 the second; the others
+/// are numbered by time.
 struct List {
     nodes: Vec<Node>,
     call_of: Vec<usize>,

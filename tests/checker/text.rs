@@ -1,4 +1,4 @@
-//! Histories as text: one record a line, words with `=`, lists with commas. What is written can be read back, so that a
+//! Histories as text: one record a line, words with `=`, lists with commas. The text can be parsed again, so that a
 //! history that failed is kept as a file and checked again later.
 //!
 //! ```text

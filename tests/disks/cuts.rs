@@ -22,21 +22,21 @@ const PEOPLE: usize = 12;
 /// Answers that were sent before a node froze may still be on their way to the people.
 const ANSWERS_ARRIVE: Duration = Duration::from_millis(50);
 
-/// Who loses power, and who is there afterwards.
+/// Which nodes lose power, and which are available afterwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
     /// All three at once.
     All,
     /// One, while the others go on.
     One,
-    /// One was down. Of the two that acknowledged everything since, one loses power and the other is switched off:
-    /// what the cut one has on its disk is the only copy.
+    /// One was down. Of the two that acknowledged everything since, one loses power and the other is switched off: the
+    /// disk that lost power holds the only copy.
     Witness,
     /// One was down for so long that it needs a snapshot, and loses power while it catches up.
     CatchingUp,
 }
 
-/// What the victim is doing when the power goes.
+/// The victim's activity when the power is cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Moment {
     AnyTime,
@@ -44,7 +44,7 @@ enum Moment {
     Snapshot,
 }
 
-/// Marks what a cut has done to the nodes or their data, as opposed to what kept anybody from looking.
+/// Marks an error as harm that a cut did to the nodes or their data, as opposed to a failure that prevented the check.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Finding;
 
@@ -54,7 +54,7 @@ impl fmt::Display for Finding {
     }
 }
 
-/// What happened in the cuts, so that a run shows that it looked.
+/// Counts of the situations that the cuts produced, to show that a run exercised them.
 #[derive(Debug, Default)]
 struct Coverage {
     kinds: [usize; 4],
@@ -80,7 +80,7 @@ struct Fixture<'a> {
 /// Makes `count` cuts on a new cluster in `folder`. `preload` is loaded into each node.
 ///
 /// # Errors
-/// The first thing that did not hold, with what was going on.
+/// Returns the first check that failed, with its context.
 pub(crate) async fn run(
     folder: &Path,
     count: usize,

@@ -1,4 +1,4 @@
-//! Damage to the files of a stopped node, and what the node makes of it.
+//! Damage to the files of a stopped node, and how the node handles it.
 //!
 //! Each trial damages one file: bits are flipped, a block is zeroed or filled with noise or with another block of the
 //! file, the end is cut off, something is appended, the file is gone. Then the node is started. It may
@@ -8,9 +8,9 @@
 //!   that was acknowledged from its own state, does so under new load too, and its directory is found sound afterwards;
 //! - stop later with a message, when it comes upon the damage, or its scrub does.
 //!
-//! What it may not do is to answer wrongly, to panic, to hang, or to serve on from what `mesto verify` calls damaged. A
-//! node whose disk is bad is replaced as docs/operating/nodes.md says, by a new node with a new number, and the cluster is whole
-//! again.
+//! The node must not respond wrongly, panic, hang, or keep serving from data that `mesto verify` reports as damaged. A
+//! node with a bad disk is replaced by a new node with a new id, as docs/operating/nodes.md describes, and the cluster
+//! is then complete again.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -32,7 +32,7 @@ const KILLED_SHARE: f64 = 0.3;
 const PATIENCE: Duration = Duration::from_secs(20);
 const BLOCK_BYTES: usize = 4096;
 
-/// What is done to a file.
+/// The damage done to a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Damage {
     FlipBits(u64),
@@ -56,14 +56,14 @@ const DAMAGES: [Damage; 8] = [
     Damage::Delete,
 ];
 
-/// What a damaged node did.
+/// The behaviour of a damaged node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Outcome {
     Refused(String),
     Harmless,
     StoppedLater(String),
-    /// It is not ready to serve, and stays so. docs/operating/troubleshooting.md names this limit: who is killed has not sealed what it wrote
-    /// last, so a damaged end looks like one that was never written.
+    /// The node never becomes ready. docs/operating/troubleshooting.md names this limit: a killed node has not sealed
+    /// its last writes, so a damaged end looks like one that was never written.
     StaysBehind,
 }
 
@@ -201,7 +201,7 @@ impl<'a> Fixture<'a> {
         match outcome {
             Outcome::Refused(_) => {
                 coverage.refused += 1;
-                // It has said nothing to anybody, so its old disk may come back.
+                // The node has sent nothing to its peers, so its old disk may be restored.
                 fs::remove_dir_all(&data)?;
                 fs::rename(&pristine, &data)?;
                 return Ok(());
@@ -231,7 +231,7 @@ impl<'a> Fixture<'a> {
         Ok((*self.rng.pick(&candidates)).clone())
     }
 
-    /// Damages a file; gives how, and how long it was.
+    /// Damages a file. Returns the kind of damage and the file's earlier length.
     fn damage(&mut self, file: &Path) -> anyhow::Result<(Damage, u64)> {
         let damage = *self.rng.pick(&DAMAGES);
         let mut bytes = fs::read(file).with_context(|| format!("read {}", file.display()))?;
@@ -252,7 +252,7 @@ impl<'a> Fixture<'a> {
         let deadline = Instant::now() + PATIENCE;
         while !self.nodes.answers(id, "/readyz").await {
             if let Some(why) = self.how_it_ended(logged)? {
-                // One that has come so far may have voted, or acknowledged entries.
+                // A node that got this far may have voted, or acknowledged entries.
                 let has_spoken = self.nodes.logged(id)[logged..].contains(" INFO mesto_raft");
                 return Ok(if has_spoken {
                     Outcome::StoppedLater(why)
@@ -277,7 +277,7 @@ impl<'a> Fixture<'a> {
                 no_panic(&self.nodes.logged(id)[logged..])?;
                 Ok(Outcome::Harmless)
             }
-            // What was not answered must be because it has stopped, and said why.
+            // If the node did not respond, it must have stopped and logged the reason.
             Err(error) if !error.is::<WrongAnswer>() && self.nodes.running().contains(&id) => {
                 let stopped = self.await_end(logged).await?;
                 stopped.ok_or_else(|| error.context(self.nodes.log_tail(id)))
@@ -286,8 +286,8 @@ impl<'a> Fixture<'a> {
         }
     }
 
-    /// It has served rightly for a second, which may have been less than its scrub takes. If its directory is not sound, it must find
-    /// that out by itself, though nobody asks it anything.
+    /// The node has served correctly for a second, which may be less than its scrub takes. If its directory is damaged,
+    /// it must detect that by itself, without any request.
     async fn look_again(&mut self) -> anyhow::Result<Outcome> {
         let (sound, said) = self.nodes.verify(self.victim)?;
         no_panic(&said)?;
@@ -352,7 +352,8 @@ impl<'a> Fixture<'a> {
         Ok(Some(why.to_owned()))
     }
 
-    /// What docs/operating/nodes.md tells an operator to do about a dead machine: a new node with a new number takes its place.
+    /// Replaces the victim with a new node under a new id, as docs/operating/nodes.md tells operators to do for a dead
+    /// machine.
     async fn replace(&mut self, coverage: &mut Coverage) -> anyhow::Result<()> {
         let (old, new) = (self.victim, self.victim + 1);
         self.nodes.kill(old)?;

@@ -50,7 +50,7 @@ impl Disk {
         if uid.and_then(|ids| ids.split_whitespace().nth(1)) != Some("0") {
             return Err("mounting file systems needs root".to_owned());
         }
-        // The proof of the whole way: what is written after the last sync must be gone.
+        // An end-to-end check: data written after the last sync must be lost.
         let proof = || -> anyhow::Result<()> {
             let disk = Disk::create(folder, "proof")?;
             let kept = disk.path().join("kept");

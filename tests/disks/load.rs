@@ -29,11 +29,11 @@ const ATTEMPTS: usize = 3;
 const PAUSE: Duration = Duration::from_millis(20);
 const SETTLE_PATIENCE: Duration = Duration::from_secs(20);
 
-/// What a request came to.
+/// The outcome of a request.
 enum Outcome {
     Done(String),
     Refused,
-    /// Nobody knows, or a later try may succeed; whether it may have happened.
+    /// The outcome is unknown, or a retry may succeed. The flag says whether the request may have taken effect.
     Open(bool),
 }
 
@@ -151,7 +151,7 @@ impl People {
         Load { stop, tasks }
     }
 
-    /// Ends a load; what is in flight is answered or not.
+    /// Stops a load. Requests in flight may or may not get a response.
     pub(crate) async fn end(&mut self, mut load: Load) -> anyhow::Result<()> {
         load.stop.store(true, Ordering::SeqCst);
         while let Some(person) = load.tasks.join_next().await {
@@ -181,7 +181,7 @@ impl People {
         Ok(())
     }
 
-    /// Demands that one node alone, asked for what it has itself, knows the same.
+    /// Checks that a local read on one node agrees with the responses that each person received.
     pub(crate) async fn check_locally(&self, nodes: &Nodes, id: u64) -> anyhow::Result<()> {
         for person in &self.people {
             let listed = person
@@ -193,7 +193,7 @@ impl People {
     }
 }
 
-/// What a page lists, unless it is malformed.
+/// Parses the bookings of a page. Returns `None` if the page is malformed.
 fn bookings_of(page: &Value) -> Option<Bookings> {
     let read = |item: &Value| {
         let status = match item["status"].as_str()? {
@@ -211,7 +211,8 @@ fn bookings_of(page: &Value) -> Option<Bookings> {
     page["items"].as_array()?.iter().map(read).collect()
 }
 
-/// Whoever cannot answer says so with a status from 500 on.
+/// Builds the error for an unexpected response. A node that cannot serve returns 500 or above, so a lower status is a
+/// wrong answer.
 fn unexpected(path: &str, status: u16, answer: &Value) -> anyhow::Error {
     let what = format!("{path} was answered {status}: {answer}");
     match status {
@@ -433,7 +434,7 @@ impl Person {
     }
 }
 
-/// One request; the status and the body, or a failure on the way.
+/// Sends one request. Returns the status and the body, or a transport error.
 async fn call(
     http: &reqwest::Client,
     url: &str,

@@ -1,7 +1,7 @@
 //! Power cut and file damage tests on real nodes and real disks. `scripts/power-cuts` runs them.
 //!
-//! What the operating system does between two steps is not decided by the seed, so a replay makes the same plan and not
-//! the same microseconds; a plan that failed once is worth some replays.
+//! The seed does not control the operating system's scheduling, so a replay has the same plan but not the same timing.
+//! A plan that failed once is worth several replays.
 //!
 //! Without arguments, as `cargo test` calls it, only the checks check themselves: the rest needs a release build, and
 //! the cuts need root.
@@ -29,7 +29,7 @@ use tempfile::TempDir;
 use disk::Disk;
 use rng::Rng;
 
-/// The exit code of what could not run here.
+/// The exit code for a test that cannot run on this machine.
 const SKIPPED: u8 = 77;
 
 const USAGE: &str = "\

@@ -1,8 +1,8 @@
 //! The model of each user's acknowledged bookings, and its comparison with the cluster.
 //!
-//! A person asks for one thing at a time, so what was acknowledged to them is exact: a booking that was answered 201 is
-//! there until a cancel of it is answered 200. What was not answered, or answered with an honest "unknown", may have
-//! happened wholly or not at all. What was answered "not applied", and nothing else, has not happened.
+//! A person sends one request at a time, so their acknowledged bookings are known exactly: a booking that got 201
+//! exists until its cancellation gets 200. A request that got no response, or "unknown", may have taken effect wholly
+//! or not at all. A request that only ever got "not applied" has not taken effect.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,7 +48,7 @@ pub(crate) struct Booking {
 /// Bookings by id: what a person was told, or what the cluster lists.
 pub(crate) type Bookings = BTreeMap<String, Booking>;
 
-/// What one person was told.
+/// The responses that one person received.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Account {
     pub(crate) acknowledged: Bookings,
@@ -71,7 +71,7 @@ impl Account {
             .insert(id.to_owned(), Booking { cell, status });
     }
 
-    /// Compares what the cluster lists with what this person was told; gives every contradiction.
+    /// Compares the listed bookings with this person's responses, and returns every contradiction.
     pub(crate) fn contradictions(&self, listed: &Bookings) -> Vec<String> {
         let mut found = Vec::new();
         for (id, told) in &self.acknowledged {
@@ -110,7 +110,7 @@ impl Account {
     }
 }
 
-/// Whatever is booked twice: a desk by two, or two desks by one, at the same time.
+/// Finds double bookings: one desk booked by two people, or two desks by one person, at the same time.
 pub(crate) fn doubles<'a>(everyone: impl IntoIterator<Item = &'a Bookings>) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut found = Vec::new();

@@ -40,7 +40,7 @@ struct NodeProcess {
 }
 
 impl Nodes {
-    /// Nobody yet. Configuration and logs go to `folder`.
+    /// Creates an empty set of nodes. Configuration and logs go to `folder`.
     pub(crate) fn new(folder: &Path, preload: Option<PathBuf>) -> anyhow::Result<Nodes> {
         let http = mesto_raft::http_client_builder()
             .timeout(Duration::from_secs(8))
@@ -124,7 +124,7 @@ impl Nodes {
         self.folder.join(format!("node-{id}.log"))
     }
 
-    /// What a node has said since it was first started.
+    /// Returns a node's log since its first start.
     pub(crate) fn logged(&self, id: u64) -> String {
         let bytes = fs::read(self.log_path(id)).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
@@ -158,7 +158,7 @@ impl Nodes {
         Ok(())
     }
 
-    /// `mesto verify` of a stopped node: whether it is sound, and what was said.
+    /// Runs `mesto verify` on a stopped node. Returns whether it passed, and its output.
     pub(crate) fn verify(&self, id: u64) -> anyhow::Result<(bool, String)> {
         let data = self.data(id).to_string_lossy().into_owned();
         let output = self.operate(&["verify", &data])?;
@@ -241,7 +241,7 @@ impl Nodes {
         }
     }
 
-    /// SIGSTOP, and waits until every thread has stopped: what has not been answered by then will not be.
+    /// Sends SIGSTOP, and waits until every thread has stopped. A request that has no response by then will get none.
     pub(crate) fn freeze(&self, id: u64) -> anyhow::Result<()> {
         self.signal(id, "STOP")?;
         let tasks = format!("/proc/{}/task", self.pid(id)?);

@@ -169,7 +169,7 @@ fn stamp(index: u64) -> Stamp {
     }
 }
 
-/// Whatever is in the log: applied twice to the same state it gives the same answer and the same state.
+/// Checks that any log entry, applied to two copies of the same state, gives the same reply and the same state.
 fn apply_anything(bytes: &[u8]) -> Result<(), String> {
     let once = || {
         let mut store = world().clone();
@@ -193,7 +193,7 @@ fn space_file(bytes: &[u8]) -> Result<(), String> {
     }
 }
 
-/// The rule of a series: what is understood gives dates that rise from the first on.
+/// Checks that a recurrence rule that parses yields increasing dates from the first one on.
 fn recurrence(bytes: &[u8]) -> Result<(), String> {
     let Ok(Ok(pattern)) = std::str::from_utf8(bytes).map(str::parse::<Pattern>) else {
         return Ok(());
@@ -207,7 +207,7 @@ fn recurrence(bytes: &[u8]) -> Result<(), String> {
     }
 }
 
-/// What stands in paths, queries, headers and fields.
+/// Fuzzes the parsers of text in paths, queries, headers and fields.
 fn text(bytes: &[u8]) -> Result<(), String> {
     if let Ok(value) = HeaderValue::from_bytes(bytes) {
         let mut headers = HeaderMap::new();
@@ -252,7 +252,7 @@ fn text(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-/// What parses is shown as something that parses to the same.
+/// Checks that a parsed value is displayed as text that parses to the same value.
 fn round_trip<T: std::str::FromStr + std::fmt::Display>(text: &str) -> Result<(), String> {
     let Ok(value) = text.parse::<T>() else {
         return Ok(());
@@ -264,7 +264,7 @@ fn round_trip<T: std::str::FromStr + std::fmt::Display>(text: &str) -> Result<()
     same(&shown, &again.to_string())
 }
 
-/// Nothing but what was signed is believed.
+/// Checks that only signed tokens are accepted.
 fn access_token(bytes: &[u8]) -> Result<(), String> {
     let Ok(text) = std::str::from_utf8(bytes) else {
         return Ok(());

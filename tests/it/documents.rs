@@ -25,7 +25,7 @@ fn documents(root: &Path) -> Vec<PathBuf> {
     paths
 }
 
-/// Where a text links to, each with the title that the link has, if any: `](target)` and `[name]: target "title"`.
+/// Returns the targets of a text's links, each with its title, if any: `](target)` and `[name]: target "title"`.
 fn links(text: &str) -> Vec<(String, Option<String>)> {
     let mut found = Vec::new();
     let mut is_code = false;
@@ -66,7 +66,7 @@ fn anchors(text: &str) -> BTreeSet<String> {
     headings.map(anchor).collect()
 }
 
-/// What is wrong with the links of one document.
+/// Returns the problems with the links of one document.
 fn dead_links(document: &Path, text: &str) -> Vec<String> {
     let folder = document.parent().expect("a file is in a folder");
     let mut dead = Vec::new();

@@ -22,7 +22,7 @@ use crate::commands::Kind;
 use crate::coverage::Event;
 use crate::shared::{Shared, note};
 
-/// What an entry was and came to.
+/// An applied entry and its result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Entry {
     command: [u8; 16],
@@ -39,7 +39,7 @@ struct Entries {
     keys: BTreeMap<DedupKey, u64>,
 }
 
-/// What was applied in a run.
+/// The entries applied in a run.
 pub(crate) struct AppliedLog {
     shared: Arc<Shared>,
     book: Mutex<Entries>,

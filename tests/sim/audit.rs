@@ -407,13 +407,13 @@ impl Stored {
         }
     }
 
-    /// Who was reminded, and who had to be.
+    /// Checks the reminders that were sent against those that were due.
     fn check_reminders(&self, now_ms: u64) -> Result<usize, String> {
         self.reminders
             .check(&self.ledger.records, &self.bookings, now_ms)
     }
 
-    /// Those who wait, and those who were served.
+    /// Checks the waiting entries and the served ones.
     fn check_waits(&self, now_ms: u64) -> Result<Promoted, String> {
         self.waits
             .check(&self.ledger.records, &self.bookings, now_ms)
@@ -486,7 +486,7 @@ impl Stored {
         Ok(())
     }
 
-    /// Every acknowledged write is there; what is there was asked for.
+    /// Checks that every acknowledged write is stored, and that everything stored was requested.
     fn check_history(&self, history: &History) -> Result<(), String> {
         let by_id: BTreeMap<String, &Booking> = self
             .bookings
@@ -535,7 +535,7 @@ impl Stored {
     fn check_asked_for(&self, history: &History, made: &BTreeSet<String>) -> Result<(), String> {
         let mut open = open_creates(history);
         for booking in self.bookings.values() {
-            // What operators brought in is on days of its own.
+            // Bookings that operators imported are on other days.
             if made.contains(&booking.id.to_string()) || !is_on_the_day(booking) {
                 continue;
             }
@@ -565,7 +565,7 @@ impl Stored {
     }
 }
 
-/// What a create asks for.
+/// The parameters of a create request.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Wanted {
     user: String,

@@ -40,7 +40,7 @@ macro_rules! bugs {
                 match self { $(Self::$name => $text,)* }
             }
 
-            /// What is wrong.
+            /// Returns a description of the bug.
             pub(crate) fn what(self) -> &'static str {
                 match self { $(Self::$name => $what,)* }
             }
@@ -303,7 +303,7 @@ fn forget_reminders(transaction: &mut Transaction, now_ms: u64) {
     }
 }
 
-/// Forgets all that stands on the sheets of the first desk, so that the desk seems free.
+/// Erases the sheets of the first desk, so that the desk seems free.
 fn hide_first_desk(transaction: &mut Transaction) {
     let desks = transaction.scan(&[0x14], &[0x15], mesto_storage::Order::Ascending, 1);
     let Some((desk, _)) = desks.first() else {
@@ -329,7 +329,7 @@ struct BadReplica {
 }
 
 impl BadReplica {
-    /// What a booking would come to on this node's state, as if it were the next in the log.
+    /// Predicts the result of a booking command on this node's state, as if it were next in the log.
     fn guess(&self, command: &[u8]) -> Option<Decided> {
         let booking = Envelope::decode(command).is_ok_and(|envelope| {
             matches!(
@@ -416,7 +416,7 @@ impl Replica for BadReplica {
     }
 }
 
-/// A store and what was changed on top of it.
+/// A store with pending changes on top of it.
 struct Overlay<'a> {
     store: &'a dyn Store,
     changed: BTreeMap<Vec<u8>, Option<Vec<u8>>>,

@@ -86,7 +86,7 @@ struct Session {
 enum Ended {
     /// It was answered, and that settles it.
     Answered(Arc<Response>),
-    /// Nobody knows, or nothing was done and the client has had enough.
+    /// The outcome is unknown, or nothing was done and the client has given up.
     Open,
 }
 
@@ -211,7 +211,7 @@ impl Client {
     }
 }
 
-/// The one space: a hall with so many desks, and one with rules.
+/// The one space: a hall with `desks` desks, and one with rules.
 pub(crate) fn space_document(desks: u64, days_ahead: u64) -> Value {
     let day = json!([["08:00", "22:00"]]);
     let desks: Vec<Value> = (0..desks)

@@ -91,7 +91,7 @@ events! {
     NodeRemoved = "membership: node removed";
     LeaderTransferred = "leader handed over";
     SnapshotTaken = "snapshot taken on demand";
-    // What consensus did about it.
+    // The reactions of consensus.
     Election = "raft: leader elected";
     FastElection = "raft: election before the timeout, of a dead leader's successor";
     Truncated = "raft: uncommitted entries truncated";
@@ -100,7 +100,7 @@ events! {
     LogPurged = "raft: log purged";
     Forwarded = "raft: command forwarded to the leader";
     EntryRepeated = "raft: command in the log more than once";
-    // What clients did and were told.
+    // Client actions and the responses to them.
     GaveUp = "client: gave up waiting";
     Retried = "client: tried again with the same key";
     SwitchedNode = "client: tried again on another node";
@@ -182,7 +182,7 @@ events! {
     Restored = "disaster: a new cluster restored from one disk";
 }
 
-/// From so many seeds on what is rare must have happened, too.
+/// The number of seeds from which rare events must have happened too.
 const SEEDS_FOR_RARE_EVENTS: u64 = 400;
 
 impl Event {
@@ -220,7 +220,7 @@ impl Coverage {
         commands.filter(|event| self.of(*event) == 0).collect()
     }
 
-    /// What never happened, though in so many seeds it should.
+    /// Returns the events that never happened, although they should have in this many seeds.
     pub(crate) fn missing(&self, seeds: u64) -> Vec<Event> {
         let never = |event: &Event| self.of(*event) == 0;
         let due = |event: &Event| seeds >= SEEDS_FOR_RARE_EVENTS || !event.is_rare();

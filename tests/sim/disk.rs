@@ -1,7 +1,8 @@
 //! Read faults: parts of the in-memory disk that cannot be read any more.
 //!
-//! The log checks itself what it reads, so there a flipped bit will do ([`MemoryDisk::corrupt_value`]). Pages of the state
-//! are checked by the store under it, which answers a damaged one with an error; that is what happens here.
+//! The log verifies the data that it reads, so a flipped bit is enough there ([`MemoryDisk::corrupt_value`]). Pages of
+//! the state are verified by the underlying store, which returns an error for a damaged one; this module simulates that
+//! error.
 //!
 //! [`MemoryDisk::corrupt_value`]: mesto_storage::MemoryDisk::corrupt_value
 
@@ -11,7 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use mesto_storage::{Engine, EngineLayer, Entry, Order, StorageError, Tree};
 use parking_lot::Mutex;
 
-/// What cannot be read on a disk. Stays with the disk, whatever process runs.
+/// The read faults of a disk. They stay with the disk across process restarts.
 #[derive(Clone, Default)]
 pub(crate) struct ReadFaults {
     unreadable: Arc<Mutex<Option<Vec<u8>>>>,

@@ -31,7 +31,7 @@ const MORE_NODES: u64 = 4;
 /// not start meanwhile.
 const JUMPS_MS: u64 = 40 * 3_600_000;
 
-/// What is to be done later.
+/// A scheduled action.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Later {
     /// Heal these links.
@@ -43,7 +43,7 @@ enum Later {
     /// Make this link as fast as the others again.
     SpeedUp(Host, Host),
     Start(NodeId),
-    /// Cut its power when so many entries are not flushed, or when so many milliseconds have passed.
+    /// Cut the node's power once this many entries are unflushed, or once this many milliseconds have passed.
     Cut(NodeId, u64, u64),
     Resume(NodeId),
     /// Make room on the disk, and start the process again.
@@ -61,10 +61,10 @@ enum Later {
     PutBack,
 }
 
-/// What a node may stop of.
+/// A fault that a node is allowed to stop for.
 #[derive(Debug, Clone, Copy)]
 struct AllowedStop {
-    /// What it counts as.
+    /// The event to count when the node stops.
     event: Event,
     /// How many faults of the disk had fired when this one was set up.
     fired: u64,
@@ -79,7 +79,7 @@ pub(crate) struct FaultInjector {
     pub(crate) lost: BTreeSet<NodeId>,
     /// Nodes that may stop by themselves once a fault of their disk has fired.
     allowed_stops: BTreeMap<NodeId, AllowedStop>,
-    /// Nodes whose disk was damaged, by what it counts as when they find it.
+    /// The nodes whose disk was damaged, each with the event to count when it finds the damage.
     hurt: BTreeMap<NodeId, Event>,
     /// Nodes whose disk is full.
     full: BTreeSet<NodeId>,
@@ -226,7 +226,7 @@ impl World {
         (!up.is_empty()).then(|| *self.injector.rng.pick(&up))
     }
 
-    /// Who takes itself for the leader, the last of them if several do.
+    /// Returns the node that believes it is the leader, or the last one if several do.
     pub(crate) fn leader(&self) -> Option<NodeId> {
         let leads = |machine: &Machine| {
             let running = machine.running();

@@ -31,9 +31,9 @@ const MAIL_MS: u64 = 400_000;
 const TIMELY_MS: u64 = 5_000;
 /// How many hours pass to see that.
 const HOURS: usize = 2;
-/// After so many half seconds of waiting an hour passes on all clocks.
+/// After this many half seconds of waiting, all clocks advance by an hour.
 const ROUNDS_PER_HOUR: u64 = 3;
-/// So many hours at the most: what takes longer is late.
+/// The most hours that the clocks advance; work that takes longer is late.
 const MOST_HOURS: u64 = 20;
 const HOUR_MS: i64 = 3_600_000;
 /// How many things that are due one after the other are waited for.
@@ -183,7 +183,7 @@ impl World {
             let running = self.machines[*id].running();
             running.is_some_and(|running| running.node.vitals().leads)
         };
-        // Who was paused or cut off while it led believes so until it hears of a later term.
+        // A leader that was paused or cut off believes that it leads until it hears of a later term.
         let term = |id: &&NodeId| {
             let running = self.machines[*id].running();
             running.map(|running| running.node.vitals().term)
@@ -191,8 +191,8 @@ impl World {
         core.iter().filter(leads).max_by_key(term).copied()
     }
 
-    /// Waits for what is tried again later. By replicated time, which a clock that was ahead may have moved far beyond that of
-    /// who leads now: so at times all clocks go forward.
+    /// Waits for scheduled retries. They follow replicated time, which a fast clock may have moved far beyond the
+    /// current leader's clock, so all clocks are advanced now and then.
     fn await_retries(&mut self, rounds: &mut u64) {
         self.run_until(500, |_| false);
         *rounds += 1;
@@ -291,8 +291,9 @@ impl World {
         whole.collect()
     }
 
-    /// Hours pass on all clocks, and each time what has become due by them is done soon: who is not there loses the desk, who
-    /// wants it is reminded. At first they pass from one thing that is due to the next, as while a cluster serves, then at once.
+    /// Advances all clocks by hours, and checks each time that due timers fire soon: no-shows lose their desks, and
+    /// reminders are sent. At first the clocks move from one deadline to the next, as in a serving cluster, and then in
+    /// one jump.
     pub(crate) fn expect_timeliness(&mut self) {
         for _ in 0..DUE_IN_TURN {
             let due_ms = self.until_due_ms().and_then(|ms| i64::try_from(ms).ok());
@@ -326,7 +327,7 @@ impl World {
         matches!(next, Some(Ok(next)) if next.is_none_or(|due| due.as_ms() > now_ms))
     }
 
-    /// The mail is worked off, and is what the ledger demands.
+    /// Waits until all emails are sent, and checks them against the ledger.
     pub(crate) fn expect_mail(&mut self) {
         let server = Arc::clone(&self.shared.mail_server);
         server.calm.store(true, Ordering::Relaxed);
@@ -396,7 +397,7 @@ impl World {
         }
     }
 
-    /// What is left at the end, against what clients were told.
+    /// Checks the final state against the responses that clients received.
     pub(crate) fn judge(&mut self) {
         if !self.goes_on() {
             return;

@@ -22,7 +22,7 @@ use crate::coverage::Event;
 use crate::machine::{Machine, Running};
 use crate::shared::{Shared, note};
 
-/// What is known of a node's log.
+/// The checker's view of a node's log.
 #[derive(Debug, Default)]
 struct Copy {
     marks: BTreeMap<u64, (u64, [u8; 16])>,
@@ -31,7 +31,7 @@ struct Copy {
     last_log: u64,
     /// The process that `seen` is about.
     seen: Option<Vitals>,
-    /// Entries up to here were compared with what is committed.
+    /// Entries up to this index were compared with the committed entries.
     compared: u64,
     /// The highest term in which it led.
     led: u64,
@@ -44,7 +44,8 @@ struct Copy {
     commit: u64,
     /// Its log cannot be read any more, since its disk has failed: what it acknowledged last is not known.
     unread: bool,
-    /// Its disk was damaged or replaced when its log reached that far; what it has forgotten of that does not count.
+    /// The length of the node's log when its disk was damaged or replaced. Losing entries up to there is not a
+    /// violation.
     lost_at: Option<u64>,
 }
 
@@ -64,7 +65,8 @@ pub(crate) struct Invariants {
 
 /// For how long a group of voters may have been the one by which an entry was committed, in milliseconds.
 const GROUPS_MS: u64 = 2_000;
-/// Consensus shows a term only after it has done what that term's leader asked for, which may take so many looks.
+/// Consensus shows a term only after it has done the work that the term's leader requested, which may take this many
+/// checks.
 const ALIBI_LOOKS: u32 = 100;
 
 impl Invariants {
@@ -101,7 +103,7 @@ impl Invariants {
         copy.seen = None;
     }
 
-    /// What a node's disk holds now cannot be counted on any more; what it takes in later can.
+    /// Marks the current contents of a node's disk as unreliable. Entries that it receives later are reliable.
     pub(crate) fn lost(&mut self, id: NodeId) {
         let copy = self.copies.entry(id).or_default();
         let last = copy.marks.last_key_value().map_or(0, |(last, _)| *last);
@@ -122,7 +124,7 @@ impl Invariants {
 
     pub(crate) fn look(&mut self, machines: &BTreeMap<NodeId, Machine>) {
         let mut leaders = Vec::new();
-        // Who has just started comes last: the others' logs may explain what its own lacks.
+        // Nodes that have just started come last, because the others' logs may explain what their own logs lack.
         let mut machines = Vec::from_iter(machines);
         machines.sort_by_key(|(id, _)| self.copies.get(id).is_none_or(|copy| copy.seen.is_none()));
         for (id, machine) in machines {
@@ -192,7 +194,7 @@ impl Invariants {
         copy.seen = Some(vitals);
     }
 
-    /// What a process finds on its disk when it starts; `false` if that cannot be looked at.
+    /// Checks the data that a process recovers from its disk at start. Returns `false` if the data cannot be inspected.
     fn check_recovered(
         &mut self,
         id: NodeId,
@@ -225,7 +227,8 @@ impl Invariants {
         };
         let found = match running.node.log_marks(*from, to + 1) {
             Ok(found) => found,
-            // Its disk fails already. Whether it may is somebody else's question; this one waits for the next start.
+            // The disk is already failing. Another check decides whether that is allowed; this one waits for the next
+            // start.
             Err(_) => return false,
         };
         let found: BTreeMap<u64, (u64, [u8; 16])> = found
@@ -254,7 +257,7 @@ impl Invariants {
                 return true;
             }
         }
-        // What else is there was written before the crash and is looked at anew.
+        // Any other entries were written before the crash, and are checked again.
         copy.marks.clear();
         copy.compared = 0;
         true
@@ -302,8 +305,8 @@ impl Invariants {
             if applied <= self.on_quorum.max(known) {
                 continue;
             }
-            // It may have purged the entry already; then whatever is on a quorum there is what it applied, or states
-            // will differ.
+            // The node may have purged the entry already. Then it must have applied the entry that a quorum has there,
+            // or the states will differ.
             let marks = match copy.marks.get(&applied) {
                 Some(own) => vec![*own],
                 None => self.marks_at(applied),
@@ -429,7 +432,7 @@ impl Invariants {
         copy.compared = vitals.commit;
     }
 
-    /// What a leader counts as committed must be on a quorum's disks.
+    /// Checks that the entries a leader counts as committed are on a quorum's disks.
     fn look_at_quorum(&mut self, id: NodeId, vitals: Vitals, running: &Running) {
         self.note_groups(running.node.voters());
         if vitals.commit <= self.on_quorum {
@@ -458,7 +461,7 @@ impl Invariants {
         self.on_quorum = vitals.commit;
     }
 
-    /// What stands at `index` in the logs.
+    /// Returns the mark at `index` from each log that has one.
     fn marks_at(&self, index: u64) -> Vec<(u64, [u8; 16])> {
         let logs = self.copies.values();
         logs.filter_map(|copy| copy.marks.get(&index).copied())
@@ -486,7 +489,7 @@ impl Invariants {
         let Some(copy) = self.copies.get(&id) else {
             return false;
         };
-        // What a damaged disk has lost was counted when it was there.
+        // Entries that a damaged disk has lost still count, because the disk did hold them.
         if copy.lost_at.is_some_and(|lost_at| index <= lost_at) {
             return true;
         }

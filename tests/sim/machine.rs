@@ -1,8 +1,8 @@
 //! A machine: a disk, a wall clock, and at most one process, which is a whole node on a runtime of its own.
 //!
-//! A process runs only while it is stepped. Not to step it is to pause it, as SIGSTOP does: when it goes on, its
-//! monotonic clock has leapt, all its timers are due at once, and what arrived meanwhile waits in its sockets. To drop its
-//! runtime is to kill it. Its clock may run faster or slower than others'.
+//! A process runs only while it is stepped. Not stepping it pauses it, as SIGSTOP does: when it goes on, its monotonic
+//! clock has leapt, all its timers are due at once, and messages that arrived meanwhile wait in its sockets. Dropping
+//! its runtime kills it. Its clock may run faster or slower than others'.
 
 mod blocking;
 mod configurator;
@@ -57,7 +57,7 @@ use crate::shared::{Shared, note};
 
 pub(crate) const OPERATOR: &str = "operator-token-of-the-simulation";
 
-/// What all machines of a run share.
+/// The state shared by all machines of a run.
 #[derive(Clone)]
 pub(crate) struct Site {
     pub(crate) shared: Arc<Shared>,
@@ -131,7 +131,7 @@ struct Slot {
     ended: Option<End>,
 }
 
-/// What a running process offers to the simulation.
+/// The handles that a running process gives the simulation.
 #[derive(Clone)]
 pub(crate) struct Running {
     pub(crate) node: Node,
@@ -301,7 +301,7 @@ impl Machine {
         }
     }
 
-    /// Kills the process. What it had written stays.
+    /// Kills the process. Its writes are kept.
     pub(crate) fn kill(&mut self) {
         if self.end(true) {
             self.disk.process_crash();
@@ -322,7 +322,7 @@ impl Machine {
                 loss.unflushed
             );
         }
-        // What a purge removes is not flushed at once either; records are what matters.
+        // A purge's removals are not flushed at once either, but only lost records matter.
         if log.lost_entries > 0 {
             shared.count(Event::LogTailLost);
             if log.is_torn() {
@@ -368,7 +368,7 @@ impl Machine {
         }
     }
 
-    /// What the process offers, if it runs and has started.
+    /// Returns the process's handles, if it is running and has finished starting.
     pub(crate) fn running(&self) -> Option<Running> {
         let process = self.process.as_ref()?;
         process.slot.lock().running.clone()
@@ -571,7 +571,7 @@ impl ProcessContext {
 
     fn settle(&self, call: u64, answer: Result<Bytes, TransportError>) {
         if let Some(waiting) = self.calls.lock().remove(&call) {
-            // Who waited may have given up.
+            // The caller may have stopped waiting.
             let _ = waiting.send(answer);
         }
     }

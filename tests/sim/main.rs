@@ -1,8 +1,8 @@
 //! The deterministic simulator: whole clusters in one process, with simulated time, network, disks and randomness.
 //!
 //! A seed stands for one run: a cluster of real nodes (consensus, log, state, domain, service layer and HTTP handlers,
-//! all as in production), clients that compete for a few desks, an operator, and a fault injector. What a
-//! run does follows from its seed alone, to the byte; a seed that fails is replayed with one command.
+//! all as in production), clients that compete for a few desks, an operator, and a fault injector. The seed alone
+//! determines a run, to the byte; a seed that fails is replayed with one command.
 //!
 //! | module | what |
 //! |---|---|
@@ -17,10 +17,10 @@
 //! | [`coverage`], [`commands`] | whether it all really happened |
 //! | [`bugs`] | planted bugs, each of which must be caught |
 //!
-//! What is real and what is not: everything above the store, the sockets and the clocks is the product's own code. The
-//! store under log and state is its twin in memory, which loses, tears, fails and fills up; connections are datagrams of
-//! any length, so the product's HTTP transport between peers, its server for clients and sled are not in here: the
-//! chaos tests and the power cuts have them.
+//! Everything above the store, the sockets and the clocks is the product's own code. The store under the log and the
+//! state is an in-memory implementation that loses writes, tears them, fails and fills up. Connections are datagrams of
+//! any length. So the simulation does not cover the HTTP transport between peers, the server for clients, or sled; the
+//! chaos tests and the power-cut tests do.
 //!
 //! `cargo test --test sim` runs a quick set; `scripts/simulate --help` tells the rest.
 
@@ -72,7 +72,7 @@ struct Arguments {
     /// Run this seed.
     #[arg(long, value_name = "SEED")]
     seed: Option<u64>,
-    /// Run so many seeds.
+    /// Run this many seeds.
     #[arg(long, value_name = "COUNT")]
     seeds: Option<u64>,
     /// The first of them.
@@ -93,7 +93,7 @@ struct Arguments {
     /// Run each seed twice and compare the traces.
     #[arg(long)]
     twice: bool,
-    /// Write the whole trace of a seed into this file, with what the nodes log.
+    /// Write the whole trace of a seed into this file, with the nodes' logs.
     #[arg(long, value_name = "FILE", requires = "seed")]
     trace: Option<PathBuf>,
     /// Plant this bug.

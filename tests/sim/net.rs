@@ -44,7 +44,7 @@ pub(crate) fn name(host: Host) -> String {
     }
 }
 
-/// What travels.
+/// The contents of a network message.
 #[derive(Clone)]
 pub(crate) enum Payload {
     /// A frame from one node to another.
@@ -81,7 +81,7 @@ pub(crate) struct Packet {
     number: u64,
 }
 
-/// What a machine's card has to send: to whom, which parcel, after how many milliseconds.
+/// A message queued on a machine's network card: the recipient, the parcel, and the delay in milliseconds.
 type Outgoing = (Host, u64, u64);
 
 struct Port {
@@ -153,7 +153,7 @@ impl Net {
         self.table.lock().addresses.insert(host, address);
     }
 
-    /// Gives what arrives at a machine to the process that runs there from now on.
+    /// Returns the receiver of a machine's incoming packets, for the process that runs there from now on.
     pub(crate) fn listen(&self, host: Host) -> UnboundedReceiver<Packet> {
         let (inbox, arriving) = unbounded_channel();
         if let Some(port) = self.table.lock().ports.get_mut(&host) {
@@ -320,8 +320,9 @@ impl Net {
 }
 
 impl Payload {
-    /// Whether it may arrive twice. What may not be done twice (a request, a forwarded command) travels over connections
-    /// that deliver once at most, and both ends may count on that; the messages of Raft itself must bear it.
+    /// Returns whether the message may arrive twice. Messages that must not be repeated (a request, a forwarded
+    /// command) travel over connections that deliver at most once, and both ends may rely on that. Raft's own messages
+    /// must tolerate duplicates.
     fn may_double(&self) -> bool {
         match self {
             Self::Call { lane, .. } => *lane != Lane::Forward,

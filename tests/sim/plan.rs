@@ -153,7 +153,7 @@ pub(crate) struct TuningPlan {
     pub(crate) max_clock_skew_ms: u64,
 }
 
-/// What clients do.
+/// The client workload.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct LoadPlan {
     pub(crate) clients: u64,
@@ -169,13 +169,13 @@ pub(crate) struct LoadPlan {
     pub(crate) impatience: f64,
     /// The part of writes that are sent again though they were answered.
     pub(crate) repeats: f64,
-    /// The part of everything that is about the check-in hall and its waitlist, beyond its usual share. In such a
-    /// run time passes quickly: what is held is not confirmed, who is awaited comes late.
+    /// The share of all actions that concern the check-in hall and its waitlist, beyond their usual share. In such a
+    /// run time passes quickly: holds are not confirmed, and users arrive late.
     pub(crate) check_in: f64,
 }
 
 impl Plan {
-    /// What `seed` stands for, with all faults or only those of `chosen`.
+    /// Derives the plan from `seed`, with all faults or only those in `chosen`.
     pub(crate) fn new(seed: u64, chosen: Option<&[Fault]>) -> Self {
         let mut rng = Rng::new(seed, "plan");
         let quiet = rng.chance(0.02);

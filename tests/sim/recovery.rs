@@ -69,7 +69,7 @@ impl World {
         }
     }
 
-    /// The new cluster, and what each of its disks holds.
+    /// Restores a cluster from node `id`'s disk. Returns the new cluster and the contents of each of its disks.
     fn restore_from_disk(
         &self,
         id: NodeId,

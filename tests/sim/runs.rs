@@ -14,9 +14,9 @@ use crate::coverage::{Coverage, Event};
 use crate::plan::{Fault, Plan};
 use crate::world::{self, Report};
 
-/// From so many seeds on, everything that can happen must have happened.
+/// The number of seeds from which every possible event must have happened.
 const SEEDS_FOR_COVERAGE: u64 = 100;
-/// Of so many seeds one is run twice, to see that a seed is one run.
+/// One in this many seeds is run twice, to check that a seed determines its run.
 const TWICE_EVERY: u64 = 25;
 const QUICK_SEEDS: u64 = 5;
 /// The one that it runs twice.
@@ -48,11 +48,11 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn say(line: &str) {
-    // Nobody to hear it is no reason to stop.
+    // A closed standard output is no reason to stop.
     let _ = writeln!(std::io::stdout(), "{line}");
 }
 
-/// What came of many runs.
+/// The combined results of many runs.
 #[derive(Default)]
 struct Summary {
     coverage: Coverage,
@@ -253,8 +253,8 @@ pub(crate) fn all_bugs(options: &Options, bugs: &[Bug]) -> bool {
     missed.into_inner() == 0
 }
 
-/// Runs seeds with this bug until its check finds it, and that seed without it: what it fails of must be the bug. Answers whether
-/// the bug was caught, and by which check with which seed.
+/// Runs seeds with this bug until its check finds it, then runs that seed without the bug to confirm that the bug
+/// caused the failure. Returns whether the bug was caught, and the check and seed that caught it.
 fn catch_bug(options: &Options, bug: Bug) -> (bool, String) {
     let planted = Options {
         bug: Some(bug),

@@ -36,7 +36,7 @@ pub(crate) struct Shared {
 pub(crate) struct Failure {
     /// Which check says so.
     pub(crate) check: &'static str,
-    /// What it saw.
+    /// The check's description of the failure.
     pub(crate) detail: String,
 }
 

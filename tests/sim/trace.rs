@@ -20,7 +20,7 @@ pub(crate) struct Trace {
     file: Option<BufWriter<File>>,
 }
 
-/// What identifies a trace.
+/// The hash and length that identify a trace.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct TraceId {
     pub(crate) hash: [u8; 8],
@@ -51,7 +51,7 @@ impl Trace {
         })
     }
 
-    /// Adds a line. What only matters to who reads the end of a failed run is kept there; messages are not.
+    /// Adds a line. With `keep`, the line is also kept for the end of a failed run's report; messages are not kept.
     pub(crate) fn line(&mut self, now_us: u64, keep: bool, text: std::fmt::Arguments<'_>) {
         self.line.clear();
         let (seconds, micros) = (now_us / 1_000_000, now_us % 1_000_000);

@@ -1,8 +1,8 @@
 //! A simulated webhook receiver, and the check that it got all its events in order.
 //!
-//! One program is told by all nodes. At times it does not take a message at its first two tries, as the message's name and the
-//! count of its tries decide. At the end each webhook must have been told of every record that it is to be told of and has
-//! passed, for the first time in the order of the ledger, and of nothing else.
+//! All nodes deliver to one receiver. At times it refuses the first two attempts at a message, depending on the
+//! message's id and attempt count. At the end, each webhook must have received every record that it subscribes to and
+//! has passed, with first deliveries in ledger order, and nothing else.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -23,7 +23,7 @@ use crate::audit::store_of;
 /// The program that is told, by all nodes.
 #[derive(Debug, Default)]
 pub(crate) struct Receiver {
-    /// What was taken, in order, by where it was sent to.
+    /// The accepted messages for each URL, in order.
     taken: Mutex<BTreeMap<String, Vec<MessageId>>>,
     /// How often each message was offered.
     offered: Mutex<BTreeMap<(String, MessageId), u64>>,
@@ -31,7 +31,7 @@ pub(crate) struct Receiver {
     pub(crate) calm: AtomicBool,
 }
 
-/// Where the webhooks point that clients make, replay, switch off and remove. What these are told is not judged.
+/// The URL of the webhooks that clients create, replay, switch off and remove. Deliveries to it are not checked.
 pub(crate) const TENDED_URL: &str = "https://example.com/tended";
 
 /// The most tries of one message that fail: the waits between more would outlast the run.

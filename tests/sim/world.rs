@@ -101,7 +101,7 @@ pub(crate) fn run(plan: Plan, bug: Option<Bug>, trace: Option<&Path>) -> std::io
     Ok(tracing::subscriber::with_default(subscriber, live))
 }
 
-/// What the nodes log goes into the trace's file, but is no part of the trace.
+/// Writes the nodes' log output to the trace file, without making it part of the trace.
 struct Aside(Arc<Shared>);
 
 impl std::io::Write for Aside {
@@ -326,7 +326,8 @@ impl World {
         true
     }
 
-    /// The fault phase and all its effects are over; who was hurt is healed or replaced; all converge; clients read everything again.
+    /// Ends the fault phase and all its effects: heals or replaces damaged nodes, waits until all converge, and has
+    /// clients read everything again.
     fn heal_and_converge(&mut self) {
         self.heal_everything();
         self.clients.closing.store(true, Ordering::Relaxed);

@@ -31,7 +31,7 @@ impl Chaos<'_> {
     pub(super) async fn sync_error(&mut self, leader: bool) -> anyhow::Result<Held> {
         let id = self.target(leader).await?;
         self.cluster.trace(id, "error=EIO").await?;
-        // What is not durable must not be acknowledged, and what failed once cannot be trusted to work next time.
+        // A write that is not durable must not be acknowledged, and a disk that failed once cannot be trusted again.
         let status = self.cluster.ended(id, STOP_LIMIT).await?;
         anyhow::ensure!(
             status.code() == Some(FAILED),

@@ -147,7 +147,7 @@ impl Chaos<'_> {
         ))
     }
 
-    /// For a storm; whoever asks for it heals.
+    /// Makes links lossy and slow for a storm. The caller must heal them.
     pub(super) fn lossy_and_slow(&mut self) {
         let most = 5 + self.rng.below(20);
         let flow = Flow {

@@ -69,8 +69,8 @@ impl Chaos<'_> {
         Ok(self.held(vec![id], format!("{seconds:+} s")))
     }
 
-    /// Waits until a node reports that its clock is wrong by so many seconds, and is ready only if it is right. It looks at its
-    /// clock's file about once a second.
+    /// Waits until a node reports that its clock is wrong by `seconds` seconds, and is ready only if it is right. It
+    /// looks at its clock's file about once a second.
     async fn await_clock(&self, id: u64, seconds: i64) -> anyhow::Result<()> {
         let mut patience = Deadline::of(Duration::from_secs(15));
         loop {
@@ -188,7 +188,7 @@ impl Chaos<'_> {
         Ok(())
     }
 
-    /// The least of what these nodes say of themselves.
+    /// Returns the smallest value of the field `what` that these nodes report.
     pub(super) async fn least(&self, nodes: &[u64], what: &str) -> anyhow::Result<u64> {
         let mut least = u64::MAX;
         for id in nodes {

@@ -36,8 +36,8 @@ pub(crate) fn objects(operations: &[Operation], clock: Clock) -> Result<Vec<Obje
     Ok(derivation.objects)
 }
 
-/// From when until when each operation has its moment; none for what is left out. By log index, a write's moment is
-/// twice its index, that of a read which shows the state after it one more.
+/// Returns the interval in which each operation takes effect, or `None` for an excluded operation. By log index, a
+/// write's moment is twice its index, and the moment of a read that shows the state after it is one more.
 fn moments(operations: &[Operation], clock: Clock) -> Vec<Option<(u64, Option<u64>)>> {
     let real = |operation: &Operation| {
         let answer = operation.answer.as_ref().map(|answer| answer.at);
@@ -63,7 +63,7 @@ fn moments(operations: &[Operation], clock: Clock) -> Vec<Option<(u64, Option<u6
             let moment = index.saturating_mul(2).saturating_add(u64::from(!is_write));
             return Some((moment, Some(moment)));
         }
-        // It is known only that it came after what had been answered when it was called.
+        // The operation is only known to follow the operations that were answered before its call.
         let from = highest.saturating_mul(2).saturating_add(1);
         match (&operation.answer, operation.met) {
             (Some(_), _) if operation.action().is_local() => None,
@@ -393,7 +393,7 @@ impl Derivation {
             .collect()
     }
 
-    /// What the refusal of a place says about it. `own` is the booking that was to be moved there.
+    /// Derives the steps that a refused desk and slots imply. `own` is the booking that was to be moved there.
     fn not_placed(
         &mut self,
         user: &Id,
@@ -424,7 +424,7 @@ impl Derivation {
         }
     }
 
-    /// What a refusal says about the booking.
+    /// Derives the step that a refusal implies for the booking.
     fn refused(&mut self, booking: &Id, refusal: &Refusal) {
         match refusal {
             Refusal::BookingCancelled => self.standing(booking, BookingStep::IsCancelled),

@@ -2,10 +2,10 @@
 
 use crate::checker::search::Step;
 
-/// Who holds a slot: the number of a booking. `None` is free.
+/// The number of the booking that holds a slot, or `None` if the slot is free.
 pub(crate) type Holder = Option<u32>;
 
-/// What an operation does to a slot, of a desk or of a user.
+/// An operation's effect on a slot of a desk or of a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum HolderStep {
     /// A booking that was not there takes the slot, which was free.
@@ -76,16 +76,18 @@ pub(crate) enum Standing {
     },
 }
 
-/// What an operation does to a booking.
+/// An operation's effect on a booking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum BookingStep {
     /// It is made, at a place.
     Make(u32),
-    /// It is at a place afterwards, with a version if that was told. To be moved to where it is changes nothing.
+    /// The booking is at this place afterwards, with this version if the response had one. A move to its current place
+    /// changes nothing.
     Move(u32, Option<u64>),
-    /// It is cancelled afterwards, as it was seen if it was. To be cancelled twice changes nothing.
+    /// The booking is cancelled afterwards, with the observed place and version, if any. A second cancellation changes
+    /// nothing.
     Cancel(Option<(u32, u64)>),
-    /// It stands so.
+    /// The booking is in this state.
     Stands(Standing),
     /// It is not active.
     Inactive,

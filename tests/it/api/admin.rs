@@ -17,7 +17,7 @@ async fn ask(app: &Fixture, uri: &str) -> Response {
     response
 }
 
-/// One member of each item, page by page, until there is no more.
+/// Collects one field of each item, from all pages.
 async fn all(app: &Fixture, uri: &str, member: &str) -> Vec<String> {
     let (mut found, mut cursor) = (Vec::new(), String::new());
     loop {
@@ -149,7 +149,7 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
 }
 
 #[tokio::test]
-async fn every_booking_is_listed_with_whose_it_is() {
+async fn every_booking_is_listed_with_its_user() {
     let app = Fixture::with_space().await;
     let root = app.admin("root@example.com").await;
     let anna = app.member("anna@example.com").await;
@@ -377,7 +377,7 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     let by_name = app.send(get(&format!("{HALLS}/Loft")).token(&root)).await;
     assert_eq!(by_name.body, made.body);
 
-    // What was shown is what can be put, but for the versions; here with two names exchanged and one desk more.
+    // The response can be put back once its versions are removed; here two labels are swapped and one desk is added.
     let mut next = as_drawing(shown.body.clone());
     next["desks"][0]["label"] = "L-2".into();
     next["desks"][1]["label"] = "L-1".into();

@@ -69,7 +69,7 @@ async fn rest(mut stream: TcpStream) -> String {
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-/// What comes until a text is there.
+/// Reads from the stream until `text` appears, and returns everything read.
 async fn until(stream: &mut TcpStream, text: &str) -> String {
     let mut seen = String::new();
     let mut buffer = [0; 1024];
@@ -118,7 +118,7 @@ async fn a_header_that_trickles_or_swells_ends_its_connection() {
     let mut stream = server.connect().await;
     let _ = stream.write_all(long(4_000_000).as_bytes()).await;
     let response = rest(stream).await;
-    // What was not read any more may reset the connection before the answer is through.
+    // Unread request data may reset the connection before the response arrives.
     assert!(
         response.is_empty() || response.starts_with("HTTP/1.1 431"),
         "{response}"

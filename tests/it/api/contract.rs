@@ -241,7 +241,7 @@ async fn each_rule_of_booking_has_its_problem() {
 }
 
 #[tokio::test]
-async fn ones_own_booking_is_told_from_that_of_another() {
+async fn conflict_with_own_booking_differs_from_conflict_with_another() {
     let app = Fixture::with_space().await;
     let (anna, boris) = (
         app.member("anna@example.com").await,
@@ -258,7 +258,7 @@ async fn ones_own_booking_is_told_from_that_of_another() {
     );
     assert_eq!(again.body["alternatives"], json!([]), "one desk at a time");
 
-    // Of what can be had instead, nothing is named that this user could not book.
+    // The alternatives include nothing that this user could not book.
     app.book(&boris, &desks[1], "11:00", "12:00").await;
     let elsewhere = app.book(&boris, &desks[0], "10:00", "12:00").await;
     elsewhere.is_problem(409, "slot_taken");
@@ -610,7 +610,7 @@ async fn bookings_are_imported_by_the_page() {
     );
 }
 
-/// Keeps the list of what a booking is in step with the contract.
+/// Keeps the list of a booking's fields in step with the contract.
 #[tokio::test]
 async fn a_booking_has_the_members_of_the_contract() {
     let app = Fixture::with_space().await;

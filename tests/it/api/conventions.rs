@@ -210,7 +210,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     );
 }
 
-/// One who asks for a long past must not keep others from their answers.
+/// A client that replays a long history must not delay responses to others.
 #[tokio::test]
 async fn a_stream_that_reads_the_past_gives_way_to_others() {
     let app = Fixture::with_space().await;
@@ -408,7 +408,7 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
                 "{name} never goes well"
             );
             for (status, documented) in statuses {
-                // What many answer alike stands among the components.
+                // Responses shared by many operations are defined among the components.
                 let pointer = documented["$ref"]
                     .as_str()
                     .and_then(|at| at.strip_prefix('#'));

@@ -205,7 +205,7 @@ impl Fixture {
         assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
     }
 
-    /// Opens a session, and answers it whole.
+    /// Opens a session, and returns the whole response body.
     pub(crate) async fn sign_in(&self, email: &str) -> Value {
         let body = json!({"email": email, "password": PASSWORD});
         let response = self.send(post("/api/v1/sessions").json(&body)).await;
@@ -222,7 +222,7 @@ impl Fixture {
             .to_owned()
     }
 
-    /// A new user's access token, who stands at the front desk of a space.
+    /// Creates a user with the front desk role in a space, and returns their access token.
     pub(crate) async fn front_desk(&self, email: &str, space: &str) -> String {
         self.register(email).await;
         let role = put(&format!("/api/v1/admin/users/{email}/role"))
@@ -273,8 +273,8 @@ impl Fixture {
         .await
     }
 
-    /// What clients can see of the state, in one text: a refusal that is remembered under its key changes the store, but
-    /// nothing that anyone could book, read or be.
+    /// Returns the state that clients can see, as one string. A refusal that is remembered under its idempotency key
+    /// changes the store, but not this string.
     pub(crate) fn state(&self) -> String {
         let mut state = String::new();
         let read = self.replica.view(&mut |store, _| {

@@ -41,11 +41,11 @@ struct Behind {
     leader: Arc<LocalReplica>,
     own: LocalReplica,
     waiting: Mutex<Vec<Bytes>>,
-    /// It does not get as far as it waits for. A barrier still brings it up to date.
+    /// Whether the node fails to reach an index that it waits for. A barrier still brings it up to date.
     stalled: AtomicBool,
     /// How many more proposals find a leader.
     proposals_left: AtomicUsize,
-    /// What gets into the log just ahead of the next proposal.
+    /// The commands that enter the log just ahead of the next proposal.
     overtaking: Mutex<Vec<Command>>,
     unseen: AtomicUsize,
 }
@@ -105,7 +105,7 @@ impl Behind {
         self.proposals_left.store(proposals, Ordering::Relaxed);
     }
 
-    /// What the leader knows.
+    /// Runs `look` on the leader's state.
     fn leader_sees<T>(&self, look: impl FnOnce(&dyn Store) -> T) -> T {
         let (mut look, mut seen) = (Some(look), None);
         let read = self.leader.view(&mut |store, _| {
@@ -340,8 +340,7 @@ async fn a_space_that_was_put_in_part_is_not_said_to_be_untouched() {
 }
 
 #[tokio::test]
-async fn a_session_is_opened_only_by_who_can_sign_for_it_and_continued_by_who_has_not_heard_of_it()
-{
+async fn opening_a_session_needs_the_signing_key_and_refresh_works_on_a_lagging_node() {
     let (app, behind) = app();
     app.register("anna@example.com").await;
     behind.stall();
@@ -447,7 +446,7 @@ async fn a_role_that_was_taken_away_reads_nothing_and_one_that_was_given_counts_
 }
 
 #[tokio::test]
-async fn a_role_is_not_given_to_who_gets_the_address_in_between() {
+async fn role_is_not_given_to_a_new_holder_of_the_address() {
     let (app, behind) = app();
     app.register("anna@example.com").await;
     let id = behind.user("anna@example.com").id;
@@ -606,8 +605,8 @@ async fn a_space_that_someone_makes_in_between_is_changed_by_a_put_and_refuses_a
     }
 }
 
-/// The first try came too late for what somebody else had changed; what the second did is found by the key, although the space
-/// has another name since.
+/// The first attempt loses a race with another change. The idempotency key finds the result of the second, although the
+/// space has been renamed since.
 #[tokio::test]
 async fn a_space_is_renamed_at_the_second_try_and_a_retry_is_told_so() {
     let (app, behind) = app();
@@ -661,7 +660,7 @@ async fn a_layout_that_broke_off_is_finished_under_its_key_and_answered_as_new()
         changed["halls"][0]["desks"][0]["active"] = false.into();
         let reused = app.send(call(&changed)).await;
         reused.is_problem(422, "idempotency_key_reused");
-        // What someone changed since is not undone by a late retry.
+        // A late retry does not undo a change made in between.
         let other = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
         let other = app.send(other.json(&changed)).await;
         assert_eq!(other.status, StatusCode::OK);

@@ -27,8 +27,8 @@ const EVERYONE: [&str; 9] = [
     "admin token",
 ];
 
-/// Who gets past the gate: one character each, in the order of [`EVERYONE`], and `-` for who does not. The tokens are an
-/// administrator's, so that only their scopes stop them.
+/// The callers that each route admits: one character per caller, in the order of [`EVERYONE`], with `-` for a refused
+/// caller. The tokens belong to an administrator, so only their scopes restrict them.
 const TABLE: &[(&str, &str, &str)] = &[
     // Registering, signing in and out.
     ("POST", "/api/v1/users", "xxxxxxxxx"),
@@ -247,7 +247,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/cluster/nodes", "----xx--x"),
     ("PATCH", "/api/v1/cluster/nodes/{id}", "----xx--x"),
     ("DELETE", "/api/v1/cluster/nodes/{id}", "----xx--x"),
-    // Health, and what explains it all.
+    // Health and documentation.
     ("GET", "/livez", "xxxxxxxxx"),
     ("GET", "/readyz", "xxxxxxxxx"),
     ("GET", "/metrics", "xxxxxxxxx"),
@@ -440,9 +440,9 @@ fn body(path: &str) -> Option<Value> {
     }
 }
 
-/// Whose entry of a waiting list one may end, that entry one may see, and nobody else may do either.
+/// Exactly the callers who may remove a waitlist entry may also see it.
 #[tokio::test]
-async fn whoever_may_remove_a_waitlist_entry_may_see_it() {
+async fn waitlist_entry_is_visible_to_callers_that_may_remove_it() {
     for (who, may) in [
         ("member", false),
         ("desk here", true),

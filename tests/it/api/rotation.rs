@@ -34,7 +34,7 @@ async fn audited(app: &Fixture, kind: &str) -> usize {
 async fn a_retired_signing_key_verifies_for_a_while_and_no_longer() {
     let app = Fixture::new();
     let token = app.member(ANNA).await;
-    // What a thief of the key could sign.
+    // Sign a token as an attacker who stole the key could.
     let key = app.look(query::newest_signing_key).expect("a key");
     let Wrappable::Clear(secret) = key.secret else {
         panic!("there is no data key");

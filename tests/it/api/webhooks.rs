@@ -48,13 +48,13 @@ const HOOKS: &str = "/api/v1/admin/webhooks";
 struct Receiver {
     url: String,
     taken: Arc<Mutex<Vec<Taken>>>,
-    /// What it answers first; then 204.
+    /// The statuses of the first responses; later ones are 204.
     responses: Arc<Mutex<VecDeque<StatusCode>>>,
     /// After how many messages it takes one and never answers.
     hang_after: Arc<Mutex<Option<usize>>>,
 }
 
-/// What it was told.
+/// A request that the receiver got.
 #[derive(Debug, Clone)]
 struct Taken {
     headers: HeaderMap,
@@ -162,7 +162,7 @@ impl Leader {
         Self { stop, task }
     }
 
-    /// As a signal stops it: what is under way is finished.
+    /// Stops the dispatcher as a signal would: work in progress is finished.
     async fn end(self) {
         self.stop.send_replace(true);
         self.task.await.expect("a dispatcher ends by itself");
@@ -219,11 +219,11 @@ async fn settled(app: &Fixture, id: &str, what: &str, holds: impl Fn(&Value) -> 
 }
 
 #[tokio::test]
-async fn what_happens_is_told_in_order_and_signed_by_the_convention() {
+async fn events_are_delivered_in_order_with_standard_signatures() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
-    // What was before is not told.
+    // Events from before the webhook was created are not delivered.
     app.book(&anna, &desks[1], "08:00", "09:00").await;
     let wanted = json!({"url": receiver.url, "space": "nevsky"});
     let made = make(&app, wanted).await;
@@ -259,7 +259,7 @@ async fn what_happens_is_told_in_order_and_signed_by_the_convention() {
     forged.body[0] = b' ';
     assert!(!forged.is_signed_with(&secret));
     assert!(state["failing"].is_null(), "{state}");
-    // A secret is shown once, and not in what is looked at later.
+    // A secret is shown once, and not in later responses.
     let seen = app.send(get(HOOKS).token(OPERATOR)).await;
     assert!(!seen.text.contains("whsec_"), "{seen:?}");
 }
@@ -315,7 +315,7 @@ async fn a_leader_that_dies_loses_nothing_and_repeats_under_the_same_id() {
 }
 
 #[tokio::test]
-async fn a_receiver_that_takes_nothing_is_tried_again_and_then_no_more() {
+async fn failing_receiver_is_retried_and_then_given_up() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
@@ -374,7 +374,7 @@ async fn a_receiver_that_takes_nothing_is_tried_again_and_then_no_more() {
 }
 
 #[tokio::test]
-async fn what_was_delivered_can_be_had_again_and_a_ping_at_any_time() {
+async fn deliveries_can_be_replayed_and_a_ping_sent_at_any_time() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
@@ -518,7 +518,7 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
             "{response:?}"
         );
     }
-    // The operator has named this machine, and nothing else of what is not public.
+    // The operator has allowed this machine, and no other private address.
     let never = [
         "https://10.0.0.1/",
         "https://[::1]:8443/in",

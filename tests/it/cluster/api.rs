@@ -15,7 +15,7 @@ pub(crate) struct Person {
     pub(crate) token: String,
 }
 
-/// What a request came to.
+/// The status and body of a response.
 #[derive(Debug)]
 pub(crate) struct Response {
     pub(crate) status: StatusCode,
@@ -183,7 +183,8 @@ impl Cluster {
         .await
     }
 
-    /// Books a whole day of the space `house` for `people`, one desk each, all at once on node `id`; gives how many.
+    /// Books a whole day of the space `house` for `people`, one desk each, all at once on node `id`. Returns the number
+    /// of bookings.
     pub(crate) async fn book_day(&self, id: u64, people: &[Person], day: i64) -> usize {
         let cells = self.cells("house", day, &people[0].token).await;
         let mut desks: Vec<&str> = cells.iter().map(|cell| cell.desk.as_str()).collect();

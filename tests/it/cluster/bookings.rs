@@ -233,7 +233,7 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn six_lay_out_one_space_at_once_and_nothing_is_there_twice() {
+async fn six_concurrent_layouts_of_one_space_create_no_duplicates() {
     let cluster = Cluster::start("").await;
     let document = |slug: &str, number: u64| {
         let halls = ["H0", "H1"].map(|name| {
@@ -324,7 +324,7 @@ async fn a_request_can_be_followed_through_the_forward() {
     }
 }
 
-/// What `docs/operating/monitoring.md` tells operators to watch is there, on a leader and on a follower.
+/// The metrics that `docs/operating/monitoring.md` tells operators to watch are served by a leader and by a follower.
 #[tokio::test(flavor = "multi_thread")]
 async fn each_metric_of_the_operators_guide_is_served() {
     let cluster = Cluster::start("").await;

@@ -17,7 +17,7 @@ use super::processes::{Cluster, OPERATOR};
 pub(super) struct Recorder(Arc<Mutex<Vec<Vec<u8>>>>);
 
 impl Recorder {
-    /// Starts a proxy in front of `target`, and gives its address.
+    /// Starts a proxy in front of `target`, and returns its address.
     pub(super) async fn proxy(&self, target: String) -> String {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
         let address = listener.local_addr().expect("it is bound").to_string();
@@ -82,7 +82,7 @@ impl Cluster {
     }
 }
 
-/// Puts a proxy in front of the peer port of node `id`, and gives its address.
+/// Puts a proxy in front of the peer port of node `id`, and returns its address.
 async fn record(cluster: &Cluster, recorder: &Recorder, id: u64) -> String {
     let (_, peer) = cluster.addresses(id);
     let proxy = recorder.proxy(peer.clone()).await;

@@ -13,13 +13,13 @@ use super::processes::Cluster;
 const PAUSE: Duration = Duration::from_millis(2);
 const DAYS: i64 = 170;
 
-/// A steady stream of bookings, one after another, until told to stop: what was acknowledged, and the longest gap.
+/// A steady stream of bookings, one after another, until told to stop: the acknowledged bookings, and the longest gap.
 struct Steady {
     acknowledged: Vec<(String, String)>,
     longest_gap: Duration,
 }
 
-/// So many bookings of a person in one round say something.
+/// The number of bookings by one person that makes a round meaningful.
 const ENOUGH: usize = 20;
 
 async fn book_steadily(
@@ -54,7 +54,7 @@ async fn book_steadily(
     steady
 }
 
-/// What is free at each desk of a space, day after day.
+/// Returns the free cells of each desk in a space, day after day.
 async fn cells_of_desks(cluster: &Cluster, slug: &str, person: &Person) -> Vec<Vec<Cell>> {
     let mut desks: BTreeMap<String, Vec<Cell>> = BTreeMap::new();
     for day in 1..=DAYS {

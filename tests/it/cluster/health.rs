@@ -13,7 +13,7 @@ async fn text_of(cluster: &Cluster, id: u64, path: &str) -> Option<(u16, String)
     Some((response.status().as_u16(), response.text().await.ok()?))
 }
 
-/// Waits until a node is not ready for this kind of problem, checks its log and metrics, and gives the cause.
+/// Waits until a node is not ready for this kind of problem, checks its log and metrics, and returns the cause.
 async fn cause_of(cluster: &Cluster, id: u64, kind: &str) -> String {
     let cause = async || {
         let (status, body) = text_of(cluster, id, "/readyz").await?;
@@ -133,7 +133,7 @@ async fn of_clusters_that_were_restored_side_by_side_one_takes_writes() {
             .success()
     );
     cluster.done(&["backup", file, "--server", &loser, "--local"]);
-    // What the message says is the way out.
+    // Following the advice in the message repairs the cluster.
     for &id in &losers {
         cluster.kill(id);
         fs::remove_dir_all(cluster.data(id)).expect("its folder");

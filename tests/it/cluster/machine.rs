@@ -85,7 +85,7 @@ impl Machine {
             .expect("our own child");
     }
 
-    /// Waits until `cluster status` here shows a healthy cluster of so many voters.
+    /// Waits until `cluster status` here shows a healthy cluster of `count` voters.
     #[track_caller]
     pub(super) fn await_voters(&self, count: usize) {
         until("all vote", || {

@@ -64,7 +64,7 @@ impl Cluster {
         }
     }
 
-    /// Writes one more machine into the configuration, which neither runs nor is a member; gives its number.
+    /// Adds a machine to the configuration, without starting it or making it a member. Returns its node id.
     pub(crate) fn extend(&mut self) -> u64 {
         let id = self.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1;
         let ports = free_ports(2);
@@ -116,7 +116,7 @@ impl Cluster {
         ]);
     }
 
-    /// Runs a command of `mesto`, which must succeed; gives what it printed.
+    /// Runs a `mesto` command, which must succeed, and returns its output.
     pub(crate) fn done(&self, words: &[&str]) -> String {
         let output = self.mesto(words).output().expect("mesto runs");
         let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
@@ -180,7 +180,7 @@ impl Cluster {
         self.addresses(id).0
     }
 
-    /// Where a node serves clients, and where its peers.
+    /// Returns a node's client address and peer address.
     pub(crate) fn addresses(&self, id: u64) -> (String, String) {
         let node = self.node(id);
         let address = |port| format!("127.0.0.1:{port}");
@@ -217,7 +217,7 @@ impl Cluster {
         self.spawn_as(id, command);
     }
 
-    /// The same, with so many open files at the most.
+    /// Starts a node with a limit of `files` open files.
     pub(crate) fn spawn_with_files(&mut self, id: u64, files: u64) {
         let mesto = self.mesto(&["serve", "--node", &id.to_string()]);
         let mut command = Command::new("sh");
@@ -259,7 +259,7 @@ impl Cluster {
         self.folder.path().join(format!("node-{id}.log"))
     }
 
-    /// What a node has logged so far.
+    /// Returns a node's log so far.
     pub(crate) fn logged(&self, id: u64) -> String {
         fs::read_to_string(self.log(id)).expect("the node has a log")
     }

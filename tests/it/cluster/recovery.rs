@@ -1,4 +1,4 @@
-//! Restarting nodes, catching up, and looking at what they stored.
+//! Tests of restarting nodes, catching up, and checking their stored data.
 
 use std::fs;
 use std::time::Duration;
@@ -68,7 +68,8 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
     cluster.ready().await;
     cluster.converge().await;
 
-    // So many that what it needs is purged before it comes back: only a snapshot can bring it up.
+    // Book enough that the entries which the node needs are purged before it returns, so only a snapshot can bring it
+    // up to date.
     let had = cluster.view(down).await.expect("a response")["applied"].as_u64();
     cluster.kill(down);
     for day in 2..4 {
@@ -90,7 +91,7 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
         "{view}"
     );
     assert!(view["purged"].as_u64().is_some(), "{view}");
-    // What each stored is whole, and says so by itself.
+    // Each node's data directory passes the offline check.
     for id in cluster.ids() {
         cluster.terminate(id);
         let folder = cluster.data(id);
@@ -184,7 +185,7 @@ async fn a_dead_machine_is_replaced_by_a_new_one() {
     cluster.kill(1);
     assert!(cluster.book_day(new, &people, 2).await > 0);
     assert_eq!(cluster.active(new, &people[0]).await.len(), 48);
-    // Who starts the old machine again finds out why it does not serve.
+    // If the old machine is started again, its log explains why it does not serve.
     cluster.spawn(2);
     let told = async || cluster.logged(2).contains("was removed from its cluster");
     cluster.until("the removal is logged", told).await;

@@ -13,7 +13,7 @@ fn run(cluster: &Cluster, words: &[&str]) -> Output {
     cluster.mesto(words).output().expect("mesto runs")
 }
 
-/// Why a command did not do what it was told.
+/// Runs a command that must fail, and returns its output.
 fn refused(cluster: &Cluster, words: &[&str]) -> String {
     let output = run(cluster, words);
     assert!(!output.status.success(), "{words:?} was done");
@@ -27,7 +27,7 @@ fn text(path: &Path) -> &str {
     path.to_str().expect("a path of ours is text")
 }
 
-/// What stands behind `name` in what a command printed.
+/// Returns the text after `name` in a command's output.
 fn said<'a>(printed: &'a str, name: &str) -> &'a str {
     let line = printed.lines().find_map(|line| line.strip_prefix(name));
     line.unwrap_or_else(|| panic!("no {name} in {printed}"))
@@ -111,7 +111,7 @@ async fn a_backup_that_is_taken_under_load_becomes_a_new_cluster() {
     );
     let nodes = view["nodes"].as_array().expect("nodes");
     assert!(nodes.len() == 3 && nodes.iter().all(|node| node["voter"] == true));
-    // Who was signed in is; what was booked is; one can go on.
+    // Sessions and bookings survive, and new bookings succeed.
     let seen = cluster.active(3, &people[0]).await.len();
     assert!(seen >= kept, "{seen} of {kept}");
     assert!(cluster.book_day(3, &people, 4).await > 0);
@@ -170,7 +170,7 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     let before = cluster.view(2).await.expect("a response");
     let kept = cluster.active(2, &people[0]).await.len();
     let (survivor, aside) = (cluster.data(2), cluster.folder().join("survivor"));
-    // It was killed, so the end of what it has is in its log only.
+    // The node is killed, so its latest changes are only in its log.
     cluster.kill(2);
     fs::rename(&survivor, &aside).expect("its folder");
     let words = ["recover", text(&aside), "--node", "2"];
@@ -181,7 +181,7 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     assert!(told.contains("nothing was done"), "{told}");
     assert!(!survivor.exists());
 
-    // Alone, a node gives what it has, and does not call it all that was acknowledged.
+    // A lone node can back up its own state, but does not claim that it includes every acknowledged write.
     let file = cluster.folder().join("last.backup");
     let fresh = refused(&cluster, &["backup", text(&file), "--timeout-s", "4"]);
     assert!(fresh.contains("no_leader") && !file.exists(), "{fresh}");
@@ -199,7 +199,7 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     cluster.done(&["verify", text(&aside)]);
     cluster.spawn(2);
     cluster.ready().await;
-    // What serves at an address of the old cluster is the new one by now, and says nothing about the old.
+    // The new cluster now serves at an address of the old one, and its responses say nothing about the old cluster.
     let (first, away) = (cluster.data(1), cluster.folder().join("first"));
     fs::rename(&first, &away).expect("its folder");
     let other = refused(&cluster, &["recover", text(&aside), "--node", "1"]);

@@ -13,7 +13,7 @@ use super::processes::{Cluster, OPERATOR};
 const WAITING: usize = 200;
 const CANCELLATIONS: usize = 50;
 
-/// Writes under a key, on one node after the other, until somebody says what became of it.
+/// Retries a write under one key, on one node after another, until its outcome is known.
 async fn surely(cluster: &Cluster, person: &Person, path: &str, key: &str, body: &Value) -> Value {
     for attempt in 0..200u64 {
         let node = cluster.ids()[usize::try_from(attempt % 3).expect("a small number")];
@@ -30,7 +30,8 @@ async fn surely(cluster: &Cluster, person: &Person, path: &str, key: &str, body:
     panic!("nobody answered {path}");
 }
 
-/// Who has the desk: the one active booking of whom it is the turn; none too while nobody leads who could say.
+/// Returns the id of the person's only active booking. Returns `None` if there is none, or while the cluster has no
+/// leader.
 async fn booking_of(cluster: &Cluster, node: u64, person: &Person) -> Option<String> {
     let (path, token) = ("/bookings?status=active", Some(person.token.as_str()));
     let list = cluster.call(node, Method::GET, path, token, None, None);

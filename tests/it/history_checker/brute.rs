@@ -108,7 +108,7 @@ impl Brute<'_> {
             if self.taken[number] || musts.iter().any(|other| self.precedes(*other, number)) {
                 continue;
             }
-            // What is unknown and comes after something by index cannot be told; it is free to come.
+            // An operation with an unknown outcome has no index to order it by, so it may come at any point.
             for after in self.afters(model, number) {
                 self.taken[number] = true;
                 let found = self.goes_on(&after);

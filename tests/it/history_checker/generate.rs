@@ -17,11 +17,11 @@ pub(super) struct Shape {
     pub(super) longest: u64,
     /// About how many operations are under way at one time.
     pub(super) at_once: u64,
-    /// One in so many is never answered; 0 for none.
+    /// One in this many operations is never answered; 0 for none.
     pub(super) unknown: u64,
     /// Whether answers carry their index.
     pub(super) indexed: bool,
-    /// One read in so many is local; 0 for none.
+    /// One in this many reads is local; 0 for none.
     pub(super) local: u64,
 }
 

@@ -33,7 +33,7 @@ fn wrong(why: &str, history: &str) {
 }
 
 #[test]
-fn what_is_possible_passes() {
+fn possible_histories_pass() {
     fine("");
     fine(
         "1 10..20 create user=a desk=d slots=5 key=k -> booking index=7 b@d:5/1
@@ -65,7 +65,7 @@ fn what_is_possible_passes() {
 }
 
 #[test]
-fn what_is_impossible_is_refused() {
+fn impossible_histories_are_refused() {
     // Two bookings of one slot, of one desk and by one user.
     wrong(
         "slot 5 of desk d",
@@ -337,7 +337,7 @@ fn the_search_agrees_with_brute_force() {
 }
 
 #[test]
-fn whatever_brute_force_explains_passes_and_little_else() {
+fn checker_accepts_histories_that_brute_force_explains_and_few_others() {
     let (mut explained, mut caught, mut missed) = (0, 0, 0);
     for seed in 0..histories(3_000) {
         let mut history = generate::fine(SMALL, seed);
@@ -364,8 +364,8 @@ fn whatever_brute_force_explains_passes_and_little_else() {
             caught += 1;
         }
     }
-    // What is missed stands only in how objects relate, in bookings of several slots without an index. Answers with an
-    // index leave nothing of it, see below.
+    // The checker misses only violations in how objects relate, in bookings of several slots without an index. It
+    // misses none when responses have an index; see below.
     assert!(
         explained > 500 && caught > 500,
         "one-sided: {explained} explained, {caught} caught"
@@ -410,7 +410,7 @@ fn with_indexes_it_agrees_with_brute_force() {
 }
 
 #[test]
-fn what_a_correct_system_answers_passes() {
+fn histories_of_a_correct_system_pass() {
     for seed in 0..histories(2_000) {
         let mut rng = Rng::new(seed, "history");
         let shape = Shape {

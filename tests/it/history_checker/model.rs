@@ -1,5 +1,5 @@
-//! A sequential model of bookings, one operation after another: what the checker's histories are generated from, and what brute
-//! force compares with. Written without a look at the checker's own objects: one map of bookings.
+//! A sequential model of bookings, from which the checker's histories are generated and against which brute force
+//! compares. It is one map of bookings, independent of the checker's own objects.
 
 use std::collections::BTreeMap;
 
@@ -46,7 +46,7 @@ impl Model {
             .filter(move |booked| booked.active && booked.slots.contains(&slot))
     }
 
-    /// Why a place cannot be had.
+    /// Returns the reason why the user cannot book these slots of the desk, if there is one.
     fn hindered(&self, user: &Id, desk: &Id, slots: &[u64], but: Option<&Id>) -> Option<Refusal> {
         let taken = |slot: &&u64| self.at(**slot, but).any(|booked| booked.desk == *desk);
         let taken: Vec<u64> = slots.iter().filter(taken).copied().collect();
@@ -59,7 +59,7 @@ impl Model {
         busy.then_some(Refusal::UserBooked)
     }
 
-    /// Does it and answers as a correct system would. `fresh` is the id for a booking that is made.
+    /// Executes the action and returns the outcome that a correct system would. `fresh` is the id for a new booking.
     pub(super) fn carry_out(&mut self, action: &Action, fresh: &Id) -> Outcome {
         let owner = action
             .booking()

@@ -1,4 +1,4 @@
-//! What administrators do to the spaces while members book.
+//! Administrators' changes to the spaces while members book.
 
 use mesto_booking::{Interval, instant::MINUTE_MS};
 use serde_json::{Value, json};

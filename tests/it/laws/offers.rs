@@ -1,4 +1,5 @@
-//! Law 2: what is offered can be booked. Dry runs, alternatives, suggestions and availability agree with the booking itself.
+//! Law 2: every offer can be booked. Dry runs, alternatives, suggestions and availability agree with the booking
+//! itself.
 
 use std::collections::BTreeSet;
 

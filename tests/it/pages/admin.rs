@@ -117,7 +117,7 @@ async fn hall(app: &Fixture) -> String {
         .to_owned()
 }
 
-/// What a page has in an attribute, as it stands there.
+/// Returns the value of the first attribute called `name` in a page, with quotes and ampersands unescaped.
 fn attribute(page: &Response, name: &str) -> String {
     let start = format!(" {name}=\"");
     let (_, rest) = page
@@ -162,7 +162,7 @@ async fn only_administrators_see_the_admin_pages() {
         let form = member.open("/profile").await.form("/profile/name");
         let response = stranger.send(sent(post(&path), &form)).await;
         assert_eq!(response.status, StatusCode::SEE_OTHER, "{path}");
-        // Where forms go there need not be a page to come back to.
+        // A form's target need not be a page that the user can return to.
         assert_eq!(response.header("location"), "/sign-in", "{path}");
         let response = member.send(sent(post(&path), &form)).await;
         assert_eq!(response.status, StatusCode::NOT_FOUND, "{path}");
@@ -384,7 +384,7 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
         .await;
     let list = root.follow(&booked).await;
     assert!(list.text.contains("anna@example.com"), "{}", list.text);
-    // What is in the way is said of the guest, and not of who books for them.
+    // The conflict message refers to the member being booked for, not to the person who books.
     for (number, said) in [
         (0, "This member has already booked this desk"),
         (1, "This member already has a booking at this time"),
@@ -436,7 +436,7 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
 }
 
 #[tokio::test]
-async fn who_cancelled_for_somebody_is_offered_nothing_instead_for_themselves() {
+async fn staff_who_cancel_for_a_member_are_offered_no_alternative() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
@@ -610,7 +610,7 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
 }
 
 #[tokio::test]
-async fn who_may_register_is_set_and_an_invitation_lets_somebody_in_all_the_same() {
+async fn registration_policy_is_set_and_an_invitation_overrides_it() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let form = root.open("/admin/settings").await.form("/admin/settings");
@@ -634,7 +634,7 @@ async fn who_may_register_is_set_and_an_invitation_lets_somebody_in_all_the_same
         "{}",
         shown.text
     );
-    // Who had the page open since before is told that it has changed.
+    // A form that was opened before the change is refused as stale.
     let stale = root
         .submit(&form.fill("policy", "open").fill("language", "en"))
         .await;

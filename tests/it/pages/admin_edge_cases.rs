@@ -13,7 +13,7 @@ const NEVSKY: &str = "/admin/spaces/nevsky";
 const CLOSURES: &str = "2026-03-06 Repairs";
 const HOUR_MS: u64 = 3_600_000;
 
-/// What somebody else changes meanwhile.
+/// Makes a concurrent change as another user.
 async fn theirs(app: &Fixture, path: &str, change: &Value) {
     let response = app.send(patch(path).token(OPERATOR).json(change)).await;
     assert_eq!(response.status, StatusCode::OK, "{response:?}");
@@ -40,7 +40,7 @@ async fn a_limit_that_is_left_empty_limits_nothing() {
 }
 
 #[tokio::test]
-async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it() {
+async fn edit_conflict_takes_the_other_editors_values_for_untouched_fields() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let form = root.open(NEVSKY).await.form(NEVSKY);
@@ -64,7 +64,7 @@ async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it(
         "{}",
         late.text
     );
-    // Another mistake, and what was first shown is still known.
+    // After another mistake, the form still remembers the values that it first showed.
     let bad = form.fill("closures", CLOSURES).fill("slug", "Not A Slug");
     let bad = root.submit(&bad).await;
     assert_eq!(bad.status, StatusCode::UNPROCESSABLE_ENTITY);
@@ -87,7 +87,7 @@ async fn after_a_clash_what_nobody_touched_here_is_as_somebody_else_has_made_it(
 }
 
 #[tokio::test]
-async fn after_a_clash_choices_are_theirs_too_or_say_what_theirs_is() {
+async fn edit_conflict_takes_or_names_the_other_editors_choices() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let path = "/admin/settings";
@@ -195,7 +195,7 @@ async fn blocks_that_have_not_ended_are_listed_page_by_page() {
 }
 
 #[tokio::test]
-async fn who_blocks_a_desk_in_use_is_told_by_whom_and_from_when_on_it_can_be() {
+async fn blocking_a_desk_in_use_names_its_user_and_the_earliest_start() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let anna = app.member("anna@example.com").await;
@@ -250,7 +250,7 @@ async fn changing_the_language_after_a_form_leads_back_to_a_page() {
     assert_eq!(back.header("location"), page);
     assert_eq!(root.follow(&back).await.status, StatusCode::OK);
 
-    // The second answer comes of a form in the first one, whose address is no page.
+    // The second response comes from a form in the first one, whose URL is not a page.
     let page = "/profile/security";
     let mut response = root.open(page).await;
     for _ in 0..2 {
@@ -295,7 +295,7 @@ async fn a_space_without_a_hall_has_a_page_of_codes_without_any() {
 }
 
 #[tokio::test]
-async fn who_closes_a_day_is_told_which_bookings_stand_on_it() {
+async fn closing_a_day_reports_its_bookings() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let anna = app.member("anna@example.com").await;
@@ -306,7 +306,7 @@ async fn who_closes_a_day_is_told_which_bookings_stand_on_it() {
     let mut root = admin(&app).await;
     let page = root.open(NEVSKY).await;
     assert!(!page.text.contains("on a closed day"), "{}", page.text);
-    // What ends early leaves those standing that went on for longer.
+    // Closing earlier keeps the bookings that end after the new closing time.
     let form = page.form(NEVSKY).fill("open", "yes");
     let early = form.fill("opening_hours/tue", "08:00–19:00");
     let saved = root.submit(&early).await;
@@ -335,7 +335,7 @@ async fn who_closes_a_day_is_told_which_bookings_stand_on_it() {
 }
 
 #[tokio::test]
-async fn the_list_of_bookings_says_the_order_that_it_has_and_whose_space_each_is_in() {
+async fn booking_list_names_its_order_and_each_space() {
     let app = Fixture::with_space().await;
     let mut other = nevsky();
     other["slug"] = json!("moika");
@@ -362,7 +362,7 @@ async fn the_list_of_bookings_says_the_order_that_it_has_and_whose_space_each_is
 }
 
 #[tokio::test]
-async fn what_is_wrong_with_a_space_is_said_at_the_field_and_by_its_name() {
+async fn space_errors_are_shown_at_the_field_by_name() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let form = root.open(NEVSKY).await.form(NEVSKY);
@@ -388,7 +388,7 @@ async fn what_is_wrong_with_a_space_is_said_at_the_field_and_by_its_name() {
 }
 
 #[tokio::test]
-async fn who_lost_phone_and_codes_is_let_in_without_the_second_factor() {
+async fn administrator_removes_a_lost_second_factor() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let mut root = admin(&app).await;
@@ -413,7 +413,7 @@ async fn who_lost_phone_and_codes_is_let_in_without_the_second_factor() {
 }
 
 #[tokio::test]
-async fn the_audit_trail_says_who_and_what_it_was_about() {
+async fn audit_log_names_actor_and_subject() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     app.member("anna@example.com").await;
@@ -447,7 +447,7 @@ async fn the_audit_trail_says_who_and_what_it_was_about() {
 }
 
 #[tokio::test]
-async fn somebody_elses_booking_is_not_spoken_of_as_ones_own() {
+async fn another_users_booking_is_not_described_as_the_viewers() {
     let app = Fixture::with_space().await;
     let desk = app.desks().await.remove(0);
     let token = app.member("anna@example.com").await;

@@ -15,7 +15,7 @@ pub(crate) struct Browser<'a> {
     pub(crate) language: &'static str,
 }
 
-/// A form of a page, as it stands there.
+/// A form with the values that its page shows.
 #[derive(Debug, Clone)]
 pub(crate) struct Form {
     pub(crate) action: String,

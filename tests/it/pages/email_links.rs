@@ -7,7 +7,7 @@ use super::browser::Browser;
 use crate::api::fixture::{Fixture, OPERATOR, PASSWORD, get, patch, post};
 
 #[tokio::test]
-async fn a_forgotten_password_is_set_anew_from_the_sign_in_page() {
+async fn forgotten_password_is_reset_from_the_sign_in_page() {
     let app = Fixture::new();
     app.register("anna@example.com").await;
     let mut browser = Browser::new(&app);
@@ -20,7 +20,7 @@ async fn a_forgotten_password_is_set_anew_from_the_sign_in_page() {
     let sent = browser.submit(&form).await;
     assert_eq!(sent.status, StatusCode::OK, "{}", sent.text);
     let (_, token) = app.take_email().expect("an email");
-    // Whoever looks at the link uses nothing up.
+    // Opening the link does not use up its token.
     let link = format!("/password-reset?token={token}");
     browser.open(&link).await;
     let page = browser.open(&link).await;

@@ -6,7 +6,7 @@ use serde_json::json;
 use super::{browser::Browser, times_and_places::says, waitlist_groups_series::asking};
 use crate::api::fixture::{Fixture, OPERATOR, PASSWORD, Response, TOMORROW, nevsky, put};
 
-/// Books a desk for tomorrow; answers the booking.
+/// Books a desk for tomorrow, and returns the booking's id.
 async fn booked(app: &Fixture, token: &str, desk: &str, from: &str, to: &str) -> String {
     let response = app.book(token, desk, from, to).await;
     assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
@@ -92,7 +92,7 @@ async fn slots_follow_each_other_whatever_other_zones_have_in_between() {
 }
 
 #[tokio::test]
-async fn what_is_taken_has_its_place_for_when_it_is_free() {
+async fn taken_desk_keeps_its_position_for_when_it_is_free() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let other = app.member("other@example.com").await;
@@ -115,7 +115,7 @@ async fn what_is_taken_has_its_place_for_when_it_is_free() {
 }
 
 #[tokio::test]
-async fn who_signs_in_comes_back_to_where_that_was_wanted() {
+async fn sign_in_returns_to_the_requested_page() {
     let app = Fixture::with_space().await;
     let plan = format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00");
     let sign_in = |page: &str| {
@@ -144,7 +144,7 @@ async fn who_signs_in_comes_back_to_where_that_was_wanted() {
     let refused = anna.submit(&form).await;
     assert_eq!(refused.status, StatusCode::FORBIDDEN, "{}", refused.text);
     assert!(refused.links("/sign-in").contains(&sign_in(&link)));
-    // Who is signed in anew goes back to the page itself.
+    // A user who has signed in again is linked back to the page itself.
     let mut again = Browser::signed_in_as(&app, "anna@example.com").await;
     again
         .cookies

@@ -113,7 +113,7 @@ async fn a_form_that_is_sent_twice_books_once() {
 }
 
 #[tokio::test]
-async fn whoever_comes_second_is_told_kindly_and_offered_the_nearest() {
+async fn loser_of_a_race_is_offered_the_nearest_desk() {
     let app = Fixture::with_space().await;
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let mut boris = Browser::signed_in(&app, "boris@example.com").await;
@@ -137,7 +137,7 @@ async fn whoever_comes_second_is_told_kindly_and_offered_the_nearest() {
 }
 
 #[tokio::test]
-async fn whoever_has_the_desk_already_is_not_told_that_someone_was_quicker() {
+async fn holder_of_the_desk_is_not_told_that_someone_was_quicker() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let link = plan(&mut browser)
@@ -412,7 +412,7 @@ async fn the_language_is_the_readers_and_a_choice_is_remembered() {
 }
 
 #[tokio::test]
-async fn what_is_wrong_with_a_form_is_said_at_its_field() {
+async fn form_errors_are_shown_at_their_fields() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::new(&app);
     let form = browser.open("/register").await.form("/register");
@@ -481,7 +481,7 @@ async fn what_is_wrong_with_a_form_is_said_at_its_field() {
 }
 
 #[tokio::test]
-async fn without_a_leader_pages_show_what_there_is_and_ask_again() {
+async fn pages_without_a_leader_show_local_state_and_retry() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     app.fail(Some(Fault::NoLeader));
@@ -532,7 +532,7 @@ async fn assets_are_cached_by_their_hash_and_revalidated_by_etag() {
     );
 }
 
-/// What is sent to a client that takes gzip: how it is encoded, its length, and what it says.
+/// Fetches a page as a client that accepts gzip. Returns the headers, the compressed length and the text.
 async fn get_gzipped(app: &Fixture, path: &str) -> (HeaderMap, usize, String) {
     let request = Request::builder()
         .uri(path)
@@ -593,7 +593,7 @@ async fn the_csrf_token_differs_in_every_page_and_stays_valid() {
 }
 
 #[tokio::test]
-async fn what_a_filter_names_and_nobody_knows_is_said() {
+async fn unknown_filter_value_is_reported() {
     let app = Fixture::with_space().await;
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let plain = format!("/spaces/nevsky?date={TOMORROW}");
@@ -684,7 +684,7 @@ async fn an_api_token_is_shown_once_and_revoked() {
         StatusCode::UNPROCESSABLE_ENTITY,
         "it must be good for something"
     );
-    // What was sent stands there still.
+    // The form keeps the submitted values.
     let is_ticked = |page: &crate::api::fixture::Response, scope: &str| {
         page.text.contains(&format!("value=\"{scope}\" checked"))
     };

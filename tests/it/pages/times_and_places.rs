@@ -156,7 +156,7 @@ async fn members_are_told_why_a_desk_is_blocked() {
 }
 
 #[tokio::test]
-async fn the_start_page_offers_desks_for_when_one_has_none() {
+async fn start_page_offers_desks_for_times_without_a_booking() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
@@ -186,7 +186,7 @@ async fn the_start_page_offers_desks_for_when_one_has_none() {
         "You already have a booking for the rest of that day.",
     );
 
-    // Who asks for another desk at that time all the same finds the way to the one that they have.
+    // A member who requests another desk for that time anyway gets a link to their existing booking.
     let ask = format!(
         "/spaces/nevsky/book?desk={}&starts_at=2026-03-02T08:00:00Z&ends_at=2026-03-02T10:00:00Z",
         desks[1]
@@ -209,7 +209,7 @@ async fn the_usual_desk_of_no_zone_is_followed_by_nothing() {
 }
 
 #[tokio::test]
-async fn the_desk_that_one_moves_from_is_ones_own() {
+async fn desk_being_moved_from_is_shown_as_the_members_own() {
     let app = Fixture::with_space().await;
     let desk = app.desks().await.remove(0);
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;

@@ -144,7 +144,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         "{}",
         malformed.text
     );
-    // What another has elsewhere is in the way, and no more is told of it.
+    // Another person's booking elsewhere is reported as a conflict, without its details.
     let boris = app.access("boris@example.com").await;
     let elsewhere = desks
         .iter()

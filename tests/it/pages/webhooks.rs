@@ -45,7 +45,7 @@ fn dispatcher(app: &Fixture) -> watch::Sender<bool> {
     stop
 }
 
-/// Makes a webhook through the page; answers the page with its secret, and its own address.
+/// Creates a webhook through the page. Returns the page with its secret, and the webhook's own address.
 async fn made(root: &mut Browser<'_>, url: &str) -> (Response, String) {
     let form = root.open(HOME).await.form(HOME);
     let form = form.fill("url", url).fill("which", "all");
@@ -112,7 +112,7 @@ async fn a_webhook_is_said_to_deliver_when_it_has_and_not_before() {
 }
 
 #[tokio::test]
-async fn what_was_typed_stays_when_an_edit_is_refused_or_comes_too_late() {
+async fn typed_values_stay_when_an_edit_is_refused_or_stale() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let form = root.open(HOME).await.form(HOME).fill("which", "some");
@@ -171,7 +171,7 @@ async fn what_was_typed_stays_when_an_edit_is_refused_or_comes_too_late() {
 }
 
 #[tokio::test]
-async fn a_secret_is_changed_an_index_gone_back_to_and_a_webhook_removed() {
+async fn webhook_gets_a_new_secret_is_replayed_and_is_removed() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     root.language = "ru";

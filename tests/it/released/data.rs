@@ -36,7 +36,7 @@ const RECORD_KINDS: [(u32, &[u8]); 2] = [
     ),
 ];
 
-/// What the released node reported when the data was taken.
+/// The index and digest that the released node reported when the data was recorded.
 #[derive(Deserialize)]
 struct State {
     index: u64,
@@ -50,7 +50,7 @@ impl State {
     }
 }
 
-/// A request, and what the release responded.
+/// A request, and the release's response.
 #[derive(Deserialize)]
 struct Exchange {
     method: String,
@@ -92,7 +92,7 @@ fn assert_sound(cluster: &Cluster, path: &Path) {
     assert_eq!(report.lines().last(), Some("sound"), "{report}");
 }
 
-/// Asserts that a data directory has the recorded digest, computed anew, and every kind of record.
+/// Asserts that a data directory's recomputed digest equals the recorded one, and that it has every kind of record.
 fn assert_whole(directory: &Path, release: Release, name: &str) {
     let mut kinds = BTreeSet::new();
     let report = mesto_storage::verify_with(directory, &mut |key, _| {

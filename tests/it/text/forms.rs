@@ -8,7 +8,7 @@ use crate::{
 const SPACE: &str = "/admin/spaces/nevsky";
 
 #[tokio::test]
-async fn a_value_that_does_not_fit_is_refused_with_what_would() {
+async fn invalid_value_is_refused_with_the_accepted_form() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let form = root.open(SPACE).await.form(SPACE);

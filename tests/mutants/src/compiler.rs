@@ -1,4 +1,4 @@
-//! Calls of cargo, and what the compiler says of mutants.
+//! Runs cargo, and attributes compiler errors to mutants.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -17,7 +17,7 @@ pub(crate) struct Compiler {
     /// The workspace's own, so that what others have written is not compiled again.
     target: PathBuf,
     packages: Vec<Package>,
-    /// Whose mutants are tried.
+    /// The index in `packages` of the package whose mutants are tried.
     chosen: usize,
 }
 
@@ -64,7 +64,7 @@ pub(crate) struct Binary {
     pub(crate) folder: PathBuf,
 }
 
-/// What a command printed, if it went well.
+/// Runs a command and returns its standard output, or an error if it fails.
 pub(crate) fn printed(command: &mut Command) -> anyhow::Result<Vec<u8>> {
     let output = command.output()?;
     let error = String::from_utf8_lossy(&output.stderr);
@@ -142,7 +142,7 @@ impl Compiler {
         let Some(mut span) = spans.find(|span| span["is_primary"] == true) else {
             return Ok(None);
         };
-        // What a macro of somebody else's made is ours where it is called.
+        // An error inside a third-party macro is attributed to the macro's call site in our code.
         let is_foreign = |span: &Value| span["file_name"].as_str()?.starts_with('/').then_some(());
         while is_foreign(span).is_some() && span["expansion"].is_object() {
             span = &span["expansion"]["span"];

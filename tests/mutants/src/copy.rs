@@ -17,9 +17,9 @@ const ROUNDS: usize = 60;
 pub(crate) struct Copy {
     /// Builds what is in it.
     pub(crate) compiler: Compiler,
-    /// What became part of the program.
+    /// The mutants that were compiled into the program.
     pub(crate) compiled: BTreeSet<u32>,
-    /// What has no switch; see [`crate::weave::Woven::left_out`].
+    /// The mutants that have no switch; see [`crate::weave::Woven::left_out`].
     pub(crate) left_out: BTreeSet<u32>,
 }
 
@@ -76,7 +76,8 @@ fn copy_sources(root: &Path, tree: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Writes the files anew with all mutants but the refused ones, and the switch into the library. Answers which have no switch.
+/// Rewrites the files with all mutants except the refused ones, and adds the switch to the library. Returns the mutants
+/// that have no switch.
 fn write(
     root: &Path,
     tree: &Path,

@@ -18,7 +18,7 @@ pub(crate) struct Span {
     pub(crate) start: Place,
 }
 
-/// What kind of change it is, which says what stands at its place.
+/// The kind of a mutation, which determines the replacement code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 pub(crate) enum Genre {
     /// A function answers something else at once.
@@ -31,7 +31,7 @@ pub(crate) enum Genre {
     MatchArm,
     /// A guard is always true, or never.
     MatchArmGuard,
-    /// A field is taken from what stands behind `..`.
+    /// A field is taken from the base expression after `..`.
     StructField,
 }
 
@@ -50,7 +50,7 @@ pub(crate) struct Mutant {
 }
 
 impl Mutant {
-    /// What changes, in which function.
+    /// Returns the description of the change and of its function.
     pub(crate) fn change(&self) -> &str {
         self.name.splitn(4, ':').last().unwrap_or_default().trim()
     }

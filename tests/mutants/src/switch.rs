@@ -27,7 +27,7 @@ pub mod mutant_switch {
         };
         CHOSEN.store(NOTING, Relaxed);
         if !NOTED[mutant as usize].swap(true, Relaxed) {
-            // One write, since other threads note theirs.
+            // Use a single write, because other threads append to the same file.
             let line = format!("{mutant}\n");
             let file = std::fs::OpenOptions::new().append(true).create(true).open(reached);
             let written = file.and_then(|mut file| file.write_all(line.as_bytes()));

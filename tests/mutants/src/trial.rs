@@ -17,11 +17,11 @@ use crate::compiler::Binary;
 
 /// A test that takes longer by itself is left out.
 const LONGEST: Duration = Duration::from_secs(30);
-/// With a mutant, a test may take so much longer than the slowest did, and so many times as long, before it counts as going round for ever.
+/// With a mutant, a test counts as endless once it takes this long plus `TIMES` times as long as the slowest test did.
 const PATIENCE: Duration = Duration::from_secs(10);
 const TIMES: u32 = 8;
 
-/// What the tests say of a mutant.
+/// The result of testing a mutant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Verdict {
     /// A test fails.
@@ -41,7 +41,7 @@ struct Test<'a> {
     reaches: BTreeSet<u32>,
 }
 
-/// Tests, and what each of them reaches.
+/// The tests, and the mutants that each of them reaches.
 pub(crate) struct Tests<'a>(Vec<Test<'a>>);
 
 /// How a run of tests ended.
@@ -53,8 +53,9 @@ enum End {
 }
 
 impl<'a> Tests<'a> {
-    /// Runs each test by itself, but for those whose names contain one of `skipped`. Those that fail already, because they look at the
-    /// sources, say, or take too long are left out, and named. What a test reaches is written to `notes`.
+    /// Runs each test alone, except those whose names contain one of `skipped`. Tests that already fail (because they
+    /// inspect the sources, for example) or take too long are excluded and reported. The mutants that a test reaches
+    /// are written to `notes`.
     pub(crate) fn look(
         binaries: &'a [Binary],
         skipped: &[String],
@@ -194,7 +195,7 @@ fn run(command: &mut Command, patience: Duration) -> anyhow::Result<End> {
         let _ = child.kill();
     }
     child.wait()?;
-    // What it may have started holds its output open; nobody waits for that.
+    // The test's child processes may hold its output open, so do not wait for the output to end.
     drop(listener);
     Ok(end)
 }

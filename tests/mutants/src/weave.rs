@@ -1,7 +1,7 @@
 //! Writes mutants into a source file, each behind its switch.
 //!
-//! `a < b` becomes `(if on(7) { a <= b } else if on(8) { a > b } else { a < b })`, and what stands within `a` and `b` is treated the
-//! same in the last of these only: one mutant is on at a time.
+//! `a < b` becomes `(if on(7) { a <= b } else if on(8) { a > b } else { a < b })`, and the code within `a` and `b` gets
+//! its switches only in the last branch, because one mutant is on at a time.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -15,10 +15,11 @@ use crate::list::{Genre, Mutant, Place};
 /// How a mutant's switch is asked; what the compiler complains of is found by it, too.
 pub(crate) const SWITCH: &str = "crate::mutant_switch::on(";
 
-/// What comes of a file.
+/// A source file with its mutants inserted.
 pub(crate) struct Woven {
     pub(crate) text: String,
-    /// Mutants that have no switch: they stand where the compiler itself computes, or where `let` stands in a condition.
+    /// The mutants that have no switch, because they are in code evaluated at compile time or in a condition with
+    /// `let`.
     pub(crate) left_out: Vec<u32>,
 }
 
@@ -54,7 +55,7 @@ fn offset(source: &str, place: Place) -> usize {
     line + before.map(char::len_utf8).sum::<usize>()
 }
 
-/// What changes between two offsets. Edits lie beside or within each other.
+/// A change between two offsets. Edits are either disjoint or nested.
 struct Edit {
     from: usize,
     to: usize,
@@ -62,9 +63,9 @@ struct Edit {
 }
 
 enum Change {
-    /// Text before what stands there, and behind it.
+    /// Text to insert before and after the original code.
     Around(String, String),
-    /// What stands there instead if a mutant is on.
+    /// The replacement text for each mutant, used when that mutant is on.
     Instead(Vec<(u32, String)>),
 }
 
@@ -106,7 +107,7 @@ fn range(of: &impl Spanned) -> (usize, usize) {
     (range.start, range.end)
 }
 
-/// Whether `let` stands in it as a condition: it takes no parentheses.
+/// Returns whether the condition contains `let`, which cannot be put in parentheses.
 fn binds(expression: &syn::Expr) -> bool {
     match expression {
         syn::Expr::Let(_) => true,

@@ -65,7 +65,7 @@ impl GroupsAndSeries {
         }
     }
 
-    /// What a client was told of is there.
+    /// Checks that every group and series acknowledged to a client is stored.
     pub(crate) fn check_acknowledged(
         &self,
         groups_and_series: &[GroupOrSeries],

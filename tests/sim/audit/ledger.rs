@@ -1,7 +1,7 @@
 //! Audits the ledger: its hash chain is unbroken, and its records agree with the bookings.
 //!
-//! The story that the ledger tells is followed from its beginning over plain maps; what comes of it must be what is there.
-//! Bookings that were brought in are told of by their number only. Whoever has come to a booking keeps it, but for what people do.
+//! The audit replays the ledger from its beginning over plain maps, and the result must equal the stored state. For
+//! imported bookings, the ledger has only their number. A booking that is checked in can be ended only by a person.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ use mesto_booking::{
     ledger::{ChainHash, Event, EventKind, Head, Record},
 };
 
-/// What the ledger holds, in the order of its keys, and where it ends by the head's own word.
+/// The ledger's records in key order, and its stored head, which says where it ends.
 #[derive(Default)]
 pub(crate) struct Ledger {
     pub(crate) records: Vec<Record>,
@@ -23,7 +23,7 @@ pub(crate) struct Ledger {
 struct Replayed {
     held: BTreeMap<BookingId, (DeskId, Interval)>,
     ever: BTreeSet<BookingId>,
-    /// Those to which somebody has come, where they are.
+    /// The bookings that are checked in at their current place.
     came: BTreeSet<BookingId>,
     imported: usize,
 }
@@ -140,7 +140,7 @@ impl Ledger {
 }
 
 impl Replayed {
-    /// Who has come keeps the desk: the passing of time takes it from nobody who sits there.
+    /// Checks that no timer ends a booking whose user has checked in.
     fn check_left_alone(&mut self, event: &Event) -> Result<(), String> {
         match event.kind {
             EventKind::CheckedIn { booking, .. } => {
@@ -148,7 +148,7 @@ impl Replayed {
             }
             // A running booking keeps its check-in.
             EventKind::Moved { from, .. } if from.contains(event.at) => {}
-            // Whoever goes somewhere else has to come there.
+            // A moved booking needs a new check-in.
             EventKind::Moved { booking, .. } | EventKind::Booked { booking, .. } => {
                 self.came.remove(&booking);
             }

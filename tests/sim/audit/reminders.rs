@@ -3,8 +3,9 @@
 //! A reminder comes once for each place that a booking has, at the time that its user chose. None comes for a booking that is
 //! cancelled, only held, or checked in.
 //!
-//! Everybody who wants reminders wants them so long before for the whole run. Who was told that this is noted must be reminded
-//! of whatever they book from then on; that it is done in time is for [`World::expect_timeliness`](crate::world::World) to see.
+//! Each user who wants reminders keeps one lead time for the whole run. Once the setting is acknowledged, the user must
+//! be reminded of every later booking. [`World::expect_timeliness`](crate::world::World) checks that the reminders are
+//! on time.
 
 use std::collections::BTreeMap;
 
@@ -17,12 +18,12 @@ use mesto_booking::{
 
 const MINUTE_MS: u64 = 60_000;
 
-/// Who wants to be reminded.
+/// The users who want reminders.
 #[derive(Default)]
 pub(crate) struct Reminders {
-    /// How many minutes before, by what is stored.
+    /// Each user's stored lead time, in minutes.
     pub(crate) minutes: BTreeMap<UserId, u16>,
-    /// From which log index on, at the latest, by what clients were told.
+    /// The log index by which each user's setting was in effect, according to the responses to clients.
     pub(crate) known: BTreeMap<UserId, u64>,
 }
 
@@ -42,7 +43,7 @@ impl Reminders {
         Some(interval.starts().minus_ms(before_ms))
     }
 
-    /// Follows the ledger; answers how many reminders it tells of.
+    /// Replays the ledger, and returns the number of reminders in it.
     pub(crate) fn check(
         &self,
         records: &[Record],
@@ -104,7 +105,7 @@ impl Reminders {
     }
 }
 
-/// What is left of a stay after something was done to the booking.
+/// Returns the stay that remains after an event on its booking.
 fn follow(event: &Event, before: Option<Stay>) -> Option<Stay> {
     let since = (event.index, event.at);
     let was_held = before.as_ref().is_some_and(|stay| stay.is_active);

@@ -1,7 +1,7 @@
 //! Audits buffers, quotas and blocks in the hall with rules.
 //!
-//! What the rules are is what the hall was laid out with, not what a node has stored of them, and judging is pairs and sums
-//! over plain lists: nothing here shares code with what decides.
+//! The audit takes the rules from the values that the hall was laid out with, not from a node's stored copy. It checks
+//! pairs and sums over plain lists, and shares no code with the state machine.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ use crate::clients::rules::{BUFFER_MINUTES, HOURS_PER_WEEK, OPEN_BOOKINGS};
 
 const MINUTE_MS: u64 = 60_000;
 
-/// What blocks say, and what the desks' sheets say of them.
+/// The stored blocks, and their entries in the desks' sheets.
 #[derive(Default)]
 pub(crate) struct Blocks {
     pub(crate) blocks: Vec<Block>,

@@ -11,7 +11,7 @@ use mesto_booking::{
 /// Space, month, desk: what a record is about.
 pub(crate) type Place = (SpaceId, u32, DeskId);
 
-/// What is counted, and what the bookings say.
+/// Checks the stored statistics against a recount from the bookings.
 pub(crate) fn check<'a>(
     stored: &BTreeMap<Place, Counts>,
     bookings: impl Iterator<Item = &'a Booking>,

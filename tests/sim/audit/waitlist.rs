@@ -1,11 +1,11 @@
 //! Audits the waitlist: no entry is lost, promoted twice, promoted out of order, or left waiting for a free desk.
 //!
-//! The ledger is followed from its beginning over plain maps: who joined, who left, who was served, which desk was whose at
-//! each record. Nothing here shares code with what decides.
+//! The audit replays the ledger from its beginning over plain maps, tracking the entries that joined, left and were
+//! served, and the holder of each desk at each record. It shares no code with the state machine.
 //!
-//! - **Order.** Where somebody is served, nobody who came before and waits for that one desk could have had it: either someone
-//!   had it, or they were elsewhere themselves, at a time of theirs. Whoever had come before the schedule last changed is left
-//!   out of the question, since they may have been waiting to be placed anew.
+//! - **Order.** When an entry is served, no earlier entry for that same desk could have had it: during the earlier
+//!   entry's time, either the desk was taken or its user had another booking. Entries from before the last schedule
+//!   change are exempt, because they may have been waiting to be matched to the new schedule.
 //! - **Nobody waits in vain.** Of those who wait now, none could have a desk that would do.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +18,7 @@ use mesto_booking::{
     spaces::layout::{Desk, Space},
 };
 
-/// What is stored about those who wait.
+/// The stored waitlist entries and their indexes, with the spaces and desks.
 #[derive(Default)]
 pub(crate) struct Waits {
     pub(crate) waits: BTreeMap<WaitId, Wait>,
@@ -28,13 +28,13 @@ pub(crate) struct Waits {
     pub(crate) desks: Vec<Desk>,
 }
 
-/// What the ledger tells.
+/// The waitlist history, reconstructed from the ledger.
 #[derive(Default)]
 pub(crate) struct Promoted {
     waiting: BTreeMap<WaitId, Waiting>,
     held: BTreeMap<WaitId, BookingId>,
     places: BTreeMap<BookingId, (DeskId, Interval)>,
-    /// Who was served.
+    /// The entries that were served.
     pub(crate) served: BTreeSet<WaitId>,
     /// How many held desks went to the next.
     pub(crate) expired: usize,
@@ -49,7 +49,7 @@ struct Waiting {
 }
 
 impl Waits {
-    /// Compares what is stored with what the ledger tells.
+    /// Compares the stored waitlist with the ledger.
     pub(crate) fn check(
         &self,
         records: &[Record],
@@ -79,7 +79,8 @@ impl Waits {
         Ok(told)
     }
 
-    /// Nobody waits though a desk that would do is free, unless they are elsewhere, or are to be placed anew.
+    /// Checks that an entry does not wait while a suitable desk is free, unless its user has another booking or it has
+    /// yet to be matched to a new schedule.
     fn check_need(
         &self,
         wait: &Wait,

@@ -127,7 +127,7 @@ impl Client {
         self.sessions.remove(&user);
     }
 
-    /// What people do with their accounts. Each client has one that nobody else uses.
+    /// Runs one account scenario. Each client has an account that no other client uses.
     pub(super) async fn account(&mut self, story: u64) {
         match story {
             0 => self.guess_password().await,

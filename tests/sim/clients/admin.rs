@@ -1,8 +1,8 @@
 //! Admin requests in the hall with rules: bulk cancel, and editing the floor plan.
 //!
-//! A floor is put as a whole under the version that was read, so of two who read the same version only one may put it. Two
-//! who are in each other's way must happen: the coverage demands it. So whoever redraws takes some time over it, and some
-//! have the hall open twice.
+//! A floor is put as a whole under the version that was read, so of two clients that read the same version only one may
+//! put it. The coverage check requires such conflicts, so a client takes some time to redraw, and some clients have the
+//! hall open twice.
 
 use std::time::Duration;
 

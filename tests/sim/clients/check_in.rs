@@ -1,7 +1,8 @@
 //! Requests in the check-in hall, where a no-show loses the desk.
 //!
-//! Its zone opens a minute after the run begins and goes on hour by hour, so that jumps of the clocks reach bookings while
-//! they wait for somebody. As in the hall with rules, nothing here is in the history; what must hold is the audit's to see.
+//! Its zone opens a minute after the run begins and goes on hour by hour, so that jumps of the clocks reach bookings
+//! while they wait for somebody. As in the hall with rules, nothing here is in the history; the audit checks the
+//! invariants.
 
 use serde_json::{Value, json};
 
@@ -133,7 +134,7 @@ impl Client {
         }
     }
 
-    /// Whoever stands at a desk may have a booking of it.
+    /// Checks in with a desk's code, as a user who may or may not have a booking of that desk.
     async fn check_in_at_desk(&mut self) {
         let Some((desk, ..)) = self.check_in_place() else {
             return;
@@ -200,7 +201,8 @@ impl Client {
         self.write_there(Some(user), request).await;
     }
 
-    /// Whoever goes elsewhere is awaited there, and no more where they were.
+    /// Moves a booking that needs a check-in. The check-in is then expected at the new place, and no longer at the old
+    /// one.
     async fn move_with_check_in(&mut self) {
         let Some((user, booking)) = self.check_in_booking() else {
             return;

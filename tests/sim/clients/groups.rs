@@ -83,7 +83,7 @@ impl Client {
         self.keep(user, "series", &actions, made, Event::SeriesBooked);
     }
 
-    /// What was made may be cancelled and moved by anyone, in part or as a whole.
+    /// Remembers the created bookings, so that any client may cancel or move them, in part or as a whole.
     fn keep(
         &self,
         owner: u64,
@@ -217,7 +217,7 @@ impl Client {
         }
     }
 
-    /// What an answer says of each part.
+    /// Returns the outcome of each part, according to the response.
     fn outcomes(&self, response: &Response, parts: usize) -> Vec<Outcome> {
         if response.is_success() {
             let views = views(response);

@@ -55,7 +55,7 @@ impl Client {
         }
     }
 
-    /// Of two who use one invitation at the same time, on two nodes, one gets in at the most.
+    /// Of two people who use one invitation at the same time, on two nodes, at most one gets in.
     pub(super) async fn share_an_invitation(&mut self) {
         let invite = Request::new("POST", "/api/v1/admin/invites").body(json!({}));
         let Some(made) = self.body_of(invite.token(crate::machine::OPERATOR)).await else {

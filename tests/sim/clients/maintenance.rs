@@ -2,7 +2,7 @@
 //!
 //! An acknowledged revocation must hold on every node.
 //!
-//! Each story ends at its first request that is not acknowledged, which is what `None` says.
+//! Each story ends at its first unacknowledged request, and then returns `None`.
 
 use mesto_booking::accounts::token::Purpose;
 use mesto_booking::ids::MessageId;

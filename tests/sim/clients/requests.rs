@@ -10,7 +10,7 @@ use crate::coverage::Event;
 use crate::http::{Request, Response};
 
 impl Client {
-    /// A read, with what it may be answered checked by the clock too. Whether it got an answer that says something.
+    /// Performs a read, and also checks its response against the clock. Returns whether the response was informative.
     pub(super) async fn read(
         &mut self,
         user: Option<u64>,
@@ -192,8 +192,8 @@ impl Client {
         Ended::Open
     }
 
-    /// Some clients ask again though they were answered, and must get the same answer. Another one is written down, too:
-    /// two answers to one key are what a forgotten key looks like.
+    /// Some clients repeat a request that was answered, and must get the same response. A different response is
+    /// recorded too, because two responses to one key reveal a forgotten key.
     pub(super) async fn repeat(
         &mut self,
         user: u64,

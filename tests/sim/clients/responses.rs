@@ -10,7 +10,7 @@ use crate::coverage::Event;
 use crate::http::Response;
 
 impl Client {
-    /// What an answer says about an action; nothing where it says nothing.
+    /// Returns the outcome of an action according to its response, or `None` if the response says nothing about it.
     pub(super) fn outcome(&self, action: &Action, response: &Response) -> Option<Outcome> {
         if !response.is_success() {
             return refusal(action, response, &self.clients).map(Outcome::Refused);

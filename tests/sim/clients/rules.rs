@@ -1,8 +1,8 @@
 //! Requests in the hall with rules, which has users, desks and a day of its own.
 //!
-//! Who books here is in no history, so the checker does not know of it; what must hold is the audit's to see, by the
-//! numbers below and not by what a node has stored of them: see [`crate::audit`]. All that anybody does here may fail or be
-//! lost, and nobody cares, as long as the state keeps the rules at every index at which it is looked at.
+//! Bookings in this hall are in no history, so the checker does not see them. The audit checks the rules against the
+//! numbers below, not against a node's stored copy: see [`crate::audit`]. Any request here may fail or be lost, as long
+//! as the state obeys the rules at every audited index.
 
 use serde_json::{Value, json};
 
@@ -15,11 +15,11 @@ use crate::machine::OPERATOR;
 
 /// Between two people's bookings of a desk.
 pub(crate) const BUFFER_MINUTES: u64 = 60;
-/// What the zone with rules is called.
+/// The name of the zone with rules.
 pub(crate) const RULES_ZONE: &str = "Ruled";
-/// Of one user, in the zone.
+/// The limit of open bookings for one user in the zone.
 pub(crate) const OPEN_BOOKINGS: usize = 3;
-/// Of one user, in the zone, in the week.
+/// The limit of hours per week for one user in the zone.
 pub(crate) const HOURS_PER_WEEK: u64 = 6;
 /// The first slot of the day that this is about, in hours since the epoch, and how many follow.
 pub(super) const FIRST: u64 = super::FIRST_SLOT + 24;

@@ -19,7 +19,7 @@ use crate::net::{CLIENTS, Net, Packet, Payload};
 use crate::plan::Plan;
 use crate::shared::Shared;
 
-/// What all clients share.
+/// The state shared by all clients.
 pub(crate) struct Clients {
     pub(crate) shared: Arc<Shared>,
     pub(crate) plan: Plan,
@@ -41,7 +41,7 @@ pub(crate) struct Clients {
     /// Its zone, and the entries of its waitlist that clients have made.
     pub(crate) check_in_zone: Mutex<Option<Id>>,
     pub(crate) waits: Mutex<Vec<(u64, Id)>>,
-    /// Who was told that they will be reminded, by address, and at which index.
+    /// The addresses whose reminder setting was acknowledged, each with the log index.
     pub(crate) reminded: Mutex<BTreeMap<String, u64>>,
     /// The groups and series that clients were told of.
     pub(crate) groups_and_series: Mutex<Vec<GroupOrSeries>>,
@@ -51,7 +51,7 @@ pub(crate) struct Clients {
     pub(crate) jobs: Mutex<Jobs>,
     /// The index at which the space was laid out.
     laid_out: AtomicU64,
-    /// Who led when somebody last looked.
+    /// The last observed leader.
     leader: AtomicU64,
     /// Whether somebody has asked to turn passwords off. Until then no node may say that they are.
     pub(crate) passwords_were_off: AtomicBool,
@@ -61,7 +61,7 @@ pub(crate) struct Clients {
     pub(crate) closing: AtomicBool,
     /// Clients that have ended.
     pub(crate) left: Mutex<u64>,
-    /// Somebody has got an answer to every question about what is left at the end.
+    /// Whether every read of the final state has had a response.
     pub(crate) final_reads_done: AtomicBool,
     /// Nodes that were seen to serve, since the liveness of a quorum was asked for.
     pub(crate) proven: Mutex<BTreeSet<NodeId>>,
@@ -70,16 +70,16 @@ pub(crate) struct Clients {
 /// A group or a series that somebody was told of.
 #[derive(Debug, Clone)]
 pub(crate) struct GroupOrSeries {
-    /// Who may cancel it as a whole.
+    /// The user who may cancel it as a whole.
     pub(crate) owner: u64,
     /// Where in the API it is: `groups` or `series`.
     pub(crate) kind: &'static str,
     pub(crate) id: Id,
-    /// Its bookings, and whose each is.
+    /// Its bookings, each with its user.
     pub(crate) bookings: Vec<(u64, Id)>,
 }
 
-/// What came of asking.
+/// The result of a request.
 #[derive(Debug, Clone)]
 pub(crate) enum Received {
     Answer(Arc<Response>),
@@ -89,7 +89,7 @@ pub(crate) enum Received {
     Nothing,
 }
 
-/// What an operator has to do, and the cluster as far as operators know it.
+/// The operator's pending jobs, and the operator's view of the cluster.
 #[derive(Debug, Default)]
 pub(crate) struct Jobs {
     pub(crate) waiting: VecDeque<Job>,
@@ -182,7 +182,7 @@ impl Clients {
         }
     }
 
-    /// Gives arriving answers to those who wait for them.
+    /// Passes arriving responses to the waiting callers.
     async fn receive(self: Arc<Self>, mut arriving: UnboundedReceiver<Packet>) {
         while let Some(packet) = arriving.recv().await {
             let (call, told) = match packet.payload {
@@ -200,7 +200,7 @@ impl Clients {
         }
     }
 
-    /// What no answer may ever be.
+    /// Fails the run on a response that must never occur.
     fn look_at(&self, node: NodeId, response: &Response) {
         if response.code() == "internal" {
             self.shared.fail(
@@ -216,8 +216,8 @@ impl Clients {
         }
     }
 
-    /// Writes down that a client asks; gives the number of the record. Until it is answered its outcome is unknown,
-    /// whatever becomes of the client.
+    /// Records a client's request, and returns the record's number. The outcome is unknown until a response arrives,
+    /// whatever happens to the client.
     pub(crate) fn record(&self, record: Record) -> usize {
         let records = &mut self.history.lock().records;
         records.push(record);
@@ -258,7 +258,7 @@ impl Clients {
         self.laid_out.store(index, Ordering::Relaxed);
     }
 
-    /// Who led when somebody last looked; 0 for nobody.
+    /// Returns the last observed leader, or 0 if there was none.
     pub(crate) fn leader(&self) -> NodeId {
         self.leader.load(Ordering::Relaxed)
     }

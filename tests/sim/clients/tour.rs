@@ -1,6 +1,6 @@
 //! The client that goes through the rare requests, in a random order and beside the other clients.
 //!
-//! Each story ends at its first request that is not acknowledged, which is what `None` says.
+//! Each story ends at its first unacknowledged request, and then returns `None`.
 
 use std::time::Duration;
 

@@ -179,13 +179,13 @@ impl World {
             self.injector.abandoned.insert(id);
             return;
         }
-        // What was not flushed when the disk failed may be gone.
+        // Writes that were not flushed when the disk failed may be lost.
         self.cut_power(id);
         let down_ms = self.lasting_ms();
         self.later(down_ms, Later::Start(id));
     }
 
-    /// What was done to a node's disk that it has met, and may have stopped of.
+    /// Returns the disk fault that the node has run into, which may be why it stopped.
     fn cause_of_end(&self, id: NodeId) -> Option<Event> {
         if self.machines[&id].read_faults.was_met() {
             return Some(Event::StateDamageFound);

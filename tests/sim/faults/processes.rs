@@ -48,7 +48,7 @@ impl World {
         }
     }
 
-    /// Cuts a node's power as soon as so many entries are not flushed, or at last when the time is up.
+    /// Cuts a node's power as soon as `unflushed` entries are not flushed, or after `left_ms` at the latest.
     pub(super) fn cut_when(&mut self, id: NodeId, unflushed: u64, left_ms: u64) {
         let Some(machine) = self.machines.get(&id).filter(|machine| machine.is_up()) else {
             return;
@@ -184,10 +184,10 @@ impl World {
         );
     }
 
-    /// All machines sleep as one, as when the host of them all is suspended: each clock goes on from the same later time. A
-    /// jump of one clock moves the time of the log only while its node leads; this moves it for whoever leads next, too, so
-    /// that what is due in a quarter of an hour or at the next slot falls due within a run. Mostly they wake when something is
-    /// due, as if they had served all the while; else it was due during an outage.
+    /// All machines sleep as one, as when the host of them all is suspended: each clock goes on from the same later
+    /// time. A jump of one clock moves the time of the log only while its node leads; this moves it for the next leader
+    /// too, so that timers set for a quarter of an hour or for the next slot fire within a run. Mostly they wake when
+    /// something is due, as if they had served all the while; else it was due during an outage.
     fn sleep(&mut self) {
         let outage_ms = *self.injector.rng.pick(&[60_000, 1_000_000, 3_600_000]);
         let is_outage = self.injector.rng.chance(OUTAGE);
@@ -213,7 +213,7 @@ impl World {
         waits.next()
     }
 
-    /// Takes that much of what all jumps forward may come to.
+    /// Takes `by_ms` from the total budget for forward jumps. Returns `false` if too little is left.
     fn may_jump(&mut self, by_ms: u64) -> bool {
         let may = self.injector.jumped_ms + by_ms <= JUMPS_MS;
         if may {

@@ -146,7 +146,7 @@ impl Operator {
 
     pub(super) async fn remove(&mut self, id: NodeId) -> &'static str {
         self.clients.jobs.lock().leaving = Some(id);
-        // Who operates a cluster asks the nodes that stay.
+        // An operator sends requests only to the remaining nodes.
         self.clients.nodes.lock().retain(|node| *node != id);
         let request = Request::new("DELETE", format!("/api/v1/cluster/nodes/{id}"));
         loop {

@@ -68,7 +68,7 @@ async fn a_stranger_registers_signs_in_and_books() {
 }
 
 #[tokio::test]
-async fn accounts_refuse_what_they_must() {
+async fn invalid_account_requests_are_refused() {
     let app = Fixture::new();
     app.register("anna@example.com").await;
     let again = json!({"email": "ANNA@example.com", "password": "another password"});
@@ -230,7 +230,8 @@ async fn a_password_is_changed_with_a_retry_and_closes_other_sessions() {
     );
 }
 
-/// Whoever has an access token and sends many guesses at once has no more of them than who sends one after the other.
+/// A holder of an access token gets no more password guesses by sending them concurrently than by sending them in
+/// sequence.
 #[tokio::test]
 async fn guesses_of_a_password_that_wait_together_are_counted() {
     let limits = Limits {
@@ -290,7 +291,7 @@ async fn a_change_of_password_is_retried_even_after_the_next_change() {
 }
 
 #[tokio::test]
-async fn one_changes_exports_and_erases_oneself() {
+async fn user_changes_exports_and_erases_their_account() {
     let app = Fixture::with_space().await;
     let token = app.member("anna@example.com").await;
     let desks = app.desks().await;

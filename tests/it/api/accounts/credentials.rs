@@ -30,7 +30,7 @@ pub(crate) fn code(app: &Fixture, secret: &str) -> String {
     code_at(app.clock.now_ms(), secret)
 }
 
-/// What an authenticator app shows, written down once more: base 32, then RFC 4226.
+/// Computes the code that an authenticator app shows, independently of the product: base 32, then RFC 4226.
 pub(crate) fn code_at(now_ms: u64, secret: &str) -> String {
     let mut bits = String::new();
     for symbol in secret.bytes() {
@@ -55,7 +55,7 @@ pub(crate) fn code_at(now_ms: u64, secret: &str) -> String {
     format!("{:06}", number % 1_000_000)
 }
 
-/// Turns the second factor on; answers its secret and the codes to recover with.
+/// Turns the second factor on, and returns its secret and the recovery codes.
 pub(crate) async fn turn_on(app: &Fixture, token: &str) -> (String, Vec<String>) {
     let set_up = app.send(post("/api/v1/me/totp").token(token)).await;
     assert_eq!(set_up.status, StatusCode::CREATED, "{set_up:?}");
@@ -74,7 +74,7 @@ pub(crate) async fn turn_on(app: &Fixture, token: &str) -> (String, Vec<String>)
 }
 
 #[tokio::test]
-async fn sessions_are_listed_with_who_opened_them_and_closed_one_by_one() {
+async fn sessions_are_listed_with_their_client_and_closed_one_by_one() {
     let app = Fixture::new();
     app.register("anna@example.com").await;
     let open = |agent: &str| {
@@ -134,7 +134,7 @@ async fn sessions_are_listed_with_who_opened_them_and_closed_one_by_one() {
 }
 
 #[tokio::test]
-async fn an_api_token_opens_what_it_says_until_it_is_revoked() {
+async fn api_token_grants_its_scopes_until_it_is_revoked() {
     let app = Fixture::with_space().await;
     let session = app.member("anna@example.com").await;
     let wanted = json!({"name": "report", "scopes": ["read", "read"], "expires_in_days": 2});
@@ -388,7 +388,7 @@ async fn codes_are_guessed_no_more_often_than_passwords() {
     let (secret, _) = turn_on(&app, &token).await;
     app.clock.advance_ms(MINUTE_MS);
     for _ in 0..3 {
-        // That the password is right in between resets nothing.
+        // A correct password in between does not reset the count.
         sign_in(&app, None)
             .await
             .is_problem(401, "second_factor_required");

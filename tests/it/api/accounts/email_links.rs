@@ -31,7 +31,7 @@ async fn sign_in(app: &Fixture, password: &str) -> Response {
 }
 
 #[tokio::test]
-async fn a_forgotten_password_is_set_anew_by_who_reads_the_mail() {
+async fn forgotten_password_is_reset_by_the_emailed_link() {
     let app = Fixture::new();
     let token = app.member("anna@example.com").await;
     let asked = app.send(forgot(" Anna@Example.com")).await;
@@ -72,7 +72,7 @@ async fn a_forgotten_password_is_set_anew_by_who_reads_the_mail() {
 
 /// Somebody else may have registered the address, and kept its owner out with a factor of their own.
 #[tokio::test]
-async fn who_proves_an_address_for_the_first_time_is_not_asked_for_an_earlier_factor() {
+async fn first_proof_of_an_address_drops_an_earlier_second_factor() {
     let app = Fixture::new();
     let stranger = app.member("anna@example.com").await;
     turn_on(&app, &stranger).await;
@@ -99,7 +99,7 @@ async fn who_proves_an_address_for_the_first_time_is_not_asked_for_an_earlier_fa
 }
 
 #[tokio::test]
-async fn nobody_learns_who_has_an_account() {
+async fn reset_request_does_not_reveal_whether_an_account_exists() {
     let app = Fixture::new();
     app.register("anna@example.com").await;
     let before = app.replica.digest();
@@ -110,7 +110,7 @@ async fn nobody_learns_who_has_an_account() {
     // Both were proposed, so both took as long.
     assert_eq!(unknown.index(), known.index() + 1);
     assert!(app.take_email().is_some() && app.take_email().is_none());
-    // The limit is for the address that was named, whoever has it.
+    // The limit applies to the named address, whether or not it has an account.
     for email in ["anna@example.com", "nobody@example.com"] {
         for _ in 0..4 {
             assert_eq!(app.send(forgot(email)).await.status, StatusCode::ACCEPTED);
@@ -192,7 +192,7 @@ async fn tokens_are_guessed_no_more_often_than_passwords() {
 }
 
 #[tokio::test]
-async fn whoever_must_verify_an_address_books_once_it_is_verified() {
+async fn unverified_user_can_book_only_after_verification() {
     let app = Fixture::with_space().await;
     let token = app.member("anna@example.com").await;
     let desks = app.desks().await;

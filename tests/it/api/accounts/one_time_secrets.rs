@@ -16,10 +16,10 @@ use crate::api::fixture::{
 };
 
 const ANNA: &str = "anna@example.com";
-/// Answers are remembered for two days at most.
+/// Responses are remembered for at most two days.
 const KEY_EXPIRED_MS: u64 = 2 * DAY_MS + 1;
 
-/// The calls whose answers tell a secret, and where it stands in them. All of them can be made again.
+/// The calls whose responses contain a secret, each with the secret's JSON pointer. All of them can be repeated.
 const SECRET_CALLS: [(&str, &str); 5] = [
     ("/api/v1/me/tokens", "/token"),
     ("/api/v1/me/calendar-token", "/token"),
@@ -123,7 +123,7 @@ async fn a_revoked_token_never_comes_back() {
     app.clock.advance_ms(KEY_EXPIRED_MS);
     let token = app.access(ANNA).await;
     let new = secret(&app.send(call(path, &token)).await, pointer);
-    // Only the secret counts, which stands behind the id.
+    // Compare only the secret, which follows the id.
     assert_ne!(new[20..], revoked[20..]);
     is_dead().await;
     let me = app.send(get("/api/v1/me").token(&new)).await;
@@ -184,7 +184,8 @@ async fn a_retried_email_request_has_the_same_token_until_its_key_expires() {
         .is_problem(422, "token_invalid");
 }
 
-/// The node's clock and the leader's stand on two sides of the midnight at which answers are forgotten, either way round.
+/// The node's clock and the leader's are on opposite sides of the midnight at which responses are forgotten, in both
+/// directions.
 #[tokio::test]
 async fn a_sign_in_retried_while_its_key_expires_ends_with_a_valid_session() {
     // The midnight that ends the day after the one of the start: until then, and no longer, the answer is remembered.

@@ -10,7 +10,7 @@ use super::fixture::{
     post, put,
 };
 
-/// What the bad requests are made from.
+/// The fixtures from which the bad requests are built.
 struct Setup {
     app: Fixture,
     token: String,

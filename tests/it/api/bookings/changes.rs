@@ -1,4 +1,4 @@
-//! A change of a booking is judged on what it adds, and keeps what it is not about.
+//! A change of a booking is judged on what it adds, and leaves the rest of the booking as it is.
 
 use serde_json::{Value, json};
 

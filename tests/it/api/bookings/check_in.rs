@@ -55,8 +55,8 @@ async fn a_node_whose_clock_is_ahead_of_the_leader_s_proposes_little() {
     assert_eq!(released.body["no_show"], true, "{released:?}");
 }
 
-/// Turns the clock to so many minutes after noon of tomorrow in Moscow, where it is 09:30 when the fixture starts. Sessions
-/// last, access tokens do not.
+/// Turns the clock to `minutes` minutes after noon of tomorrow in Moscow, where it is 09:30 when the fixture starts.
+/// Sessions last, access tokens do not.
 async fn noon(app: &Fixture, minutes: i64, email: &str) -> String {
     let noon_ms = START_MS + (24 * 60 + 150) * MINUTE_MS;
     let by_ms = minutes * MINUTE_MS as i64;
@@ -83,7 +83,7 @@ fn text(value: &Value) -> &str {
 }
 
 #[tokio::test]
-async fn one_checks_in_around_the_start_and_once_is_enough() {
+async fn check_in_is_open_around_the_start_and_needed_once() {
     let app = watched().await;
     let anna = app.member("anna@example.com").await;
     app.register("boris@example.com").await;
@@ -139,7 +139,7 @@ async fn a_no_show_loses_the_desk_though_nobody_writes() {
 }
 
 #[tokio::test]
-async fn a_command_waits_for_what_is_due_however_much_it_is() {
+async fn command_waits_for_all_due_timers() {
     let app = watched().await;
     let admin = app.admin("root@example.com").await;
     let mut users = Vec::new();

@@ -131,7 +131,7 @@ async fn every_rule_is_answered_for_every_interval() {
             ("longest_booking", "unknown")
         ])
     );
-    // What the dry run says is what the booking is told.
+    // The dry run predicts the response to the real booking.
     for (number, (from, to)) in spans.iter().enumerate().skip(1) {
         let refused = app.book(&boris, &desks[0], from, to).await;
         assert_eq!(

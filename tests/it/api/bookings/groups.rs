@@ -152,12 +152,12 @@ async fn everything_that_stands_in_the_way_is_listed_and_nothing_is_booked() {
         (&json!(at("10:00")), &json!(at("12:00")))
     );
     assert_eq!(listed[0]["taken"]["starts_at"], "2026-03-03T07:00:00Z");
-    // What is asked for anyway is no alternative: of the four, A-4 is left.
+    // A desk that the group already requests is not an alternative, so only A-4 of the four is left.
     assert_eq!(
         listed[0]["alternatives"],
         json!([{"desk": desks[3], "label": "A-4"}])
     );
-    // Of another's bookings nobody is told which they are.
+    // The response does not identify another user's bookings.
     assert!(listed[1].get("booking").is_none(), "{refused:?}");
     assert_eq!(listed[4]["other"], 1);
     assert!(
@@ -244,7 +244,7 @@ async fn a_zones_rules_hold_of_its_seats_only() {
 }
 
 #[tokio::test]
-async fn the_organiser_cancels_what_is_left_and_a_retry_gets_the_first_response() {
+async fn organiser_cancels_remaining_seats_and_a_retry_gets_the_first_response() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
@@ -296,7 +296,7 @@ async fn the_organiser_cancels_what_is_left_and_a_retry_gets_the_first_response(
 }
 
 #[tokio::test]
-async fn a_refused_group_is_told_the_same_again() {
+async fn refused_group_gets_the_same_refusal_on_retry() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
@@ -316,7 +316,7 @@ async fn a_refused_group_is_told_the_same_again() {
 }
 
 #[tokio::test]
-async fn a_bad_group_is_told_what_is_wrong_with_it() {
+async fn invalid_group_names_its_errors() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let desks = app.desks().await;

@@ -46,7 +46,7 @@ fn conflicts(response: &Response) -> Vec<(u64, &str, &str)> {
 }
 
 #[tokio::test]
-async fn every_time_is_booked_or_none_and_one_of_them_is_like_any_booking() {
+async fn series_is_booked_whole_or_not_at_all_and_occurrences_are_ordinary_bookings() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
@@ -133,7 +133,7 @@ async fn every_time_is_booked_or_none_and_one_of_them_is_like_any_booking() {
         "{ended:?}"
     );
 
-    // What has started stays; the body may be left out.
+    // Bookings that have started stay. The body may be omitted.
     app.clock.advance_ms(25 * 3_600_000);
     let session = app.sign_in("anna@example.com").await;
     let anna = session["access_token"]
@@ -278,7 +278,7 @@ async fn the_document_says_which_bodies_may_be_left_out() {
 }
 
 #[tokio::test]
-async fn a_bad_series_is_told_what_is_wrong_with_it() {
+async fn invalid_series_names_its_errors() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let desks = app.desks().await;
@@ -370,9 +370,9 @@ async fn a_bad_series_is_told_what_is_wrong_with_it() {
     app.send(bad).await.is_problem(404, "not_found");
 }
 
-/// What was moved to another space is nobody's business at the front desk of this one.
+/// The front desk of a space does not see a booking that was moved to another space.
 #[tokio::test]
-async fn the_front_desk_sees_of_a_series_what_is_in_its_space() {
+async fn front_desk_sees_only_occurrences_in_its_space() {
     let app = Fixture::with_space().await;
     let mut moika = nevsky();
     moika["slug"] = "moika".into();

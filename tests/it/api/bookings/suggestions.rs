@@ -76,7 +76,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
         "it is a read"
     );
 
-    // What is taken, blocked or switched off is not suggested; nor are more desks than a hall has.
+    // Desks that are taken, blocked or switched off are not suggested, nor are more desks than a hall has.
     app.book(&boris, &desks[3], "11:00", "12:00").await;
     let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[0], ["A-1", "A-2"]);
@@ -92,7 +92,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
     let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[0], ["A-2", "A-3"]);
 
-    // Filters, and what they leave.
+    // Each filter, with the desks that it leaves.
     for (more, expected) in [
         (json!({"features": ["monitor"]}), vec![vec!["A-2"]]),
         (json!({"hall": "Attic"}), vec![vec!["B-1"]]),
@@ -110,7 +110,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
         let one = app.send(suggest(&anna, &asking(1, &more))).await;
         assert_eq!(labels(&one), expected, "{more}");
     }
-    // What is suggested can be booked.
+    // The suggested desks can be booked.
     let seats: Vec<Value> = two.body["items"][0]["desks"]
         .as_array()
         .expect("desks")

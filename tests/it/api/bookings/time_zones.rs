@@ -223,7 +223,7 @@ async fn open_all_day(app: &Fixture, slug: &str, zone: &str, slot_minutes: u16) 
     made.body["halls"][0]["desks"][0]["id"].clone()
 }
 
-/// From what is free to what is booked to what is listed: the two slots of one name stay two.
+/// The two slots with the same local time stay distinct in availability, booking and listing.
 #[tokio::test]
 async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
     let app = Fixture::new();

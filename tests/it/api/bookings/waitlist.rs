@@ -81,7 +81,7 @@ async fn waitlist_promotion_gives_a_cancelled_desk_to_the_first_entry() {
 }
 
 #[tokio::test]
-async fn nobody_stands_on_the_list_twice_for_the_same() {
+async fn duplicate_waitlist_entry_is_not_created() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
@@ -173,7 +173,7 @@ async fn a_waitlist_entry_names_exactly_one_valid_target() {
 
 /// A desk, a zone and a hall are each in one space, so it need not be named; if it is, it must be that one.
 #[tokio::test]
-async fn the_space_follows_from_what_one_waits_for() {
+async fn waitlist_target_determines_the_space() {
     let app = Fixture::with_space().await;
     let mut other = crate::api::fixture::nevsky();
     other["slug"] = "moika".into();
@@ -253,7 +253,7 @@ async fn nobody_waits_for_a_time_at_which_the_space_is_closed_now() {
 
 /// A list of a space whose time zone this node does not know, as where another release leads by now.
 #[tokio::test]
-async fn what_this_node_cannot_place_goes_on_waiting() {
+async fn entry_that_this_node_cannot_resolve_keeps_waiting() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;

@@ -37,7 +37,7 @@ async fn cells_that_are_not_empty_update_a_member() {
 }
 
 #[tokio::test]
-async fn whoever_registered_an_address_first_does_not_get_its_role() {
+async fn import_gives_no_role_to_an_unverified_account() {
     let app = Fixture::new();
     app.member("boss@example.com").await;
     let file = "email,role\nboss@example.com,admin\nnew@example.com,admin\n";

@@ -52,7 +52,8 @@ async fn export(app: &Fixture, subject: Subject, format: Format) -> Vec<u8> {
     export.await.expect("an export").value.bytes
 }
 
-/// What a spreadsheet saves after it has opened a file with tabs: the apostrophes stay in the cells.
+/// Builds the workbook that a spreadsheet program saves after opening a tab-separated file: the apostrophes stay in the
+/// cells.
 fn saved_as_workbook(csv: &[u8]) -> Vec<u8> {
     let text = str::from_utf8(csv)
         .expect("UTF-8")

@@ -1,4 +1,5 @@
-//! What booking emails say: deadlines, reasons, guests, organisers, and whether a calendar shows the time as busy.
+//! Tests of the contents of booking emails: deadlines, reasons, guests, organisers, and whether a calendar shows the
+//! time as busy.
 
 use std::sync::Arc;
 
@@ -20,7 +21,7 @@ use crate::{
     pages::browser::Browser,
 };
 
-/// Sends the emails that are due, which are so many.
+/// Sends the emails that are due, and expects `count` of them.
 async fn sent(app: &Fixture, count: usize) -> Vec<Email> {
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(app, Arc::clone(&transport) as _);

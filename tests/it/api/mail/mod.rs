@@ -83,7 +83,7 @@ impl Leader {
         Self { stop, task }
     }
 
-    /// As a signal stops it: what is under way is finished.
+    /// Stops the mailer as a signal would: work in progress is finished.
     pub(crate) async fn end(self) {
         self.stop.send_replace(true);
         self.task.await.expect("a mailer ends by itself");
@@ -129,7 +129,7 @@ async fn outbox(app: &Fixture) -> Value {
     response.body
 }
 
-/// Waits until the mail has been processed, and so many emails wait and are dead.
+/// Waits until the mail has been processed, and the outbox has `waiting` waiting and `dead` failed emails.
 async fn settled(app: &Fixture, waiting: u64, dead: u64) -> Value {
     for _ in 0..1_000 {
         let state = outbox(app).await;
@@ -142,7 +142,7 @@ async fn settled(app: &Fixture, waiting: u64, dead: u64) -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
+async fn booking_change_and_cancellation_each_send_one_email() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let russian = put("/api/v1/me/notifications").token(&anna);
@@ -170,7 +170,7 @@ async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
     assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
     until("the second email", || transport.taken.lock().len() == 2).await;
     leader.end().await;
-    // Whoever leads next has nothing to do.
+    // The next leader has nothing to send.
     let next = Leader::begin(&app, Arc::clone(&transport) as _);
     tokio::time::sleep(Duration::from_secs(60)).await;
     next.end().await;
@@ -198,7 +198,7 @@ async fn what_is_booked_changed_and_cancelled_is_written_about_once_each() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn each_turn_that_a_booking_takes_has_an_email_of_its_own() {
+async fn each_booking_event_has_its_own_email() {
     let app = Fixture::new();
     let mut space = nevsky();
     space["rules"]["check_in"] = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
@@ -252,7 +252,7 @@ async fn each_turn_that_a_booking_takes_has_an_email_of_its_own() {
             )
         })
         .collect();
-    // Who lost a desk and who got it are told of the same step in no order that anybody is promised.
+    // One step emails both the member who lost a desk and the member who got it, in no guaranteed order.
     said[2..4].sort_unstable();
     said[4..6].sort_unstable();
     assert_eq!(
@@ -291,7 +291,7 @@ async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_
         .await;
         leader.die().await;
     }
-    // One whose proposals are lost cannot know what was decided, and goes on from what it sees.
+    // A leader whose proposals are lost cannot know their outcome, and continues from the state that it sees.
     *transport.hang_after.lock() = None;
     app.fail(Some(Fault::CommandLost));
     let leader = Leader::begin(&app, Arc::clone(&transport) as _);
@@ -371,7 +371,7 @@ async fn a_rejected_email_is_retried_or_given_up_and_holds_up_no_other() {
     assert!(state["items"][0]["retry_at"].is_null());
     assert_eq!(state["items"][1]["trouble"], "postponed");
 
-    // What was postponed goes when its time has come; what was given up when an administrator says so.
+    // A postponed email is sent when it is due, and a failed one when an administrator retries it.
     app.clock.advance_ms(80_000);
     settled(&app, 0, 1).await;
     assert_eq!(transport.taken.lock().len(), 2);
@@ -424,7 +424,7 @@ async fn a_failed_email_is_seen_in_a_browser_tried_again_and_dropped() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
+async fn reminder_is_sent_once_and_an_expired_waitlist_entry_is_reported() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let anna = app.member("anna@example.com").await;
@@ -484,7 +484,7 @@ async fn one_is_reminded_once_and_told_when_one_has_waited_in_vain() {
 }
 
 #[tokio::test]
-async fn what_one_is_written_about_is_ones_own_choice() {
+async fn user_chooses_which_emails_to_receive() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     const URI: &str = "/api/v1/me/notifications";

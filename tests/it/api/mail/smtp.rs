@@ -1,4 +1,4 @@
-//! The SMTP transport against a mock server: what it sends, and what it makes of each reply.
+//! Tests of the SMTP transport against a mock server: the data that it sends, and how it handles each reply.
 
 use std::{sync::Arc, time::Duration};
 

@@ -20,7 +20,7 @@ use crate::{
 /// A word in every name of the private space.
 const SECRET: &str = "Zyzzyva";
 
-/// What a request can name.
+/// The resources that a request can name.
 struct Names {
     space: String,
     hall: String,
@@ -246,7 +246,8 @@ async fn send(app: &Fixture, call: Call) -> Option<Response> {
     }
 }
 
-/// Status, headers and body, without what the request named and what differs between any two responses.
+/// Returns the status, headers and body, without the names from the request and the values that differ between any two
+/// responses.
 fn comparable(response: Option<&Response>, names: &Names) -> String {
     let Some(response) = response else {
         return "a stream".to_owned();

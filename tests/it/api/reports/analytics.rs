@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use crate::api::fixture::{Fixture, OPERATOR, Response, delete, get, patch, post};
 
 const ANALYTICS: &str = "/api/v1/admin/spaces/nevsky/analytics";
-/// Of one desk in March 2026: 21 working days of 14 hours, for the 6th is closed, and 4 Saturdays of 10 hours.
+/// The open time of one desk in March 2026: 21 working days of 14 hours, because the 6th is closed, and 4 Saturdays of
+/// 10 hours.
 const OPEN_MINUTES: u64 = 21 * 840 + 4 * 600;
 
 async fn ask(app: &Fixture, query: &str) -> Response {

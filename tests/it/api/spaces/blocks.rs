@@ -122,7 +122,7 @@ async fn blocks_are_listed_page_by_page() {
 }
 
 #[tokio::test]
-async fn only_administrators_and_operators_have_to_do_with_blocks() {
+async fn only_administrators_and_operators_manage_blocks() {
     let app = Fixture::with_space().await;
     let member = app.member("anna@example.com").await;
     let admin = app.admin("root@example.com").await;
@@ -150,7 +150,7 @@ async fn only_administrators_and_operators_have_to_do_with_blocks() {
 }
 
 #[tokio::test]
-async fn a_bad_block_is_told_what_is_wrong_with_it() {
+async fn invalid_block_names_its_errors() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let good = || block(&[&desks[0]], "10:00", "11:00");

@@ -18,7 +18,7 @@ pub(crate) fn periods(space: &Value) -> String {
     periods.collect::<Vec<_>>().join(", ")
 }
 
-/// What is typed for Sunday, and what it means.
+/// Opening hours as typed for Sunday, each with its meaning.
 pub(crate) const TYPED: [(&str, &str); 19] = [
     ("00:00-23:59", "sun 00:00-24:00"),
     ("00:00:00-23:59:59", "sun 00:00-24:00"),

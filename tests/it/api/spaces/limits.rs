@@ -51,7 +51,7 @@ async fn a_hall_with_too_many_long_closures_is_refused_whole() {
 }
 
 #[tokio::test]
-async fn limits_count_what_is_stored_and_left_out() {
+async fn limits_count_stored_items_that_the_request_omits() {
     let app = Fixture::new();
     assert_eq!(
         save(&app, &renamed("Nevsky", zones(0..10, 120)))

@@ -90,7 +90,7 @@ async fn only_checked_addresses_are_called() {
         );
     }
     assert!(!passes("http://1.1.1.1/"), "plain HTTP to a public address");
-    // A name is as good as what it leads to, at the moment of the call and not before: it is asked for once.
+    // A host name is judged by the addresses that it resolves to at the time of the call, and is resolved only once.
     let rebinding = ScriptedResolver::new(&[&["127.0.0.1", "::ffff:127.0.0.1"], &["127.0.0.1"]]);
     let only_one = client(&["127.0.0.2"], Arc::clone(&rebinding) as _);
     let url = format!("http://rebind.example:{port}/");
@@ -106,8 +106,8 @@ async fn only_checked_addresses_are_called() {
     let unknown = only_one.deliver(&to(&url)).await;
     assert_eq!(unknown, Err(Trouble::Unresolved.into()));
     assert!(receiver.taken.lock().is_empty());
-    // Of several addresses that one is called that may be.
-    // This one would accept the connection and never answer.
+    // Of several addresses, only an allowed one is called. This forbidden one would accept the connection and never
+    // respond.
     let _forbidden = TcpListener::bind(format!("127.0.0.2:{port}"))
         .await
         .expect("the same port");
@@ -125,7 +125,7 @@ async fn an_address_that_says_nothing_leaves_time_for_the_next() {
     let receiver = Receiver::start().await;
     let url = receiver.url.parse::<url::Url>().expect("a URL");
     let port = url.port().expect("a port");
-    // Who accepts nothing and has a full queue lets whoever calls wait.
+    // A listener that never accepts and has a full backlog makes new connections hang.
     let silent = TcpSocket::new_v4().expect("a socket");
     let address = SocketAddr::from(([127, 0, 0, 2], port));
     silent.bind(address).expect("the same port");
@@ -159,7 +159,7 @@ async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
         .deliver(&to(&format!("http://127.0.0.1:{port}/")))
         .await;
     assert_eq!(nobody, Err(Trouble::Unreachable.into()));
-    // Who speaks no TLS is not spoken to without it.
+    // An `https` URL never falls back to plain HTTP when the receiver has no TLS.
     let bare = receiver.url.replace("http://", "https://");
     assert_eq!(client.deliver(&to(&bare)).await, Err(Trouble::Tls.into()));
     assert_eq!(client.deliver(&to(&receiver.url)).await, Ok(()));

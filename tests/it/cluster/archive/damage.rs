@@ -93,7 +93,7 @@ fn has_an_address(cluster: &Cluster) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_gap_or_a_damaged_file_is_named_and_what_comes_before_it_can_be_restored() {
+async fn gap_or_damaged_file_is_named_and_earlier_history_can_be_restored() {
     let cluster = Cluster::prepare(1, TO_DIRECTORY).begin().await;
     let cluster = damage_is_refused(cluster, &[]).await;
     assert!(has_an_address(&cluster));

@@ -202,7 +202,7 @@ async fn a_wrong_id_token_is_refused_and_a_new_key_is_fetched() {
 }
 
 #[tokio::test]
-async fn only_a_verified_address_joins_an_account_and_shuts_out_whoever_registered_it() {
+async fn only_a_verified_address_joins_an_account_and_locks_out_its_registrant() {
     let setup = Setup::new().await;
     let earlier = setup.app.member(ANNA).await;
     let id = setup.app.succeeds(get("/api/v1/me").token(&earlier)).await["id"].clone();

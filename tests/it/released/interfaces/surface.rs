@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
 pub(super) struct Surface {
-    /// What users can rely on. None of it may vanish.
+    /// The features that users can rely on. None may be removed.
     offers: BTreeSet<String>,
-    /// What users of an offer must comply with, and how strict that is. None may appear or tighten on an old offer.
+    /// The requirements on users of an offer, each with its strictness. None may be added or tightened on an old offer.
     demands: BTreeMap<(String, String), i64>,
 }
 
