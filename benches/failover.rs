@@ -35,7 +35,7 @@ const DAYS: i64 = 300;
 /// How long one booking is tried.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// What the leader is sent, and how long that may leave clients without service.
+/// A signal to send to the leader, and how long it may leave clients without service.
 struct Signal {
     name: &'static str,
     median: Duration,
@@ -59,7 +59,8 @@ const SIGNALS: [Signal; 2] = [
     },
 ];
 
-/// One client's run: what was acknowledged, when, and how many requests failed at the first try and at the second.
+/// One client's run: the acknowledged bookings with their times, and how many requests failed at the first try and at
+/// the second.
 #[derive(Default)]
 struct Run {
     acknowledged: Vec<(Instant, String)>,

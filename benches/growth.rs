@@ -29,9 +29,9 @@ use serde_json::Value;
 use tokio::time::MissedTickBehavior;
 
 const MEMBERS: [u64; 3] = [1, 2, 3];
-/// Who fills the space, on as many desks.
+/// The number of users who fill the space, which has as many desks.
 const USERS: &str = "1000";
-/// Who books on a schedule meanwhile, each at a desk of their own.
+/// The number of people who book on a schedule meanwhile, each at a desk of their own.
 const PEOPLE: usize = 200;
 /// Between two bookings of the schedule.
 const EVERY: Duration = Duration::from_millis(5);
@@ -208,7 +208,8 @@ fn usage(pid: u32) -> (f64, f64) {
     (10.0 * ticks, number(written.expect("it is counted")))
 }
 
-/// What a log entry costs all nodes together, in processor milliseconds and bytes, in the middle of a load of 30 seconds.
+/// Measures the cost of one log entry on all nodes together, in CPU milliseconds and bytes, in the middle of a
+/// 30-second load.
 async fn cost(cluster: &Cluster) -> (f64, f64) {
     let after = async |seconds| {
         tokio::time::sleep(Duration::from_secs(seconds)).await;
@@ -265,7 +266,7 @@ async fn measure(cluster: &mut Cluster, clients: &mut Clients, had: u64, size: u
     let snapshot = async {
         let began = Instant::now();
         run(cluster, &["cluster", "snapshot", "--timeout-s", "600"]).await;
-        // What it leaves to the disk counts, too.
+        // Keep measuring while the disk finishes the snapshot's writes.
         let took = began.elapsed();
         tokio::time::sleep(Duration::from_secs(3)).await;
         took

@@ -45,7 +45,7 @@ const OPERATOR: &str = "operator-token-of-the-guard";
 const DESKS: usize = 40;
 
 type Work = Box<dyn FnMut()>;
-/// A piece: its name, and what makes ready for it.
+/// A measured piece: its name and its setup function.
 type Piece = (&'static str, fn() -> Work);
 
 const PIECES: &[Piece] = &[
@@ -80,7 +80,7 @@ fn main() {
         .find(|(piece, _)| piece == name)
         .expect("the name of a piece");
     let mut work = prepare();
-    // What is done once, the first time, is no part of the piece.
+    // Run once first, so that one-time initialisation is not measured.
     work();
     measured(&mut work, times.parse().expect("a number of times"));
 }

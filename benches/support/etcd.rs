@@ -79,7 +79,7 @@ impl Etcd {
         }
     }
 
-    /// Writes until told to stop, and gives the longest time between two acknowledgements.
+    /// Writes until told to stop, and returns the longest time between two acknowledgements.
     async fn write_until(&self, mut member: usize, stop: &AtomicBool) -> Duration {
         let (mut last, mut longest) = (Instant::now(), Duration::ZERO);
         loop {
@@ -114,7 +114,7 @@ pub(crate) fn version() -> Option<String> {
     Some(text.lines().next()?.rsplit(' ').next()?.to_owned())
 }
 
-/// The time without service for each of so many kills of the leader.
+/// Kills the leader `events` times, and returns the time without service for each kill.
 pub(crate) async fn kill_leaders(events: usize) -> Vec<Duration> {
     let http = mesto_raft::http_client_builder().timeout(REQUEST_TIMEOUT);
     let mut etcd = Etcd {

@@ -223,7 +223,7 @@ pub(crate) fn hour_of(hour: u64) -> Interval {
     Interval::new(starts, starts.plus_ms(HOUR_MS)).expect("an hour")
 }
 
-/// What the clock on the wall shows changes nothing in the work.
+/// Returns a fixed local time, because its value does not affect the measured work.
 fn local() -> LocalStart {
     LocalStart {
         date: LocalDate::new(2026, 1, 1).expect("a date"),

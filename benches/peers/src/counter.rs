@@ -11,7 +11,7 @@ use anyhow::{Context as _, ensure};
 const COUNT_FILE: &str = "MESTO_PEERS_SYNCS";
 const LIBRARY: &str = "libmesto_peers_syncs.so";
 
-/// What is counted, for the report.
+/// A description of the counted calls, for the report.
 pub(crate) const WHAT: &str = "calls of `fsync`, `fdatasync` and `msync(MS_SYNC)` in all its server processes, counted by a library that they load";
 
 #[derive(Debug)]

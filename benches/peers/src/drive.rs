@@ -1,7 +1,7 @@
 //! Sends bookings in a closed loop, and counts what comes back.
 //!
-//! Each client sends its next booking when the last was answered. Rates and latencies are of a window after the warm-up;
-//! what was acknowledged is remembered from the first request on, since all of it must be found afterwards.
+//! Each client sends its next booking when the last was answered. Rates and latencies are of a window after the
+//! warm-up; acknowledged bookings are recorded from the first request on, since all of them must be found afterwards.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ const MAX_FAILURES: u64 = 50;
 /// How many kinds of failures are kept as text.
 const MAX_EXAMPLES: usize = 3;
 
-/// What became of a booking.
+/// The outcome of a booking request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Answer {
     Booked,
@@ -33,10 +33,10 @@ pub(crate) enum Answer {
     Unknown,
 }
 
-/// One client of a peer, with a connection or whatever it takes.
+/// A client of a peer, with its connection.
 pub(crate) trait Client: Send + 'static {
-    /// Sends one booking and waits for its answer. An error is a failure of unknown outcome. Who only reads pays no heed to
-    /// the booking, and answers that it was made.
+    /// Sends one booking and waits for its answer. An error is a failure of unknown outcome. A read-only client ignores
+    /// the booking, and reports it as made.
     fn book(&mut self, booking: Booking) -> impl Future<Output = anyhow::Result<Answer>> + Send;
 }
 
@@ -52,7 +52,7 @@ pub(crate) struct Driven {
     /// Bookings acknowledged and refused within the window.
     pub(crate) booked: u64,
     pub(crate) refused: u64,
-    /// Of the whole cell: told to come again, of unknown outcome, all that was decided.
+    /// Totals for the whole cell: requests told to retry, requests with an unknown outcome, and decided requests.
     pub(crate) busy: u64,
     pub(crate) unknown: u64,
     pub(crate) decided_in_all: u64,
@@ -61,8 +61,8 @@ pub(crate) struct Driven {
     /// Processor time within the window: of the servers, of this process.
     pub(crate) server_cpu: Duration,
     pub(crate) client_cpu: Duration,
-    /// Microseconds from sending to the answer, sorted: of what was answered in the window, and of what was under way
-    /// at its end. Without the latter, a server too slow to answer at all would look as if it had no latency.
+    /// The sorted latencies, in microseconds, of the requests that completed in the window or were in flight at its
+    /// end. Without the latter, a server too slow to respond at all would appear to have no latency.
     pub(crate) latencies_us: Vec<u32>,
     pub(crate) acknowledged: Vec<Booking>,
     pub(crate) failures: Vec<String>,

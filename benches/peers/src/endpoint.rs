@@ -22,7 +22,7 @@ use crate::token::Tokens;
 /// The key of all tokens here. It guards nothing: servers listen on loopback, and end with the run.
 const KEY: &[u8] = b"a key for measuring, which guards nothing";
 
-/// What stands behind the endpoint.
+/// The store behind the endpoint.
 pub(crate) trait Backend: Send + Sync + 'static {
     /// Whether the booking was written; false where desk or user have something in that slot.
     fn book(&self, booking: Booking) -> impl Future<Output = anyhow::Result<bool>> + Send;
@@ -32,7 +32,7 @@ pub(crate) trait Backend: Send + Sync + 'static {
         std::future::ready(None)
     }
 
-    /// What is stored here.
+    /// Counts the stored bookings.
     fn audit(&self) -> impl Future<Output = anyhow::Result<Audit>> + Send {
         std::future::ready(Ok(Audit::default()))
     }
@@ -48,7 +48,7 @@ impl Backend for Nothing {
     }
 }
 
-/// What a peer has stored, counted by itself.
+/// A peer's own count of its stored bookings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Audit {
     pub(crate) stored: u64,
@@ -57,7 +57,7 @@ pub(crate) struct Audit {
     pub(crate) user_slots: u64,
 }
 
-/// What an endpoint tells about its process.
+/// The status that an endpoint reports for its process.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct Facts {
     pub(crate) leader: Option<u64>,
@@ -233,7 +233,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_token_says_who_and_the_store_says_whether() {
+    async fn token_names_the_user_and_the_store_decides() {
         let port = free_port();
         let server = tokio::spawn(serve(port, One::default()));
         let address = format!("127.0.0.1:{port}");

@@ -1,8 +1,8 @@
 //! A small client of HTTP/1.1: one connection, one request at a time.
 //!
-//! Clients share the machine with what they measure, so theirs must be cheap. On two cores a general client took a
-//! third of the processor; this one writes a request in one piece and reads an answer with a length or in chunks. It
-//! knows no redirects, no compression and no trailers.
+//! Clients share the machine with the servers that they measure, so they must be cheap. On two cores a general-purpose
+//! client takes a third of the processor; this one writes a request in one piece and reads a response with a length or
+//! in chunks. It supports no redirects, no compression and no trailers.
 
 use std::time::Duration;
 
@@ -36,7 +36,7 @@ pub(crate) struct Request<'a> {
     pub(crate) path: &'a str,
     pub(crate) token: Option<&'a str>,
     pub(crate) key: Option<&'a str>,
-    /// The entity tag of what the client has already.
+    /// The entity tag of the client's cached copy.
     pub(crate) has: Option<&'a str>,
     pub(crate) body: Option<&'a str>,
 }
@@ -176,7 +176,7 @@ fn parse(bytes: &[u8]) -> anyhow::Result<Option<Parsed>> {
     }))
 }
 
-/// What was sent in chunks, if the last one is there.
+/// Decodes a chunked body. Returns `None` until the last chunk has arrived.
 fn unchunk(mut bytes: &[u8]) -> anyhow::Result<Option<Vec<u8>>> {
     let mut body = Vec::new();
     loop {
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn what_it_does_not_know_is_an_error() {
+    fn unsupported_response_is_an_error() {
         for answer in [
             &b"HTTP/1.1 200 OK\r\ntransfer-encoding: gzip\r\n\r\n"[..],
             b"HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\nxyz\r\n",

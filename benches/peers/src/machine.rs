@@ -6,7 +6,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use crate::results::Machine;
 
-/// Looks around. What cannot be found out is said to be unknown.
+/// Describes this machine. Facts that cannot be determined are reported as unknown.
 pub(crate) fn look(data: &Path, commit: &str) -> Machine {
     let read = |path: &str| fs::read_to_string(path).unwrap_or_default();
     let since = SystemTime::now().duration_since(UNIX_EPOCH);
@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_field_is_what_stands_behind_its_name() {
+    fn field_value_follows_its_name() {
         let text = "processor\t: 0\nmodel name\t: A: B\nMemTotal:   1024 kB\n";
         assert_eq!(field(text, "model name").as_deref(), Some("A: B"));
         assert_eq!(field(text, "MemTotal").as_deref(), Some("1024 kB"));

@@ -7,7 +7,8 @@
 //!
 //! - [`plan`] says what is sent, [`drive`] sends and counts it, [`runner`] leads one peer through all cells.
 //! - [`peers`] has one file for each peer, [`endpoint`] the HTTP endpoint that some stand behind.
-//! - [`procs`] starts, measures and stops processes, [`counter`] counts their syncs; [`results`] is what is kept; [`report`] tells it.
+//! - [`procs`] starts, measures and stops processes, [`counter`] counts their syncs; [`results`] defines the saved
+//!   results; [`report`] presents them.
 //!
 //! Invariants: bounded in time by `--seconds` times the number of cells; no process outlives the run, unless this one is
 //! killed with SIGKILL; only loopback is listened on and connected to.
@@ -130,7 +131,7 @@ struct Common {
     /// The first of a hundred ports
     #[arg(long, default_value_t = 19_700, value_parser = clap::value_parser!(u16).range(1_024..=65_000))]
     ports: u16,
-    /// What is measured, for the report
+    /// The commit being measured, for the report
     #[arg(long, default_value = "unknown")]
     commit: String,
 }
@@ -292,7 +293,7 @@ fn installed() -> Vec<String> {
     names
 }
 
-/// What a run does.
+/// The configuration of a run.
 struct Plan {
     place: Place,
     clients: Vec<u32>,

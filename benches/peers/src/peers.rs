@@ -42,11 +42,11 @@ impl Place {
     }
 }
 
-/// One that keeps bookings.
+/// A system under test that stores bookings.
 pub(crate) trait Peer {
     type Client: Client;
 
-    /// What the report says about it.
+    /// Returns the peer's description for the report.
     fn about(&self) -> About;
 
     /// Whether a cell has a meaning for it.
@@ -69,7 +69,7 @@ pub(crate) trait Peer {
     /// Syncs so far, over all servers.
     async fn syncs(&mut self) -> anyhow::Result<u64>;
 
-    /// What is stored.
+    /// Counts the stored bookings.
     async fn audit(&mut self) -> anyhow::Result<Audit>;
 }
 

@@ -1,7 +1,7 @@
 //! The workload: the cells of the result table, and the bookings that each cell sends.
 //!
-//! A *cell* is one measurement: so many clients, different desks or one hot desk, to the leader or to all nodes. Every
-//! peer gets the same cells in the same order, and a booking is the same three numbers everywhere.
+//! A *cell* is one measurement: a number of clients, different desks or one hot desk, to the leader or to all nodes.
+//! Every peer gets the same cells in the same order, and a booking is the same three numbers everywhere.
 //!
 //! Two parts of the calendar are kept apart. In the first, user `n` books desk `n`, slot after slot, so that nothing
 //! ever conflicts. In the second everyone wants one desk, and each slot of it is wanted twice, so that one of two
@@ -38,7 +38,7 @@ pub(crate) enum Pattern {
     Hot,
 }
 
-/// Where clients are connected to.
+/// The nodes that clients connect to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Way {
@@ -71,7 +71,7 @@ pub(crate) fn cells(clients: &[u32], patterns: &[Pattern], ways: &[Way]) -> Vec<
     cells
 }
 
-/// The calendar that one peer is given, and what of it has been handed out.
+/// One peer's calendar, and how much of it has been handed out.
 #[derive(Debug)]
 pub(crate) struct Fixture {
     users: u32,
@@ -82,7 +82,7 @@ pub(crate) struct Fixture {
 }
 
 impl Fixture {
-    /// A calendar for so many users; at least as many as there will be clients.
+    /// Creates a calendar for `users` users, which must be at least the number of clients.
     pub(crate) fn new(users: u32) -> Self {
         let users = users.next_multiple_of(HOT_USERS);
         Self {
@@ -102,7 +102,7 @@ impl Fixture {
         self.users + self.users / HOT_USERS
     }
 
-    /// What `client` of `clients` asks for in its `turn`; nothing when the calendar is used up.
+    /// Returns the booking that `client` requests in its `turn`, or `None` when the calendar is used up.
     pub(crate) fn next(&self, cell: Cell, client: u32, turn: u32) -> Option<Booking> {
         match cell.pattern {
             Pattern::Different => self.different(cell.clients, client, turn),
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_used_up_calendar_is_told() {
+    fn exhausted_calendar_yields_no_booking() {
         let fixture = Fixture::new(16);
         let cell = cell(16, Pattern::Different);
         let handed = (0..).take_while(|turn| fixture.next(cell, 3, *turn).is_some());

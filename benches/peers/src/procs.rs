@@ -27,7 +27,8 @@ pub(crate) struct Account {
 }
 
 impl Account {
-    /// The account `name`, when this process is root; nothing otherwise: a server then runs as whoever this is.
+    /// Returns the account `name` if this process is root. Otherwise returns `None`, and a server runs as the current
+    /// user.
     pub(crate) fn unless_unprivileged(name: &str) -> anyhow::Result<Option<Self>> {
         if !geteuid().is_root() {
             return Ok(None);
@@ -53,7 +54,7 @@ impl Account {
         command.uid(self.uid).gid(self.gid);
     }
 
-    /// Gives it a directory of its own.
+    /// Creates a directory that `account` owns.
     pub(crate) fn make_dir(account: Option<Self>, path: &Path) -> anyhow::Result<()> {
         fs::create_dir_all(path).with_context(|| format!("cannot create {}", path.display()))?;
         if let Some(account) = account {
@@ -161,7 +162,7 @@ fn tail(log: &Path) -> Vec<String> {
         .collect()
 }
 
-/// Lets this process, and all that it starts, have so many open files: a connection of each client, and then some.
+/// Lets this process and its children have `wanted` open files: one connection per client, and some to spare.
 pub(crate) fn allow_open_files(wanted: u64) -> anyhow::Result<()> {
     let mut limit = getrlimit(Resource::Nofile);
     if limit.current.is_none_or(|current| current >= wanted) {
@@ -176,7 +177,7 @@ pub(crate) fn allow_open_files(wanted: u64) -> anyhow::Result<()> {
     setrlimit(Resource::Nofile, limit).context("raising the limit of open files")
 }
 
-/// Runs a tool to its end and answers what it printed; its error output is in the error.
+/// Runs a tool to completion and returns its output. If it fails, the error includes its standard error.
 pub(crate) async fn run(command: Command) -> anyhow::Result<String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let mut command = tokio::process::Command::from(command);
@@ -279,7 +280,7 @@ fn ticks(count: u64) -> Duration {
     TICK * u32::try_from(count).unwrap_or(u32::MAX)
 }
 
-/// What is needed of a line of `/proc/PID/stat`.
+/// The fields of `/proc/PID/stat` that the benchmark uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Stat {
     pid: u32,
@@ -392,7 +393,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_server_that_ends_shows_its_last_words_and_one_that_lives_is_stopped() {
+    async fn failed_server_shows_its_log_and_running_server_is_stopped() {
         let log = std::env::temp_dir().join(format!("peers-test-{}.log", std::process::id()));
         let mut command = Command::new("sh");
         command.args(["-c", "echo it cannot work; exit 3"]);

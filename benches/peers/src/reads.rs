@@ -1,7 +1,7 @@
 //! The read benchmark: a day's availability beside etcd's reads of a value, and event streams.
 //!
-//! A third of the desks are taken for the day. Mesto answers what did not change from what it has worked out before, so each
-//! kind of read is measured once while nothing changes, and once while a desk is booked or given back twenty times a second.
+//! A third of the desks are taken for the day. Mesto serves unchanged results from a cache, so each kind of read is
+//! measured once while nothing changes, and once while a desk is booked or given back twenty times a second.
 
 mod watchers;
 
@@ -46,7 +46,7 @@ pub(crate) struct Reads {
     pub(crate) watched: Option<Watched>,
 }
 
-/// One kind of read by so many clients.
+/// The results of one kind of read at one number of clients.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Row {
     pub(crate) who: String,
@@ -57,7 +57,7 @@ pub(crate) struct Row {
     pub(crate) per_s: f64,
     pub(crate) p50_us: Option<u32>,
     pub(crate) p99_us: Option<u32>,
-    /// Of all servers.
+    /// The CPU time of all servers.
     pub(crate) cpu_s_per_1000: f64,
     pub(crate) failures: Vec<String>,
 }
@@ -68,7 +68,7 @@ struct Look {
     what: &'static str,
     desks: u32,
     local: bool,
-    /// Whether the client says what it has already.
+    /// Whether the client sends the entity tag of its cached copy.
     again: bool,
     changes: bool,
 }
@@ -304,21 +304,21 @@ impl Halls {
     }
 }
 
-/// Somebody who books and cancels.
+/// A task that keeps booking and cancelling.
 struct Changer {
     enough: Arc<AtomicBool>,
     task: JoinHandle<anyhow::Result<()>>,
 }
 
 impl Changer {
-    /// Lets it end with nothing booked, and tells what went wrong meanwhile.
+    /// Stops the task with nothing booked, and returns its error, if any.
     async fn stop(self) -> anyhow::Result<()> {
         self.enough.store(true, Ordering::Relaxed);
         self.task.await?.context("changing the day meanwhile")
     }
 }
 
-/// Books; answers the booking's id.
+/// Makes a booking and returns its id.
 async fn book(http: &mut Http, token: &str, body: &Value) -> anyhow::Result<String> {
     let made = send(http, "POST", "/api/v1/bookings", Some(token), Some(body)).await?;
     Ok(made["id"]

@@ -54,7 +54,7 @@ pub(crate) struct RoundTrip {
     pub(crate) p99_us: u32,
 }
 
-/// What the report says about a peer.
+/// A peer's description in the report.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct About {
     /// Its short name, by which it is chosen.
@@ -75,18 +75,18 @@ pub(crate) struct PeerResult {
     pub(crate) check: Check,
 }
 
-/// Whether what was acknowledged is what is stored.
+/// The comparison of acknowledged and stored bookings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Check {
     pub(crate) acknowledged: u64,
     pub(crate) unknown: u64,
     pub(crate) stored: u64,
-    /// What is wrong; nothing in a good run.
+    /// The problems found; empty in a good run.
     pub(crate) faults: Vec<String>,
 }
 
-/// One measurement. *Decided* is booked or refused; *each* is over what was decided. What nothing can be said about,
-/// because nothing was decided, is left open.
+/// One measurement. *Decided* is booked or refused; *each* is per decided request. A figure that is undefined because
+/// nothing was decided is `None`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct CellResult {
     pub(crate) cell: Cell,
@@ -105,7 +105,7 @@ pub(crate) struct CellResult {
 }
 
 impl CellResult {
-    /// Of what the clients have seen, and the syncs of the whole cell.
+    /// Builds the result from the clients' observations and the syncs of the whole cell.
     pub(crate) fn of(cell: Cell, driven: &Driven, syncs: u64) -> Self {
         let window_s = driven.window.as_secs_f64().max(f64::EPSILON);
         let decided = driven.booked + driven.refused;
@@ -156,7 +156,7 @@ impl Results {
     }
 }
 
-/// Compares what was acknowledged with what is stored; `acknowledged` holds every booking of the run.
+/// Compares the acknowledged bookings with the stored ones; `acknowledged` holds every booking of the run.
 pub(crate) fn check(
     acknowledged: impl Iterator<Item = crate::plan::Booking>,
     unknown: u64,
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_acknowledged_must_be_stored_once() {
+    fn acknowledged_bookings_must_be_stored_once() {
         let good = [booking(1, 1, 1), booking(1, 2, 1), booking(2, 1, 2)];
         assert!(check(good.into_iter(), 0, audit(3)).faults.is_empty());
         let lost = check(good.into_iter(), 0, audit(2));
@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_booked_twice_is_a_fault_wherever_it_shows() {
+    fn double_booking_is_a_fault_whether_acknowledged_or_stored() {
         let desk = [booking(1, 1, 1), booking(1, 1, 2)];
         let told = check(desk.into_iter(), 0, audit(2)).faults;
         assert_eq!(
@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_is_counted_by_what_was_decided_in_its_window() {
+    fn cell_counts_only_decisions_in_its_window() {
         let driven = Driven {
             booked: 600,
             refused: 400,

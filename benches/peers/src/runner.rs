@@ -10,7 +10,7 @@ use crate::peers::{Peer, SharedFixture};
 use crate::plan::{Booking, Cell};
 use crate::results::{CellResult, Check, PeerResult, check};
 
-/// How long the machine rests between two cells, so that one does not pay for what the other left to write.
+/// The pause between two cells, so that a cell does not pay for the previous cell's pending writes.
 const REST: Duration = Duration::from_millis(500);
 
 /// How long a peer may take until it can be connected to again.
@@ -18,7 +18,7 @@ const RECOVERY: Duration = Duration::from_secs(20);
 
 /// Measures every cell that has a meaning for `peer`, and checks what it has stored.
 ///
-/// What goes wrong with one cell is told in the result; the cells before it are kept.
+/// Measures one peer on the given cells. A cell's failure is reported in the result, and the earlier cells are kept.
 pub(crate) async fn measure<P: Peer>(
     mut peer: P,
     fixture: &SharedFixture,
@@ -39,7 +39,7 @@ pub(crate) async fn measure<P: Peer>(
                 results.push(result);
             }
             Err(error) => {
-                // What was acknowledged in it is not known, so no count can be right from here on.
+                // The failed cell's acknowledged bookings are unknown, so no later count can be right.
                 faults.push(format!("{}: {error:#}", describe(cell)));
                 break;
             }
@@ -84,7 +84,7 @@ async fn one<P: Peer>(
     let syncs = peer.syncs().await.context("counting syncs")?;
     acknowledged.append(&mut driven.acknowledged);
     let result = CellResult::of(cell, &driven, syncs.saturating_sub(before));
-    // Proportionate to what the cell may have left behind.
+    // Pause in proportion to the pending writes that the cell may have left.
     tokio::time::sleep(REST.min(began.elapsed() / 4)).await;
     Ok(result)
 }

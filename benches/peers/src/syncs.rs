@@ -1,9 +1,9 @@
 //! Counts the syncs of the program that it is loaded into.
 //!
-//! Hardly any server tells how often it syncs, and a tracer would slow down what it counts. This library is loaded before
-//! the C library (`LD_PRELOAD`), has functions of the same names, and counts in each before it makes the same system
-//! call. The count is one number of eight bytes, in the machine's order, in a file named by [`COUNT_FILE`] that all
-//! processes map: so a server and its children have one count, and whoever reads the file knows it.
+//! Hardly any server tells how often it syncs, and a tracer would slow down what it counts. This library is loaded
+//! before the C library (`LD_PRELOAD`), has functions of the same names, and counts in each before it makes the same
+//! system call. The count is one number of eight bytes, in the machine's order, in a file named by [`COUNT_FILE`] that
+//! all processes map: so a server and its children have one count, and any process can read it from the file.
 //!
 //! It sees only what goes through the C library. Programs in Go do not, and a static binary does not load it: etcd has
 //! metrics of its own. Only calls that wait for the disk are counted.
@@ -66,7 +66,7 @@ fn answer(result: libc::c_long) -> c_int {
 #[unsafe(no_mangle)]
 pub extern "C" fn fsync(file: c_int) -> c_int {
     count();
-    // SAFETY: the call takes a number, and answers an error for one that is no open file.
+    // SAFETY: the call takes a number, and returns an error if it is not an open file descriptor.
     counted(unsafe { libc::syscall(libc::SYS_fsync, file) })
 }
 
@@ -75,14 +75,14 @@ pub extern "C" fn fsync(file: c_int) -> c_int {
 #[unsafe(no_mangle)]
 pub extern "C" fn fdatasync(file: c_int) -> c_int {
     count();
-    // SAFETY: the call takes a number, and answers an error for one that is no open file.
+    // SAFETY: the call takes a number, and returns an error if it is not an open file descriptor.
     counted(unsafe { libc::syscall(libc::SYS_fdatasync, file) })
 }
 
 /// As msync(2); only a call that waits is counted.
 ///
 /// # Safety
-/// None beyond that of msync(2), which answers an error for addresses that are not mapped.
+/// None beyond that of msync(2), which returns an error for addresses that are not mapped.
 // SAFETY: the signature is that of the C library, and the meaning is the same.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn msync(address: *mut c_void, bytes: usize, flags: c_int) -> c_int {
@@ -100,8 +100,8 @@ mod tests {
     use super::*;
     use std::io::Write as _;
 
-    /// In this test program the functions above stand in the way of the standard library's calls, as they do in a
-    /// program that loads them.
+    /// In this test program the functions above intercept the standard library's calls, as they do in a program that
+    /// loads them.
     #[test]
     fn the_standard_librarys_syncs_are_counted_and_still_fail_where_they_must() {
         let path = std::env::temp_dir().join(format!("peers-sync-{}", std::process::id()));

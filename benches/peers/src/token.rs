@@ -46,7 +46,7 @@ impl Tokens {
         Ok(text)
     }
 
-    /// Whose token it is; an error if it is not ours, or has expired.
+    /// Returns the token's user, or an error if the token is not ours or has expired.
     pub(crate) fn verify(&self, token: &str) -> anyhow::Result<u32> {
         let (signed, mac) = token.rsplit_once('.').context("a token without a MAC")?;
         let mac = URL_SAFE_NO_PAD

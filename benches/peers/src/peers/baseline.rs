@@ -17,7 +17,7 @@ use crate::plan::{Cell, Fixture, Pattern, Way};
 use crate::procs::{Server, cpu_of, own_cpu, until};
 use crate::results::{Baseline, RoundTrip};
 
-/// What is written before each sync: about one booking.
+/// The data written before each sync, about the size of one booking.
 const RECORD: [u8; 128] = [b'x'; 128];
 /// The most syncs that are measured.
 const MAX_SYNCS: usize = 20_000;

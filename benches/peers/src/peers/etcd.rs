@@ -26,7 +26,7 @@ const CLIENTS_PER_CONNECTION: u32 = 10;
 /// The largest that etcd's guide suggests; the default of 2 GiB would end a long run.
 const QUOTA_BYTES: u64 = 8 * 1_024 * 1_024 * 1_024;
 const CALL_LIMIT: Duration = Duration::from_secs(10);
-/// What etcd counts when it syncs: its log, and a commit of its database.
+/// The metrics that count etcd's syncs: those of its log and those of its database commits.
 const SYNC_METRICS: [&str; 2] = [
     "etcd_disk_wal_fsync_duration_seconds_count",
     "etcd_disk_backend_commit_duration_seconds_count",
@@ -86,11 +86,11 @@ impl Etcd {
     }
 }
 
-/// What readers ask for.
+/// The key that readers request.
 const READ_KEY: &[u8] = b"read";
 
 impl Etcd {
-    /// Stores a value of so many bytes.
+    /// Stores a value of `bytes` bytes.
     pub(crate) async fn store(&self, bytes: usize) -> anyhow::Result<()> {
         let put = Put {
             key: READ_KEY.to_vec(),

@@ -66,7 +66,7 @@ pub(super) struct Range {
     pub(super) key: Vec<u8>,
     #[prost(bytes = "vec", tag = "2")]
     pub(super) range_end: Vec<u8>,
-    /// Answered by the node that is asked, from what it has.
+    /// Whether the receiving node serves the read from its local state.
     #[prost(bool, tag = "7")]
     pub(super) serializable: bool,
     #[prost(bool, tag = "9")]

@@ -88,7 +88,7 @@ fn write(mut file: File, asks: &Receiver<Ask>, syncs: &AtomicU64) -> anyhow::Res
         file.sync_data()?;
         syncs.fetch_add(1, Ordering::Relaxed);
         for (answer, free) in waiting.drain(..) {
-            // Whoever does not wait any more has counted this as of unknown outcome.
+            // A caller that has stopped waiting has already counted the outcome as unknown.
             let _ = answer.send(free);
         }
     }

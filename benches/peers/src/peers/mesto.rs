@@ -101,8 +101,8 @@ impl Peer for Mesto {
         self.cluster.syncs()
     }
 
-    /// Mesto says how many bookings there are. That a slot is in two of them shows in what was acknowledged: then there
-    /// are as many as were acknowledged, and those are all different.
+    /// Mesto reports only the number of bookings. A double booking still shows, because the stored count must match the
+    /// acknowledged bookings, and those must all be different.
     async fn audit(&mut self) -> anyhow::Result<Audit> {
         let leader = self.cluster.leader().await?;
         let text = Http::new(&leader).get("/metrics", None).await?;
@@ -121,7 +121,7 @@ impl Peer for Mesto {
     }
 }
 
-/// What all clients of a cell send pieces of.
+/// The values from which all clients of a cell build their requests.
 #[derive(Debug)]
 struct Shared {
     desks: Vec<String>,
@@ -166,7 +166,7 @@ impl Client for MestoClient {
     }
 }
 
-/// What an answer means; an error is one that no correct cluster gives here.
+/// Classifies a response. Returns an error for a response that no correct cluster gives here.
 fn judge(status: u16, body: &[u8]) -> anyhow::Result<Answer> {
     if status == 201 {
         return Ok(Answer::Booked);

@@ -12,7 +12,7 @@ use crate::procs::run;
 
 const NODES: u16 = 3;
 
-/// What `scripts/cluster` keeps.
+/// A cluster managed by `scripts/cluster`.
 #[derive(Debug)]
 pub(crate) struct MestoCluster {
     script: PathBuf,

@@ -24,7 +24,7 @@ const REGISTER_AT_ONCE: usize = 8;
 /// Tokens older than this are renewed between two cells; they are valid for a quarter of an hour.
 const RENEW_AFTER: Duration = Duration::from_secs(5 * 60);
 
-/// What a space is like, besides its desks.
+/// The settings of a space, apart from its desks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Shape {
     pub(crate) slug: &'static str,
@@ -33,7 +33,7 @@ pub(crate) struct Shape {
     pub(crate) hours: [&'static str; 2],
 }
 
-/// What bookings are made of.
+/// The desks, sessions and slots from which bookings are built.
 #[derive(Debug)]
 pub(super) struct MestoFixture {
     /// The ids of the desks, in the order of their numbers.
@@ -107,7 +107,7 @@ impl MestoFixture {
     }
 }
 
-/// Makes a space; answers the ids of its desks in the order of their numbers.
+/// Creates a space, and returns its desk ids in the order of their numbers.
 pub(crate) async fn make_space(
     http: &mut Http,
     operator: &str,
@@ -128,7 +128,7 @@ pub(crate) async fn make_space(
     Ok(found)
 }
 
-/// Registers so many users and signs them in; answers their tokens.
+/// Registers `users` users, signs them in, and returns their tokens.
 pub(crate) async fn tokens_of(address: &str, users: u32) -> anyhow::Result<Vec<String>> {
     let sessions = sign_all_in(address, users).await?;
     Ok(sessions.into_iter().map(|session| session.access).collect())

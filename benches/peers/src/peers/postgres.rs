@@ -208,9 +208,9 @@ impl Peer for Postgres {
 /// A client of the database, or of the endpoint in front of it.
 #[derive(Debug)]
 pub(crate) enum PostgresClient {
-    /// Of the pool that all clients share.
+    /// A client of the pool that all clients share.
     Direct(PostgresBackend),
-    /// Of the endpoint.
+    /// A client of the HTTP endpoint.
     Http(EndpointClient),
 }
 
@@ -242,7 +242,7 @@ impl PostgresBackend {
         Ok(Self { pool, function })
     }
 
-    /// Opens so many connections and prepares the statements on each.
+    /// Opens `connections` connections and prepares the statements on each.
     async fn warm_up(&self, connections: usize) -> anyhow::Result<()> {
         let mut open = Vec::new();
         for _ in 0..connections {
@@ -295,7 +295,7 @@ impl PostgresBackend {
 }
 
 /// A connection with a transaction on it. Only a finished one goes back to the pool: one that failed, or that nobody
-/// waited for, would leave its transaction, and the lock on its desk, to whoever comes next.
+/// waited for, would leave its transaction, and the lock on its desk, to the connection's next user.
 struct Lease(Option<Object>);
 
 impl Lease {

@@ -14,12 +14,12 @@ use crate::counter::SyncCounter;
 use crate::plan::Fixture;
 use crate::procs::{Account, Server, cpu_of, run, stop_all, until};
 
-/// Who owns the database; there is no password, since it listens on loopback and lives as long as the run.
+/// The database owner. It has no password, because the server listens on loopback and lives only as long as the run.
 const OWNER: &str = "peers";
 /// How long connections that were closed may take to be gone.
 const GONE_LIMIT: Duration = Duration::from_secs(10);
 
-/// What its manual advises for a server with memory to spare and a disk without seeks.
+/// The settings that the PostgreSQL manual advises for a server with spare memory and a disk without seeks.
 pub(super) const SETTINGS: &[(&str, &str)] = &[
     // "a reasonable starting value for shared_buffers is 25 % of the memory"; three share this machine, and the
     // data is smaller than this by far.
@@ -32,7 +32,7 @@ pub(super) const SETTINGS: &[(&str, &str)] = &[
     ("random_page_cost", "1.1"),
     ("jit", "off"),
     ("max_connections", "300"),
-    // Acknowledged is what is synced here and on one standby: the same quorum as everyone's.
+    // A commit is acknowledged once it is synced here and on one standby: the same quorum as for the other peers.
     ("fsync", "on"),
     ("synchronous_commit", "on"),
     ("wal_sync_method", "fdatasync"),
@@ -205,7 +205,7 @@ pub(super) fn config(port: u16) -> tokio_postgres::Config {
     config
 }
 
-/// Where the programs and the data are, and who runs them.
+/// The locations of the programs and the data, and the account that runs them.
 struct House {
     bin: PathBuf,
     account: Option<Account>,
@@ -280,7 +280,7 @@ fn append(path: &Path, text: &str) -> anyhow::Result<()> {
     Ok(file.write_all(text.as_bytes())?)
 }
 
-/// Where Debian keeps the newest PostgreSQL; elsewhere wherever `postgres` is found.
+/// Finds the directory of Debian's newest PostgreSQL or, on other systems, the directory of `postgres`.
 pub(super) fn bin_dir() -> anyhow::Result<PathBuf> {
     let mut found: Vec<(u32, PathBuf)> = Vec::new();
     for entry in fs::read_dir("/usr/lib/postgresql").into_iter().flatten() {

@@ -22,7 +22,7 @@ const BOOKINGS: u32 = 12;
 /// Streams opened at one time.
 const OPEN_AT_ONCE: usize = 64;
 const ARRIVAL_LIMIT: Duration = Duration::from_secs(20);
-/// What a change begins with, and what a stream begins with.
+/// The first line of a change event. `READY` is the first line of a stream.
 const CHANGE: &[u8] = b"event: change";
 const READY: &[u8] = b"event: ready";
 const MAX_HEAD_BYTES: usize = 16 * 1_024;
@@ -40,7 +40,7 @@ pub(crate) struct Watched {
     /// Memory of the fullest node, before and with the streams.
     pub(crate) before_mib: u64,
     pub(crate) with_mib: u64,
-    /// Of all nodes, for what one booking costs besides.
+    /// The CPU seconds of all nodes per 1,000 delivered events, including the cost of the bookings themselves.
     pub(crate) cpu_s_per_1000: f64,
 }
 

@@ -38,7 +38,7 @@ pub(super) struct Series {
 }
 
 impl Chart {
-    /// The whole image. What is not above 0 has no place on it and is left out.
+    /// Renders the whole image. Values that are not above 0 cannot be plotted and are omitted.
     pub(super) fn to_svg(&self) -> String {
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" role=\"img\" \

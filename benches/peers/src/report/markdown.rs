@@ -283,7 +283,7 @@ fn detail(peer: &PeerResult, result: &CellResult) -> String {
     format!("| {} |", fields.join(" | "))
 }
 
-/// Where nothing can be said.
+/// Returns the placeholder for a missing figure.
 pub(super) fn nothing() -> String {
     "–".to_owned()
 }
@@ -350,7 +350,7 @@ pub(super) fn ms(us: u32) -> String {
     format!("{:.places$}", f64::from(us) / 1_000.0)
 }
 
-/// Fit to stand in a table.
+/// Escapes text for a table cell.
 pub(super) fn cell_text(text: &str) -> String {
     text.replace('|', "\\|")
         .replace('<', "&lt;")
@@ -385,7 +385,7 @@ mod tests {
     }
 
     #[test]
-    fn every_cell_of_every_peer_is_told() {
+    fn report_lists_every_cell_of_every_peer() {
         let results = results();
         let text = document(&results);
         let cells: usize = results.peers.iter().map(|peer| peer.cells.len()).sum();
@@ -397,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_figures_worthless_stands_at_the_top() {
+    fn warnings_about_invalid_figures_come_first() {
         let mut results = results();
         assert_eq!(lines_with(&document(&results), "> **").len(), 0);
         results.quick = true;

@@ -90,7 +90,7 @@ mod tests {
     use crate::report::tests::results;
 
     #[test]
-    fn each_row_is_a_line_and_what_went_wrong_is_told() {
+    fn report_has_a_line_per_row_and_lists_failures() {
         let row = Row {
             who: "Mesto".to_owned(),
             what: "a day".to_owned(),
