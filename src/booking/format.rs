@@ -8,20 +8,20 @@
 //! [`Since`] marks a new command. From that alone, the service refuses a command that the cluster cannot take yet, and
 //! [`apply`](crate::apply) answers it as an older build would.
 //!
+//! A decision that a format changes has a named gate below, and no other file compares a format with a number. The table lists
+//! the rest.
+//!
 //! | format | what it adds |
 //! |---|---|
 //! | 6 | the first release |
 //! | 7 | names, labels, reasons and notices are limited in characters, not in bytes |
-//! | 7 | weekly hours count in the week in which they lie; the longest booking is a local week |
 //! | 7 | the setting against common passwords; `names_seen` in the commands that add halls and desks |
-//! | 7 | a mail outage is stored, and more emails can wait |
 //! | 7 | rooms and parking spaces, with their user sheets; a slot length by zone; amenities that are not slugs |
 //! | 7 | private spaces; users' privacy; archiving and deleting spaces, halls and desks |
 //! | 7 | membership plans and assigned desks |
 //! | 7 | branding, and the pictures of halls |
 //! | 7 | the ACME records |
 //! | 7 | imports in batches; accounts without a password, and their invitations |
-//! | 7 | the running slot can be booked; a running booking can be changed and ended |
 //! | 7 | key rotation, and keys that a data key wraps |
 //! | 7 | titles, guests and reasons for cancelling; retention settings |
 //! | 7 | languages other than English and Russian |
@@ -29,17 +29,6 @@
 //! | 8 | the configuration of mail, backup and webhooks, with its secrets |
 //! | 8 | trust in a provider's unverified addresses |
 //! | 8 | a session from a provider ends after a set time; API tokens and feeds can lapse with it |
-//! | 8 | copied invitation links and webhooks end with their administrator's right; copying a link is audited |
-//! | 8 | where addresses must be verified, an unproven one gets nothing from an import, and no seat of a group |
-//! | 8 | a group's refusal does not depend on whose a desk is, and lists a colleague's limit only if nothing else is wrong |
-//! | 8 | a timer removes the stored replies that can name an erased account |
-//! | 8 | imports of guests' bookings, and of past bookings at desks that are out of service |
-//! | 8 | a cancelled booking can be restored |
-//! | 8 | after a change of its time zone, a space's bookings count in their new local months |
-//! | 8 | a change of a booking is judged on what it adds, and keeps the check-in; a suspended member's booking cannot grow |
-//! | 8 | a block that has ended no longer keeps its slot from being booked |
-//! | 8 | a host's assigned desk and the desk's code work for their guest, who is told of every change and of a release |
-//! | 8 | a seat in somebody else's group can be declined until check-in |
 
 use std::cell::Cell;
 
@@ -50,73 +39,64 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub const OLDEST: u32 = 6;
 pub const NEWEST: u32 = 8;
 
-/// Whether copied invitation links and webhooks end with their administrator's right.
-#[must_use]
-pub const fn ends_access_with_its_maker(format: u32) -> bool {
-    format >= 8
+macro_rules! gates {
+    ($($(#[$doc:meta])* $name:ident = $since:literal;)*) => {$(
+        $(#[$doc])*
+        #[must_use]
+        pub const fn $name(format: u32) -> bool {
+            format >= $since
+        }
+    )*};
 }
 
-/// Whether imports and groups refuse an account with an unproven address.
-pub(crate) const fn withholds_from_unproven(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether a refused group is judged again by what its organiser may know.
-pub(crate) const fn hides_colleagues_in_conflicts(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether erasing an account sets a timer that removes the stored replies of that day.
-pub(crate) const fn sweeps_replies_after_erasure(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether an imported booking can be a guest's.
-#[must_use]
-pub const fn imports_guests(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether a booking that has ended can be imported at a desk that is out of service.
-pub(crate) const fn imports_history_of_inactive_desks(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether [`Command::RestoreBooking`](crate::Command::RestoreBooking) exists.
-#[must_use]
-pub const fn restores_bookings(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether a change of a space's time zone begins a [recount](crate::spaces::recount).
-pub(crate) const fn recounts_after_time_zone_change(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether a change of a booking is judged only on the time and desk that it adds, and keeps the check-in.
-#[must_use]
-pub const fn judges_changes_on_what_they_add(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether a slot can be booked once the block in it has ended.
-pub(crate) const fn ignores_ended_blocks(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether a guest's booking counts as its host's at an assigned desk and at a desk's code.
-pub(crate) const fn treats_guests_as_their_hosts(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether a guest who got an email is told of a release, and of a change that an unverified host makes.
-pub(crate) const fn keeps_guests_informed(format: u32) -> bool {
-    format >= 8
-}
-
-/// Whether a seat in somebody else's group can be cancelled until check-in.
-pub(crate) const fn lets_seats_be_declined(format: u32) -> bool {
-    format >= 8
+// Each decision that a format changed, with that format.
+gates! {
+    /// Whether the running slot can be booked, and a running booking can be changed.
+    allows_running_bookings = 7;
+    /// Whether weekly hours and the longest booking follow the local week.
+    follows_local_weeks = 7;
+    /// Whether users can have membership plans.
+    has_membership_plans = 7;
+    /// Whether a space can be private.
+    has_private_spaces = 7;
+    /// Whether a desk that a booking has left is remembered as booked.
+    remembers_former_desks = 7;
+    /// Whether commands that add halls and desks carry the names that their proposer saw.
+    checks_names_seen = 7;
+    /// Whether a cluster without accounts gets the defaults of a new one.
+    has_defaults_of_new_clusters = 7;
+    /// Whether passwords are hashed in one Unicode form.
+    normalizes_passwords = 7;
+    /// Whether the outbox stores an outage, counts what it pushes out, and holds more emails.
+    has_large_outbox = 7;
+    /// Whether a session from a provider ends a set time after its sign-in.
+    limits_provider_sessions = 8;
+    /// Whether copied invitation links and webhooks end with their administrator's right.
+    ends_access_with_its_maker = 8;
+    /// Whether imports and groups refuse an account with an unproven address.
+    withholds_from_unproven = 8;
+    /// Whether a refused group is judged again by what its organiser may know.
+    hides_colleagues_in_conflicts = 8;
+    /// Whether erasing an account sets a timer that removes the stored replies of that day.
+    sweeps_replies_after_erasure = 8;
+    /// Whether an imported booking can be a guest's.
+    imports_guests = 8;
+    /// Whether a booking that has ended can be imported at a desk that is out of service.
+    imports_history_of_inactive_desks = 8;
+    /// Whether [`Command::RestoreBooking`](crate::Command::RestoreBooking) exists.
+    restores_bookings = 8;
+    /// Whether a change of a space's time zone begins a [recount](crate::spaces::recount).
+    recounts_after_time_zone_change = 8;
+    /// Whether a change of a booking is judged only on the time and desk that it adds, and keeps the check-in.
+    judges_changes_on_what_they_add = 8;
+    /// Whether a slot can be booked once the block in it has ended.
+    ignores_ended_blocks = 8;
+    /// Whether a guest's booking counts as its host's at an assigned desk and at a desk's code.
+    treats_guests_as_their_hosts = 8;
+    /// Whether a guest who got an email is told of a release, and of a change that an unverified host makes.
+    keeps_guests_informed = 8;
+    /// Whether a seat in somebody else's group can be cancelled until check-in.
+    lets_seats_be_declined = 8;
 }
 
 thread_local! {

@@ -9,7 +9,7 @@
 use crate::{
     accounts::{account::User, identity::Identity},
     command::Command,
-    format::{Added, Since},
+    format::{self, Added, Since},
     ids::{BookingId, EmailId, UserId, WaitId},
     instant::{HOUR_MS, Instant},
     keys,
@@ -42,7 +42,11 @@ pub const NO_REPLY: u16 = 0;
 /// oldest.
 #[must_use]
 pub const fn max_failed_emails(format: u32) -> u16 {
-    if format >= 7 { 4_096 } else { 256 }
+    if format::has_large_outbox(format) {
+        4_096
+    } else {
+        256
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

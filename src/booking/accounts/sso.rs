@@ -25,8 +25,6 @@ pub const MAX_SUBJECT_BYTES: usize = 255;
 pub const MAX_ISSUER_BYTES: usize = 255;
 /// The most identities of one account; one more replaces the oldest.
 pub const MAX_IDENTITIES: usize = 2 * MAX_PROVIDERS;
-/// From this format on, a session from a provider ends a set time after its sign-in.
-pub const SESSION_LIMIT_FORMAT: u32 = 8;
 pub const DEFAULT_SESSION_HOURS: u16 = 7 * 24;
 pub const SESSION_HOURS: RangeInclusive<u16> = 1..=90 * 24;
 

@@ -2,6 +2,7 @@
 
 use super::Entry;
 use crate::{
+    format,
     ids::{EmailId, UserId},
     keys,
     mail::{
@@ -156,7 +157,7 @@ impl Entry<'_> {
         let all = keys::failed_email::list(self.store, None, usize::MAX);
         let dead = all.iter().filter(|email| email.retry_at.is_none());
         let too_many = outbox.dead - limit;
-        if self.stamp.format >= 7 {
+        if format::has_large_outbox(self.stamp.format) {
             *outbox.pushed_out.0.get_or_insert(0) += u64::from(too_many);
         }
         for email in dead.take(usize::from(too_many)) {

@@ -6,7 +6,7 @@ use crate::{
     cluster_config::{ADMIN_TABLE, ConfigChange},
     codec,
     command::Actor,
-    format::Added,
+    format::{self, Added},
     keys, query,
     reply::{Outcome, Refusal},
     settings::{Language, Registration, RetentionChange, Settings},
@@ -90,7 +90,7 @@ impl Entry<'_> {
 
     /// Stores the defaults of a new cluster before its first account is made, since it no longer counts as new afterwards.
     pub(super) fn keep_defaults_of_new_cluster(&mut self) {
-        if self.stamp.format >= 7 && self.head.totals.users == 0 {
+        if format::has_defaults_of_new_clusters(self.stamp.format) && self.head.totals.users == 0 {
             let settings = query::settings_in_force(self.store, self.stamp.format);
             keys::settings::put(self.store, &settings);
         }

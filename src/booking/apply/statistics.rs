@@ -24,7 +24,7 @@ impl Entry<'_> {
 
     /// Counts a booking as it is now instead of as it was.
     pub(super) fn recount(&mut self, old: &Booking, new: &Booking) {
-        if old.desk != new.desk && self.stamp.format >= 7 {
+        if old.desk != new.desk && format::remembers_former_desks(self.stamp.format) {
             keys::former_desk::put(self.store, old.space, old.desk);
         }
         let (less, more) = (Counts::of(old), Counts::of(new));

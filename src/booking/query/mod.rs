@@ -82,6 +82,7 @@ pub use crate::keys::{
 use crate::{
     Stamp,
     command::{DedupKey, Fingerprint},
+    format,
     ids::{DeskId, SpaceId},
     keys,
     ledger::Totals,
@@ -116,7 +117,7 @@ pub fn settings(store: &dyn Store) -> Settings {
 #[must_use]
 pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
     let mut settings = keys::settings::get(store);
-    if format >= 7 && keys::head::get(store).totals.users == 0 {
+    if format::has_defaults_of_new_clusters(format) && keys::head::get(store).totals.users == 0 {
         settings.refuse_common_passwords.0.get_or_insert(true);
     }
     settings

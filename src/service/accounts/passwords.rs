@@ -77,7 +77,7 @@ impl Password {
 
     /// The form that is hashed. While format 6 is active, a node that does not normalise may have to check the hash.
     pub(crate) fn for_format(self, format: u32) -> Self {
-        if format >= 7 {
+        if mesto_booking::format::normalizes_passwords(format) {
             Self(unicode::normalized(&self.0))
         } else {
             self

@@ -6,7 +6,7 @@ use mesto_booking::{
         desk_code::DeskCode,
         dry_run::{DeskFilter, Question},
     },
-    format::Since,
+    format::{self, Since},
     ids::{BookingId, DeskId},
     query,
     spaces::layout::Desk,
@@ -155,7 +155,8 @@ fn place_walk_in(
         return Ok(None);
     };
     let rules = &space.details.rules;
-    let may = view.format >= 7 && (rules.offers_running_slot() || caller.manages(space.id));
+    let may = format::allows_running_bookings(view.format)
+        && (rules.offers_running_slot() || caller.manages(space.id));
     let Some(slot) = Schedule::of(&space)?.slot_at(view.now).filter(|_| may) else {
         return Ok(None);
     };

@@ -3,7 +3,7 @@
 use mesto_booking::{
     Command, Instant, Interval,
     bookings::booking::Booking,
-    format::Since,
+    format::{self, Since},
     ids::{BookingId, DeskId},
     instant::MINUTE_MS,
 };
@@ -75,7 +75,7 @@ impl Service {
 }
 
 fn can_change(view: &ReadView<'_>, booking: &Booking) -> bool {
-    view.format >= 7 && booking.is_running(view.now)
+    format::allows_running_bookings(view.format) && booking.is_running(view.now)
 }
 
 /// The end of the running slot, or of the minute if the hours have changed so that there is none.

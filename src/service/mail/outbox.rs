@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Actor, Command, Instant, Outcome,
-    format::Since,
+    format::{self, Since},
     ids::EmailId,
     ledger::Event,
     mail::{FailedEmail, MailCommand, MailOutbox, Outage, OutageReason, Preferences, SendAttempt},
@@ -103,7 +103,7 @@ impl Service {
         context: &Context,
         reason: Option<OutageReason>,
     ) -> Result<(), Failure> {
-        if self.replica.format() >= 7 {
+        if format::has_large_outbox(self.replica.format()) {
             let since = Since;
             self.propose_mail(context, MailCommand::ReportOutage { reason, since })
                 .await?;

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Instant, Interval,
+    Instant, Interval, format,
     ids::{BlockId, BookingId, DeskId, HallId, SpaceId, ZoneId},
     instant::MINUTE_MS,
     query::{self, Blocked},
@@ -275,7 +275,7 @@ fn is_bookable(slot: &Slot, bookable: Instant, running: Option<Instant>) -> bool
 /// Whether the viewer can have the running slot whatever the rules say: as staff, or for a running booking that changes desks.
 fn may_always_book_running(view: &ReadView<'_>, space: SpaceId, moving: Option<BookingId>) -> bool {
     let moving = moving.and_then(|id| query::booking(view.store, id));
-    view.format >= 7
+    format::allows_running_bookings(view.format)
         && (view.caller.is_some_and(|caller| caller.manages(space))
             || moving.is_some_and(|booking| booking.is_running(view.now)))
 }

@@ -5,7 +5,7 @@
 
 use mesto_booking::{
     Refusal,
-    format::Added,
+    format::{self, Added},
     ids::{HallId, ZoneId},
     spaces::layout::{Desk, FloorDraft, Hall, MAX_HALLS_PER_SPACE, Zone},
 };
@@ -22,7 +22,7 @@ pub(super) const NAME_RETRIES: usize = MAX_HALLS_PER_SPACE;
 impl Service {
     /// The `names_seen` of a command, where the active format has it.
     pub(crate) fn names_seen(&self, digest: impl FnOnce() -> u64) -> Added<7, u64> {
-        Added((self.replica.format() >= 7).then(digest))
+        Added(format::checks_names_seen(self.replica.format()).then(digest))
     }
 }
 

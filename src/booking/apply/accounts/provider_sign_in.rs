@@ -7,12 +7,11 @@ use crate::{
         identity::Identity,
         sso::{
             Assertion, LinkedIdentity, MAX_IDENTITIES, MAX_SUBJECT_BYTES, Provider, ProviderSignIn,
-            SESSION_LIMIT_FORMAT,
         },
         token::Purpose,
     },
     apply::Entry,
-    format::Added,
+    format::{self, Added},
     ids::UserId,
     keys,
     query::{self, SsoAccount},
@@ -80,7 +79,7 @@ impl Entry<'_> {
     }
 
     fn record_sign_in(&mut self, user: UserId, issuer: &str) {
-        if self.stamp.format >= SESSION_LIMIT_FORMAT
+        if format::limits_provider_sessions(self.stamp.format)
             && let Some(mut identity) = keys::identity_of_user::get(self.store, user, issuer)
         {
             identity.signed_in_at = Added(Some(self.now()));

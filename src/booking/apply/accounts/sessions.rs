@@ -2,11 +2,9 @@
 
 use crate::{
     MAX_SESSION_TTL_MS,
-    accounts::{
-        account::Session, identity::Identity, second_factor::FactorProof, sso::SESSION_LIMIT_FORMAT,
-    },
+    accounts::{account::Session, identity::Identity, second_factor::FactorProof},
     apply::{Entry, check_unknown, check_version},
-    format::Added,
+    format::{self, Added},
     ids::{ProviderId, SessionId, UserId},
     instant::Instant,
     keys, query,
@@ -74,7 +72,9 @@ impl Entry<'_> {
             rotated_at: self.now(),
             expires_at: self.now().plus_ms(ttl_ms),
             label,
-            provider: Added(provider.filter(|_| self.stamp.format >= SESSION_LIMIT_FORMAT)),
+            provider: Added(
+                provider.filter(|_| format::limits_provider_sessions(self.stamp.format)),
+            ),
         };
         session.expires_at = self.session_expiry(&session, ttl_ms);
         keys::session_of_user::put(self.store, user, session.id);
@@ -109,7 +109,7 @@ impl Entry<'_> {
         session.refresh_token_hash = new;
         session.rotated_at = self.now();
         session.expires_at = self.session_expiry(&session, ttl_ms);
-        if self.stamp.format >= SESSION_LIMIT_FORMAT && session.expires_at <= self.now() {
+        if format::limits_provider_sessions(self.stamp.format) && session.expires_at <= self.now() {
             // Its limit has become shorter since the last refresh.
             self.drop_session(&session);
             return Err(Refusal::SessionUnknown);
@@ -120,7 +120,7 @@ impl Entry<'_> {
     /// When a session that is opened or refreshed now expires.
     fn session_expiry(&self, session: &Session, ttl_ms: u64) -> Instant {
         let idle = self.now().plus_ms(ttl_ms);
-        if self.stamp.format < SESSION_LIMIT_FORMAT {
+        if !format::limits_provider_sessions(self.stamp.format) {
             return idle;
         }
         query::session_limit(self.store, session).map_or(idle, |limit| limit.min(idle))

@@ -3,6 +3,7 @@
 use super::{Case, Verdict, kept};
 use crate::{
     accounts::account::User,
+    format,
     instant::{HOUR_MS, Interval},
     keys,
     memberships::{
@@ -25,7 +26,7 @@ impl Case<'_> {
     fn membership_plan(&self) -> Option<&MembershipPlan> {
         // Promotion counts the keys that it reads, so format 6 must read no more than it did.
         let read = || {
-            let user = (self.format >= 7).then_some(self.candidate.user)?;
+            let user = format::has_membership_plans(self.format).then_some(self.candidate.user)?;
             let plan = keys::user::get(self.store, user)?.plan.0?;
             keys::membership_plan::get(self.store, plan).map(Box::new)
         };

@@ -36,6 +36,7 @@ pub(crate) use running::{may_move, used_before};
 use super::booking::Booking;
 use crate::{
     command::{Actor, GridRefusal, Placement},
+    format,
     ids::{BookingId, DeskId, SpaceId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS},
     keys::{self, desk_sheet::Taken},
@@ -556,7 +557,7 @@ impl<'a> Case<'a> {
     /// Whether it is longer than a week. From format 7, that is the local week in which it starts, if the clocks go back in it.
     pub(crate) fn is_over_a_week(&self) -> bool {
         let local_week_ms = self.candidate.placement.week.length_ms();
-        let longest_ms = if self.format >= 7 {
+        let longest_ms = if format::follows_local_weeks(self.format) {
             local_week_ms.clamp(WEEK_MS, MAX_BOOKING_MS)
         } else {
             WEEK_MS

@@ -3,6 +3,7 @@
 use super::{Case, Verdict, WEEK_MS, kept};
 use crate::{
     bookings::booking::Booking,
+    format,
     ids::{BookingId, ZoneId},
     instant::{HOUR_MS, Interval, UtcDay},
     keys::{self, user_sheet::Stay},
@@ -94,7 +95,9 @@ impl Case<'_> {
         let week = self.candidate.placement.week;
         // A placement has only the week of its start, so a clock change within the next week is not known here.
         let next = Interval::new(week.ends(), week.ends().plus_ms(WEEK_MS)).ok();
-        let next = next.filter(|next| self.format >= 7 && next.overlaps(self.interval()));
+        let next = next.filter(|next| {
+            format::follows_local_weeks(self.format) && next.overlaps(self.interval())
+        });
         let mut weeks = std::iter::once(week).chain(next);
         kept(
             weeks.all(|week| {
@@ -112,9 +115,12 @@ impl Case<'_> {
 
     /// The user's time in a week, with the candidate. In format 6, a booking counts whole in the week in which it starts.
     fn booked_ms(&self, week: Interval) -> u64 {
-        let in_week = |interval: Interval| match self.format {
-            7.. => interval.intersection(week),
-            _ => week.contains(interval.starts()).then_some(interval),
+        let in_week = |interval: Interval| {
+            if format::follows_local_weeks(self.format) {
+                interval.intersection(week)
+            } else {
+                week.contains(interval.starts()).then_some(interval)
+            }
         };
         let (first, sheets) = (week.starts().day(), week.days().count());
         let mut stays = self.stays(first, sheets);

@@ -5,7 +5,7 @@ use crate::{
     authorization::authority,
     bookings::booking::Booking,
     command::Actor,
-    format::Added,
+    format::{self, Added},
     instant::{Instant, Interval, MINUTE_MS},
     reply::Refusal,
 };
@@ -18,7 +18,7 @@ const MIN_LEFT_TO_CHECK_IN_MS: u64 = 5 * MINUTE_MS;
 /// # Errors
 /// It is cancelled, or it has started and is not running.
 pub(crate) fn may_move(booking: &Booking, now: Instant, format: u32) -> Result<(), Refusal> {
-    if format >= 7 && booking.is_running(now) {
+    if format::allows_running_bookings(format) && booking.is_running(now) {
         return Ok(());
     }
     may_change(booking, now)
@@ -47,7 +47,8 @@ impl<'a> Case<'a> {
     /// The booking that moves, if it is running.
     pub(super) fn running(&self) -> Option<&'a Booking> {
         let booking = self.candidate.moving?.booking;
-        (self.format >= 7 && booking.is_running(self.now)).then_some(booking)
+        (format::allows_running_bookings(self.format) && booking.is_running(self.now))
+            .then_some(booking)
     }
 
     /// The part of the booking that moves which stays at its old desk.
@@ -89,7 +90,8 @@ impl<'a> Case<'a> {
 
     /// Whether the caller is allowed the running slot at this desk, as far as rule 4 goes.
     pub(crate) fn may_book_running_slot(&self) -> bool {
-        self.format >= 7 && (self.rules.book_running_slot.0 == Some(true) || self.is_by_staff())
+        format::allows_running_bookings(self.format)
+            && (self.rules.book_running_slot.0 == Some(true) || self.is_by_staff())
     }
 
     /// Staff give no notice for the running slot. Nor does a user who is here already, unless another zone asks for its own.
@@ -99,7 +101,7 @@ impl<'a> Case<'a> {
                 || booking.zone == self.desk.zone
                 || self.context.zone.minimum_notice_minutes.is_none()
         };
-        self.format >= 7
+        format::allows_running_bookings(self.format)
             && self.interval().starts() <= self.now
             && (self.running().is_some_and(is_here) || self.is_by_staff())
     }

@@ -176,7 +176,7 @@ pub(in crate::admin) async fn create(
     require_valid(wrong)?;
     let slug = form.optional("slug").map(|slug| slug.trim().to_owned());
     // A cluster that is not upgraded yet has neither private spaces nor bookings of the running slot.
-    let is_upgraded = service.replica().format() >= 7;
+    let is_upgraded = mesto_booking::format::has_private_spaces(service.replica().format());
     let document = SpaceDocument {
         slug: slug.unwrap_or_else(|| suggest_slug(&form.text("name"))),
         name: form.text("name"),
