@@ -11,6 +11,7 @@ use super::{components::name_and_rest, repetitions::weekday};
 use crate::imports::file::zones;
 
 const MAX_ZONES: usize = 32;
+const MAX_NAME_BYTES: usize = 200;
 /// The `STANDARD` and `DAYLIGHT` parts of one zone.
 const MAX_OBSERVANCES: usize = 256;
 /// Yearly rules are expanded over these years.
@@ -34,6 +35,7 @@ struct Observance<'a> {
 impl Zones {
     /// A known name comes first: a file's definition often has only the rules of the year in which it was written.
     pub(super) fn get(&self, name: &str) -> Option<TimeZone> {
+        let name = Some(name).filter(|it| it.len() <= MAX_NAME_BYTES)?;
         zones::named(name).or_else(|| self.0.get(&plain(name))?.clone())
     }
 

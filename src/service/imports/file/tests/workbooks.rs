@@ -263,3 +263,14 @@ proptest! {
         prop_assert!(line.starts_with("2: "), "{}", line);
     }
 }
+
+#[test]
+fn a_shared_string_counts_each_time_that_it_is_used() {
+    let list = row(&["email"], &[]) + &row(&["a@b.c"], &[]);
+    for (bytes, uses) in [(200_000, 1), (100_000, 2_000)] {
+        let far_cells = r#"<c r="ZZ3" t="s"><v>0</v></c>"#.repeat(uses);
+        let sheet = format!("{list}<row>{far_cells}</row>");
+        let file = workbook([&sheet, ""], false, &"a".repeat(bytes));
+        assert_eq!(refusal(file, Kind::Members), FileError::UnpacksTooLarge);
+    }
+}

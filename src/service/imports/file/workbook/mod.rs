@@ -16,6 +16,8 @@ use super::{FileError, Kind, MAX_ROWS, Options, Problem, cells::Cells, headers};
 struct Workbook<'a> {
     file: Xlsx<Cursor<&'a [u8]>>,
     formats: Formats,
+    /// How much more text its cells may have, over all passes. A shared string counts each time that a cell uses it.
+    text_bytes_left: usize,
 }
 
 /// Adds to `problems` the rows with a cell that cannot be read.
@@ -28,7 +30,11 @@ pub(super) fn read(
     let counts = measure::measure(bytes)?;
     let file = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
     let formats = Formats::new(file.has_1904_epoch());
-    let mut workbook = Workbook { file, formats };
+    let mut workbook = Workbook {
+        file,
+        formats,
+        text_bytes_left: super::MAX_UNPACKED_BYTES,
+    };
     let sheets = choice::choose(&mut workbook, kind, options)?;
     let mut layout = Layout::of(&mut workbook, &sheets.chosen, &counts)?;
     // The fields of the columns decide how their numbers are read.

@@ -17,6 +17,8 @@ use crate::imports::file::{
 
 /// A sheet's header is searched for among this many cells, with the empty ones.
 const MAX_HEAD_CELLS: usize = 100_000;
+/// Excel allows 32,767 characters in a cell.
+const MAX_CELL_BYTES: usize = 128 << 10;
 
 /// What is known about a sheet before its cells are read. Positions are a row and a column, from 0.
 #[derive(Default)]
@@ -133,6 +135,14 @@ impl Workbook<'_> {
             if problems.is_none() && (cells.len() > HEAD_ROWS || seen > MAX_HEAD_CELLS) {
                 break;
             }
+            let stored_bytes = match value {
+                DataRef::SharedString(text) => text.len(),
+                DataRef::String(text) => text.len(),
+                _ => 0,
+            };
+            if stored_bytes > MAX_CELL_BYTES {
+                return Err(FileError::UnpacksTooLarge);
+            }
             let column = layout
                 .columns
                 .get(index)
@@ -162,6 +172,10 @@ impl Workbook<'_> {
                 // The error of a formula keeps the row refused when it is downloaded, and the rows that are merged with it.
                 Cow::Borrowed("#VALUE!")
             });
+            let left = self
+                .text_bytes_left
+                .checked_sub(text.len().max(stored_bytes));
+            self.text_bytes_left = left.ok_or(FileError::UnpacksTooLarge)?;
             let text = without_guards(text);
             // A stray cell far to the right has no header, so nothing that could be imported is lost with it.
             if text.is_empty() || (index >= MAX_COLUMNS && row.cells.len() < MAX_COLUMNS) {
