@@ -116,7 +116,13 @@ pub(crate) fn booking(
         stored(store, schedule.0, &row.booking).filter(|it| has_guest_of(store, it, row))
     {
         let title = || keys::booking_info::get(store, &booking).title;
-        if row.title.is_none() || row.title == title() {
+        // A title is erased with its guest, and does not come back.
+        let is_erased =
+            || booking.is_guest() && keys::booking_info::get(store, &booking).guest.is_none();
+        if row.title.is_none()
+            || row.title == title()
+            || format::imports_guests(stamp.format) && is_erased()
+        {
             return Ok(Change::Nothing);
         }
         // Nothing would erase a title whose user is gone.

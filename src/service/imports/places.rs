@@ -2,10 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use jiff::{
-    Timestamp,
-    tz::{AmbiguousOffset, TimeZone},
-};
+use jiff::tz::{AmbiguousOffset, TimeZone};
 use mesto_booking::{
     Instant,
     command::ImportRow,
@@ -23,6 +20,7 @@ use super::{
 use crate::{
     Failure, Service,
     bookings::{import::on_grid, recurrence::MAX_SPAN_DAYS},
+    json::timestamp,
     spaces::schedule::Schedule,
     text::fold,
 };
@@ -132,10 +130,7 @@ impl Places {
                 }
             }
         }
-        let exact = |at: Instant| {
-            let ms = i64::try_from(at.as_ms()).unwrap_or(i64::MAX);
-            Moment::Exact(Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX))
-        };
+        let exact = |at| Moment::Exact(timestamp(at));
         Ok(Vec::from_iter(
             stretches
                 .into_iter()
@@ -152,6 +147,15 @@ impl Places {
         let schedule = self.schedule(place)?;
         let starts = self.instant(Field::Start, row.start)?;
         let ends = self.instant(Field::End, row.end)?;
+        let is_local = |offset| {
+            [starts, ends]
+                .into_iter()
+                .any(|at| self.time_zone.to_offset(timestamp(at)) == offset)
+        };
+        if !row.lone_offset.is_none_or(is_local) {
+            let why = "only one of the start and the end has an offset, and it is not the space's; give it to both";
+            return Err(RowError::new(Field::End, "unknown_time_zone", why).into());
+        }
         if ends <= starts {
             let why = "the end must be after the start";
             return Err(RowError::new(Field::End, "out_of_range", why).into());

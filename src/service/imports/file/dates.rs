@@ -152,18 +152,24 @@ pub(super) fn parse_range(cell: &str) -> Option<(Written, Written)> {
         let (left, right) = (&cell[..at], &cell[at + joiner.len()..]);
         let (mut start, end) = (parse(left).ok()?, parse(right).ok()?);
         let (first, last) = (start.seconds?, end.seconds?);
-        let has_meridiem = |text| {
-            tokens(text)
-                .into_iter()
-                .flatten()
-                .any(|it| matches!(it, Meridiem(_)))
-        };
-        if has_meridiem(right) && !has_meridiem(left) && first + DAY_SECONDS / 2 < last {
-            start.seconds = Some(first + DAY_SECONDS / 2);
-        }
+        start.seconds = Some(with_meridiem_of_end((left, first), (right, last)));
         start.offset = start.offset.or(end.offset);
         Some((start, end))
     })
+}
+
+/// The seconds of a start that shares its end's PM, as in `1-3pm`. Each time comes with its text.
+pub(super) fn with_meridiem_of_end((left, first): (&str, i64), (right, last): (&str, i64)) -> i64 {
+    let has_meridiem = |text: &str| {
+        let mut all = tokens(&text.to_lowercase()).into_iter().flatten();
+        all.any(|it| matches!(it, Meridiem(_)))
+    };
+    let later = first + DAY_SECONDS / 2;
+    if later < last && has_meridiem(right) && !has_meridiem(left) {
+        later
+    } else {
+        first
+    }
 }
 
 /// Whether a short text has something like `9:00` in it.

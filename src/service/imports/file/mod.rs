@@ -286,6 +286,8 @@ pub struct BookingRow {
     pub start: Moment,
     /// Exclusive. `23:59`, `24:00` and an end without a time are the following midnight already.
     pub end: Moment,
+    /// The offset of the start or the end, if the other names no zone.
+    pub lone_offset: Option<jiff::tz::Offset>,
     pub title: Option<String>,
     /// Set if the desk is for a guest of the member.
     pub guest: Option<GuestCells>,

@@ -284,7 +284,7 @@ impl Values<'_> {
             return Err(self.problem(&fields, "missing", "the row names no member"));
         }
         let desk = places::without_meetings(self.required(Field::Desk)?);
-        let (start, end) = times::interval(self, spelling)?;
+        let (start, end, lone_offset) = times::interval(self, spelling)?;
         unread::check_recurrence(self)?;
         Ok(BookingRow {
             email,
@@ -293,6 +293,7 @@ impl Values<'_> {
             hall: self.text(Field::Hall),
             start,
             end,
+            lone_offset,
             title: self.text(Field::Title),
             guest: self.guest()?,
             cancelled: self.is_active()? == Some(false),
@@ -308,9 +309,13 @@ impl Values<'_> {
         let (cell, email) = (filled(Field::Guest), filled(Field::GuestEmail));
         let is_guest = cell.is_some();
         let name = cell.filter(|cell| !has(IS_GUEST, &cell.to_lowercase()));
-        if name.is_none() && email.is_some() {
+        // A title is erased with its guest's name, so it needs one too.
+        if name.is_none() && (email.is_some() || is_guest && self.get(Field::Title).is_some()) {
             let fields = [Field::Guest, Field::GuestEmail];
             return Err(self.problem(&fields, "missing", "the guest's name is missing"));
+        }
+        if name.as_ref().is_some_and(|it| it.parse::<u32>().is_ok()) {
+            return Err(self.wrong(Field::Guest, "malformed", "is not a name, yes or no"));
         }
         Ok(is_guest.then_some(GuestCells { name, email }))
     }

@@ -208,10 +208,37 @@ impl Parts {
     }
 }
 
+/// A time cell can hold a date that its format hides, which must not override the column of dates.
+fn check_dates_agree(
+    values: &Values<'_>,
+    start: &Parts,
+    spelling: Spelling,
+) -> Result<(), Problem> {
+    if START[..2].iter().all(|it| values.get(*it).is_none()) {
+        return Ok(());
+    }
+    let stated = Parts::read(values, &[Field::Date], spelling).ok();
+    if stated
+        .and_then(|it| it.date)
+        .is_some_and(|it| Some(it) != start.date)
+    {
+        let why = "is not the date that the start has in its own cell; correct one of them, or set this column to be ignored";
+        return Err(values.wrong(Field::Date, "invalid_date", why));
+    }
+    Ok(())
+}
+
 /// The start and the end as the row's cells give them.
 fn start_and_end(values: &Values<'_>, spelling: Spelling) -> Result<(Parts, Parts), Problem> {
     let mut start = Parts::read(values, &START[..3], spelling)?;
     let mut end = Parts::read(values, &END[..3], spelling)?;
+    check_dates_agree(values, &start, spelling)?;
+    let cell = |fields: [Field; 4]| fields[..2].iter().find_map(|it| values.get(*it));
+    if let (Some(first), Some(last)) = (cell(START).zip(start.seconds), cell(END).zip(end.seconds))
+        && end.date.is_none()
+    {
+        start.seconds = Some(dates::with_meridiem_of_end(first, last));
+    }
     let is_all_day = |cell: &str| {
         let meaning = vocabulary::meaning(values.contents.kind, &vocabulary::key(cell), false);
         meaning.is_some_and(|it| it.0 == Field::AllDay)
@@ -296,11 +323,12 @@ fn apply_zone(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result
     Ok(())
 }
 
-/// The start and the exclusive end. Days without times last from one local midnight to another.
+/// The start and the exclusive end. Days without times last from one local midnight to another. Also returns the offset of one of
+/// them if the other names no zone.
 pub(super) fn interval(
     values: &Values<'_>,
     spelling: Spelling,
-) -> Result<(Moment, Moment), Problem> {
+) -> Result<(Moment, Moment, Option<Offset>), Problem> {
     let (mut start, mut end) = start_and_end(values, spelling)?;
     let Some(first) = start.date else {
         let fields = [Field::Date, Field::Start, Field::StartTime];
@@ -344,11 +372,16 @@ pub(super) fn interval(
         (start, end) = Default::default();
     } else {
         apply_zone(values, &mut start, &mut end)?;
+        if start.offset.is_none() || end.offset.is_none() {
+            unread::check_time_zone(values)?;
+        }
     }
+    let is_lone = (start.names_no_zone() || end.names_no_zone()) && !values.contents.is_calendar;
     let wrong = |fields: [Field; 4]| move |(code, why)| values.problem(&fields, code, why);
     Ok((
         moment(first, start.seconds.unwrap_or(0), &start).map_err(wrong(START))?,
         moment(last, end_seconds, &end).map_err(wrong(END))?,
+        start.offset.or(end.offset).filter(|_| is_lone),
     ))
 }
 

@@ -3,10 +3,11 @@
 use jiff::civil::Date;
 
 use super::{
-    Column, DateOrder, Kind, Problem, dates,
+    Column, DateOrder, Field, Kind, Problem, dates,
     rows::Values,
     statuses,
     vocabulary::{has, key},
+    zones,
 };
 
 /// Longer cells are notes.
@@ -17,6 +18,13 @@ const STATUS: &str = "status state статус estado statut etat";
 const TIME: &str = "time hour minute duration length from until start время часы длительн начал zeit stunde dauer beginn hora duracion heure duree";
 /// Parts of the headers of the moment at which a row was written.
 const STAMP: &str = "creat updat modif chang stamp export созда измен erstellt geandert cread cree";
+/// Parts of the headers of a column that is filled only in cancelled rows.
+const CANCELLED: &str = "cancelled canceled отмен storniert cancelad annule";
+const REPEATS: &str = "recur repeat повтор wiederhol repet";
+const FREQUENCIES: &str = "daily weekly biweekly fortnightly monthly weekdays everyday everyweek ежедневно еженедельно taglich wochentlich \
+    diario semanal quotidien hebdomadaire";
+/// Headers of a number of days.
+const DAYS: &str = "days nights дней дни tage nachte dias noches jours nuits";
 const PARTS_OF_DAY: &str = "am pm morning afternoon evening halfday утро вечер полдня vormittag vormittags nachmittag nachmittags abend \
     halbtags manana tarde mediodia matin apresmidi soir demijournee";
 
@@ -48,16 +56,35 @@ fn refuse(
 pub(super) fn check_status(values: &Values<'_>) -> Result<(), Problem> {
     let kind = values.contents.kind;
     refuse(values, "a status", |column, cell| {
-        cell.len() <= MAX_WORD_BYTES
-            && cell.starts_with(char::is_alphabetic)
-            && statuses::of_word(kind, &key(cell)) == Some(false)
-            && (kind == Kind::Bookings || mentions(column, STATUS))
+        let is_inactive = |text: &str| statuses::of_word(kind, &key(text)) == Some(false);
+        let is_word = cell.len() <= MAX_WORD_BYTES && cell.starts_with(char::is_alphabetic);
+        if kind != Kind::Bookings {
+            return is_word && is_inactive(cell) && mentions(column, STATUS);
+        }
+        let is_phrase = || {
+            let mut words = cell.split(|it: char| !it.is_alphabetic());
+            words.any(|word| is_inactive(word) || key(word) == "cancellation")
+                && mentions(column, STATUS)
+        };
+        is_word && (is_inactive(cell) || is_phrase())
+            || mentions(column, CANCELLED) && statuses::yes_or_no(cell) != Some(false)
     })
 }
 
 pub(super) fn check_recurrence(values: &Values<'_>) -> Result<(), Problem> {
-    refuse(values, "a recurrence rule", |_, cell| {
+    refuse(values, "a recurrence rule", |column, cell| {
         cell.trim_start_matches("RRULE:").starts_with("FREQ=")
+            || mentions(column, REPEATS)
+                && (has(FREQUENCIES, &key(cell)) || days(cell).next().is_some())
+    })
+}
+
+/// For a booking with a time that has no offset.
+pub(super) fn check_time_zone(values: &Values<'_>) -> Result<(), Problem> {
+    refuse(values, "a time zone", |_, cell| {
+        cell.contains('/')
+            && Some(cell) != values.get(Field::TimeZone)
+            && zones::named(cell).is_some()
     })
 }
 
@@ -72,6 +99,9 @@ fn days(cell: &str) -> impl Iterator<Item = Date> {
 pub(super) fn check_times(values: &Values<'_>, first: Date) -> Result<(), Problem> {
     refuse(values, "a time", |column, cell| {
         let has_digits = cell.contains(|it: char| it.is_ascii_digit());
+        if has(PARTS_OF_DAY, &key(&column.header)) {
+            return statuses::yes_or_no(cell) != Some(false);
+        }
         if !has_digits {
             return cell.len() <= MAX_WORD_BYTES && has(PARTS_OF_DAY, &key(cell));
         }
@@ -97,5 +127,6 @@ pub(super) fn check_times(values: &Values<'_>, first: Date) -> Result<(), Proble
 pub(super) fn check_last_day(values: &Values<'_>, first: Date) -> Result<(), Problem> {
     refuse(values, "the last day", |column, cell| {
         days(cell).any(|day| day > first) && !mentions(column, STAMP)
+            || cell.parse::<u32>().is_ok_and(|it| it > 1) && has(DAYS, &key(&column.header))
     })
 }

@@ -96,7 +96,7 @@ fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
         ),
         Field::TimeZone => (
             "timezone часовойпояс zeitzone zonahoraria fuseauhoraire",
-            "tz tzid",
+            "tz tzid starttimezone utcoffset",
         ),
         Field::AllDay => (
             "allday alldayevent wholeday весьдень целыйдень ganztagig ganztagigesereignis todoeldia journeeentiere toutelajournee",

@@ -47,6 +47,11 @@ fn a_column_that_looks_like_times_is_never_ignored() {
         ("Arrival", "2027-03-15 09:00"),
         ("Departure", "2027-03-17"),
         ("Rule", "FREQ=WEEKLY"),
+        ("Recurrence", "Weekly"),
+        ("Nights", "3"),
+        ("Half day", "yes"),
+        ("Reservation state", "CANCELLED_BY_USER"),
+        ("Cancelled by", "Ann"),
     ] {
         assert_eq!(
             one(&format!("Date;{column}"), &format!("2027-03-15;{cell}")),
@@ -203,4 +208,39 @@ fn the_members_of_slack_and_microsoft_365_are_read() {
             "4: malformed|User principal name"
         ]
     );
+}
+
+#[test]
+fn cells_that_contradict_each_other_are_refused() {
+    for (columns, row, read) in [
+        (
+            "Date;From;To",
+            "2027-03-15;2026-12-01 09:00;10:00",
+            "invalid_date|Date",
+        ),
+        ("Date;From;To", "2027-03-15;2027-03-15 09:00;10:00", HOUR),
+        (
+            "Date;From;To",
+            "2027-03-15;1:00;3:00 PM",
+            "2027-03-15 13:00|2027-03-15 15:00",
+        ),
+        (
+            "Start;End;Zone",
+            "2027-03-15 09:00;10:00;America/New_York",
+            "unread_column|Zone",
+        ),
+        (
+            "Start;End;Start time zone;End time zone",
+            "2027-03-15 09:00;10:00;Asia/Tokyo;Asia/Tokyo",
+            "2027-03-15 00:00Z|2027-03-15 01:00Z",
+        ),
+        ("Date;Guest", "2027-03-15;2", "malformed|Guest"),
+        (
+            "Date;Guest;Title",
+            "2027-03-15;yes;Interview",
+            "missing|Guest",
+        ),
+    ] {
+        assert_eq!(one(columns, row), read, "{columns}: {row}");
+    }
 }
