@@ -10,15 +10,19 @@ use crate::{
             guests::may_move_guest, may_change, may_decline, may_give_up, may_move, only_shrinks,
         },
     },
-    command::{ImportRow, MAX_IMPORT_ROWS, Placement},
+    command::{Actor, ImportRow, MAX_IMPORT_ROWS, Placement},
     format::{self, Added},
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     imports,
+    instant::HOUR_MS,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
     ledger::EventKind,
     mail::Topic,
     reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal},
 };
+
+/// How long after its check-in a booking may come to start, and keep that check-in.
+const SAME_VISIT_MS: u64 = 12 * HOUR_MS;
 
 /// The other records that a booking is linked to.
 #[derive(Clone, Copy, Default)]
@@ -110,6 +114,7 @@ impl Entry<'_> {
             hold: links.hold,
             guest: Added(links.is_guest.then_some(())),
             info: Added(links.has_info.then_some(())),
+            accepted: Added(None),
         };
         self.insert_booking(&booking);
         booking
@@ -248,11 +253,23 @@ impl Entry<'_> {
         // The desk may have another zone or kind by now, whose quotas a shorter booking was not asked about.
         if only_shrinks(old, (new.desk, new.interval)) {
             (new.zone, new.kind) = (old.zone, old.kind);
+        } else {
+            self.accept_seat(new);
         }
+        // Otherwise a long extension and a later start would carry a check-in to another day.
+        let soon = old.checked_in_at.map(|at| at.plus_ms(SAME_VISIT_MS));
+        let latest_start = soon.max(Some(old.interval.starts()));
         let is_same_visit = new.interval.overlaps(old.interval)
+            && Some(new.interval.starts()) <= latest_start
             || new.check_in.is_some_and(|it| it.contains(self.now()));
         if new.space == old.space && is_same_visit {
             new.checked_in_at = old.checked_in_at;
+        }
+    }
+
+    pub(super) fn accept_seat(&self, booking: &mut Booking) {
+        if booking.group.is_some() && self.actor == Actor::Member(booking.user) {
+            booking.accepted = Added(Some(()));
         }
     }
 

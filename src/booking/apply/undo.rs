@@ -68,6 +68,7 @@ impl Entry<'_> {
             check_in: place.check_in,
             ..old
         };
+        self.accept_seat(&mut booking);
         if booking.info.0.is_some() {
             info.reason = None;
             // Admitted again, so that the email counts towards the host's limit.

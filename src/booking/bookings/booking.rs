@@ -47,6 +47,8 @@ pub struct Booking {
     pub guest: Added<7, ()>,
     /// Set if a [`BookingInfo`](super::info::BookingInfo) was stored for it. That may have been erased since.
     pub info: Added<7, ()>,
+    /// Set once the user has moved, extended or restored their seat in a group, which they can then no longer decline.
+    pub accepted: Added<8, ()>,
 }
 
 /// An unconfirmed offer from the waitlist.

@@ -35,7 +35,12 @@ pub(super) async fn change(
         .app
         .look(|store| query::booking(store, old.id))
         .expect("it was moved");
-    let stays = new.space == old.space && new.interval.overlaps(old.interval);
+    let is_soon = old
+        .checked_in_at
+        .is_some_and(|at| new.interval.starts().ms_since(at) <= 12 * HOUR_MS);
+    let stays = new.space == old.space
+        && new.interval.overlaps(old.interval)
+        && (new.interval.starts() <= old.interval.starts() || is_soon);
     let kept = [
         "/title",
         "/guest/name",
@@ -184,7 +189,10 @@ pub(super) async fn cancel(world: &mut World) -> Checked {
         .and_then(|id| world.app.look(|store| query::group(store, id)));
     let is_unasked = group.is_some_and(|(group, _)| group.organiser != booking.user)
         && world.user(who).id == booking.user
-        && booking.checked_in_at.is_none();
+        && booking.checked_in_at.is_none()
+        && booking.accepted.0.is_none()
+        && (booking.check_in.is_some()
+            || world.now() < booking.interval.starts().plus_ms(30 * MINUTE_MS));
     let code = text(&response.body["code"]);
     let is_right = match code {
         "too_late_to_cancel" => !is_unasked && is_past_deadline(world, who, &booking),

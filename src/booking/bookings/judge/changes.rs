@@ -21,7 +21,8 @@ pub(crate) fn only_shrinks(booking: &Booking, (desk, interval): (DeskId, Interva
 }
 
 /// Whether this is the caller's seat in somebody else's group, which they can still decline. They never asked for it, so neither the
-/// cancellation deadline nor its start binds them until they check in.
+/// cancellation deadline nor its start binds them until they check in or change it. Where nobody checks in, the right ends with the first
+/// slot, or a seat could be used all day and then given back.
 #[must_use]
 pub fn may_decline(
     store: &dyn Store,
@@ -30,11 +31,17 @@ pub fn may_decline(
     booking: &Booking,
 ) -> bool {
     let group = || keys::group::get(store, booking.group?);
+    let parts = if booking.check_in.is_some() {
+        1
+    } else {
+        u64::from(booking.slots.max(1))
+    };
     format::lets_seats_be_declined(format)
         && actor == Actor::Member(booking.user)
         && booking.is_active()
         && booking.checked_in_at.is_none()
-        && booking.interval.ends() > now
+        && booking.accepted.0.is_none()
+        && now.ms_since(booking.interval.starts()) < booking.interval.length_ms() / parts
         && group().is_some_and(|group| group.organiser != booking.user)
 }
 

@@ -143,6 +143,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
             |(ids, interval, slots, created_at, cancelled_at, version, index)| Booking {
                 guest: Default::default(),
                 info: Default::default(),
+                accepted: Default::default(),
                 id: BookingId::from_number(ids[0]),
                 user: UserId::from_number(ids[1]),
                 space: SpaceId::from_number(ids[2]),

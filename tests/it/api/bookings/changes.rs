@@ -117,7 +117,15 @@ async fn a_check_in_survives_an_extension_but_not_a_move_to_another_day() {
     }
     let longer = change(&app, &anna, &stays, json!({"ends_at": today("12:00")})).await;
     assert!(longer.body["checked_in_at"].is_string(), "{longer:?}");
-    let later = change(&app, &boris, &leaves, json!({"starts_at": at("10:00")})).await;
+    let always = json!([["00:00", "24:00"]]);
+    set_space(
+        &app,
+        json!({"opening_hours": {"mon": always, "tue": always}}),
+    )
+    .await;
+    assert_eq!(end_at(&app, &boris, &leaves, "11:00").await.status, 200);
+    let tomorrow = json!({"starts_at": at("10:00"), "ends_at": at("11:00")});
+    let later = change(&app, &boris, &leaves, tomorrow).await;
     assert_eq!(
         (later.status.as_u16(), &later.body["checked_in_at"]),
         (200, &Value::Null)
@@ -259,4 +267,38 @@ async fn suggestions_keep_to_the_members_plan() {
         found.text.contains("A-3") && !found.text.contains("A-1"),
         "{found:?}"
     );
+}
+
+#[tokio::test]
+async fn a_seat_that_was_used_or_changed_cannot_be_declined() {
+    let app = Fixture::with_space().await;
+    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let names = ["boris", "carl", "dora"].map(|name| format!("{name}@example.com"));
+    let mut seats = Vec::new();
+    for (name, desk) in names.iter().zip(&desks) {
+        app.register(name).await;
+        seats.push(json!({"desk": desk, "email": name}));
+    }
+    let body = json!({"starts_at": today("10:00"), "ends_at": today("12:00"), "seats": seats});
+    let group = app
+        .succeeds(post("/api/v1/bookings/group").token(&anna).json(&body))
+        .await;
+    let path = |seat: usize| {
+        format!(
+            "/api/v1/bookings/{}",
+            group["bookings"][seat]["id"].as_str().expect("an id")
+        )
+    };
+    let cancel = async |seat: usize| {
+        let token = app.access(&names[seat]).await;
+        app.send(post(&format!("{}/cancel", path(seat))).token(&token))
+            .await
+    };
+    let boris = app.access(&names[0]).await;
+    change(&app, &boris, &path(0), json!({"ends_at": today("13:00")})).await;
+    app.clock.advance_ms(40 * 60_000);
+    cancel(0).await.is_problem(409, "already_started");
+    assert_eq!(cancel(1).await.status, 200);
+    app.clock.advance_ms(50 * 60_000);
+    cancel(2).await.is_problem(409, "already_started");
 }

@@ -237,6 +237,7 @@ impl Model {
             hold: None,
             guest: Default::default(),
             info: Default::default(),
+            accepted: Default::default(),
         }
     }
 
@@ -609,12 +610,20 @@ impl Model {
             let id = BookingId::assigned(index, 0);
             self.bookings.push(Booking { id, index, ..used });
         }
+        let starts = placement.interval.starts();
+        let is_soon = starts <= old.interval.starts()
+            || old
+                .checked_in_at
+                .is_some_and(|at| starts.ms_since(at) <= 12 * HOUR_MS);
         let is_same_visit = old.space == placement.space
-            && (old.interval.overlaps(placement.interval)
+            && (old.interval.overlaps(placement.interval) && is_soon
                 || check_in.is_some_and(|it| it.contains(self.now)));
         let booking = &mut self.bookings[at];
         booking.check_in = check_in;
         booking.checked_in_at = old.checked_in_at.filter(|_| has_started || is_same_visit);
+        if !shrinks && old.group.is_some() && actor == Actor::Member(old.user) {
+            booking.accepted.0 = Some(());
+        }
         booking.desk = desk;
         booking.space = placement.space;
         booking.zone = zone;
@@ -642,7 +651,9 @@ impl Model {
             && groups.any(|(owner, _, ids)| ids.contains(&id) && *owner != seat.user)
             && is_active(seat)
             && seat.checked_in_at.is_none()
-            && seat.interval.ends() > self.now;
+            && seat.accepted.0.is_none()
+            && seat.interval.ends() > self.now
+            && (seat.check_in.is_some() || self.now < seat.interval.starts().plus_ms(HOUR_MS));
         let (now, booking) = (self.now, &mut self.bookings[at]);
         if booking.cancelled_at.is_none() {
             if version.is_some_and(|version| version != booking.version) {
