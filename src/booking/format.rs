@@ -73,7 +73,7 @@ gates! {
     limits_provider_sessions = 8;
     /// Whether copied invitation links and webhooks end with their administrator's right.
     ends_access_with_its_maker = 8;
-    /// Whether imports and groups refuse an account with an unproven address.
+    /// Whether imports, groups and waitlists refuse an account with an unproven address.
     withholds_from_unproven = 8;
     /// Whether a refused group is judged again by what its organiser may know.
     hides_colleagues_in_conflicts = 8;

@@ -20,12 +20,14 @@
 
 use super::{Entry, bookings::Links, waitlist::expires};
 use crate::{
+    accounts::{account::User, unproven::is_stranger},
     bookings::{
         booking::Hold,
         judge::{Candidate, Case, Rule, ZoneContext},
         waitlist::{HOLD_MS, Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
     },
     command::{Actor, Placement},
+    format,
     ids::{DeskId, HallId, MembershipPlanId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     keys::{
@@ -456,7 +458,10 @@ impl Entry<'_> {
         reads: &ReadCache,
     ) -> Offer {
         let user = keys::user::get(self.store, wait.user);
-        if !user.is_some_and(|user| user.is_active()) {
+        let is_withheld = |user: &User| {
+            format::withholds_from_unproven(self.stamp.format) && is_stranger(self.store, user)
+        };
+        if !user.is_some_and(|user| user.is_active() && !is_withheld(&user)) {
             return Offer::Unavailable;
         }
         let store = reads.reader(self.store);

@@ -411,7 +411,7 @@ pub(crate) fn forbidden_first(failure: Failure, caller: &Caller, user: UserId) -
         Failure::NotFound(_) if user != caller.user && caller.role == Role::Member => {
             Failure::Forbidden
         }
-        Failure::NotFound(_) if caller.is_stranger => Failure::Unverified,
+        Failure::NotFound(_) | Failure::Fields(_) if caller.is_stranger => Failure::Unverified,
         failure => failure,
     }
 }

@@ -319,3 +319,19 @@ async fn taking_an_account_over_leaves_its_first_holder_nothing() {
     let owner = json!({"email": CARL, "password": body["password"]});
     app.succeeds(post("/api/v1/sessions").json(&owner)).await;
 }
+
+#[tokio::test]
+async fn the_waitlist_passes_over_a_member_who_must_verify_first() {
+    let app = Fixture::with_space().await;
+    let (anna, carl) = (app.member("anna@example.com").await, app.member(CARL).await);
+    let desks = app.desks().await;
+    let taken = app.book(&anna, &desks[0], "10:00", "11:00").await.body;
+    let wait = booking(&desks[0], "10:00", "11:00");
+    app.succeeds(post("/api/v1/waitlist").token(&carl).json(&wait))
+        .await;
+    require_verification(&app).await;
+    let cancel = post(&format!("/api/v1/bookings/{}/cancel", id(&taken)));
+    app.succeeds(cancel.token(&anna)).await;
+    let own = app.succeeds(get("/api/v1/bookings").token(&carl)).await;
+    assert_eq!(own["items"], json!([]));
+}

@@ -32,7 +32,8 @@ async fn a_row_that_is_unclear_or_in_conflict_is_refused_with_its_cause() {
         bo@example.com,,,2,2026-03-29 02:00,2026-03-29 05:00\n\
         bo@example.com,,,2,2026-10-25 01:00,2026-10-25 02:00\n\
         bo@example.com,,,2,2026-10-25 01:00,2026-10-25T02:00:00+01:00\n\
-        bo@example.com,,,2,2026-04-02 09:00,2026-04-02 09:20\n";
+        bo@example.com,,,2,2026-04-02 09:00,2026-04-02 09:20\n\
+        bo@example.com,,,2,2026-04-03 09:00-05:00,2026-04-03 18:00\n";
     let report = import(&app, "bookings", file).await;
     assert_eq!(
         problems(&report),
@@ -47,6 +48,7 @@ async fn a_row_that_is_unclear_or_in_conflict_is_refused_with_its_cause() {
             "11 start nonexistent_time",
             "12 end ambiguous_time",
             "14 end off_grid",
+            "15 end unknown_time_zone",
         ]
     );
     assert_eq!(booked(&app).await.len(), 3);
